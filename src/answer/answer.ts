@@ -24,6 +24,7 @@ import type { Obligation } from "../eval/verdict/obligation.ts";
 import type { Evidence } from "../eval/verdict/evidence.ts";
 import type { LemmaTest } from "./lemma-test.ts";
 import type { Stepping, TraceValues } from "./stepped.ts";
+import type { ListedGoal } from "./listed-goal.ts";
 import type { Witness } from "./witness.ts";
 import type { MutationReport } from "./mutation.ts";
 import type { Conclusion } from "../eval/verdict/conclude.ts";
@@ -118,7 +119,9 @@ export interface Details {
   readonly furtherErrors?: readonly Counterexample[];
   /** The run has gone on after its errors, to answer each check. */
   readonly hasKeptGoing?: boolean;
-  /** The result for each of the option `witnesses`. */
+  /** The premises on which a property or one of its conjuncts depends; with `coverage`, all premises and actions. */
+  readonly goals?: readonly ListedGoal[];
+  /** The result for each of the option `witnesses`, and for _POSSIBLE. */
   readonly witnesses?: readonly Witness[];
   /** From `check` with several engines: the result of each. */
   readonly engines?: readonly EngineSummary[];

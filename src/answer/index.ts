@@ -9,6 +9,7 @@ export type { Profile } from "../analysis/profile/index.ts";
 export { unmet } from "../eval/verdict/obligation.ts";
 export {
   type Counterexample,
+  failedCheck,
   isCounterexample,
   isExitVerdict,
   isSuccess,
@@ -21,3 +22,4 @@ export { notChecked } from "../eval/verdict/omission.ts";
 export { isAboutUndefined } from "../eval/verdict/error-verdict.ts";
 export type { LemmaTest } from "./lemma-test.ts";
 export type { Witness } from "./witness.ts";
+export type { ListedGoal } from "./listed-goal.ts";

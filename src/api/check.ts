@@ -22,6 +22,7 @@ export type CheckOptions = OptionsOf<
   | "engines"
   | "keepGoing"
   | "witnesses"
+  | "coverage"
   | "beyondLength"
   | "looksBeyond"
   | "workers"

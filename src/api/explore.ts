@@ -5,6 +5,7 @@ import { explore as strategy } from "../portfolio/strategies/explore.ts";
 import type { OptionsOf } from "./options.ts";
 import { withBothTexts } from "./with-both-texts.ts";
 import { withEveryOrder } from "./with-every-order.ts";
+import { withGoals } from "./goals/with-goals.ts";
 
 export type ExploreOptions = OptionsOf<
   | "depth"
@@ -21,6 +22,7 @@ export type ExploreOptions = OptionsOf<
   | "resume"
   | "continue"
   | "maxErrors"
+  | "findVacuous"
   | "graph"
   | "profile"
   | "onProfile"
@@ -33,7 +35,9 @@ export type ExploreOptions = OptionsOf<
 /** Runs an explicit-state breadth-first search, as TLC does. `details.search` has TLC's counts. With one worker, the
  *  order of the search is always the same. */
 export function explore(model: Model, options: ExploreOptions = {}): Promise<Checked> {
-  return withBothTexts(model, options, (text, own) =>
-    withEveryOrder(text, own, (one, given) => runAlone("explore", strategy, one, given)),
+  return withGoals(model, { ...options, coverage: false }, (whole, limited) =>
+    withBothTexts(whole, limited, (text, own) =>
+      withEveryOrder(text, own, (one, given) => runAlone("explore", strategy, one, given)),
+    ),
   );
 }

@@ -3,7 +3,7 @@ import type { Checked } from "../answer/index.ts";
 import { writesRegister } from "../core/ir/effects.ts";
 import { refutedIn } from "../eval/verdict/evidence.ts";
 import { distinctIds, isSame, type Obligation } from "../eval/verdict/obligation.ts";
-import { type Counterexample, isCounterexample, isError } from "../eval/verdict/verdict.ts";
+import { type Counterexample, failedCheck, isCounterexample, isError } from "../eval/verdict/verdict.ts";
 import type { Model } from "../frontend/model/index.ts";
 import { withFurtherErrors } from "../portfolio/further-errors.ts";
 import { answerOf } from "../portfolio/obligations/answer-of.ts";
@@ -43,15 +43,11 @@ const errorsOf = ({ findings, details }: Checked): readonly Counterexample[] => 
   ...(details.furtherErrors ?? []),
 ];
 
-/** Returns the name of the check that an error is about; null for an error in Init or Next, and for an Assert. */
-const checkOf = (error: Counterexample): string | null =>
-  error.kind === "deadlock" ? "no deadlock" : "property" in error ? error.property : null;
-
 /** Returns the model without the checks that have failed in this answer; null if another round can add nothing. */
 function withoutFailed(model: Model, answer: Checked): Model | null {
   const { request, config } = model;
   const { problem, obligations = [] } = answer;
-  const failed = errorsOf(answer).map(checkOf);
+  const failed = errorsOf(answer).map(failedCheck);
   const isOpen = ({ required, name, result }: Obligation): boolean =>
     required && !failed.includes(name) && result.status !== "proved";
   if (problem === null || failed.includes(null) || !obligations.some(isOpen)) return null;
@@ -78,7 +74,7 @@ function joined(rounds: readonly Checked[]): Checked {
   const refuted = distinctIds(rounds.flatMap(refutedIn));
   const resultOf = (obligation: Obligation): Obligation["result"] => {
     if (refuted.some((id) => isSame(id, obligation))) return { status: "violated" };
-    if (errors.some((error) => error.kind === "evaluation-error" && error.property === obligation.name))
+    if (errors.some((error) => "diagnostic" in error && failedCheck(error) === obligation.name))
       return { status: "unchecked", reason: "it cannot be evaluated" };
     const results = rounds.flatMap((round) => round.obligations?.find((one) => isSame(one, obligation))?.result ?? []);
     return results.findLast(({ status }) => status === "proved") ?? results[results.length - 1];

@@ -10,6 +10,8 @@ export type ProveOptions = OptionsOf<
   | "strategies"
   | "keepGoing"
   | "witnesses"
+  | "coverage"
+  | "findVacuous"
   | "lemmas"
   | "encoding"
   | "seed"

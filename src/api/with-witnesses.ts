@@ -10,19 +10,20 @@ import { evaluationDiagnostic } from "../eval/explicit/catalogue.ts";
 import { unknownIn } from "../eval/verdict/conclude.ts";
 import { reachedGoals } from "../eval/verdict/coverage.ts";
 import { errorIn, isPastAssumptions, refutedIn } from "../eval/verdict/evidence.ts";
-import { isSame, type Obligation } from "../eval/verdict/obligation.ts";
+import { leastDepth } from "../eval/verdict/obligation.ts";
 import { type Finding, isCounterexample, unknownVerdict } from "../eval/verdict/verdict.ts";
 import { configDiagnostic } from "../frontend/config/catalogue.ts";
-import { type Model, resolve } from "../frontend/model/index.ts";
+import { type Model, pose, resolve } from "../frontend/model/index.ts";
 import { givenFor, including, readModel } from "../frontend/model/read-model.ts";
-import { answerOf } from "../portfolio/obligations/answer-of.ts";
 import { required } from "../portfolio/obligations/list-obligations.ts";
 import { begin } from "../portfolio/run/options.ts";
 import { refused } from "../portfolio/run/refused.ts";
-import { deadlineIn } from "../runtime/clock.ts";
+import { Budget, deadlineIn, tuning } from "../runtime/index.ts";
 import type { Command } from "./keep-going.ts";
 import type { Options } from "./options.ts";
 import { textsOf } from "./with-both-texts.ts";
+import { hidingConstraints, predicateGoal } from "../analysis/goals/index.ts";
+import { concludeGoals } from "./goals/conclude-goals.ts";
 
 /** A goal of the user, and the checks that hold if it is unreachable. */
 interface Goal {
@@ -53,14 +54,14 @@ export async function withWitnesses(
   const main = await command(model, {
     ...options,
     timeoutSeconds: timeoutSeconds && timeoutSeconds / 2,
-    onDraft: onDraft && ((draft) => onDraft(withGoals(draft, goals), left())),
+    onDraft: onDraft && ((draft) => onDraft(withResults(draft, goals), left())),
   });
-  const unsearched = withGoals(main, goals);
+  const unsearched = withResults(main, goals);
   const error = errorIn(main);
   const mayGoOn = error === undefined || (options.keepGoing === true && isPastAssumptions(error));
   if (main.problem === null || !mayGoOn || options.signal?.aborted === true) return unsearched;
   const obstacle = otherText === undefined ? obstacleIn(main.problem) : "the PlusCal translation may be out of date";
-  if (obstacle !== undefined) return withGoals(main, goals, undefined, obstacle);
+  if (obstacle !== undefined) return withResults(main, goals, undefined, obstacle);
   onDraft?.(unsearched, left());
   options.onNote?.("Searching for witnesses.");
   const checks = {
@@ -72,11 +73,30 @@ export async function withWitnesses(
     ...options,
     ...{ view: undefined, explain: undefined, profile: undefined, elsewhere: undefined },
     ...{ onNote: undefined, onFound: undefined, findVacuous: false, keepGoing: true },
-    timeoutSeconds: timeoutSeconds && Math.max(0.001, left() / 1000),
+    timeoutSeconds: timeoutSeconds && Math.max(0.001, ((1 - tuning.goals.time.share) * left()) / 1000),
     onProgress: (progress) => onProgress?.({ ...progress, done: false }),
-    onDraft: onDraft && ((draft) => onDraft(withGoals(main, goals, draft), left())),
+    onDraft: onDraft && ((draft) => onDraft(withResults(main, goals, draft), left())),
   });
-  return withGoals(main, goals, searched, unknownIn(searched)?.detail);
+  const answer = withResults(main, goals, searched, unknownIn(searched)?.detail);
+  const missed = goals.filter((goal) => witnessOf(goal, searched).status !== "reached");
+  const hiding = await constraintWarnings(scope, missed, new Budget(options, deadline));
+  return { ...answer, warnings: [...answer.warnings, ...hiding] };
+}
+
+/** Names the constraints that hide these goals. `scope` has their definitions. */
+async function constraintWarnings(
+  scope: Model,
+  goals: readonly Goal[],
+  budget: Budget,
+): Promise<readonly Diagnostic[]> {
+  const { lowered } = scope;
+  const problem = goals.length === 0 ? null : pose(scope).problem;
+  if (problem === null || lowered === null) return [];
+  const predicates = goals.flatMap(({ name, about }) => {
+    const { expr } = resolve(lowered, "witness", name);
+    return expr === null ? [] : [predicateGoal({ ...expr, about })];
+  });
+  return hidingConstraints(problem, predicates, budget);
 }
 
 const isUnrepeatable = mayHaveOther(["print", "assert", "outside", "config", "property", "level"]);
@@ -121,19 +141,16 @@ function witnessOf({ name, about, invariant, initial }: Goal, searched?: Checked
     .filter(({ property }) => isOwn(property))
     .sort((a, b) => a.trace.states.length - b.trace.states.length);
   if (found !== undefined) return { name, about, status: "reached", trace: found.trace };
-  const results = (searched?.obligations ?? []).filter((one) => isOwn(one.name)).map(({ result }) => result);
-  const within = [...new Set(results.flatMap((result) => ("within" in result ? result.within : [])))];
-  const depths = results.map((result) =>
-    result.status === "proved" ? Infinity : result.status === "holds" ? result.depth : -1,
-  );
-  const depth = depths.length === (initial === undefined ? 1 : 2) ? Math.min(...depths) : -1;
+  const own = (searched?.obligations ?? []).filter((one) => isOwn(one.name));
+  const within = [...new Set(own.flatMap(({ result }) => ("within" in result ? result.within : [])))];
+  const depth = own.length === (initial === undefined ? 1 : 2) ? leastDepth(own) : -1;
   return depth === Infinity
     ? { name, about, status: "unreachable", within }
     : { name, about, status: "not reached", depth, within };
 }
 
 /** Adds the goals to an answer, as obligations like those of _POSSIBLE. `searched` is the answer about their negations. */
-function withGoals(main: Checked, goals: readonly Goal[], searched?: Checked, obstacle?: string): Checked {
+function withResults(main: Checked, goals: readonly Goal[], searched?: Checked, obstacle?: string): Checked {
   if (main.obligations === undefined) return main;
   const witnesses = goals.map((goal) => witnessOf(goal, searched));
   const faults = [...(searched?.findings ?? []), ...(searched?.details.furtherErrors ?? [])]
@@ -160,19 +177,15 @@ function withGoals(main: Checked, goals: readonly Goal[], searched?: Checked, ob
   const sources =
     faults.length === 0 ? main.model.sources : new Map([...main.model.sources, ...(searched?.model.sources ?? [])]);
   const unreachable = witnesses.filter(({ status }) => status === "unreachable");
-  const answer = answerOf({
-    ...main,
+  const possible = (main.details.witnesses ?? []).filter(({ name }) => goals.every((goal) => goal.name !== name));
+  return concludeGoals(main, {
     warnings: main.warnings.filter(({ code }) => code !== "W310"), // the goals are something to check
     refuted: [...refutedIn(main), ...unreachable.map(({ name }) => ({ kind: "possible", name }) as const)],
     model: faults.length === 0 ? main.model : { ...main.model, sources },
     covered: [...main.covered, ...reachedGoals(reached)],
     findings: [...main.findings, ...faults, ...findings],
     obligations: [...main.obligations, ...witnesses.map(({ name }) => required("possible", name))],
-    details: { ...main.details, witnesses },
+    details: { ...main.details, witnesses: [...witnesses, ...possible] },
     stats: { ...main.stats, wallSeconds: (main.stats.wallSeconds ?? 0) + (searched?.stats.wallSeconds ?? 0) },
   });
-  // `keepGoing` has joined the results of several rounds, which the evidence does not show
-  const resultOf = (one: Obligation): Obligation =>
-    (one.kind === "possible" ? undefined : main.obligations?.find((own) => isSame(own, one))) ?? one;
-  return { ...answer, obligations: answer.obligations?.map(resultOf) };
 }

@@ -112,6 +112,8 @@ export interface PlainOptions {
   /** State predicates or actions, as names or expressions, that some behaviour must reach within the constraints.
    *  `details.witnesses` has the result of each. */
   readonly witnesses?: readonly string[];
+  /** List every premise and action in `details.goals`. Their search gets half of the time limit. Default false. */
+  readonly coverage?: boolean;
   /** One of `solverNames`. Default "auto": the embedded solvers. */
   readonly solver?: string;
   /** The integer encoding: "auto", "mixed", "bits" or "integers". Default "auto". */
@@ -120,7 +122,7 @@ export interface PlainOptions {
   readonly seed?: number;
   /** Test each symbolic "no error" against a sample of real behaviours; a disagreement throws. Default true. */
   readonly crossCheck?: boolean;
-  /** Warn if the check is vacuous. Default true. */
+  /** Warn if the check is vacuous. False also leaves _POSSIBLE without traces, and as TLC decides it. Default true. */
   readonly findVacuous?: boolean;
   /**
    * The treatment of undefined values such as `f[x]` outside the domain. "error": the run ends, as in TLC. "skip": an

@@ -42,8 +42,8 @@ export function reportOf(
   certificate: Certificate,
   checked: InductReport,
   seconds: number,
-  untaken = untakenIn(problem, checked),
 ): ProofResult {
+  const untaken = untakenIn(problem, checked);
   return {
     ...withOmissions(evidenceOf([], [certifiedSafety(problem, certificate)]), omissionsOf(checked.obligations)),
     warnings: untakenFindings(untaken),

@@ -1,3 +1,4 @@
+import { withoutChecks } from "../core/ir/checks-of.ts";
 import type { Problem } from "../core/ir/ir.ts";
 import { checkBounded } from "../engines/bmc/check-bounded.ts";
 import { sampleOf, testClaim } from "../certificate/cross-check/index.ts";
@@ -16,7 +17,11 @@ export async function settledAtFirst(
 ): Promise<Evidence | null> {
   const initialStatesOnly = { length: 0, maxErrors: 1, findVacuous: true, crossCheck: false, unwinds: false };
   const notesOnly = { ...silentReporter, note: reporter.note };
-  const report = await checkBounded(problem, { ...options, ...initialStatesOnly }, notesOnly);
+  const report = await checkBounded(
+    withoutChecks(problem, "possible"),
+    { ...options, ...initialStatesOnly },
+    notesOnly,
+  );
   const verdict = verdictOf(report);
   if (verdict.kind !== "holds") return report;
   // a search of length 0 is complete only if no state is reachable

@@ -1,6 +1,7 @@
 import { nameSteps } from "../analysis/explain/index.ts";
 import type { Checked, Induction } from "../answer/answer.ts";
 import { headline } from "../answer/headline.ts";
+import type { ListedGoal } from "../answer/listed-goal.ts";
 import type { LemmaTest } from "../answer/lemma-test.ts";
 import { describe } from "../certificate/induction/obligation.ts";
 import { actionText, type ItfTrace, toItf } from "../core/trace/index.ts";
@@ -10,6 +11,7 @@ import { whyJson } from "./explain-json.ts";
 import { explainObligation, lemmaSentence } from "./failing-lemmas.ts";
 import { type Witness, witnessSentence } from "../answer/witness.ts";
 import type { Report } from "./report.ts";
+import { describePlace } from "../core/diagnostic/index.ts";
 
 /** Returns the fields `counterexamplesToInduction` and `lemmaTests` of the JSON report of `induct`. Both are absent if
  *  no obligation fails. A failure of initiation is an ordinary counterexample, and is not listed here. */
@@ -58,4 +60,9 @@ export function witnessItf(witness: Extract<Witness, { status: "reached" }>, { m
 export function witnessJson(witness: Witness, answer: Checked): unknown {
   if (witness.status !== "reached") return witness;
   return { ...witness, depth: witness.trace.states.length - 1, trace: witnessItf(witness, answer) };
+}
+
+/** Returns an entry of the field `goals`. */
+export function goalJson({ span, ...goal }: ListedGoal, { model }: Checked): unknown {
+  return { ...goal, place: describePlace(span, model.sources) };
 }

@@ -23,7 +23,7 @@ import type {
   Parsed,
   Replayed,
 } from "../answer/answer.ts";
-import { counterexamplesJson, traceJson, witnessJson } from "./counterexamples-json.ts";
+import { counterexamplesJson, traceJson, witnessJson, goalJson } from "./counterexamples-json.ts";
 import { cutText, goalText } from "./cover-words.ts";
 import { explanationJson, starvationJson } from "./explain-json.ts";
 import { fairnessSentences } from "./fairness.ts";
@@ -95,6 +95,7 @@ function checkedFields(answer: Checked): Partial<Report> {
     ...(details.beyond === undefined ? {} : { beyond: counterexampleJson(details.beyond, answer) }),
     ...searchFields(answer),
     ...(details.witnesses && { witnesses: details.witnesses.map((witness) => witnessJson(witness, answer)) }),
+    ...(details.goals && { goals: details.goals.map((goal) => goalJson(goal, answer)) }),
     within: ("within" in verdict ? (verdict.within ?? []) : []).map((r) => restrictionText([r])),
     ...(details.induction === undefined ? {} : notInductive(details.induction)),
     ...(details.induction === undefined ? {} : counterexamplesJson(answer, details.induction)),

@@ -32,6 +32,7 @@ const rows: readonly (readonly [names: RegExp, range: (usual: number) => TuningR
   [/^disk\.shares\.|^check\.statesShare\./, (usual) => real(usual / 100, usual)],
   // A factor of 1 would repeat the same attempt forever.
   [/[gG]rowth$|^bounded\.recordRetryFactor$|^guided\.growth\.(factor|resolution)$/, (usual) => real(1.001, 4 * usual)],
+  [/^goals\.time\.share$/, (usual) => real(usual / 100, 0.5)],
   [/^scheduler\./, (usual) => real(usual / 10, 10 * usual)],
   // Work seconds, though their defaults may be whole numbers.
   [

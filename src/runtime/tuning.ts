@@ -467,7 +467,27 @@ export const tuning = {
     maxMegabytes: 4000,
   },
 
-  /** The search for actions that are never taken. */
+  /** The search for premises, actions and _POSSIBLE after a run, in work seconds. */
+  goals: {
+    /** The explicit search and the engine after it each get this share of the run's work, and at least `min`. */
+    share: 0.08,
+    min: { search: 0.25, engine: 0.5 },
+    /** Excluding a goal in all states takes about as long as a complete run did. */
+    complete: { factor: 2, max: 10 },
+    /** If a verdict or a listing depends on the goals. */
+    thorough: { factor: 8, min: 10 },
+    /** The part of a time limit that is kept for goals, at most `max` seconds, and the explicit search's part of that. */
+    time: { share: 0.05, max: 5, walks: 0.75 },
+    /** The breadth-first part of the explicit search. */
+    levels: { share: 0.04, max: 0.5 },
+    /** The walks after which the search ends unless coverage grows. */
+    minWalks: 200,
+    /** The search for a witness outside the constraints. */
+    unconstrained: 2,
+    maxSubformulas: 5000,
+  },
+
+  /** The queries of the bounded search for actions that are never taken. */
   vacuity: {
     /** Queries for actions that are never taken only add warnings: they get this much, or this share of the search. */
     min: 2,

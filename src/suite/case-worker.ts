@@ -3,7 +3,7 @@
 import type { Checked, EngineName } from "../answer/index.ts";
 import { withNewTables } from "../core/value/model-value-table.ts";
 import type { StepProgress } from "../eval/verdict/report.ts";
-import { isComplete, isCounterexample } from "../eval/verdict/verdict.ts";
+import { isComplete, isCounterexample, isSuccess } from "../eval/verdict/verdict.ts";
 import { restrictDataAccess } from "../frontend/model/data-access.ts";
 import { diskHost } from "../frontend/model/disk-host.ts";
 import type { Model, ModelRequest } from "../frontend/model/index.ts";
@@ -20,7 +20,8 @@ import { recount } from "./recount.ts";
 import { type Choice, chooseEngine, hasReached, isFinal, type Measured, type Method, share } from "./choose-engine.ts";
 import { Budget, workwatch } from "../runtime/index.ts";
 import { serveSupervisor, type Supervisor } from "../runtime/serve-supervisor.node.ts";
-import { withBothTexts } from "../api/with-both-texts.ts";
+import { answerAll } from "../api/answer-all.ts";
+import { addGoals } from "../api/goals/with-goals.ts";
 import { withEveryOrder } from "../api/with-every-order.ts";
 import { isInDoubt } from "../frontend/model/in-doubt.ts";
 import type { Options } from "../api/options.ts";
@@ -48,7 +49,9 @@ async function checkCase(caseRequest: CaseRequest, { emit }: Supervisor<CaseRun>
     caseRequest.engine === null
       ? await chooseEngine(runEngine)
       : await runEntry(caseRequest.engine, caseRequest.depth, runEngine);
-  const { method, answer } = choice;
+  const { method } = choice;
+  const goalBudget = new Budget({ timeoutSeconds: share * timeoutSeconds });
+  const answer = await addGoals(choice.answer, { memoryMegabytes }, goalBudget, isSuccess(choice.answer.verdict));
   const run = {
     found: foundOf(answer),
     engine: method.engine,
@@ -90,13 +93,15 @@ async function runOneEngine(
   caseRequest: CaseRequest,
   emit: (run: CaseRun) => void,
 ): Promise<Measured> {
-  const { timeoutSeconds, memoryMegabytes, walks } = caseRequest;
+  const { timeoutSeconds, memoryMegabytes, walks, witnesses, keepGoing } = caseRequest;
   const { engine, length = caseRequest.length, depth = caseRequest.depth } = method;
   const hasDepth = depth !== null && engine === "explore"; // a length would hide the errors between it and the depth
   const options: Options = {
     timeoutSeconds,
     memoryMegabytes,
     diskMegabytes: 0,
+    witnesses,
+    keepGoing,
     onDraft: (partial) => {
       if (isCounterexample(partial.verdict))
         emit({
@@ -129,7 +134,7 @@ async function runOneEngine(
     if (!isComplete(answer.verdict)) affordableDepth = Math.min(affordableDepth, reached);
     return answer;
   };
-  const answer = await withBothTexts(model, options, (text, own) => withEveryOrder(text, own, measure));
+  const answer = await answerAll("test", model, options, (text, own) => withEveryOrder(text, own, measure));
   // a search that has seen all states and is still undecided has no depth to record
   return { answer, affordableDepth: affordableDepth === Infinity ? -1 : affordableDepth };
 }

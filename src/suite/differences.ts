@@ -4,6 +4,7 @@ import { ownValue } from "../base/own-value.ts";
 import { plural, formatCount } from "../base/format-count.ts";
 import type { Expectation } from "./expectation.ts";
 import { type Found, type Place, vacuities, recordedCount, recountOf } from "./found.ts";
+import { comparePremises } from "./recorded-premises.ts";
 
 /** A mismatch between a run and its expectation. */
 export interface Difference {
@@ -44,7 +45,9 @@ export function differences(expected: Expectation, found: Found): readonly Diffe
   const changed = (message: string): readonly Difference[] => [{ message, place }];
   const smaller = sizeDifferences(expected, found).flatMap(changed);
   if (found.verdict === "unknown")
-    return found.checked.length === 0 ? [] : [...smaller, ...checkedDifferences(expected, found)];
+    return found.checked.length === 0
+      ? []
+      : [...smaller, ...premiseDifferences(expected, found), ...checkedDifferences(expected, found)];
   if (found.verdict !== verdict)
     return [
       { message: `${found.headline.replace(/\.?$/, ".")} ${verdictWords(verdict, property)}`, place },
@@ -57,6 +60,8 @@ export function differences(expected: Expectation, found: Found): readonly Diffe
     ...stepDifferences(expected, found).flatMap(changed),
     ...smaller,
     ...untakenDifferences(expected, found),
+    ...premiseDifferences(expected, found),
+    ...failingDifferences(expected, found).flatMap(changed),
     ...checkedDifferences(expected, found),
   ];
 }
@@ -123,11 +128,26 @@ function stepDifferences({ steps, verdict = "holds" }: Expectation, found: Found
 }
 
 function untakenDifferences({ actions = [] }: Expectation, found: Found): readonly Difference[] {
-  const { actions: taken, places } = found;
+  const { actions: taken, undecidedActions = [], places } = found;
   if (taken === null) return [];
   return actions
-    .filter((name) => !taken.includes(name))
+    .filter((name) => !taken.includes(name) && !undecidedActions.includes(name))
     .map((name) => ({ message: `the action ${name} is no longer taken`, place: ownValue(places, name) ?? null }));
+}
+
+function premiseDifferences({ premises }: Expectation, found: Found): readonly Difference[] {
+  return comparePremises(premises, found.premises).lost.map((key) => ({
+    message: `a premise is no longer reached, in ${key}`,
+    place: ownValue(found.places, key) ?? null,
+  }));
+}
+
+function failingDifferences({ failing: recorded }: Expectation, { failing = [] }: Found): readonly string[] {
+  if (recorded === undefined) return [];
+  return [
+    ...failing.filter((name) => !recorded.includes(name)).map((name) => `${name} now fails too`),
+    ...recorded.filter((name) => !failing.includes(name)).map((name) => `${name} was expected to fail`),
+  ];
 }
 
 /** Compares the lines of `checked` by the rules in `sections`. A replaced line is reported once, as a change. */

@@ -16,6 +16,9 @@ export interface Expectation {
   readonly constants?: readonly string[];
   /** Whether to check for deadlock. Default: as the configuration says; false for a Quint model. */
   readonly deadlock?: boolean;
+  /** `--witness` and `--keep-going`. */
+  readonly witnesses?: readonly string[];
+  readonly keepGoing?: boolean;
   /** Default "explore". */
   readonly engine?: EngineName;
   /** The bound of the engine "bounded", or the length of a walk for "walks". */
@@ -43,6 +46,10 @@ export interface Expectation {
   readonly symmetric?: boolean;
   /** Actions that have to be taken. */
   readonly actions?: readonly string[];
+  /** Premises that must not be excluded within these numbers of steps. */
+  readonly premises?: Readonly<Record<string, number>>;
+  /** With `keepGoing`: exactly these checks have to fail. */
+  readonly failing?: readonly string[];
   /** The checks of the model, line by line, see `checkedLines`. */
   readonly checked?: readonly string[];
   /** The minimum number of states within a depth, for runs that do not count all `states`. */
@@ -66,6 +73,8 @@ export const secondFields = [
   "states",
   "symmetric",
   "actions",
+  "premises",
+  "failing",
   "reachable",
   "bounds",
   "vacuous",
@@ -75,9 +84,9 @@ export type SecondResult = Pick<Expectation, (typeof secondFields)[number]>;
 
 /** Returns the fields of an entry that say how to run the model, which `--update` keeps. */
 export function settingsOf(expected: Expectation | null): Expectation {
-  const { spec, main, init, next, invariants, properties, constants, deadlock } = expected ?? {};
+  const { spec, main, init, next, invariants, properties, constants, deadlock, witnesses, keepGoing } = expected ?? {};
   const { engine, length, depth, walks, timeout, partial, skip, note } = expected ?? {};
-  const model = { spec, main, init, next, invariants, properties, constants, deadlock };
+  const model = { spec, main, init, next, invariants, properties, constants, deadlock, witnesses, keepGoing };
   return { ...model, engine, length, depth, walks, timeout, partial, skip, note };
 }
 
@@ -116,6 +125,8 @@ export const fields: Readonly<Record<keyof Expectation, FieldKind>> = {
   properties: texts,
   constants: texts,
   deadlock: flag,
+  witnesses: texts,
+  keepGoing: flag,
   engine: oneOf(engineNames),
   length: count,
   depth: count,
@@ -130,6 +141,11 @@ export const fields: Readonly<Record<keyof Expectation, FieldKind>> = {
   states: count,
   symmetric: flag,
   actions: texts,
+  premises: {
+    words: "an object whose values are non-negative integers",
+    accepts: (v) => v instanceof Object && !Array.isArray(v) && Object.values(v).every(count.accepts),
+  },
+  failing: texts,
   checked: texts,
   reachable: {
     words: 'an object with "steps" and "states"',
@@ -152,10 +168,11 @@ export function contradictionIn(expected: Expectation): string | null {
   if (!holds && actions !== undefined)
     return `the verdict is "${verdict}", but action coverage is only recorded for passing models`;
   if (!holds && steps === "all") return `the verdict is "${verdict}", but all steps are expected to be error-free`;
+  if (expected.failing !== undefined && expected.keepGoing !== true) return "'failing' needs 'keepGoing'";
   if (withoutDeadlock === undefined) return null;
   if (verdict !== "deadlock") return `the verdict is "${verdict}", but 'withoutDeadlock' is only for a deadlock`;
   if (withoutDeadlock.verdict === "deadlock") return "'withoutDeadlock' expects a deadlock";
-  return contradictionIn(withoutDeadlock);
+  return contradictionIn({ ...withoutDeadlock, keepGoing: expected.keepGoing });
 }
 
 // A Quint spec has no configuration. Its models are entries of `talus.json`, which hold the options of the command line.

@@ -8,6 +8,8 @@ import { valueFlowCatalogue } from "../frontend/value-flow/catalogue.ts";
 import { countReachable } from "./count-reachable.ts";
 import { type Found, foundVerdicts, isLimit, type Place, vacuities } from "./found.ts";
 import { quintCatalogue } from "../frontend/quint/catalogue.ts";
+import { keyedPremises } from "./recorded-premises.ts";
+import { failedCheck, isComplete, isCounterexample } from "../eval/verdict/verdict.ts";
 
 /** Reduces the answer for one model of `talus test` to a `Found`, which is cached and compared with the expectation. */
 export function foundOf(answer: Checked): Found {
@@ -26,6 +28,8 @@ export function foundOf(answer: Checked): Found {
   };
   for (const { name, span } of actions ?? []) addPlace(name, span);
   for (const { text, span } of lines) addPlace(text, span);
+  const premises = keyedPremises(answer);
+  for (const [key, { span }] of premises) addPlace(key, span);
   addPlace("", placeOf(answer));
   const isExhaustive = isHolding && (report.complete || details.search?.whole === true);
   const depth = isHolding || "trace" in verdict ? report.depth : null;
@@ -37,12 +41,15 @@ export function foundOf(answer: Checked): Found {
     states: isHolding && details.search?.whole === true ? details.search.distinct : null,
     symmetric: answer.problem?.symmetry != null && !answer.warnings.some(({ code }) => code === "W607"),
     actions: isHolding && takenNames !== undefined ? [...new Set(takenNames)].sort() : null,
+    ...(isHolding && { undecidedActions: undecidedActions(answer) }),
+    ...(premises.length > 0 && { premises: Object.fromEntries(premises) }),
+    ...(details.hasKeptGoing === true && { failing: failingChecks(answer) }),
     checked: lines.map(({ text }) => text),
     ...(isHolding || verdictName === "unknown"
       ? {}
       : { unchecked: uncheckedLines(lines, answer.obligations ?? [], report.property) }),
     vacuous: vacuitiesIn(answer.warnings),
-    impossibleTests: answer.warnings.filter(({ code }) => code in valueFlowCatalogue),
+    impossibleTests: answer.warnings.filter(({ code }) => code in valueFlowCatalogue || code === "W612"),
     plusCalWarnings: answer.warnings.filter(({ code }) => plusCalCodes.has(code)),
     ...(model.quint === undefined
       ? {}
@@ -68,6 +75,18 @@ function vacuitiesIn(warnings: readonly Diagnostic[]): readonly string[] {
   return Object.entries(vacuities)
     .flatMap(([code, reason]) => (warnings.some((d) => d.code === code) ? [reason] : []))
     .slice(0, 1);
+}
+
+function failingChecks({ findings, details, obligations = [] }: Checked): readonly string[] {
+  const errors = [...findings.filter(isCounterexample), ...(details.furtherErrors ?? [])];
+  const violated = obligations.filter(({ result }) => result.status === "violated").map(({ name }) => name);
+  return [...new Set([...violated, ...errors.map((error) => failedCheck(error) ?? "Init or Next")])].sort();
+}
+
+/** Returns the actions that a symbolic run has neither taken, nor excluded as far as its verdict reaches. */
+function undecidedActions({ verdict, depth, details: { search, untaken = [] } }: Checked): readonly string[] {
+  const open = untaken.filter(({ steps }) => steps !== null && (isComplete(verdict) || steps < depth));
+  return search === undefined ? open.map(({ name }) => name) : [];
 }
 
 interface ActionUse {

@@ -1,5 +1,6 @@
 import type { Diagnostic } from "../core/diagnostic/index.ts";
 import type { Expectation } from "./expectation.ts";
+import type { PremiseResults } from "./recorded-premises.ts";
 
 /** The result of running one model. It is plain data, since it is sent between processes and cached. */
 export interface Found {
@@ -16,13 +17,19 @@ export interface Found {
   readonly recount?: Recount;
   /** The names of the actions that were taken; null if that is not known. */
   readonly actions: readonly string[] | null;
+  /** The other actions that the run has not excluded either. */
+  readonly undecidedActions?: readonly string[];
+  /** The premises on which a property or one of its conjuncts depends. */
+  readonly premises?: PremiseResults;
+  /** With `keepGoing`: the names of the checks that fail. */
+  readonly failing?: readonly string[];
   /** The checks of the model, as lines of `checkedLines`. */
   readonly checked: readonly string[];
   /** After an error: the lines of `checked` whose checks it has kept from finishing. */
   readonly unchecked?: readonly string[];
   /** Reasons why the model holds vacuously. */
   readonly vacuous?: readonly string[];
-  /** Warnings about comparisons that are never true. */
+  /** Warnings about comparisons and premises that are never true. */
   readonly impossibleTests?: readonly Diagnostic[];
   /** Warnings about which PlusCal text was checked, and about names that the translation changes. */
   readonly plusCalWarnings?: readonly Diagnostic[];

@@ -8,6 +8,7 @@ import { expectationFile, isObject } from "./read-expectations.ts";
 import type { Suite, Tested } from "./suite.ts";
 import { formatVersions } from "../base/stored-formats.ts";
 import { groupBy } from "../base/group-by.ts";
+import { reachedPremises } from "./recorded-premises.ts";
 
 /** A `talus.json`, updated with the results of a run. */
 export interface RecordedFile {
@@ -113,6 +114,8 @@ export function expectationOf(recordable: Found): Expectation {
     states: states ?? undefined,
     symmetric: states !== null && recordable.symmetric === true ? true : undefined,
     actions: actions === null || actions.length === 0 ? undefined : actions,
+    premises: reachedPremises(recordable.premises),
+    failing: recordable.failing?.length === 0 ? undefined : recordable.failing,
     checked: checked.length === 0 ? undefined : checked,
     reachable: lastDepth < 0 ? undefined : { steps: complete ? "all" : lastDepth, states: within[lastDepth] },
     bounds: complete || bounds.length === 0 ? undefined : bounds,

@@ -76,8 +76,9 @@ export class ResultCache {
   }
 }
 
-function cacheKey({ request, length, depth, walks }: CaseRequest, method: Method): string {
-  return JSON.stringify([request, method.engine, method.length ?? length, method.depth ?? depth, walks]);
+function cacheKey({ request, length, depth, walks, witnesses, keepGoing }: CaseRequest, method: Method): string {
+  const bounds = [method.length ?? length, method.depth ?? depth, walks];
+  return JSON.stringify([request, method.engine, ...bounds, witnesses, keepGoing]);
 }
 
 const json = (value: unknown): string => JSON.stringify(value);

@@ -45,9 +45,10 @@ async function runSupervised(caseRequest: CaseRequest, signal: AbortSignal): Pro
     certificate: null,
   });
   // The time limit applies to each attempt. A further one is a recount, or follows an invalid certificate.
+  // The search for goals gets a share.
   const { engine, depth, earlier, recorded } = caseRequest;
   const searches = engine === null ? maxRuns : depth !== null && engine !== "explore" ? 2 : 1;
-  const attempts = searches + ((earlier ?? recorded) === null ? 0 : 1);
+  const attempts = searches + share + ((earlier ?? recorded) === null ? 0 : 1);
   let partial: CaseRun | undefined; // the last result that the worker has emitted
   try {
     const ending = await supervise<CaseRun, CaseResult>("case-worker", caseRequest, {
@@ -86,6 +87,8 @@ export interface CaseRequest {
   readonly depth: number | null;
   /** The number of random walks; null for the engine's default. */
   readonly walks: number | null;
+  readonly witnesses?: readonly string[] | undefined;
+  readonly keepGoing?: boolean | undefined;
   /** The limit applies to each engine separately. */
   readonly timeoutSeconds: number;
   readonly memoryMegabytes: number;

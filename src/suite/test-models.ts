@@ -142,6 +142,8 @@ function requestFor(
     length: expected?.length ?? null,
     depth: expected?.depth ?? null,
     walks: expected?.walks ?? null,
+    witnesses: expected?.witnesses,
+    keepGoing: expected?.keepGoing,
     timeoutSeconds: expected?.timeout ?? timeoutSeconds,
     memoryMegabytes: megabytesOfProcess(memoryMegabytes, workers),
     recorded: recordedCount(expected ?? {}),

@@ -6,6 +6,7 @@ import type { Case } from "./find-cases.ts";
 import { deadlockLine, type Found, recordedCount, recountOf } from "./found.ts";
 import { expectationOf } from "./record.ts";
 import type { Tested } from "./suite.ts";
+import { comparePremises } from "./recorded-premises.ts";
 
 /** Returns the warnings about a model that has passed `talus test`: it is vacuous (W741), its entry in `talus.json`
  *  lacks its size (W742), a part of that entry could not be compared (W743), it needed a recount (W744), or its
@@ -23,7 +24,11 @@ export function warningsOf({ config: model, expected, span }: Case, found: Found
   // For each field of the entry, whether it is recorded although this run did not measure it.
   const uncompared = {
     states: isFinished && states !== undefined && (statesWithin(found, "all") === null || hasLostSymmetry),
-    actions: isFinished && actions !== undefined && found.actions === null,
+    actions:
+      isFinished &&
+      actions !== undefined &&
+      (found.actions === null || actions.some((name) => found.undecidedActions?.includes(name))),
+    premises: isFinished && comparePremises(expected?.premises, found.premises).undecided.length > 0,
     reachable: reachable !== undefined && statesWithin(found, reachable.steps) === null,
     bounds: bounds !== undefined && found.bounds === undefined,
   };

@@ -64,6 +64,7 @@ const layers: readonly (string | readonly string[])[] = [
   "src/analysis/explain",
   "src/analysis/stepping",
   "src/analysis/trace-validation",
+  "src/analysis/goals",
   "src/analysis/test-generation",
   "src/analysis/mutation",
   "src/answer", // above the analyses, whose results an answer contains

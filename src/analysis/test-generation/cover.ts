@@ -7,8 +7,9 @@ import { traverseGraph } from "../../search/traverse-graph.ts";
 import { chooseFew } from "./choose-few.ts";
 import type { CoverGoal, Missing, TestBehaviour } from "./goal.ts";
 import { CoverageTracker } from "./coverage-tracker.ts";
-import { behaviourOf, type StateNode, type Edge } from "./state-graph.ts";
+import { behaviourOf, newNode, type StateNode, type Edge } from "./state-graph.ts";
 import { whyMissing } from "./why-missing.ts";
+import { coverDeepActions } from "./cover-deep-actions.ts";
 
 export interface CoverOptions {
   readonly goal: CoverGoal;
@@ -44,13 +45,15 @@ type WithNext = Problem & { readonly init: Expr; readonly next: Expr };
 
 /**
  * Finds a small set of behaviours that covers the goals. The problem's CONSTRAINTs bound the search, and each action or
- * branch is reached by a shortest path. Keeps all states in memory. Throws an `EvaluationError` if a step cannot be
- * evaluated.
+ * branch within `maxStates` is reached by a shortest path. Keeps those states in memory. Throws an `EvaluationError` if
+ * a step cannot be evaluated.
  */
 export async function cover(problem: WithNext, options: CoverOptions, reporter: Reporter): Promise<CoverReport> {
   const { program, next } = problem;
   const tracker = new CoverageTracker(problem, next, options.goal);
   const { cut, states, depth } = await search(problem, tracker, options, reporter);
+  if (cut === "states" && options.goal === "actions")
+    await coverDeepActions(problem, tracker, options.length ?? Infinity, options.budget);
   const variables = program.variables.map(({ name }) => name);
   const missing = tracker.goals.filter((goal) => !tracker.found.has(goal));
   // explanations take time, and a stopped run has none left
@@ -119,8 +122,4 @@ async function search(
     }
   }
   return { cut: null, states, depth };
-}
-
-function newNode(values: StateNode["values"], depth: number): StateNode {
-  return { values, depth, parent: null, before: new Map(), after: new Map() };
 }

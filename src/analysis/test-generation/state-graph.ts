@@ -32,3 +32,8 @@ export function behaviourOf(steps: readonly Edge[], variables: readonly string[]
   const first = { values: steps[0].from.values, action: null };
   return { variables, states: [first, ...steps.map(({ to, action }) => ({ values: to.values, action }))] };
 }
+
+/** Returns a state without steps. */
+export function newNode(values: StateNode["values"], depth: number): StateNode {
+  return { values, depth, parent: null, before: new Map(), after: new Map() };
+}

@@ -1,4 +1,11 @@
-import { type Answer, type Checked, type CommandName, isAboutUndefined, isCounterexample } from "../../answer/index.ts";
+import {
+  type Answer,
+  type Checked,
+  type CommandName,
+  failedCheck,
+  isAboutUndefined,
+  isCounterexample,
+} from "../../answer/index.ts";
 import { commandLine, type GivenOption, optionsOfRequest } from "../../report/index.ts";
 import { inDirectory } from "../../base/path.ts";
 import { tuning } from "../../runtime/index.ts";
@@ -17,7 +24,7 @@ type AdviceSettings = Pick<Settings, "out" | "options">;
 export function nextCommand(answer: Answer, settings: AdviceSettings): string {
   const documentedError = answer.warnings.find((d) => d.severity === "error" && codeExamples.has(d.code));
   if (documentedError !== undefined) return `To see an example: talus help ${documentedError.code}`;
-  const advice = followUp(answer, settings);
+  const advice = [followUp(answer, settings), keepGoingAdvice(answer)].filter((line) => line !== "").join("\n");
   if (isSkippable(answer, settings)) {
     const how = answer.command === "check" ? "add" : "use talus check with";
     const skipAdvice = `To skip the steps that need this value: ${how} --undefined skip`;
@@ -27,6 +34,23 @@ export function nextCommand(answer: Answer, settings: AdviceSettings): string {
   if (advice !== "" && isDeadlock)
     return `${advice}\nIf the spec may stop there, that is not an error: add --no-deadlock`;
   return advice;
+}
+
+/** Names `--keep-going` if the failure of one check has left invariants or properties open. */
+function keepGoingAdvice(answer: Answer): string {
+  if (answer.kind !== "checked" || answer.details.hasKeptGoing === true) return "";
+  const { command, verdict, obligations = [] } = answer;
+  if (!["check", "prove", "explore"].includes(command) || !isCounterexample(verdict)) return "";
+  const failed = failedCheck(verdict);
+  const isOpen = obligations.some(
+    ({ kind, name, required, result }) =>
+      required &&
+      ["invariant", "property", "temporal"].includes(kind) &&
+      name !== failed &&
+      result.status === "unchecked",
+  );
+  if (failed === null || !isOpen) return "";
+  return `To answer the other checks: ${command === "explore" ? "use talus check with" : "add"} --keep-going`;
 }
 
 /** Whether a search stopped at an undefined value in Next, which `--undefined skip` would pass over. */

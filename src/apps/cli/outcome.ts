@@ -12,7 +12,7 @@ import {
   verdictsText,
 } from "../../report/index.ts";
 import { directoryOf } from "../../base/path.ts";
-import { renderDiagnostics, hasErrors } from "../../core/diagnostic/index.ts";
+import { type Diagnostic, renderDiagnostics, hasErrors } from "../../core/diagnostic/index.ts";
 import { inLanguageOf } from "../../core/trace/quint-notation.ts";
 import { nextCommand } from "./next-command.ts";
 import type { RunOrder } from "./run-order.ts";
@@ -29,6 +29,8 @@ export interface Outcome {
   readonly sections: readonly Section[];
   /** The result of each check, which a quiet `text` leaves out. */
   readonly obligations?: Checked["obligations"];
+  /** The warnings about premises that are never true, which an editor marks. */
+  readonly vacuous?: readonly Diagnostic[];
   /** The beginning of `text` that can be shown before the run ends: a counterexample, its explanation, or the headline
    *  of a proof. */
   readonly early?: string | undefined;
@@ -72,6 +74,7 @@ export function outcomeOf(answer: Answer, order: RunOrder, now: number): Outcome
     text: textOf(sections),
     sections,
     obligations: answer.kind === "checked" && answer.details.mutation === undefined ? answer.obligations : undefined,
+    vacuous: warnings.filter(({ code }) => code === "W612"),
     early: answer.command === "explain" ? settledText(sections) : earlyText(answer, order),
     json: toJson(settings.json ? timed : withoutStates(timed)),
     files: directory === null ? [] : [...files(), ...(settings.html ? resultPageFiles(answer) : [])],

@@ -38,7 +38,11 @@ export function answerEditor(connection: Connection, client: InitializeParams, s
   });
   trackDocuments(connection, workspace, findings);
   answerNames(connection, workspace, textDocument);
-  const runs = runCommands(connection, workspace, settings, { showsAnswers, refresh });
+  const runs = runCommands(connection, workspace, settings, {
+    showsAnswers,
+    refresh,
+    mark: (path, current) => findings.ran(path, current),
+  });
   answerDocuments(connection, workspace, runs, textDocument);
 }
 

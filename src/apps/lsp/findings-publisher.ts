@@ -20,6 +20,8 @@ export class FindingsPublisher {
   readonly #found = new Map<string, ReadonlyMap<string, readonly LspDiagnostic[]>>();
   /** For each open file, the files that its analysis loaded. */
   readonly #dependencies = new Map<string, ReadonlySet<string>>();
+  /** For each file that was run, returns the diagnostics of those runs whose texts are unchanged. */
+  readonly #ofRuns = new Map<string, () => readonly Diagnostic[]>();
   readonly #publishedFiles = new Set<string>();
   /** The files to analyse. Every change replaces the array, which is how `#awaitPendingEdits` notices one. */
   #queue: readonly string[] = [];
@@ -44,6 +46,12 @@ export class FindingsPublisher {
   /** Called when files are opened, created or removed. Queues all open files, since a missing module may exist now. */
   changedAll(first: readonly string[] = []): void {
     this.#enqueue([...first, ...this.#workspace.open]);
+  }
+
+  /** Called after a run on a file. */
+  ran(path: string, current: () => readonly Diagnostic[]): void {
+    this.#ofRuns.set(path, current);
+    if (this.#found.has(path)) this.#enqueue([path]);
   }
 
   /** Called when a file is closed. Withdraws the diagnostics that came from its analysis. */
@@ -107,7 +115,7 @@ export class FindingsPublisher {
   #analyse(path: string): void {
     const { diagnostics, sources } = this.#workspace.snapshot.findings(path);
     const found = new Map<string, LspDiagnostic[]>([[path, []]]);
-    for (const diagnostic of diagnostics) {
+    for (const diagnostic of [...diagnostics, ...(this.#ofRuns.get(path)?.() ?? [])]) {
       // E204 says that module and file have different names, but an untitled buffer has no name yet
       if (diagnostic.code === "E204" && !isFile(path)) continue;
       // a diagnostic in a library module such as <Functions>, or without a location, is shown in the analysed file

@@ -32,6 +32,7 @@ export interface RunAnswer {
 /** An answer with a short summary for the code lens, such as "violated after 3 steps". */
 export interface ClaimResult extends RunAnswer {
   readonly brief: string;
+  readonly vacuous?: Outcome["vacuous"];
 }
 
 /** The invariant or property that a request names, as resolved in the workspace. */
@@ -88,7 +89,7 @@ function resultWithoutRun(verdict: string, headline: string): ClaimResult {
   return { verdict, headline, text: headline, page: null, brief: verdict };
 }
 
-function answerOf({ json, text, messages, files }: Outcome): ClaimResult {
+function answerOf({ json, text, messages, files, vacuous }: Outcome): ClaimResult {
   const plain = terminalText(text, false).trim();
   const findings = terminalText(messages, false).trim();
   const [first = ""] = (json.verdict === "error" ? findings : plain).split("\n");
@@ -98,6 +99,7 @@ function answerOf({ json, text, messages, files }: Outcome): ClaimResult {
     text: [findings, plain].filter((part) => part !== "").join("\n\n"),
     page: files.find((file) => /(?<!_Result)\.html$/.test(file.name))?.text ?? null,
     brief: summaryOf(json),
+    vacuous,
   };
 }
 

@@ -10,6 +10,7 @@ import { toldProgress } from "../cli/progress.ts";
 import type { Settings } from "../cli/settings.ts";
 import { editorCommands, type ClaimResult, runClaim, type RunAnswer, type RunRequest } from "./run-claim.ts";
 import { isFile, pathOf, type Workspace } from "./workspace.ts";
+import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import type { Reporter } from "../../api/options.ts";
 
 /** Provides the commands that code lenses offer for a claim. */
@@ -36,10 +37,13 @@ export interface EditorAbilities {
   readonly showsAnswers: boolean;
   /** Asks the editor to request the code lenses again. */
   readonly refresh: () => void;
+  /** Marks the premises that the runs on a file have found never true. */
+  readonly mark: (path: string, current: () => readonly Diagnostic[]) => void;
 }
 
 /** The last result for a claim, and the source texts for which it was computed. */
 interface CachedResult {
+  readonly path: string;
   readonly result: ClaimResult;
   readonly texts: ReadonlyMap<string, string>;
 }
@@ -53,6 +57,8 @@ export function runCommands(
 ): RunCommands {
   const answers = new Map<string, CachedResult>();
   const keyOf = (uri: string, name: string | null): string => JSON.stringify([uri, name]);
+  const isCurrent = ({ path, texts }: CachedResult): boolean =>
+    haveSameTexts(texts, workspace.snapshot.modelTexts(path));
   connection.onExecuteCommand(async ({ command, arguments: [request] = [] }, token): Promise<RunAnswer | null> => {
     if (command !== "talus.run" || !isRequest(request)) return null;
     const { uri, name } = request;
@@ -66,7 +72,12 @@ export function runCommands(
     const result = await withProgress(connection, request, token, (reporter, signal) =>
       runClaim(request, { path: spec, isProperty, configured }, settings, buffers, reporter, signal),
     );
-    answers.set(keyOf(uri, name), { result, texts });
+    answers.set(keyOf(uri, name), { path, result: withPath(result, spec, path), texts });
+    editor.mark(path, () =>
+      [...answers.values()].flatMap((known) =>
+        known.path === path && isCurrent(known) ? (known.result.vacuous ?? []) : [],
+      ),
+    );
     const { verdict, headline, brief, text, page } = result;
     void connection.sendNotification("talus/verdict", { uri, name, verdict, headline, brief });
     if (!editor.showsAnswers)
@@ -77,10 +88,10 @@ export function runCommands(
   return {
     offered(uri, name, kind) {
       const known = answers.get(keyOf(uri, name));
-      const isCurrent = known !== undefined && haveSameTexts(known.texts, workspace.snapshot.modelTexts(pathOf(uri)));
       // the first lens also shows the last result, unless that is stale
       return offersOf[kind].map((command, i) => ({
-        title: i === 0 && isCurrent ? `${known.result.brief} · ${command} again` : command,
+        title:
+          i === 0 && known !== undefined && isCurrent(known) ? `${known.result.brief} · ${command} again` : command,
         command,
       }));
     },
@@ -99,6 +110,13 @@ function filesToRun(
   if (module === undefined) return { spec: path, buffers: texts };
   const spec = `${module}.tla`;
   return { spec, buffers: { ...texts, [spec]: texts[path] } };
+}
+
+/** Moves the warnings about an untitled buffer, which has run as the file `spec`, back to the buffer. */
+function withPath(result: ClaimResult, spec: string, file: string): ClaimResult {
+  const moved = (one: Diagnostic): Diagnostic =>
+    one.span.file === spec ? { ...one, span: { ...one.span, file } } : one;
+  return { ...result, vacuous: result.vacuous?.map(moved) };
 }
 
 /** Runs with a progress bar, if the editor has one. The bar's button and a cancelled request both end the run. */

@@ -115,6 +115,7 @@ async function search(model: Model, run: Run): Promise<Sampled> {
     ...(flags.has("continue") ? { continue: true, maxErrors: Infinity } : {}),
     workers: dump === null ? workers : 1, // the dump repeats the order of one thread
     depthFirst: isDepthFirst,
+    findVacuous: false,
     seed: run.seed,
     onInitialStates: (count) => run.print(initialMessage(count)),
   });

@@ -9,6 +9,12 @@ import { readsLevel } from "./is-resumable.ts";
 import { mix } from "./mix.ts";
 import type { Path } from "./path.ts";
 
+/** Selects the properties that are evaluated. With `onFailure`, one that is false or undefined does not end the walk. */
+export interface Watch {
+  readonly isOpen: (check: Check) => boolean;
+  readonly onFailure?: (check: Check, path: Path, isFalse: boolean) => void;
+}
+
 /** Evaluates the constraints and properties on the last step of a path, in the order of `Expander`. Precondition: the
  *  prefix has passed, so a state predicate is skipped if none of its variables has changed. */
 export class StepChecker {
@@ -16,6 +22,7 @@ export class StepChecker {
    *  the property was true and false, rounded to powers of two like AFL's hit counts. A new signature often means that
    *  one more premise of the property holds. */
   signatures: (readonly [property: number, hash: number])[] = [];
+  watch: Watch | undefined;
   readonly #tools: SearchTools;
   readonly #evaluator: Evaluator;
   /** The constraints, then the properties. `reads` lists a check's variables, or is null if it can never be skipped. */
@@ -40,21 +47,24 @@ export class StepChecker {
   }
 
   /** Returns the first error, or else whether the step is within the constraints. */
-  check({ state, prefix, depth }: Path): Wrong | boolean {
+  check(path: Path): Wrong | boolean {
+    const { state, prefix, depth } = path;
     let isWithin = true;
     this.signatures = [];
     for (let i = 0; i < this.#checks.length; i++) {
       const { check, reads } = this.#checks[i];
       if (check.about === (prefix === null ? "step" : "initial state")) continue;
-      if (check.role === "restriction" && !isWithin) continue;
+      if (check.role === "restriction" ? !isWithin : this.watch?.isOpen(check) === false) continue;
       if (prefix !== null && reads?.every((v) => state[v] === prefix.state[v])) continue;
       spend(ticks.state + state.length);
       const isStep = prefix !== null && check.about === "step";
       this.#tools.facts.level = isStep ? depth : depth + 1;
       const truth = truthOf(this.#evaluator, check, isStep ? prefix.state : state, isStep ? state : null);
       const signature = this.#takeSignature();
-      if (typeof truth !== "boolean") return { kind: "evaluation-error", check };
-      if (check.role === "restriction") isWithin = truth;
+      if (truth !== true && check.role === "required" && this.watch?.onFailure !== undefined)
+        this.watch.onFailure(check, path, truth === false);
+      else if (typeof truth !== "boolean") return { kind: "evaluation-error", check };
+      else if (check.role === "restriction") isWithin = truth;
       else if (truth) this.signatures.push([i, signature]);
       else return { kind: "violated", check };
     }

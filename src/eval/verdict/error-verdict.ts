@@ -15,7 +15,7 @@ export function errorVerdict(
   diagnostic: Diagnostic,
   trace: Trace,
 ): Extract<Verdict, { readonly kind: "evaluation-error" | "assert" | "unknown" }> {
-  if (isAssertion({ diagnostic })) return { kind: "assert", diagnostic, trace };
+  if (isAssertion({ diagnostic })) return { kind: "assert", diagnostic, trace, ...(check && { check: check.name }) };
   const searchedDepth = trace.states.length - 2; // the steps before the one that ends the trace
   const atLimit = limitVerdict(diagnostic, searchedDepth);
   if (atLimit !== null) return atLimit;

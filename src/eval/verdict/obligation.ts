@@ -68,3 +68,11 @@ export function distinctObligations(list: readonly Obligation[]): readonly Oblig
 export function unmet(obligations: readonly Obligation[] = []): readonly Obligation[] {
   return obligations.filter(({ required, result }) => required && !("within" in result));
 }
+
+/** Returns the depth up to which all these obligations hold: `Infinity` if they are proved, and -1 if there are none. */
+export function leastDepth(obligations: readonly Pick<Obligation, "result">[]): number {
+  const depths = obligations.map(({ result }) =>
+    result.status === "proved" ? Infinity : result.status === "holds" ? result.depth : -1,
+  );
+  return depths.length === 0 ? -1 : Math.min(...depths);
+}

@@ -71,7 +71,8 @@ export type Finding =
     }
   | { readonly kind: "deadlock"; readonly trace: Trace }
   | { readonly kind: "assumption"; readonly name: string; readonly diagnostic: Diagnostic }
-  | { readonly kind: "assert"; readonly diagnostic: Diagnostic; readonly trace: Trace }
+  /** `check`: the invariant or property that has evaluated the Assert, if one has. */
+  | { readonly kind: "assert"; readonly diagnostic: Diagnostic; readonly trace: Trace; readonly check?: string }
   | {
       readonly kind: "evaluation-error";
       readonly in: "next" | "invariant" | "property";
@@ -150,3 +151,7 @@ export interface Restriction {
   readonly kind: "CONSTRAINT" | "ACTION_CONSTRAINT" | "VIEW";
   readonly name: string;
 }
+
+/** Returns the name of the check that an error is about; null for an error in Init or Next. */
+export const failedCheck = (error: Counterexample): string | null =>
+  error.kind === "deadlock" ? "no deadlock" : error.kind === "assert" ? (error.check ?? null) : error.property;

@@ -30,12 +30,13 @@ import { witnessSections } from "./witnesses-text.ts";
 import { learnedText } from "./learned-text.ts";
 import { mutationText } from "./mutation-text.ts";
 import { essential, plain, type Section, textOf, titled, withLead } from "./section.ts";
+import { goalsText } from "./goals-text.ts";
 
 /** Selects the parts of an answer that are shown. */
 export interface TextOptions extends Style {
   /** Show only the essentials. */
   readonly brief?: boolean;
-  /** Show how often each action was taken. */
+  /** Show how often `explore` took each action; for other commands, list `details.goals`. */
   readonly coverage?: boolean;
   /** Print an explanation as a Markdown record with this date. */
   readonly markdown?: { readonly date: Date };
@@ -109,8 +110,9 @@ function checkedSections(answer: Checked, options: TextOptions): readonly Sectio
   const isListed = options.brief !== true && options.markdown === undefined;
   const checks = isListed ? obligationsText(answer.obligations ?? []) : "";
   const main = [...mainSections(answer, options), ...witnessSections(answer, options)];
-  if (details.hasKeptGoing !== true) return [...main, plain(checks), plain(profile)];
-  return [essential(`${obligationsTable(answer.obligations ?? [])}\n`), ...main, plain(profile)];
+  const goals = options.coverage === true && answer.command !== "explore" ? goalsText(answer, options) : "";
+  if (details.hasKeptGoing !== true) return [...main, plain(checks), plain(goals + profile)];
+  return [essential(`${obligationsTable(answer.obligations ?? [])}\n`), ...main, plain(goals + profile)];
 }
 
 /** Returns the verdict and its evidence. The details that an answer has determine the form. */

@@ -94,6 +94,21 @@ test("a code lens checks an invariant and remembers the verdict until the text c
   expect(await lenses()).toContain("8 check");
 });
 
+test("a run marks a premise that is never true, until the text changes", async () => {
+  const text = count.replace("n < 3", "n > 77 => n < 3");
+  const editor = await Editor.start({ "Count.tla": text, "Count.cfg": "INIT Init\nNEXT Next\nCONSTANT Most = 5\n" });
+  await editor.open("Count.tla", text);
+  await editor.connection.sendRequest(ExecuteCommandRequest.type, {
+    command: "talus.run",
+    arguments: [{ command: "check", uri: editor.uri("Count.tla"), name: "Small" }],
+  });
+  expect(await editor.diagnosticsOf("Count.tla", (lines) => lines.length > 0)).toEqual([
+    expect.stringContaining("W612"),
+  ]);
+  await editor.change("Count.tla", text.replace("77", "1"));
+  expect(await editor.diagnosticsOf("Count.tla", (lines) => lines.length === 0)).toEqual([]);
+});
+
 test("a check of the whole configuration can be cancelled", async () => {
   const endless = count.replace("n < Most", "TRUE");
   const editor = await Editor.start({ "Count.tla": count, "Count.cfg": "INIT Init\nNEXT Next\nCONSTANT Most = 5\n" });

@@ -26,9 +26,9 @@ export const outputOptions = {
   },
   coverage: {
     value: null,
-    text: "print the number of generated and distinct states per action",
-    commands: ["explore"],
-    read: () => ({ coverage: true }),
+    text: "list every premise and action with the depth at which it was seen; explore counts the states per action",
+    commands: ["check", "prove", "explore"],
+    read: () => ({ coverage: true, options: { coverage: true } }),
   },
   profile: {
     value: null,

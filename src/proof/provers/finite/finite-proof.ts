@@ -11,7 +11,6 @@ import type { State } from "../../../search/expander.ts";
 import type { Term } from "../../../solver/term/term-table.ts";
 import { checkBounded } from "../../../engines/bmc/check-bounded.ts";
 import type { Reporter, StepProgress } from "../../../eval/verdict/report.ts";
-import type { Untaken } from "../../../eval/verdict/untaken.ts";
 import { type Evidence, evidenceOf } from "../../../eval/verdict/evidence.ts";
 import { certificate } from "../../../certificate/invariant/certificate.ts";
 import type { Certificate } from "../../../certificate/invariant/certificate-module.ts";
@@ -22,7 +21,6 @@ import { hasOperators } from "../../../transforms/text/vocabulary.ts";
 import type { ProveOptions, ProofResult } from "../../task.ts";
 import { contentOf, inductionCertificate, nameableInvariants, type SharedContent } from "./proof-certificate.ts";
 import { proofMachine } from "../../../transforms/finite-domains/proof-machine.ts";
-import { untakenActions } from "../../../engines/ic3/untaken-actions.ts";
 import { withPredicates, type WithPredicates } from "../../../transforms/predicates/with-predicates.ts";
 import { findMixture } from "../../../certificate/invariant/writable.ts";
 import { integerGroups } from "../../../transforms/symmetry/integer-groups.ts";
@@ -248,10 +246,7 @@ export class FiniteProof {
     this.seconds += stats.solverSeconds;
     const { crossCheckedActions } = stats;
     const counts = { clauses: cert.clauses, ...(crossCheckedActions === undefined ? {} : { crossCheckedActions }) };
-    if (proved) {
-      const untaken = await this.#untaken(system);
-      return { ...reportOf(this.given, cert, checked, this.seconds, untaken), ...this.#effort(counts) };
-    }
+    if (proved) return { ...reportOf(this.given, cert, checked, this.seconds), ...this.#effort(counts) };
     const failed = obligations.find((o) => o.answer === "fails");
     if (failed === undefined) {
       if (this.options.budget.spent() !== null) return { ...this.stopped(), details: { certificate: cert } };
@@ -263,13 +258,6 @@ export class FiniteProof {
     this.reporter.note(`The certificate was rejected: ${what} fails.`);
     this.#refused = `${what} fails\n${cert.text}`;
     return null;
-  }
-
-  /** Actions that the proof speaks of and no behaviour takes. */
-  #untaken(system: TransitionSystem): Promise<readonly Untaken[]> {
-    const most = Math.max(tuning.vacuity.min, this.#clocks.worked() * tuning.vacuity.share);
-    this.step(0, "checking action coverage");
-    return untakenActions(this.problem, system, most, () => this.isOver());
   }
 
   /** IC3 says that something bad is near: bounded search finds a shortest behaviour and has it replayed. */

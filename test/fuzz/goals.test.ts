@@ -1,0 +1,64 @@
+// Differential test of premises and actions against a plain enumeration of a random graph.
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { actionGoals, GoalTable, premisesOf, searchGoals } from "../../src/analysis/goals/index.ts";
+import { check } from "../../src/api/check.ts";
+import { decideGoals } from "../../src/api/goals/decide-goals.ts";
+import { Budget } from "../../src/runtime/index.ts";
+import { isLong } from "../long-checks.ts";
+import { modelOfLines } from "../soundness/model-of-lines.ts";
+import { mostlyDecided } from "./mostly-decided.ts";
+
+const node = fc.nat(4);
+const edge = fc.tuple(node, node);
+const inputs = fc.record({
+  edges: fc.array(edge, { minLength: 4, maxLength: 8 }),
+  state: node,
+  change: edge,
+  outside: fc.integer({ min: 1, max: 8 }),
+  cutStep: fc.option(edge, { freq: 2 }),
+  // the explicit search would decide every goal of so small a graph, so the engines get them alone
+  engine: fc.constantFrom(null, "explore", "diagrams", "proof", "bounded"),
+});
+
+const step = ([from, to]) => `(x = ${from} /\\ x' = ${to})`;
+
+test("each premise and each action gets the answer of an enumeration", () =>
+  mostlyDecided(inputs, isLong ? 400 : 12, async ({ edges, state, change, outside, cutStep, engine }) => {
+    const depths = new Map([[0, 0]]);
+    for (const [from, depth] of depths)
+      for (const one of edges)
+        if (one[0] === from && one[1] !== outside && `${one}` !== `${cutStep}` && !depths.has(one[1]))
+          depths.set(one[1], depth + 1);
+    const firstOf = (steps) => Math.min(...steps.map(([from]) => (depths.get(from) ?? Infinity) + 1));
+    const expected = [
+      state === 0 ? 0 : firstOf(edges.filter(([, to]) => to === state)),
+      firstOf(edges.filter((one) => `${one}` === `${change}` && one[0] !== one[1])),
+      depths.get(state) ?? Infinity,
+      ...edges.map((one) => firstOf([one])),
+    ];
+    const lines = [
+      "VARIABLE x",
+      "Init == x = 0",
+      ...edges.map((one, i) => `A${i} == ${step(one)}`),
+      `Next == ${edges.map((_, i) => `A${i}`).join(" \\/ ")}`,
+      `Inv == x = ${state} => x >= 0  Steps == [][${step(change)} => x >= 0]_x  Live == x = ${state} ~> x >= 0`,
+      `Inside == x # ${outside}  Allowed == ~${step(cutStep ?? [9, 9])}`,
+    ];
+    const constraints = `${outside > 4 ? "" : "CONSTRAINT Inside"} ${cutStep ? "ACTION_CONSTRAINT Allowed" : ""}`;
+    const config = `INIT Init NEXT Next CHECK_DEADLOCK FALSE INVARIANT Inv PROPERTIES Steps Live ${constraints}`;
+    const options = { engines: [engine ?? "explore"], workers: 1, findVacuous: false };
+    const answer = await check(modelOfLines(lines, config), options);
+    const goals = [...premisesOf(answer.problem), ...actionGoals(answer.problem)];
+    const table = new GoalTable(answer.problem, goals);
+    const limits = { budget: new Budget(), workSeconds: 10, length: Infinity };
+    await (engine === null ? searchGoals(table, limits) : decideGoals(table, answer, {}, limits));
+    const results = goals.map((goal) => table.resultOf(goal));
+    expect(results).toHaveLength(expected.length);
+    for (const [i, { status, depth }] of results.entries()) {
+      if (status === "reached")
+        expect([i, depth >= expected[i], table.traceOf(goals[i]).states.length]).toEqual([i, true, depth + 1]);
+      else expect([i, status === "unreachable" ? expected[i] === Infinity : depth < expected[i]]).toEqual([i, true]);
+    }
+    return results.every(({ status, depth }) => status !== "not reached" || depth > 5);
+  }));
