@@ -27,6 +27,7 @@ export const benchmarks = {
   mutate: { about: "speed of mutation testing, and agreement of the engines", library: true },
   logs: { about: "trace validation against TLC, and its memory" },
   warnings: { about: "warnings about comparisons that are never true: typos found, false alarms, cost" },
+  goals: { about: "premises of the given models: warnings, open ones, and their share of the time" },
   lsp: { about: "latency of the language server", files: ["lsp/main.js"] },
   sat: { about: "the SAT solver against native ones", files: ["sat/compare.ts", "sat/solve.ts"] },
   long: { about: "the long checks: fresh seeds, the corpus, live TLC and Windows under Wine" },

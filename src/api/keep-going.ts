@@ -10,13 +10,15 @@ import { answerOf } from "../portfolio/obligations/answer-of.ts";
 import { compareResults } from "../portfolio/rank.ts";
 import { deadlineIn } from "../runtime/clock.ts";
 import type { Options } from "./options.ts";
+import { readsDeadlockFlag } from "../search/hidden-input.ts";
+import { withOtherChecks } from "./with-other-checks.ts";
 
 export type Command = (model: Model, options: Options) => Promise<Checked>;
 
 /**
  * Runs a command until each check of the model is answered, or an error that belongs to no check ends it. Each round
  * poses a model that has only the open checks, so no proof can assume a violated one. Precondition for another round:
- * the failed checks set no register, which the others could read.
+ * the spec cannot notice, by a register or by `TLCGet("config")`, that the failed checks are gone.
  */
 export async function keepGoing(model: Model, options: Options, command: Command): Promise<Checked> {
   const { timeoutSeconds, onDraft } = options;
@@ -53,6 +55,7 @@ function withoutFailed(model: Model, answer: Checked): Model | null {
   if (problem === null || failed.includes(null) || !obligations.some(isOpen)) return null;
   const dropped = [...problem.checks, ...problem.liveness].filter(({ name }) => failed.includes(name));
   if (dropped.some(({ expr }) => writesRegister(problem.program, expr))) return null;
+  if (failed.includes("no deadlock") && readsDeadlockFlag(problem)) return null;
   const [invariants, properties] = [
     request.invariants ?? config?.invariants.map(({ text }) => text) ?? [],
     request.properties ?? config?.properties.map(({ text }) => text) ?? [],
@@ -61,7 +64,8 @@ function withoutFailed(model: Model, answer: Checked): Model | null {
   const kept = (names: readonly string[]): readonly string[] =>
     names.filter((name) => !failed.includes(name) && obligations.some((one) => one.required && one.name === name));
   const deadlock = failed.includes("no deadlock") ? false : request.deadlock;
-  return { ...model, request: { ...request, invariants: kept(invariants), properties: kept(properties), deadlock } };
+  const checks = { invariants: kept(invariants), properties: kept(properties), deadlock };
+  return { ...model, request: withOtherChecks(request, answer, checks) };
 }
 
 /** Returns the answer of the round with the leading error, with the errors of all rounds and each check's last result. */

@@ -11,7 +11,7 @@ import { unknownIn } from "../eval/verdict/conclude.ts";
 import { reachedGoals } from "../eval/verdict/coverage.ts";
 import { errorIn, isPastAssumptions, refutedIn } from "../eval/verdict/evidence.ts";
 import { leastDepth } from "../eval/verdict/obligation.ts";
-import { type Finding, isCounterexample, unknownVerdict } from "../eval/verdict/verdict.ts";
+import { type Finding, failedCheck, isCounterexample, unknownVerdict } from "../eval/verdict/verdict.ts";
 import { configDiagnostic } from "../frontend/config/catalogue.ts";
 import { type Model, pose, resolve } from "../frontend/model/index.ts";
 import { givenFor, including, readModel } from "../frontend/model/read-model.ts";
@@ -24,14 +24,17 @@ import type { Options } from "./options.ts";
 import { textsOf } from "./with-both-texts.ts";
 import { hidingConstraints, predicateGoal } from "../analysis/goals/index.ts";
 import { concludeGoals } from "./goals/conclude-goals.ts";
+import { readsDeadlockFlag } from "../search/hidden-input.ts";
+import { withOtherChecks } from "./with-other-checks.ts";
+import { orBugReport } from "./goals/or-bug-report.ts";
 
-/** A goal of the user, and the checks that hold if it is unreachable. */
+/** A goal of the user, and the check that holds if it is unreachable. */
 interface Goal {
   readonly name: string;
   readonly about: Witness["about"];
-  readonly invariant: string;
-  /** A predicate on the initial states, if the invariant is about steps but the goal about states. */
-  readonly initial?: string;
+  readonly negation: string;
+  /** The negation is a PROPERTY, and not an invariant. */
+  readonly isProperty?: boolean;
 }
 
 /** Runs a command with half of the time, and again for the `witnesses` of the options. After an error, that takes
@@ -60,16 +63,19 @@ export async function withWitnesses(
   const error = errorIn(main);
   const mayGoOn = error === undefined || (options.keepGoing === true && isPastAssumptions(error));
   if (main.problem === null || !mayGoOn || options.signal?.aborted === true) return unsearched;
-  const obstacle = otherText === undefined ? obstacleIn(main.problem) : "the PlusCal translation may be out of date";
+  const obstacle =
+    otherText === undefined
+      ? (obstacleIn(main.problem) ?? effectIn(scope, witnesses))
+      : "the PlusCal translation may be out of date";
   if (obstacle !== undefined) return withResults(main, goals, undefined, obstacle);
   onDraft?.(unsearched, left());
   options.onNote?.("Searching for witnesses.");
   const checks = {
-    invariants: goals.map(({ invariant }) => invariant),
-    properties: goals.flatMap(({ initial }) => initial ?? []),
+    invariants: goals.filter(({ isProperty }) => !isProperty).map(({ negation }) => negation),
+    properties: goals.filter(({ isProperty }) => isProperty).map(({ negation }) => negation),
   };
-  const negated = readModel({ ...text.request, ...checks, deadlock: false, onlyBehaviours: true }, model.host);
-  const searched = await command(negated, {
+  const request = withOtherChecks(text.request, main, { ...checks, deadlock: false, onlyBehaviours: true });
+  const searched = await command(readModel(request, model.host), {
     ...options,
     ...{ view: undefined, explain: undefined, profile: undefined, elsewhere: undefined },
     ...{ onNote: undefined, onFound: undefined, findVacuous: false, keepGoing: true },
@@ -79,7 +85,9 @@ export async function withWitnesses(
   });
   const answer = withResults(main, goals, searched, unknownIn(searched)?.detail);
   const missed = goals.filter((goal) => witnessOf(goal, searched).status !== "reached");
-  const hiding = await constraintWarnings(scope, missed, new Budget(options, deadline));
+  if (missed.length === 0) return answer;
+  onDraft?.(answer, left());
+  const hiding = await orBugReport(() => constraintWarnings(scope, missed, new Budget(options, deadline)));
   return { ...answer, warnings: [...answer.warnings, ...hiding] };
 }
 
@@ -90,7 +98,7 @@ async function constraintWarnings(
   budget: Budget,
 ): Promise<readonly Diagnostic[]> {
   const { lowered } = scope;
-  const problem = goals.length === 0 ? null : pose(scope).problem;
+  const { problem } = pose(scope);
   if (problem === null || lowered === null) return [];
   const predicates = goals.flatMap(({ name, about }) => {
     const { expr } = resolve(lowered, "witness", name);
@@ -106,8 +114,16 @@ function obstacleIn(problem: Problem): string | undefined {
   const { program, checks, liveness, view } = problem;
   if (checksOf(problem, "restriction").some(({ expr }) => isUnrepeatable(program, expr)))
     return "a constraint depends on the search, or changes it";
+  if (problem.checkDeadlock && readsDeadlockFlag(problem)) return "the spec reads whether deadlock is checked";
   const dropped = [...checks, ...liveness, ...(view === null ? [] : [view])];
   return dropped.some(({ expr }) => writesRegister(program, expr)) ? "a check calls TLCSet" : undefined;
+}
+
+function effectIn({ lowered }: Model, witnesses: readonly string[]): string | undefined {
+  const bodies = witnesses.flatMap((name) => lowered?.find(name)?.body ?? []);
+  return lowered !== null && bodies.some((e) => writesRegister(lowered.program, e))
+    ? "a witness calls TLCSet"
+    : undefined;
 }
 
 function witnessErrors({ lowered, diagnostics }: Model, witnesses: readonly string[]): readonly Diagnostic[] {
@@ -129,21 +145,22 @@ function goalOf({ lowered, config }: Model, name: string): Goal {
   const never = (conditions: readonly string[], suffix = ""): string =>
     `~(${conditions.map((condition) => `${condition} /\\ `).join("")}(\n${name}\n)${suffix})`;
   const onStep = [...states.map((constraint) => `${constraint}'`), ...steps];
-  if (lowered?.find(name)?.level === 2) return { name, about: "step", invariant: never(onStep) };
-  if (steps.length === 0) return { name, about: "state", invariant: never(states) };
-  return { name, about: "state", invariant: never(onStep, "'"), initial: never(states) };
+  if (lowered?.find(name)?.level === 2) return { name, about: "step", negation: never(onStep) };
+  if (steps.length === 0) return { name, about: "state", negation: never(states) };
+  const variables = lowered?.program.variables.map((variable) => variable.name).join(", ");
+  const negation = `${never(states)} /\\ [][${never(onStep, "'")}]_<<${variables}>>`;
+  return { name, about: "state", negation, isProperty: true };
 }
 
-function witnessOf({ name, about, invariant, initial }: Goal, searched?: Checked): Witness {
-  const isOwn = (check: string | null): boolean => check === invariant || check === initial;
+function witnessOf({ name, about, negation }: Goal, searched?: Checked): Witness {
   const [found] = [...(searched?.findings ?? []), ...(searched?.details.furtherErrors ?? [])]
     .filter((one) => one.kind === "violated")
-    .filter(({ property }) => isOwn(property))
+    .filter(({ property }) => property === negation)
     .sort((a, b) => a.trace.states.length - b.trace.states.length);
   if (found !== undefined) return { name, about, status: "reached", trace: found.trace };
-  const own = (searched?.obligations ?? []).filter((one) => isOwn(one.name));
+  const own = (searched?.obligations ?? []).filter((one) => one.name === negation);
   const within = [...new Set(own.flatMap(({ result }) => ("within" in result ? result.within : [])))];
-  const depth = own.length === (initial === undefined ? 1 : 2) ? leastDepth(own) : -1;
+  const depth = leastDepth(own);
   return depth === Infinity
     ? { name, about, status: "unreachable", within }
     : { name, about, status: "not reached", depth, within };
@@ -156,9 +173,8 @@ function withResults(main: Checked, goals: readonly Goal[], searched?: Checked, 
   const faults = [...(searched?.findings ?? []), ...(searched?.details.furtherErrors ?? [])]
     .filter(({ kind }) => kind !== "violated" && kind !== "unknown")
     .flatMap((fault): readonly Finding[] => {
-      const goal = goals.find(
-        (one) => "property" in fault && [one.invariant, one.initial].includes(fault.property ?? ""),
-      );
+      const goal = goals.find(({ negation }) => isCounterexample(fault) && failedCheck(fault) === negation);
+      if (goal !== undefined && fault.kind === "assert") return [{ ...fault, check: goal.name }];
       if (goal !== undefined && isCounterexample(fault) && "property" in fault)
         return [{ ...fault, property: goal.name }];
       return errorIn(main) === undefined ? [fault] : []; // an error of the spec may be the one that is known

@@ -122,7 +122,7 @@ export interface PlainOptions {
   readonly seed?: number;
   /** Test each symbolic "no error" against a sample of real behaviours; a disagreement throws. Default true. */
   readonly crossCheck?: boolean;
-  /** Warn if the check is vacuous. False also leaves _POSSIBLE without traces, and as TLC decides it. Default true. */
+  /** Warn if the check is vacuous. Default true. */
   readonly findVacuous?: boolean;
   /**
    * The treatment of undefined values such as `f[x]` outside the domain. "error": the run ends, as in TLC. "skip": an
@@ -195,6 +195,8 @@ export interface PlainOptions {
 
   // Internal options
 
+  /** Set by `talus tlc`: no goals are searched, so _POSSIBLE is about the states that the search has seen. */
+  readonly answersAsTlc?: boolean;
   /** Set by `talus apalache`, where values are typed: an undefined condition or integer may be any. Default false. */
   readonly choosesUndefined?: boolean;
   /** Set by `talus apalache`: the number of symbolic runs of the bounded search, each with a random action per step. */

@@ -124,3 +124,18 @@ function limitsLevel(program: Program, { role, expr }: Check): boolean {
     levelOf(program, limit) === 0
   );
 }
+
+/** Whether the behaviours or the checks may change with CHECK_DEADLOCK, which `TLCGet("config")` shows. */
+export function readsDeadlockFlag(problem: Problem): boolean {
+  const all = [...searchedExpressions(problem), ...problem.fairness, ...problem.liveness.map(({ expr }) => expr)];
+  return all.some((e) => mayReadDeadlockFlag(problem.program, e));
+}
+
+const mayReadDeadlockFlag = mayHave(["config"], (e, program) => {
+  const isOtherField =
+    e.kind === "select" &&
+    effectOf(e.function) === "config" &&
+    e.argument.kind === "literal" &&
+    e.argument.value !== "deadlock";
+  return isOtherField ? [] : evaluatedParts(e, program);
+});

@@ -161,3 +161,33 @@ test("in a sweep, a violation leads before an unreachable goal", async () => {
   const options = { witnesses: ["x = 2"], ...only("explore") };
   expect(exitCodeOf(await sweep(model, [["N=1"], ["N=3"]], options, check))).toBe(12);
 });
+
+test.each([
+  [
+    "Spec was chosen for a temporal property",
+    ["Next == x = 0 /\\ x' = 1", "Spec == Init /\\ [][x < 3 /\\ x' = x + 1]_x", "Live == x = 5 /\\ <>(x = 9)"],
+    "PROPERTY Live CHECK_DEADLOCK FALSE",
+    ["violated", 3],
+  ],
+  [
+    "Next reads whether deadlock is checked",
+    ["Next == IF x = 0 THEN x' \\in {-1, 1} ELSE x \\in 1..2 /\\ TLCGet(\"config\").deadlock /\\ x' = x + 1"],
+    "INIT Init NEXT Next",
+    ["unchecked", "not reached"],
+  ],
+])("later searches keep the behaviours if %s", async (_, lines, config, expected) => {
+  const model = modelOfLines(["VARIABLE x", "Init == x = 0", "Small == x < 3", ...lines], `${config} INVARIANT Small`);
+  const answer = await check(model, { keepGoing: true, witnesses: ["x = 3"], ...only("explore") });
+  expect([statuses(answer).Small, ...outcomes(answer)]).toEqual(expected);
+});
+
+test("a witness that sets a register is not searched for", async () => {
+  const answer = await check(counter(stops), { witnesses: ["TLCSet(1, 1)"], ...only("explore") });
+  expect([exitCodeOf(answer), outcomes(answer)]).toEqual([20, ["not reached"]]);
+});
+
+test("a witness in an initial state is not evaluated on later steps", async () => {
+  const model = counter(`${stops} ACTION_CONSTRAINT Leap`);
+  const answer = await check(model, { witnesses: ["Partial"], ...only("explore") });
+  expect([exitCodeOf(answer), outcomes(answer)]).toEqual([0, [0]]);
+});

@@ -111,6 +111,7 @@ test.each([
   ["x = 4", "VIEW Parity", 0, 4],
   ["x = 9", "VIEW Parity", 10, "unreachable"],
   ["x = 3", "CONSTRAINT Low", 10, "unreachable"],
+  ["x = 3", "ACTION_CONSTRAINT Slow", 10, "unreachable"],
 ])("_POSSIBLE %s %s gets the answer of a witness", async (formula, config, code, outcome) => {
   for (const command of [explore, prove]) {
     const answer = await command(counter([`P == ${formula}`], `_POSSIBLE P ${config}`), { workers: 1 });
@@ -151,4 +152,10 @@ test("test generation covers an action beyond its limit of states", async () => 
   expect(answer).toMatchObject({
     report: { missing: [], cut: null, behaviours: [{ trace: { states: { length: 42 } } }] },
   });
+});
+
+test("an action that is taken only under a guard is not called dead", async () => {
+  const lines = ["VARIABLE x", "Init == x = 0", "At(n) == x = n /\\ x' = 0", "Next == At(7) \\/ (x < 1 /\\ At(0))"];
+  const { warnings } = await explore(modelOfLines(lines, "INIT Init NEXT Next"), { workers: 1 });
+  expect(warnings.map(({ code }) => code)).toEqual(["W310"]);
 });

@@ -5,7 +5,7 @@ import type { Trace } from "../../core/trace/trace.ts";
 import { isResumable } from "../../engines/simulation/is-resumable.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
 import { searchedExpressions } from "../../search/aspect.ts";
-import { hiddenInput } from "../../search/hidden-input.ts";
+import { hiddenInput, readsDeadlockFlag } from "../../search/hidden-input.ts";
 import { type Goal, type GoalResult, problemOfGoals } from "./goal.ts";
 
 interface Entry {
@@ -39,7 +39,8 @@ export class GoalTable {
       const alone = problemOfGoals(problem, checks);
       const isPure = !searchedExpressions(alone).some((e) => dependsOnSearch(problem.program, e));
       const isDecidable = isExact && goal.isPartial !== true && isPure && hiddenInput(alone) === null;
-      const entry = { checks, isSearchable: isResumable(alone), isDecidable, excluded: -1 };
+      const isSearchable = isResumable(alone) && !(problem.checkDeadlock && readsDeadlockFlag(alone));
+      const entry = { checks, isSearchable, isDecidable, excluded: -1 };
       this.#entries.set(goal, entry);
       this.#byName.set(name, entry);
     }

@@ -47,6 +47,12 @@ export function premisesOf(problem: Problem): readonly Premise[] {
 const under = (at: Position, frame: Frame): Position => ({ ...at, frames: [...at.frames, frame] });
 const unless = (at: Position, condition: Expr): Position => under(at, { kind: "unless", condition });
 
+/** Whether two frames bind one local, as nested calls of a higher-order operator do. `close` would confuse them. */
+function rebinds(frames: readonly Frame[]): boolean {
+  const ids = frames.flatMap((frame) => (frame.kind === "definitions" ? frame.definitions.map(({ id }) => id) : []));
+  return new Set(ids).size < ids.length;
+}
+
 class PremiseCollector {
   readonly premises: Premise[] = [];
   /** Counts the subformulas of one property, since unfolding definitions may take exponential time. */
@@ -84,7 +90,7 @@ class PremiseCollector {
         // the premises inside a library operator are not the user's
         if (e.kind === "apply" && this.#program.definitions[e.definition].span.file.startsWith("<")) return;
         const inner = unfold(this.#program, { expr: e, frames: at.frames });
-        if (inner !== null) this.visit(inner.expr, { ...at, frames: inner.frames });
+        if (inner !== null && !rebinds(inner.frames)) this.visit(inner.expr, { ...at, frames: inner.frames });
       }
     }
   }
@@ -98,7 +104,9 @@ class PremiseCollector {
     let position: Position = { ...at, guards: isTopLevel ? "conjunct" : "subformula" };
     for (const item of items) {
       this.visit(item, position);
-      if (!isConjunction) position = unless(position, at.isNegated ? call("~", item) : item);
+      // a conjunct that the property requires is true anyway
+      if (!isConjunction || at.guards === "subformula")
+        position = unless(position, kind === "and" ? call("~", item) : item);
     }
   }
 

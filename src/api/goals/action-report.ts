@@ -11,11 +11,13 @@ export function actionReport({ answer, problem, depth, listsAll }: GoalSubject):
   const counted = untakenBy(problem, search?.actions ?? [], 0);
   const lists = [counted, untaken, coverage?.untaken].filter((list) => list !== undefined);
   const stepsByKey = new Map(untakenByAll(lists).map((action) => [keyOf(action), action.steps ?? Infinity]));
-  const isOpen = (steps = Infinity): boolean => steps < depth;
-  const all = listsAll || [...stepsByKey.values()].some(isOpen) ? actionGoals(problem) : [];
+  const all = listsAll || stepsByKey.size > 0 ? actionGoals(problem) : [];
+  // the engines go by labels, and a step of such an action may have the label of the definition around it
+  for (const key of all.filter(({ isPartial }) => isPartial).map(keyOf))
+    if (stepsByKey.has(key)) stepsByKey.set(key, 0);
   const goals = all.filter((goal) => {
     const steps = stepsByKey.get(keyOf(goal));
-    return listsAll ? steps !== Infinity : isOpen(steps);
+    return listsAll ? steps !== Infinity : steps !== undefined && steps < depth;
   });
   const resultOf = (goal: Goal, table: GoalTable): GoalResult => {
     const own: GoalResult = goals.includes(goal) ? table.resultOf(goal) : { status: "not reached", depth: -1 };

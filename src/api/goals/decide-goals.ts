@@ -12,6 +12,7 @@ import { begin, defaultLength } from "../../portfolio/run/options.ts";
 import { type Budget, workwatch } from "../../runtime/index.ts";
 import type { Options } from "../options.ts";
 import { leastDepth } from "../../eval/verdict/obligation.ts";
+import { withOtherChecks } from "../with-other-checks.ts";
 
 /** A model whose checks are negated goals. `names` has the name of each check in it. */
 interface Query {
@@ -75,7 +76,8 @@ function engineOf(answer: Checked): EngineName {
 }
 
 /** A certificate is validated from its text, so a proof needs the checks as TLA+. Null if one cannot be printed. */
-function writtenQuery({ model, problem }: Checked, checks: readonly Check[]): Query | null {
+function writtenQuery(answer: Checked, checks: readonly Check[]): Query | null {
+  const { model, problem } = answer;
   const names = checks.flatMap(({ expr, about }) => {
     // the level of a written invariant says whether it is about steps
     if (problem === null || (about === "step") !== (levelOf(problem.program, expr) === 2)) return [];
@@ -86,6 +88,11 @@ function writtenQuery({ model, problem }: Checked, checks: readonly Check[]): Qu
   const [properties, invariants] = [true, false].map((isInitial) => [
     ...new Set(names.filter((_, i) => (checks[i].about === "initial state") === isInitial)),
   ]);
-  const request = { ...model.request, invariants, properties, deadlock: false, onlyBehaviours: true };
+  const request = withOtherChecks(model.request, answer, {
+    invariants,
+    properties,
+    deadlock: false,
+    onlyBehaviours: true,
+  });
   return { engine: "proof", model: readModel(request, model.host), names };
 }

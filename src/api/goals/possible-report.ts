@@ -1,22 +1,18 @@
-import {
-  type Goal,
-  type GoalTable,
-  hidingConstraints,
-  predicateGoal,
-  withinConstraints,
-} from "../../analysis/goals/index.ts";
+import { type GoalTable, hidingConstraints, predicateGoal, withinConstraints } from "../../analysis/goals/index.ts";
 import type { Checked, Witness } from "../../answer/index.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
-import type { Check, Problem } from "../../core/ir/ir.ts";
+import type { Check } from "../../core/ir/ir.ts";
 import { evaluationDiagnostic } from "../../eval/explicit/catalogue.ts";
-import { reachedGoals } from "../../eval/verdict/coverage.ts";
+import { narrowed, reachedGoals } from "../../eval/verdict/coverage.ts";
 import { refutedIn } from "../../eval/verdict/evidence.ts";
+import type { ObligationId } from "../../eval/verdict/obligation.ts";
 import { notChecked } from "../../eval/verdict/omission.ts";
 import { constraintsOf, restrictionText } from "../../eval/verdict/restriction.ts";
 import { type Finding, unknownVerdict } from "../../eval/verdict/verdict.ts";
 import type { Budget } from "../../runtime/index.ts";
 import { concludeGoals } from "./conclude-goals.ts";
 import type { GoalReport, GoalSubject } from "./goal-report.ts";
+import { orBugReport } from "./or-bug-report.ts";
 
 /** Gives each _POSSIBLE the answer of a witness. The searches only count its states, and a VIEW or a SYMMETRY may hide
  *  them all. `draft` is the answer if the run ends before the goals are decided. */
@@ -29,7 +25,11 @@ export function possibleReport(
     answer.obligations?.find((one) => one.kind === "possible" && one.name === name)?.result.status;
   const isExcluded = (check: Check): boolean =>
     statusOf(check) === "violated" && (problem.view ?? problem.symmetry) === null;
-  const goals = new Map(checks.filter((check) => !isExcluded(check)).map((check) => [check, goalOf(problem, check)]));
+  const goals = new Map(
+    checks
+      .filter((check) => !isExcluded(check))
+      .map((check) => [check, withinConstraints(problem, predicateGoal(check))]),
+  );
   const within = constraintsOf(problem).map((one) => restrictionText([one]));
   const witnessOf = (check: Check, table?: GoalTable): Witness => {
     const common = { name: check.name, about: check.about === "step" ? "step" : "state" } as const;
@@ -44,7 +44,9 @@ export function possibleReport(
   const revised = (given: Checked, table?: GoalTable): Checked =>
     checks.reduce((whole, check) => {
       const [witness, before] = [witnessOf(check, table), statusOf(check)];
-      if (before === "proved" && witness.status !== "reached") return whole; // the search has seen it
+      // like TLC, the search also counts a state after a step that an ACTION_CONSTRAINT cuts off
+      const isCertain = check.about === "step" || checksOf(problem, "restriction", "step").length === 0;
+      if (before === "proved" && witness.status !== "reached" && isCertain) return whole;
       const listed = {
         ...whole,
         details: { ...whole.details, witnesses: [...(whole.details.witnesses ?? []), witness] },
@@ -57,16 +59,10 @@ export function possibleReport(
     const missed = checks.filter(({ name }) =>
       whole.details.witnesses?.some((w) => w.name === name && w.status !== "reached"),
     );
-    const hiding = await hidingConstraints(problem, missed.map(predicateGoal), budget);
+    const hiding = await orBugReport(() => hidingConstraints(problem, missed.map(predicateGoal), budget));
     return { ...whole, warnings: [...whole.warnings, ...hiding] };
   };
   return { goals: [...goals.values()], addTo, draft: () => revised(answer) };
-}
-
-/** As in TLC, a state counts even if an ACTION_CONSTRAINT cuts off the step to it. */
-function goalOf(problem: Problem, check: Check): Goal {
-  const checks = checksOf(problem, "restriction", check.about === "step" ? undefined : "state");
-  return withinConstraints({ ...problem, checks }, predicateGoal(check));
 }
 
 /** Replaces what the engines have said about one _POSSIBLE. */
@@ -78,14 +74,17 @@ function withResult(answer: Checked, { name, span }: Check, { status, about: wha
   const findings: Record<Witness["status"], readonly Finding[]> = {
     reached: [],
     unreachable: [{ kind: "assumption", name, diagnostic: evaluationDiagnostic("E538", { name, what }, span) }],
-    "not reached": [unknownVerdict(`${name} was not reached, but the VIEW or SYMMETRY may hide it`)],
+    "not reached": [
+      unknownVerdict(`${name} was neither reached within the constraints, nor excluded without VIEW and SYMMETRY`),
+    ],
   };
   const entry = answer.model.config?.possible.find(({ text }) => text === name)?.span;
-  const refuted = refutedIn(answer).filter((id) => id.kind !== "possible" || id.name !== name);
+  const isOther = (id: ObligationId): boolean => id.kind !== "possible" || id.name !== name;
+  const refuted = refutedIn(answer).filter(isOther);
   return concludeGoals(answer, {
     findings: [...answer.findings.filter((finding) => !isOwn(finding)), ...findings[status]],
     refuted: status === "unreachable" ? [...refuted, { kind: "possible", name }] : refuted,
-    covered: [...answer.covered, ...reachedGoals(status === "reached" ? [{ name }] : [])],
+    covered: [...narrowed(answer.covered, isOther), ...reachedGoals(status === "reached" ? [{ name }] : [])],
     omissions: answer.omissions.flatMap((one) =>
       one.reason === "unchecked" && one.checks?.includes(name)
         ? notChecked(one.checks.filter((n) => n !== name))

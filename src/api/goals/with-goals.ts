@@ -2,14 +2,11 @@
 // searched: every reduction stays on, and an error in a premise is not an error of the run.
 import { GoalTable, searchGoals } from "../../analysis/goals/index.ts";
 import type { Checked } from "../../answer/index.ts";
-import { noSpan } from "../../base/span.ts";
-import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import { strongest } from "../../eval/verdict/coverage.ts";
 import { errorIn, isAboutSearch, isPastAssumptions } from "../../eval/verdict/evidence.ts";
 import { evaluation } from "../../eval/verdict/obligation.ts";
 import { omitsBehaviours } from "../../eval/verdict/omission.ts";
 import type { Model } from "../../frontend/model/index.ts";
-import { runDiagnostic } from "../../portfolio/run/catalogue.ts";
 import { Budget, stopwatch, tuning } from "../../runtime/index.ts";
 import type { Command } from "../keep-going.ts";
 import type { Options } from "../options.ts";
@@ -17,11 +14,13 @@ import { actionReport } from "./action-report.ts";
 import { possibleReport } from "./possible-report.ts";
 import { premiseReport } from "./premise-report.ts";
 import { isError } from "../../eval/verdict/verdict.ts";
+import { orBugReport } from "./or-bug-report.ts";
 
 /** Runs a command, and then decides the premises, the actions and _POSSIBLE. They get the end of the time limit. */
 export async function withGoals(model: Model, options: Options, command: Command): Promise<Checked> {
   const { findVacuous, besideOthers, timeoutSeconds, coverage = false } = options;
-  if (findVacuous === false || besideOthers === true || model.request.mutation !== undefined)
+  const isUnwanted = findVacuous === false && (model.config?.possible ?? []).length === 0;
+  if (isUnwanted || options.answersAsTlc === true || besideOthers === true || model.request.mutation !== undefined)
     return command(model, options);
   const budget = new Budget(options);
   const { share, max } = tuning.goals.time;
@@ -47,18 +46,20 @@ export async function addGoals(
   const depth = coveredDepth(answer);
   const subject = { answer, problem, depth, listsAll: coverage };
   const possible = possibleReport(subject, budget);
-  const reports = [actionReport(subject), premiseReport(subject), possible];
+  const reports =
+    options.findVacuous === false ? [possible] : [actionReport(subject), premiseReport(subject), possible];
   const goals = reports.flatMap((report) => report.goals);
   const table = new GoalTable(problem, goals, lengthOf(answer, depth), !omissions.some(omitsBehaviours));
   const isWanted = coverage || possible.goals.length > 0;
   const work = workFor(answer, depth, isWanted || isThorough);
   const onLong = (): void => options.onDraft?.(possible.draft(), budget.millisecondsLeft());
   const search = { budget: budget.child({ timeShare: tuning.goals.time.walks }), seed: options.seed, onLong };
-  const failures = await bugsOf(async () => {
+  const failures = await orBugReport(async () => {
     await searchGoals(table, { ...search, workSeconds: work.search, shortens: isWanted });
-    if (table.openWithin(depth).length === 0) return;
+    if (table.openWithin(depth).length === 0) return [];
     const { decideGoals } = await import("./decide-goals.ts");
     await decideGoals(table, answer, options, { budget, workSeconds: work.engine, length: depth });
+    return [];
   });
   let whole: Checked = { ...answer, warnings: [...answer.warnings, ...failures] };
   for (const report of reports) whole = await report.addTo(whole, table);
@@ -100,15 +101,4 @@ function workFor({ stats, details }: Checked, depth: number, isThorough: boolean
   if (isThorough) return { search: Math.max(thorough.min, run), engine: Math.max(thorough.min, thorough.factor * run) };
   const repetition = depth === Infinity ? Math.min(complete.max, complete.factor * run) : 0;
   return { search: Math.max(min.search, share * run), engine: Math.max(min.engine, share * run, repetition) };
-}
-
-/** A bug in the search for goals is reported (W712), and leaves the answer standing. Tests get the exception. */
-async function bugsOf(search: () => Promise<void>): Promise<readonly Diagnostic[]> {
-  try {
-    await search();
-    return [];
-  } catch (error) {
-    if (!(error instanceof Error) || globalThis.process?.env.TALUS_FAIL_ON_CONTRADICTION !== undefined) throw error;
-    return [runDiagnostic("W712", { engine: "goals", message: error.message }, noSpan)];
-  }
 }

@@ -95,6 +95,7 @@ function runOptions({ request, signal, poll, emit, print }: Run): Options {
   const { timeoutSeconds, userFile, simulation, progressSeconds = tuning.tlcProgress.interval } = request;
   let nextProgressAt = Math.min(tuning.tlcProgress.first, progressSeconds);
   return {
+    answersAsTlc: true,
     timeoutSeconds,
     signal,
     poll,
@@ -115,7 +116,6 @@ async function search(model: Model, run: Run): Promise<Sampled> {
     ...(flags.has("continue") ? { continue: true, maxErrors: Infinity } : {}),
     workers: dump === null ? workers : 1, // the dump repeats the order of one thread
     depthFirst: isDepthFirst,
-    findVacuous: false,
     seed: run.seed,
     onInitialStates: (count) => run.print(initialMessage(count)),
   });

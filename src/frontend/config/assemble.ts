@@ -71,7 +71,7 @@ class Assembler {
     const count = invariants.length + actionInvariants.length + traceInvariants.length + properties.length;
     const behaviour = this.#behaviour({
       check: count > 0,
-      fairly: properties.some(({ liveness }) => liveness.length > 0),
+      fairly: this.#overrides.prefersSpec === true || properties.some(({ liveness }) => liveness.length > 0),
     });
     const plain: Problem = {
       program: this.#lowered.program,

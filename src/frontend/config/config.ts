@@ -48,6 +48,8 @@ export interface ConstantReplacement {
 export interface Overrides {
   /** The configuration stands for a command line, so its invariants may be actions too. */
   readonly actionInvariants?: boolean;
+  /** See `ModelRequest`. */
+  readonly prefersSpec?: boolean;
   /** `x'` in the initial predicate means `x`. */
   readonly primedInit?: boolean;
   readonly init?: string;

@@ -56,6 +56,8 @@ export interface ModelRequest extends TextChoice {
   readonly unrestricted?: boolean;
   /** Ignore SYMMETRY, VIEW, POSTCONDITION, _POSSIBLE and _PERIODIC, for a query about all behaviours. Default false. */
   readonly onlyBehaviours?: boolean;
+  /** If the configuration names no behaviour spec, take Spec before Init and Next. Default: only for liveness. */
+  readonly prefersSpec?: boolean;
   /** `x'` in the initial predicate means `x`, as in Apalache. Default false: it is an error. */
   readonly primedInit?: boolean;
   /** `Guess` of the module Apalache is CHOOSE, as for TLC. Default false: it is a free choice. */

@@ -9,13 +9,14 @@ export const missingConfigCodes: ReadonlySet<string> = new Set(["E332", "E333", 
 
 /** Returns the parts of the configuration that a request overrides. */
 export function overridesOf(request: ModelRequest): Overrides {
-  const { init, next, invariants, properties, constantInit, deadlock } = request;
+  const { init, next, invariants, properties, constantInit, deadlock, prefersSpec } = request;
   return {
     ...(init === undefined ? {} : { init }),
     ...(next === undefined ? {} : { next }),
     ...(invariants === undefined ? {} : { invariants }),
     ...(properties === undefined ? {} : { properties }),
     ...(constantInit === undefined ? {} : { constantInit }),
+    ...(prefersSpec === undefined ? {} : { prefersSpec }),
     ...(deadlock === undefined ? {} : { checkDeadlock: deadlock }),
   };
 }

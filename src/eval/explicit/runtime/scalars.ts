@@ -8,6 +8,7 @@ import { Failure, failKind, type Site } from "./failure.ts";
 import { force, showOutcome } from "./force.ts";
 import { type LazySet, maxSetSize, type Outcome } from "./lazy.ts";
 import { Interval } from "./lazy-sets.ts";
+import { spend } from "../../../runtime/index.ts";
 
 /** A Boolean operand of `operator`. */
 export function bool(value: Outcome, operator: string, site: Site): boolean {
@@ -103,6 +104,8 @@ export function multiply(a: Outcome, b: Outcome, site: Site): Value {
     if (Number.isSafeInteger(result)) return result + 0;
   }
   const product = big(a, "*", site) * big(b, "*", site);
+  // repeated squaring soon outweighs all other work
+  if (BigInt.asIntN(1024, product) !== product) spend(product.toString(16).length);
   return isTooLarge(product) ? failTooLarge(site) : makeInteger(product);
 }
 

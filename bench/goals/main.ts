@@ -1,0 +1,46 @@
+// Runs `check` on some models, and reports their premises: the warnings, the open ones, and the time that they add.
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { median } from "../median.ts";
+import { runProcess } from "../run-process.ts";
+
+const usage =
+  "usage: goals LIST [OPTION...]\nEach line of LIST has a spec, a tab and a configuration. The options go to check.";
+
+interface Report {
+  readonly verdict: string;
+  readonly goals?: readonly { readonly kind: string; readonly status: string }[];
+  readonly warnings: readonly { readonly code: string; readonly message: string }[];
+  readonly stats: { readonly wallSeconds?: number; readonly goalSeconds?: number };
+}
+
+export async function main([list, ...options]: readonly string[], root: string): Promise<number> {
+  if (list === undefined || list.startsWith("-")) {
+    console.log(usage);
+    return list === "--help" ? 0 : 1;
+  }
+  const costs: number[] = [];
+  const total = { premises: 0, open: 0 };
+  for (const line of readFileSync(list, "utf8").trim().split(/\r?\n/)) {
+    const [spec, config] = line.split("\t");
+    const talus = [process.execPath, join(root, "bin/talus.js")];
+    const { stdout } = await runProcess([...talus, "check", spec, "--config", config, "--json", ...options]);
+    const { verdict, goals = [], warnings, stats }: Report = JSON.parse(stdout);
+    const { wallSeconds = 0, goalSeconds = 0 } = stats;
+    const premises = goals.filter(({ kind }) => kind === "premise");
+    const open = premises.filter(({ status }) => status === "not reached").length;
+    total.premises += premises.length;
+    total.open += open;
+    if (["holds", "proved"].includes(verdict)) costs.push((100 * goalSeconds) / (wallSeconds - goalSeconds));
+    console.log(
+      [config, verdict, `${open} of ${premises.length} open`, `${goalSeconds} of ${wallSeconds} s`].join("\t"),
+    );
+    for (const { code, message } of warnings)
+      if (/^(W61[23]|N614|W712)$/.test(code)) console.log(`  ${code} ${message}`);
+  }
+  console.log(`${total.open} of ${total.premises} premises are open.`);
+  const [middle, worst] = [median(costs), Math.max(...costs)].map((percent) => percent.toFixed(1));
+  if (costs.length > 0)
+    console.log(`Goals add ${middle} % to the median of ${costs.length} passing runs, and at most ${worst} %.`);
+  return 0;
+}

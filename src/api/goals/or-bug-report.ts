@@ -1,0 +1,15 @@
+import { noSpan } from "../../base/span.ts";
+import type { Diagnostic } from "../../core/diagnostic/index.ts";
+import { runDiagnostic } from "../../portfolio/run/catalogue.ts";
+
+/** Returns the warnings of a search for goals, which must not cost the answer that precedes it. A value that outgrows
+ *  the runtime only ends the search. A bug becomes W712, except in tests. */
+export async function orBugReport(search: () => Promise<readonly Diagnostic[]>): Promise<readonly Diagnostic[]> {
+  try {
+    return await search();
+  } catch (error) {
+    if (error instanceof RangeError) return [];
+    if (!(error instanceof Error) || globalThis.process?.env.TALUS_FAIL_ON_CONTRADICTION !== undefined) throw error;
+    return [runDiagnostic("W712", { engine: "goals", message: error.message }, noSpan)];
+  }
+}
