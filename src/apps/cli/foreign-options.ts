@@ -27,7 +27,7 @@ export const foreignOptions: Readonly<Record<string, string>> = {
   "n-traces": "--max-error N looks for N counterexamples",
   step: "did you mean --next?",
   main: "the main module is named after the file",
-  witnesses: "_POSSIBLE in a configuration names predicates that some state has to satisfy",
+  witnesses: "--witness names predicates that some state has to satisfy",
   "out-itf": "--out DIR writes counterexamples there, also as ITF",
   verbosity: "did you mean --quiet?",
   mbt: "counterexamples name the actions and their arguments",

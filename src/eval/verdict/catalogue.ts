@@ -67,13 +67,13 @@ export const engineCatalogue = {
   W613: {
     severity: "warning",
     text: (p: { names: readonly string[]; steps: number }) =>
-      `never exercised, since a premise is not true within ${p.steps} ${p.steps === 1 ? "step" : "steps"}: ${p.names.join(", ")}`,
+      `never exercised within ${p.steps} ${p.steps === 1 ? "step" : "steps"}, since a premise stays false: ${p.names.join(", ")}`,
     hint: "the answer says little about such a property; search deeper, or list the premises with `talus check --coverage`",
   },
   N614: {
     severity: "note",
     text: (p: { names: readonly string[] }) =>
-      `possibly never exercised, since a search did not find a premise true: ${p.names.join(", ")}`,
+      `a limited search has neither reached nor excluded a premise of ${p.names.join(", ")}`,
     hint: "`talus check --coverage` lists the premises, and searches for them with half of --timeout",
   },
   W615: {
