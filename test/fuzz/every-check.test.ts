@@ -65,9 +65,9 @@ test("each check and each goal gets the answer of an enumeration", () =>
       if (result.status !== "unchecked") expect([name, result.status === "violated"]).toEqual([name, fails.get(name)]);
     const [{ name: firstName, result: together }] = results;
     const single = { ...model, request: { ...model.request, invariants: [firstName], deadlock: false } };
-    const alone = (await check(single, { engines: [engine], workers: 1, ...{ walks: 20 } })).obligations[0].result;
-    if (alone.status !== "unchecked" && together.status !== "unchecked")
-      expect(together.status === "violated").toBe(alone.status === "violated");
+    const alone = (await check(single, { engines: [engine], workers: 1, ...{ walks: 20 } })).obligations?.[0].result;
+    if (alone?.status !== "unchecked" && together.status !== "unchecked")
+      expect(together.status === "violated").toBe(alone?.status === "violated");
     const found = answer.details.witnesses ?? [];
     for (const [i, { status }] of found.entries())
       if (status !== "not reached")

@@ -1,6 +1,6 @@
 // Differential test of premises and actions against a plain enumeration of a random graph.
 import fc from "fast-check";
-import { expect, test } from "vitest";
+import { assert, expect, test } from "vitest";
 import { actionGoals, GoalTable, premisesOf, searchGoals } from "../../src/analysis/goals/index.ts";
 import { check } from "../../src/api/check.ts";
 import { decideGoals } from "../../src/api/goals/decide-goals.ts";
@@ -21,7 +21,7 @@ const inputs = fc.record({
   engine: fc.constantFrom(null, "explore", "diagrams", "proof", "bounded"),
 });
 
-const step = ([from, to]) => `(x = ${from} /\\ x' = ${to})`;
+const step = ([from, to]: readonly number[]) => `(x = ${from} /\\ x' = ${to})`;
 
 test("each premise and each action gets the answer of an enumeration", () =>
   mostlyDecided(inputs, isLong ? 400 : 12, async ({ edges, state, change, outside, cutStep, engine }) => {
@@ -30,7 +30,7 @@ test("each premise and each action gets the answer of an enumeration", () =>
       for (const one of edges)
         if (one[0] === from && one[1] !== outside && `${one}` !== `${cutStep}` && !depths.has(one[1]))
           depths.set(one[1], depth + 1);
-    const firstOf = (steps) => Math.min(...steps.map(([from]) => (depths.get(from) ?? Infinity) + 1));
+    const firstOf = (steps: typeof edges) => Math.min(...steps.map(([from]) => (depths.get(from) ?? Infinity) + 1));
     const expected = [
       state === 0 ? 0 : firstOf(edges.filter(([, to]) => to === state)),
       firstOf(edges.filter((one) => `${one}` === `${change}` && one[0] !== one[1])),
@@ -49,15 +49,18 @@ test("each premise and each action gets the answer of an enumeration", () =>
     const config = `INIT Init NEXT Next CHECK_DEADLOCK FALSE INVARIANT Inv PROPERTIES Steps Live ${constraints}`;
     const options = { engines: [engine ?? "explore"], workers: 1, findVacuous: false };
     const answer = await check(modelOfLines(lines, config), options);
+    assert(answer.problem !== null);
     const goals = [...premisesOf(answer.problem), ...actionGoals(answer.problem)];
     const table = new GoalTable(answer.problem, goals);
     const limits = { budget: new Budget(), workSeconds: 10, length: Infinity };
     await (engine === null ? searchGoals(table, limits) : decideGoals(table, answer, {}, limits));
-    const results = goals.map((goal) => table.resultOf(goal));
+    const results = goals
+      .map((goal) => table.resultOf(goal))
+      .map((result) => ({ ...result, depth: "depth" in result ? Number(result.depth) : Infinity }));
     expect(results).toHaveLength(expected.length);
     for (const [i, { status, depth }] of results.entries()) {
       if (status === "reached")
-        expect([i, depth >= expected[i], table.traceOf(goals[i]).states.length]).toEqual([i, true, depth + 1]);
+        expect([i, depth >= expected[i], table.traceOf(goals[i])?.states.length]).toEqual([i, true, depth + 1]);
       else expect([i, status === "unreachable" ? expected[i] === Infinity : depth < expected[i]]).toEqual([i, true]);
     }
     return results.every(({ status, depth }) => status !== "not reached" || depth > 5);

@@ -159,7 +159,7 @@ test.each<[name: string, input: Parameters<typeof check>, diagnostics: readonly 
     "unknown fields",
     [{ ...lock, "talus.json": expecting(["Lock.cfg", { state: 3 }]) }],
     [
-      "talus.json:3: E743 unknown field 'state': the fields are spec, main, init, next, invariants, properties, constants, deadlock, engine, length, depth, walks, timeout, partial, skip, note, verdict, property, steps, states, symmetric, actions, checked, reachable, bounds, vacuous, withoutDeadlock",
+      "talus.json:3: E743 unknown field 'state': the fields are spec, main, init, next, invariants, properties, constants, deadlock, witnesses, keepGoing, engine, length, depth, walks, timeout, partial, skip, note, verdict, property, steps, states, symmetric, actions, premises, failing, checked, reachable, bounds, vacuous, withoutDeadlock",
     ],
   ],
   [

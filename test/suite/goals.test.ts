@@ -28,7 +28,7 @@ test.each([
   "an entry for %s with %j notices a change that keeps the states and actions",
   async (invariants, entry, recorded, message) => {
     const folder = temporaryFolder();
-    const write = (name, text) => writeFileSync(join(folder, name), text);
+    const write = (name: string, text: string) => writeFileSync(join(folder, name), text);
     const run = () => testModels({ paths: [folder], workers: 1 });
     write("Door.tla", door);
     write("Door.cfg", `INIT Init NEXT Next INVARIANTS ${invariants}`);

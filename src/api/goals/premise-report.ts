@@ -1,7 +1,7 @@
 import { type GoalTable, type Premise, premisesOf } from "../../analysis/goals/index.ts";
 import type { Checked, ListedGoal } from "../../answer/index.ts";
 import type { Diagnostic, Sources } from "../../core/diagnostic/index.ts";
-import { engineDiagnostic } from "../../eval/verdict/catalogue.ts";
+import { premiseDiagnostic } from "./catalogue.ts";
 import type { GoalReport, GoalSubject } from "./goal-report.ts";
 
 /** Makes goals of the premises, and reports the properties that hold only because one is not true (W612, W613, N614). */
@@ -52,8 +52,8 @@ function diagnosticsOf(missed: readonly Premise[], table: GoalTable, depth: numb
   const grouped = (code: "W613" | "N614", group: readonly Premise[]): readonly Diagnostic[] =>
     group.length === 0
       ? []
-      : [engineDiagnostic(code, { names: [...new Set(group.map(subjectOf))], steps: depth }, group[0].span)];
-  const warnings = never.map((one) => engineDiagnostic("W612", { name: subjectOf(one), isSet: one.isSet }, one.span));
+      : [premiseDiagnostic(code, { names: [...new Set(group.map(subjectOf))], steps: depth }, group[0].span)];
+  const warnings = never.map((one) => premiseDiagnostic("W612", { name: subjectOf(one), isSet: one.isSet }, one.span));
   const distinct = new Map(warnings.map((warning) => [JSON.stringify(warning), warning]));
   return [...distinct.values(), ...grouped("W613", bounded), ...grouped("N614", undecided)];
 }

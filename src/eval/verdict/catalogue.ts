@@ -58,24 +58,6 @@ export const engineCatalogue = {
       `${p.construct} depends on the order of strings, so TLC may check other behaviours`,
     hint: "Talus orders strings and record fields alphabetically, TLC by first occurrence; make the choice unique, or use \\E",
   },
-  W612: {
-    severity: "warning",
-    text: (p: { name: string; isSet: boolean }) =>
-      `${p.name} holds vacuously: ${p.isSet ? "this set is always empty" : "its premise is never true"}`,
-    hint: "is a guard or a constraint too strong, or a constant too small? To state that P never holds, write ~P",
-  },
-  W613: {
-    severity: "warning",
-    text: (p: { names: readonly string[]; steps: number }) =>
-      `never exercised within ${p.steps} ${p.steps === 1 ? "step" : "steps"}, since a premise stays false: ${p.names.join(", ")}`,
-    hint: "the answer says little about such a property; search deeper, or list the premises with `talus check --coverage`",
-  },
-  N614: {
-    severity: "note",
-    text: (p: { names: readonly string[] }) =>
-      `a limited search has neither reached nor excluded a premise of ${p.names.join(", ")}`,
-    hint: "`talus check --coverage` lists the premises, and searches for them with half of --timeout",
-  },
   W615: {
     severity: "warning",
     text: (p: { name: string; steps: number; constraint: string }) =>

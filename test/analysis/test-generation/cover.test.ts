@@ -61,5 +61,5 @@ test.each<[name: string, options: TestsOptions, expected: readonly string[]]>([
     { goal: "actions", depth: 1 },
     ["Take(1)", "length Drop: owner # 0", "length Break: count = 7"],
   ],
-  ["each action within one state", { states: 1 }, ["Take(1)", "states Drop: owner # 0", "states Break: count = 7"]],
+  ["each action, also beyond one state", { states: 1 }, ["Take(1) Drop", "states Break: count = 7"]],
 ])("tests are generated for %s", async (_, options, expected) => expect(await check(options)).toEqual(expected));

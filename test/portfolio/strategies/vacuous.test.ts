@@ -45,7 +45,7 @@ test.each<readonly [string, string, Readonly<Record<string, string>>]>([
   // Columns: the case, the configuration, and the warning of each engine.
   [
     "an action that is never possible",
-    `${behaviour}INVARIANT Mutex`,
+    `${behaviour}INVARIANT TypeOK`,
     {
       ...inEveryEngine(`W603 ${neverEntered}`),
       bounded: "W603 the action Enter cannot be taken within 3 steps",
