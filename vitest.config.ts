@@ -21,7 +21,7 @@ const slowSoundness = readdirSync(new URL("test/soundness", import.meta.url), { 
 const integration = [
   "test/{editors,fuzz,proof,specs}/**/*.test.ts",
   ...slowSoundness,
-  "test/apps/{apalache,cli,lsp,mcp,tlc,web}/*.test.ts",
+  "test/apps/{apalache,cli,lsp,mcp,quint,tlc,web}/*.test.ts",
   "test/{jobs,suite}/*.test.ts",
   "test/api/{browser,documented-examples,licenses}.test.ts",
   "test/frontend/{generate,quint}/*.test.ts",

@@ -76,7 +76,7 @@ const layers: readonly (string | readonly string[])[] = [
   ["src/index.ts", "src/browser.ts"],
   "src/apps/language",
   "src/apps/web",
-  ["src/apps/cli", "src/apps/lsp", "src/apps/mcp", "src/apps/tlc", "src/apps/apalache"],
+  ["src/apps/cli", "src/apps/lsp", "src/apps/mcp", "src/apps/tlc", "src/apps/apalache", "src/apps/quint"],
 ];
 
 /** Folders that must not know each other, whatever their layers: the two evaluators share no evaluation code, so that

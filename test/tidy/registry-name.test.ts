@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { sourceFiles } from "./sources.ts";
 
 const fromRegistry =
-  /\b(?:npx|bunx|(?:npm|pnpm|yarn|bun) (?:i|install|add|global add|exec|dlx))(?:["', ]+(?:args": \[")?[\w@/.-]+)*?["', ]+(?:args": \[")?talus(?:-tlc|-apalache)?(?![\w./-])/;
+  /\b(?:npx|bunx|(?:npm|pnpm|yarn|bun) (?:i|install|add|global add|exec|dlx))(?:["', ]+(?:args": \[")?[\w@/.-]+)*?["', ]+(?:args": \[")?talus(?:-tlc|-apalache|-quint)?(?![\w./-])/;
 
 test.each([
   ["npm install -g bullmq talus", true],

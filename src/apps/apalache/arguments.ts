@@ -37,6 +37,13 @@ export interface ApalacheRequest {
   readonly runDir: string | undefined;
 }
 
+/** The part of a request that decides the outcome for a model. */
+export type SearchRequest = Pick<
+  ApalacheRequest,
+  "command" | "length" | "noDeadlock" | "maxRuns" | "maxErrors" | "filter" | "outputTraces"
+> &
+  Partial<Pick<ApalacheRequest, "view" | "properties">>;
+
 /** The supported options, each with the placeholder of its value (empty for a switch) and its help text. */
 const supportedOptions = {
   config: ["FILE", "TLC configuration; none is read without it"],
@@ -61,7 +68,9 @@ const supportedOptions = {
 
 const ignoredValues = ["algo", "smt-encoding", "smt-solver", "timeout-smt", "features", "nworkers"];
 const ignoredSwitches = ["discard-disabled", "smtprof", "profiling", "write-intermediate", "infer-poly", "debug"];
-const knownOptions = [...Object.keys(supportedOptions), ...ignoredValues, ...ignoredSwitches];
+/** The options that have no effect on the result. */
+export const ignoredOptions: readonly string[] = [...ignoredValues, ...ignoredSwitches];
+const knownOptions = [...Object.keys(supportedOptions), ...ignoredOptions];
 const switches = [
   ...Object.entries(supportedOptions).flatMap(([name, [placeholder]]) => (placeholder === "" ? [name] : [])),
   ...ignoredSwitches,
@@ -166,14 +175,16 @@ function rejectUnknown(options: ReadonlyMap<string, string>, origin: string): vo
     throw new UsageError(`the option --${name}${origin} is not supported`, "talus apalache help lists the options");
 }
 
-function parseCount(name: string, text: string | undefined, min: number): number | undefined {
+/** Reads an integer of at least `min`. Throws `UsageError`. */
+export function parseCount(name: string, text: string | undefined, min: number): number | undefined {
   if (text === undefined) return undefined;
   if (!/^\d{1,10}$/.test(text) || Number(text) < min)
     throw new UsageError(`${name} takes an integer of at least ${min}, not '${text}'`);
   return Number(text);
 }
 
-function parseBoolean(name: string, text: string | undefined): boolean | undefined {
+/** Reads a truth value as Apalache does. Throws `UsageError`. */
+export function parseBoolean(name: string, text: string | undefined): boolean | undefined {
   if (text === undefined) return undefined;
   if (!/^(true|yes|1|false|no|0)$/.test(text)) throw new UsageError(`${name} takes true or false, not '${text}'`);
   return text === "true" || text === "yes" || text === "1";

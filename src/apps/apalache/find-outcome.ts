@@ -6,7 +6,7 @@ import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import type { Trace } from "../../core/trace/index.ts";
 import { type Model, pose } from "../../frontend/model/index.ts";
 import { check } from "../../api/check.ts";
-import type { ApalacheRequest } from "./arguments.ts";
+import type { SearchRequest } from "./arguments.ts";
 import { withInvariantFilter } from "./read-apalache-model.ts";
 import type { Options } from "../../api/options.ts";
 import { simulateRuns } from "./simulate-runs.ts";
@@ -40,7 +40,7 @@ export interface Failed extends Output {
  * no behaviour is as long as the bound. So it is decided by a separate search for a longest behaviour, which also
  * supplies the example trace of `check`.
  */
-export async function findOutcome(model: Model, request: ApalacheRequest, given: Options): Promise<Outcome> {
+export async function findOutcome(model: Model, request: SearchRequest, given: Options): Promise<Outcome> {
   const options: Options = { ...given, undefinedValues: "skip" };
   const checksDeadlock = !(request.noDeadlock ?? model.config?.checkDeadlock === false);
   const filteredModel = withInvariantFilter(model, request.filter);
@@ -76,7 +76,7 @@ function withOriginalName(verdict: Verdict, model: Model, filteredModel: Model):
 
 /** Runs `check` without its provers, and stops it once the properties hold up to the bound, which is all that Apalache
  *  checks. */
-async function search(model: Model, { length, maxErrors, view }: ApalacheRequest, options: Options): Promise<Outcome> {
+async function search(model: Model, { length, maxErrors, view }: SearchRequest, options: Options): Promise<Outcome> {
   const decided = new AbortController();
   let earlySuccess: Checked | undefined;
   const problem = pose(model, { traceInvariants: true }).problem;

@@ -49,7 +49,8 @@ export function readTuningFile(path: string | undefined): readonly (readonly [st
   });
 }
 
-function parseJson(path: string): unknown {
+/** Reads a JSON file. Throws `UsageError`. */
+export function parseJson(path: string): unknown {
   try {
     return JSON.parse(textOf(path));
   } catch (error) {

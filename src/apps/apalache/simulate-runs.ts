@@ -6,7 +6,7 @@ import { symbolicRuns } from "../../api/apalache-queries.ts";
 import { plural } from "../../base/format-count.ts";
 import type { Trace } from "../../core/trace/index.ts";
 import { type Model, pose } from "../../frontend/model/index.ts";
-import type { ApalacheRequest } from "./arguments.ts";
+import type { SearchRequest } from "./arguments.ts";
 import type { Outcome } from "./find-outcome.ts";
 
 /** Whether the runs ended without finding a violation. */
@@ -25,7 +25,7 @@ const replacedByWalks: readonly Checked["omissions"][number]["reason"][] = ["uns
  */
 export async function simulateRuns(
   model: Model,
-  request: ApalacheRequest,
+  request: SearchRequest,
   checksDeadlock: boolean,
   options: Options,
 ): Promise<Outcome | null> {
@@ -75,7 +75,7 @@ function isWalkFailure(walked: Checked, replacesSymbolicRuns: boolean): boolean 
 }
 
 /** Takes the concrete walks. With `--output-traces`, it adds each to `examples`. */
-async function walk(model: Model, request: ApalacheRequest, options: Options, examples: Trace[]): Promise<Checked> {
+async function walk(model: Model, request: SearchRequest, options: Options, examples: Trace[]): Promise<Checked> {
   const common = { ...options, walks: request.maxRuns, length: request.length };
   if (!request.outputTraces) return simulate(model, { ...common, uniform: true });
   const sampled = await sampleWalks(model, { ...common, mode: "simulate", onWalk: (trace) => examples.push(trace) });

@@ -1,4 +1,4 @@
-// Drop-in replacements: `talus tlc` and `talus apalache` imitate the command lines of those tools.
+// Drop-in replacements: `talus tlc`, `talus apalache` and `talus quint` imitate the command lines of those tools.
 import type { Supervisor } from "../../runtime/serve-supervisor.node.ts";
 import type { Signals } from "./signals.ts";
 import type { Terminal } from "./terminal.ts";
@@ -32,5 +32,10 @@ export const dropIns: readonly DropIn[] = [
     name: "apalache",
     summary: "run an Apalache command line, with its output and exit codes",
     load: () => import("../apalache/main.ts"),
+  },
+  {
+    name: "quint",
+    summary: "run a `quint verify` command line, with its output and exit codes",
+    load: () => import("../quint/main.ts"),
   },
 ];

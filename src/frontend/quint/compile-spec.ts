@@ -5,6 +5,7 @@ import type { ModelRequest } from "../model/model.ts";
 import type { FileHost } from "../module/loaded.ts";
 import { quintDiagnostic, Rejection, unreadable } from "./catalogue.ts";
 import { Instantiation } from "./instantiate.ts";
+import { app } from "./make-expression.ts";
 import { bodyOf, type Declaration, declarationsOf, importsOf, lastSegment, noId, parseOutput } from "./quint-ir.ts";
 import type { QuintExpr, QuintModule, QuintOutput } from "./quint-ir.ts";
 import { reach } from "./reach.ts";
@@ -28,7 +29,27 @@ export interface Compiled {
   readonly warnings: readonly Diagnostic[];
 }
 
-const isName = (text: string): boolean => /^[a-z_]\w*(?:::\w+)*$/i.test(text) && text !== "true" && text !== "false";
+/** The compiler's output for a spec, from which several runs can select their formulas. */
+export interface Compilation {
+  readonly output: QuintOutput;
+  readonly places: SourceLocations;
+  /** The main module. */
+  readonly module: QuintModule;
+  /** The given formulas that are not names, by their text. */
+  readonly expressions: ReadonlyMap<string, QuintExpr>;
+  /** Looks up the names of the main module. */
+  readonly scope: Pick<Instantiation, "declared" | "declarationOf">;
+}
+
+/** The formulas of a run: names, or expressions of the compilation. */
+export interface Selection extends Pick<ModelRequest, "init" | "next" | "invariants" | "properties" | "constants"> {
+  /** State predicates whose conjunction replaces `init`. */
+  readonly initialStates?: readonly string[];
+}
+
+/** Whether a formula is just a name, possibly qualified. */
+export const isName = (text: string): boolean =>
+  /^[a-z_]\w*(?:::\w+)*$/i.test(text) && text !== "true" && text !== "false";
 
 /** Compiles a `.qnt` file with the user's `quint`. Only formulas that are not names go to the compiler, so runs that
  *  select other modules or definitions share its output. `onStart` is called unless that output is cached. */
@@ -37,7 +58,7 @@ export async function compileSpec(
   host: FileHost,
   further: readonly string[],
   onStart: () => void,
-): Promise<Compiled> {
+): Promise<Compilation> {
   const { spec, main, init = "init", next = "step", invariants = [], properties = [] } = request;
   // the compiler reads the disk, whatever the host holds or forbids
   if (host.shared?.disk !== true || host.shared.texts.has(spec) || host.restriction !== undefined)
@@ -57,25 +78,34 @@ export async function compileSpec(
   const module = mainModule(output, request, places);
   const parsed = operandsOf(entryPoint(module, "q::temporalProps"));
   if (parsed.length !== expressions.length) throw unreadable(spec, "each given formula must be one expression");
+  const scope = new Instantiation(output, module, places);
+  return { output, places, module, scope, expressions: new Map(expressions.map((text, i) => [text, parsed[i]])) };
+}
+
+/** Flattens what the selected formulas reach. The declared invariants are not a default here. Rejects with E291 and E292. */
+export function selectFormulas(compilation: Compilation, selection: Selection, further: readonly string[]): Compiled {
+  const { output, places, module, expressions } = compilation;
+  const { init = "init", next = "step", invariants = [], properties = [], constants = [], initialStates } = selection;
   const instantiation = new Instantiation(output, module, places);
   const formula = (text: string, kind: "action" | "definition" = "definition"): QuintExpr => {
-    if (!isName(text)) return instantiation.formula(parsed[expressions.indexOf(text)]);
+    const expression = expressions.get(text);
+    if (expression !== undefined) return instantiation.formula(expression);
     const found = instantiation.declarationOf(text);
     const isAction = found?.kind === "def" && found.qualifier === "action";
     if (found === undefined || hasParameters(found) || (kind === "action" && !isAction))
       throw new Rejection(quintDiagnostic("E292", { module: module.name, kind, name: text }, noSpan));
     return instantiation.formula({ id: noId, kind: "name", name: text });
   };
-  const checked = invariants.length > 0 ? invariants : instantiation.declaredInvariants();
   const formulas = {
-    init: formula(init, "action"),
+    init:
+      initialStates === undefined ? formula(init, "action") : app("and", ...initialStates.map((text) => formula(text))),
     next: formula(next, "action"),
-    invariants: checked.flatMap((text) => conjunctsOf(formula(text))),
+    invariants: invariants.flatMap((text) => conjunctsOf(formula(text))),
     properties: properties.map((text) => formula(text)),
     further: further.map((text) => formula(text)),
   };
   const differences = instantiation.differences();
-  const given = (request.constants ?? []).map((text) => /\w+/.exec(text)?.[0] ?? "");
+  const given = constants.map((text) => /\w+/.exec(text)?.[0] ?? "");
   const { flat, ...assumptions } = withCheckableAssumptions(instantiation.finish(), Object.values(formulas).flat(), {
     isNeeded: ({ id, name }) =>
       given.includes(lastSegment(name)) || declarationsOf(module).some((own) => own.id === id),

@@ -59,11 +59,11 @@ export class Instantiation {
     return this.#scopeOf(this.#main.module).get(name)?.declaration;
   }
 
-  /** Returns the names of the `invariant` definitions that the main module sees without a qualifier, which Quint checks
-   *  by default. */
-  declaredInvariants(): readonly string[] {
+  /** Returns the names of the definitions of a kind that the main module sees without a prefix, which Quint selects by
+   *  default. */
+  declared(qualifier: "invariant" | "observation"): readonly string[] {
     return [...this.#scopeOf(this.#main.module)].flatMap(([name, { declaration }]) =>
-      declaration.kind === "def" && declaration.qualifier === "invariant" && !name.includes("::") ? name : [],
+      declaration.kind === "def" && declaration.qualifier === qualifier && !name.includes("::") ? name : [],
     );
   }
 

@@ -7,7 +7,7 @@ import type { ModelRequest } from "../model/model.ts";
 import { type Translation, translationText } from "../model/translation.ts";
 import type { FileHost } from "../module/loaded.ts";
 import { quintDiagnostic, Rejection } from "./catalogue.ts";
-import { type Compiled, compileSpec, readCompiled } from "./compile-spec.ts";
+import { type Compiled, compileSpec, readCompiled, selectFormulas } from "./compile-spec.ts";
 import { EveryOrder } from "./every-order.ts";
 import type { QuintExpr } from "./quint-ir.ts";
 import { type Differences, omissionOf } from "./simulator-differences.ts";
@@ -40,9 +40,10 @@ export async function translateSpec(
     const text = host.read(path);
     if (text === null)
       return quintDiagnostic("E791", { path, problem: host.why?.(path) ?? "there is no such file" }, noSpan);
-    const compiled = path.endsWith(".qnt")
-      ? await compileSpec(request, host, further, onCompile)
-      : readCompiled(request, text, further);
+    if (!path.endsWith(".qnt")) return toTranslatedSpec(readCompiled(request, text, further), request, host, further);
+    const compilation = await compileSpec(request, host, further, onCompile);
+    const invariants = request.invariants?.length ? request.invariants : compilation.scope.declared("invariant");
+    const compiled = selectFormulas(compilation, { ...request, invariants }, further);
     return toTranslatedSpec(compiled, request, host, further);
   } catch (error) {
     if (error instanceof Rejection) return error.diagnostic;
@@ -51,7 +52,7 @@ export async function translateSpec(
 }
 
 /** Generates the module, its configuration and the source map, as files that exist only in the returned host. */
-function toTranslatedSpec(
+export function toTranslatedSpec(
   compiled: Compiled,
   request: ModelRequest,
   host: FileHost,

@@ -1,0 +1,17 @@
+import type { Trace } from "../core/trace/index.ts";
+import { createEvaluator, truthOf } from "../eval/explicit/index.ts";
+import { type Model, resolve } from "../frontend/model/index.ts";
+
+/** Evaluates a definition in the last state of a trace, or on its last step if it is an action. Returns null if it has
+ *  no truth value there. The trace may order its variables differently. */
+export function isTrueAtEnd({ lowered }: Model, name: string, trace: Trace): boolean | null {
+  const formula = lowered && resolve(lowered, "invariant", name).expr;
+  if (lowered === null || formula === null) return null;
+  const columns = lowered.program.variables.map((variable) => trace.variables.indexOf(variable.name));
+  const count = lowered.find(name)?.level === 2 ? 2 : 1;
+  if (columns.includes(-1)) return null;
+  if (trace.states.length < count) return true; // no step violates the action
+  const [state, next = null] = trace.states.slice(-count).map(({ values }) => columns.map((i) => values[i]));
+  const truth = truthOf(createEvaluator(lowered.program), formula, state, next);
+  return typeof truth === "boolean" ? truth : null;
+}

@@ -1,0 +1,174 @@
+// The flags of `quint verify` in Quint 0.35. They are read by the same parser as there.
+import { Parser } from "yargs/helpers";
+import { parseCount, type SearchRequest } from "../apalache/arguments.ts";
+import { UsageError } from "../cli/usage-error.ts";
+import { readApalacheConfig, readTlcWorkers } from "./config-files.ts";
+
+/** A `quint verify` command line as plain data. Its formulas are in Quint. */
+export interface VerifyRequest {
+  readonly spec: string;
+  readonly main: string | undefined;
+  readonly init: string;
+  readonly step: string;
+  /** Each may be a comma-separated list. If undefined, the spec's `invariant` definitions are checked. */
+  readonly invariants: readonly string[] | undefined;
+  readonly inductiveInvariant: string | undefined;
+  readonly temporal: string | undefined;
+  readonly observations: readonly string[];
+  readonly searchesObservations: boolean;
+  readonly backend: Backend;
+  readonly out: string | undefined;
+  readonly outItf: string | undefined;
+  readonly verbosity: number;
+  /** The number of columns for a trace. */
+  readonly width: number;
+}
+
+export type Backend =
+  | ({ readonly kind: "apalache"; readonly seed: number | undefined } & SearchRequest)
+  | { readonly kind: "tlc"; readonly workers: number | undefined };
+
+/** The supported flags, each with the placeholder of its value (empty for a switch) and its help text. */
+const supportedFlags = {
+  main: ["NAME", "main module (default: the only one, or the one named after the file)"],
+  init: ["ACTION", "initial action (default init)"],
+  step: ["ACTION", "step action (default step)"],
+  invariant: ["EXPR,...", "invariants (default: the `invariant` definitions)"],
+  invariants: ["EXPR ...", "invariants that are reported separately"],
+  "no-invariant": ["", "check no invariant"],
+  "inductive-invariant": ["EXPR", "check that EXPR is inductive and implies the invariants"],
+  temporal: ["EXPR,...", "temporal properties"],
+  observation: ["EXPR", "stop at a state that satisfies EXPR, and fail if there is none"],
+  "search-observations": ["", "report which `observation` definitions are reachable"],
+  backend: ["NAME", "apalache: a bounded search (default); tlc: a complete search"],
+  "max-steps": ["K", "bound of the bounded search (default 10)"],
+  "random-transitions": ["", "search only random sequences of actions"],
+  "apalache-config": ["FILE", "no-deadlock, smt.randomSeed and search.simulation.maxRun have an effect"],
+  "tlc-config": ["FILE", "workers has an effect"],
+  "out-itf": ["FILE", "write the trace as ITF"],
+  out: ["FILE", "write the result as JSON, and print nothing"],
+  verbosity: ["N", "0: errors; 1: the result; 2: traces (default); 3: TLC's messages"],
+} as const;
+
+type Flag = keyof typeof supportedFlags;
+
+const ignoredFlags = ["apalache-version", "server-endpoint"];
+const veilFlags = ["proofs", "trust-smt", "synthesize-invariant", "symbolic", "state-constraints"];
+const knownFlags = [...Object.keys(supportedFlags), ...ignoredFlags, ...veilFlags];
+const lists = ["invariants", "observation", "state-constraints"];
+const switches = [
+  ...Object.entries(supportedFlags).flatMap(([name, [placeholder]]) => (placeholder === "" ? name : [])),
+  "trust-smt",
+  "symbolic",
+  "help",
+  "version",
+];
+
+/** Returns the help of `talus quint`. */
+export function quintHelp(): string {
+  return [
+    "Usage: talus quint verify SPEC.qnt [OPTIONS]\n\nAny other subcommand is passed to `quint`.\n",
+    ...Object.entries(supportedFlags).map(([name, [value, text]]) => `  ${`--${name} ${value}`.padEnd(28)}${text}`),
+    `\nIgnored:  --${ignoredFlags.join(" --")}\nRejected: --backend=veil --${veilFlags.join(" --")}\n`,
+  ].join("\n");
+}
+
+type Given = Readonly<Record<string, unknown>>;
+
+/** Reads a command line; "other" is one for Quint itself. `columns` is the terminal's width. Throws `UsageError`. */
+export function readQuintArguments(args: readonly string[], columns: number): VerifyRequest | "help" | "other" {
+  // Quint also accepts --maxSteps
+  const dashed = args.map((word) => word.replace(/(?<=^--)[a-z]\w*/, (name) => Parser.decamelize(name)));
+  const { argv, error } = Parser.detailed(dashed, {
+    string: knownFlags.filter((name) => !switches.includes(name)),
+    boolean: switches,
+    array: lists,
+    narg: { observation: 1 },
+    configuration: { "dot-notation": false, "camel-case-expansion": false },
+  });
+  const { _: words, ...given } = argv;
+  const [command, ...files] = words.map(String);
+  if (given.help === true && (command ?? "verify") === "verify") return "help";
+  if (command !== "verify" || given.version === true) return "other";
+  if (error !== null) throw new UsageError(error.message);
+  rejectUnsupported(given);
+  if (files.length !== 1) {
+    const hint = files.length === 0 && "invariants" in given ? "name the spec before --invariants" : null;
+    throw new UsageError(`verify takes one spec, but is given ${files.length}`, hint);
+  }
+  const text = (flag: Flag): string | undefined => textsOf(given, flag).at(0);
+  const invariants = [...textsOf(given, "invariant"), ...textsOf(given, "invariants")];
+  const backend = backendOf(text, given["random-transitions"] === true);
+  const verbosity = parseCount("--verbosity", text("verbosity"), 0) ?? (backend.kind === "tlc" ? 3 : 2);
+  return {
+    spec: files[0],
+    main: text("main"),
+    init: text("init") ?? "init",
+    step: text("step") ?? "step",
+    invariants:
+      invariants.length > 0 || isSet(given, "no-invariant") ? invariants.filter((one) => one !== "true") : undefined,
+    inductiveInvariant: text("inductive-invariant"),
+    temporal: text("temporal"),
+    observations: [...new Set(textsOf(given, "observation"))],
+    searchesObservations: isSet(given, "search-observations"),
+    backend,
+    out: text("out"),
+    outItf: text("out-itf"),
+    verbosity: text("out") === undefined ? verbosity : 0,
+    width: Number.isFinite(columns) ? columns : 80,
+  };
+}
+
+const textsOf = (given: Given, flag: string): readonly string[] =>
+  [given[flag]].flat().filter((value) => typeof value === "string");
+
+function isSet(given: Given, flag: string): boolean {
+  // the parser reads --no-invariant as the negation of --invariant
+  if (flag === "no-invariant" && [given.invariant].flat().includes(false)) return true;
+  return given[flag] === true || textsOf(given, flag).length > 0;
+}
+
+const conflicts: readonly (readonly [Flag, Flag])[] = [
+  ["no-invariant", "invariant"],
+  ["no-invariant", "invariants"],
+  ["search-observations", "observation"],
+  ["observation", "inductive-invariant"],
+  ["search-observations", "inductive-invariant"],
+  // Quint accepts these two, but its [ok] then does not mean that the property holds
+  ["temporal", "inductive-invariant"],
+  ["random-transitions", "inductive-invariant"],
+];
+
+function rejectUnsupported(given: Given): void {
+  const conflict = conflicts.find((pair) => pair.every((flag) => isSet(given, flag)));
+  if (conflict !== undefined) throw new UsageError(`--${conflict[0]} cannot be combined with --${conflict[1]}`);
+  for (const [name, value] of Object.entries(given)) {
+    const isNegated = [value].flat().includes(false) && !switches.includes(name) && name !== "invariant";
+    if (isNegated || !knownFlags.includes(name))
+      throw new UsageError(`Unknown argument: ${isNegated ? "no-" : ""}${name}`, "talus help quint lists the flags");
+    if (veilFlags.includes(name) && isSet(given, name))
+      throw new UsageError(`--${name} needs --backend veil, which is not supported`);
+    if (Array.isArray(value) && !lists.includes(name))
+      throw new UsageError(`--${name} can not be specified more than once`);
+    if (textsOf(given, name).some((text) => text.trim() === "")) throw new UsageError(`--${name} needs a value`);
+  }
+}
+
+function backendOf(text: (flag: Flag) => string | undefined, isRandom: boolean): Backend {
+  const kind = text("backend") ?? "apalache";
+  const length = parseCount("--max-steps", text("max-steps"), 0) ?? 10;
+  if (kind === "apalache") {
+    const search = { length, maxErrors: 1, filter: null, outputTraces: false };
+    return {
+      kind,
+      command: isRandom ? "simulate" : "check",
+      ...search,
+      ...readApalacheConfig(text("apalache-config")),
+    };
+  }
+  if (kind !== "tlc") throw new UsageError(`--backend ${kind} is not supported`, "the backends are apalache and tlc");
+  // Quint ignores the flag, and prints [ok]
+  if (text("inductive-invariant") !== undefined)
+    throw new UsageError("--inductive-invariant cannot be combined with --backend tlc");
+  return { kind, workers: readTlcWorkers(text("tlc-config")) };
+}
