@@ -6,10 +6,13 @@ import {
   type CheckLimits,
   createSolver,
   isProgram,
+  LemmaLog,
   type Solver,
   type SolverName,
 } from "../../solver/index.ts";
 import { isUnsupported, type Machine, rootContext, predicate } from "../../eval/symbolic/index.ts";
+import { tuning } from "../../runtime/index.ts";
+import { Assertions } from "../../eval/unrolling/assertions.ts";
 import { createMachine } from "../../eval/unrolling/create-machine.ts";
 import { equal } from "../../eval/symbolic/values/equal.ts";
 import { type Term, not } from "../../solver/term/term-table.ts";
@@ -57,13 +60,18 @@ export async function choicesOf(
   options: ChoiceOptions,
 ): Promise<ChoicesResult> {
   const machine = createMachine(problem.program, options.encoding);
-  const solver = await createSolver(options.solver, machine.m.terms);
+  const sat = { stableFirst: true, lemmas: new LemmaLog(tuning.bounded.sharedClauses) };
+  const solver = await createSolver(options.solver, machine.m.terms, sat);
   try {
-    const unrolling = unroll(problem, machine, verdict, options.limits, options.onPhase);
+    const unrolling = unroll(
+      problem,
+      machine,
+      new Assertions(machine, solver, sat),
+      verdict,
+      options.limits,
+      options.onPhase,
+    );
     options.onPhase?.("solving");
-    for (const t of unrolling.inputs) solver.assert(t);
-    const last = verdict.trace.states.length - 1;
-    solver.assert(unrolling.reached[last]);
     const fine = not(badTerm(problem, machine, unrolling, verdict));
     const choices = await new Chooser(problem, machine, solver, unrolling, fine, verdict, options).run(flow);
     if (isProgram(solver.name))

@@ -13,7 +13,7 @@ import {
 } from "../../eval/symbolic/index.ts";
 import type { Term } from "../../solver/term/term-table.ts";
 import { kindOfProperty } from "../../eval/verdict/verdict-words.ts";
-import { Feasibility } from "../../eval/unrolling/feasibility.ts";
+import type { Assertions } from "../../eval/unrolling/assertions.ts";
 import { NoAnswer, expanded } from "../../eval/unrolling/symbolic-states.ts";
 import type { Counterexample } from "../../eval/verdict/verdict.ts";
 
@@ -22,54 +22,35 @@ export interface Unrolling {
   readonly steps: readonly Step[]; // steps[k].state is the state after k steps
   /** The step after the last state, where the error is about it. */
   readonly following: Step | null;
-  /** Conditions on inputs, to be asserted. */
-  readonly inputs: readonly Term[];
-  /** `reached[k]`: the first k steps are taken, within the constraints. */
-  readonly reached: readonly Term[];
 }
 
-/** Unrolls a spec to the length of a counterexample; one step more, where that is about what follows the last state. */
+/** Unrolls a spec to the length of a counterexample; one step more, where that is about what follows the last state.
+ *  Asserts that the steps up to the last state are taken, within the constraints. */
 export function unroll(
   problem: Problem,
   machine: Machine,
+  assertions: Assertions,
   verdict: Counterexample,
   limits: () => CheckLimits,
   onPhase?: (phase: string) => void,
 ): Unrolling {
   const { init, next } = problem;
   invariant(init !== null && next !== null, "a counterexample has an initial predicate and a next-state relation");
-  const { terms } = machine.m;
-  const feasibility = new Feasibility(terms);
-  machine.feasible = (t) => feasibility.feasible(t);
-  const inputs: Term[] = [];
-  const add = (step: Step): Step => {
-    for (const t of step.inputs) feasibility.assert(t);
-    inputs.push(...step.inputs);
-    return step;
-  };
   const steps: Step[] = [];
-  const reached: Term[] = [];
-  let step = add(initialStep(machine, init));
+  let step = initialStep(machine, init);
   for (let k = 0; ; k++) {
-    const taken =
-      k === 0
-        ? step.taken
-        : terms.all([
-            reached[k - 1],
-            expanded(machine, problem, steps[k - 1].state, steps[k - 2]?.state ?? null),
-            step.taken,
-          ]);
-    steps.push(step);
-    reached.push(taken);
-    feasibility.assert(taken);
-    machine.levels.set(step.state, k + 1);
+    assertions.assert(...step.inputs);
+    if (k === verdict.trace.states.length) return { steps, following: step };
     const isLast = k === verdict.trace.states.length - 1;
-    if (isLast && !looksAhead(verdict)) return { steps, following: null, inputs, reached };
+    const expands = !isLast || looksAhead(verdict);
+    steps.push(assertions.take(step, expands));
+    const { state } = steps[k];
+    machine.levels.set(state, k + 1);
+    if (!expands) return { steps, following: null };
+    if (!isLast) assertions.assert(expanded(machine, problem, state, steps[k - 1]?.state ?? null));
     throwAtLimit(limits());
     onPhase?.(`unrolling step ${k + 1} of ${verdict.trace.states.length - (looksAhead(verdict) ? 0 : 1)}`);
-    const following = add(nextStep(machine, next, step.state));
-    if (isLast) return { steps, following, inputs, reached };
-    step = following;
+    step = nextStep(machine, next, state);
   }
 }
 
