@@ -85,13 +85,16 @@ function causeSections(verdict: Verdict, { problem, model }: Checked, style: Sty
 }
 
 /** Explains a violated temporal property: the process that starves, why fairness allows it, or where a log ends. */
-function detailLines({ details: { starvation, fair, end }, model }: Checked, style: Style): readonly string[] {
+function detailLines({ details, model }: Checked, style: Style): readonly string[] {
+  const { starvation, fair, end, explanation } = details;
+  const isExplainedLater =
+    explanation !== undefined && "explained" in explanation && explanation.explained.why.kind === "fair";
   const sentences = [
     ...(starvation?.process != null ? starvationSentences(starvation) : []),
     ...(fair === undefined ? [] : fairnessSentences(fair)),
   ];
   return [
-    ...sentences.map((line) => `  ${line}`),
+    ...(isExplainedLater ? [] : sentences).map((line) => `  ${line}`),
     ...(end === undefined ? [] : searchEndLines(end, style, model.sources)),
   ];
 }

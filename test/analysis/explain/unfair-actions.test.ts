@@ -69,6 +69,11 @@ test("explain omits the guards of the idle conditions", async () => {
   expect(section).not.toContain("fails");
 });
 
+test.each([false, true])("check names the action once, with explain: %s", async (explain) => {
+  const answer = await check(await modelOf(instance), { engines: ["explore"], workers: 1, explain });
+  expect(toText(answer, { color: false, width: 200 }).match(/but never taken/g)).toHaveLength(1);
+});
+
 const algorithm = (declarations: string): string =>
   `(* --algorithm m\nvariables n = 0;\n${declarations}\nend algorithm; *)\nGoal == <>(n = 3)`;
 const server = 'fair process server = "s" begin Serve: await n = 2; n := 3; end process;';
