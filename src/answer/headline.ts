@@ -46,10 +46,14 @@ function finding(verdict: Verdict, brief: boolean): string {
       return `${evaluationError(verdict)}${brief ? "." : `: ${verdict.diagnostic.message}.`}`;
     case "unknown":
       return unknown(verdict);
-    case "error":
-      return brief
-        ? "The input is invalid; nothing was checked."
-        : (verdict.diagnostics.find((d) => d.severity === "error")?.message ?? "The input is invalid.");
+    case "error": {
+      const first = verdict.diagnostics.find((d) => d.severity === "error");
+      if (!brief) return first?.message ?? "The input is invalid.";
+      // an evaluation may fail after the search, as in a POSTCONDITION
+      return first?.code.startsWith("E5")
+        ? "An expression cannot be evaluated."
+        : "The input is invalid; nothing was checked.";
+    }
     default:
       return absurd(verdict);
   }

@@ -8,10 +8,8 @@ import { RandomWalker } from "../engines/simulation/random-walk.ts";
 import { toolsFor } from "../engines/simulation/simulate.ts";
 import { takeWalks } from "../engines/simulation/take-walks.ts";
 import { lassoTest } from "../engines/simulation/walk-lassos.ts";
-import { EvaluationError } from "../eval/explicit/index.ts";
 import { randomFrom } from "../eval/explicit/runtime/random.ts";
 import { checkAssumptions } from "../eval/verdict/check-assumptions.ts";
-import { limitOrError } from "../eval/verdict/limit-verdict.ts";
 import { type Budget, LimitReached } from "../runtime/index.ts";
 import { type Verdict, unknownVerdict } from "../eval/verdict/verdict.ts";
 import { type Model, pose } from "../frontend/model/index.ts";
@@ -148,11 +146,6 @@ async function firstError(
 }
 
 function postcondition(tools: SearchTools): Verdict | null {
-  try {
-    const verdict = afterSearch({ ...tools, possible: [], reach: allStates(tools.problem) }).findings.at(0) ?? null;
-    return verdict && withoutDepth(verdict);
-  } catch (error) {
-    if (!(error instanceof EvaluationError)) throw error;
-    return limitOrError(error.diagnostic, -1);
-  }
+  const verdict = afterSearch({ ...tools, possible: [], reach: allStates(tools.problem) }).findings.at(0) ?? null;
+  return verdict && withoutDepth(verdict);
 }

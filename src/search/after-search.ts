@@ -5,7 +5,7 @@ import type { NamedExpr, Problem } from "../core/ir/ir.ts";
 import { makeRecord, makeSet } from "../core/value/construct.ts";
 import { printValue } from "../core/value/print.ts";
 import type { Value } from "../core/value/value.ts";
-import { limitVerdict } from "../eval/verdict/limit-verdict.ts";
+import { limitOrError } from "../eval/verdict/limit-verdict.ts";
 import type { Verdict } from "../eval/verdict/verdict.ts";
 import type { Counts } from "./counters.ts";
 import type { Facts } from "./facts.ts";
@@ -72,9 +72,7 @@ function postcondition({ evaluator, facts }: Finished, wanted: NamedExpr): Verdi
   } catch (error) {
     if (!(error instanceof EvaluationError)) throw error;
     const depth = Math.max(0, facts.diameter - 1);
-    const unknown = limitVerdict(error.diagnostic, depth, `POSTCONDITION ${wanted.name} was not checked: `);
-    if (unknown === null) throw error;
-    return unknown;
+    return limitOrError(error.diagnostic, depth, `POSTCONDITION ${wanted.name} was not checked: `);
   }
   return {
     kind: "assumption",
