@@ -1,5 +1,6 @@
 import { createHash } from "node:crypto";
 import { cpSync, existsSync, mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { TestProject } from "vitest/node";
@@ -32,7 +33,7 @@ async function bundleOrCopy(dist: string): Promise<void> {
 }
 
 /** Bundles the command and the library once for all tests. Where that fails, only the tests that need them fail. */
-export default async function buildTalus(project: TestProject): Promise<() => void> {
+export default async function buildTalus(project: TestProject): Promise<() => Promise<void>> {
   mkdirSync(cache, { recursive: true });
   const dist = mkdtempSync(join(cache, "talus-"));
   const build = (): Promise<void> =>
@@ -46,5 +47,6 @@ export default async function buildTalus(project: TestProject): Promise<() => vo
   delete process.env.NODE_EXTRA_CA_CERTS;
   project.onTestsRerun(build);
   project.provide("dist", dist);
-  return () => rmSync(dist, { recursive: true, force: true });
+  // a process that is ending may still write its cache there
+  return () => rm(dist, { recursive: true, force: true, maxRetries: 5 });
 }

@@ -1,6 +1,18 @@
+// The queries that only Quint's command line needs.
 import type { Trace } from "../core/trace/index.ts";
 import { createEvaluator, truthOf } from "../eval/explicit/index.ts";
 import { type Model, resolve } from "../frontend/model/index.ts";
+import { wrongWith } from "../eval/verdict/check-assumptions.ts";
+import { metered, ticksPerSecond } from "../runtime/index.ts";
+
+/** Returns the names of the assumptions that evaluate to FALSE within a second of work each. */
+export function falseAssumptions({ lowered }: Model): readonly string[] {
+  if (lowered === null) return [];
+  const { program } = lowered;
+  return program.assumptions
+    .filter((one) => metered(ticksPerSecond, () => wrongWith(one, createEvaluator(program))).result?.code === "E534")
+    .map(({ name }) => name);
+}
 
 /** Evaluates a definition in the last state of a trace, or on its last step if it is an action. Returns null if it has
  *  no truth value there. The trace may order its variables differently. */

@@ -1,11 +1,18 @@
 // `verify` may run several searches. The spec is compiled once, and translated for each of them.
 import { existsSync } from "node:fs";
-import { isTrueAtEnd } from "../../api/true-at-end.ts";
+import { falseAssumptions, isTrueAtEnd } from "../../api/quint-queries.ts";
 import type { Trace } from "../../core/trace/index.ts";
 import { diskHost } from "../../frontend/model/disk-host.ts";
 import type { Model } from "../../frontend/model/index.ts";
 import { readModel } from "../../frontend/model/read-model.ts";
-import { compileSpec, isName, type Selection, selectFormulas, toTranslatedSpec } from "../../frontend/quint/index.ts";
+import {
+  compileSpec,
+  isName,
+  Rejection,
+  type Selection,
+  selectFormulas,
+  toTranslatedSpec,
+} from "../../frontend/quint/index.ts";
 import { UsageError } from "../cli/usage-error.ts";
 import type { VerifyRequest } from "./arguments.ts";
 
@@ -23,6 +30,8 @@ export interface OpenSpec {
     selection: Selection,
     further?: readonly string[],
   ): { readonly model: Model; readonly names: readonly string[] };
+  /** Returns the names of the assumptions, in any module, that are known to be false. */
+  falseAssumptions(): readonly string[];
   /** Evaluates invariants at the end of a trace, and returns those that are true and those that are false. */
   evaluate(invariants: readonly string[], trace: Trace): Readonly<Record<"satisfied" | "violated", readonly string[]>>;
 }
@@ -50,6 +59,8 @@ export async function openSpec(request: VerifyRequest): Promise<OpenSpec> {
   const translate: OpenSpec["translate"] = (lists, further = []) => {
     const selection: Selection = {
       ...base,
+      // Quint passes on only the assumptions of the main module, and Apalache ignores those too
+      assumptions: lists.assumptions ?? (request.backend.kind === "tlc" ? "main" : "none"),
       invariants: lists.invariants?.flatMap(formulasIn),
       properties: lists.properties?.flatMap(formulasIn),
       initialStates: lists.initialStates?.flatMap(formulasIn),
@@ -67,6 +78,14 @@ export async function openSpec(request: VerifyRequest): Promise<OpenSpec> {
     observations: scope.declared("observation"),
     unknownNames: [init, next, ...given].filter((text) => isName(text) && scope.declarationOf(text) === undefined),
     translate,
+    falseAssumptions: () => {
+      try {
+        return falseAssumptions(translate({ assumptions: "all" }).model);
+      } catch (error) {
+        if (error instanceof Rejection) return [];
+        throw error;
+      }
+    },
     evaluate: (lists, trace) => {
       const formulas = lists.flatMap(formulasIn);
       const { model, names } = translate({}, formulas);

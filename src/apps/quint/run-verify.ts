@@ -49,15 +49,16 @@ export async function runVerify(request: VerifyRequest, session: Session): Promi
     const spec = await openSpec(request);
     const errors = spec.unknownNames.map((name) => `error: [QNT404] Name '${name}' not found`);
     if (errors.length > 0) return { status: "failure", message: "Argument error", errors };
+    const warnings = new Set(spec.falseAssumptions().map((name) => `warning: the assumption ${name} is false`));
     const elapsed = stopwatch();
     const print: Run["print"] = (level, line) => {
       if (request.verbosity >= levels[level]) session.emit(`${line}\n`);
     };
     const announce = (result: string): void => print("result", `${result} (${Math.round(elapsed() * 1000)}ms).`);
-    const run: Run = { request, session, spec, warnings: new Set(), print, announce };
+    const run: Run = { request, session, spec, warnings, print, announce };
     const { inductiveInvariant } = request;
     const report = await (inductiveInvariant === undefined ? verify(run) : induct(inductiveInvariant, run));
-    return { ...report, main: spec.main, invariants: spec.invariants, warnings: [...run.warnings] };
+    return { ...report, main: spec.main, invariants: spec.invariants, warnings: [...warnings] };
   } catch (error) {
     if (error instanceof Rejection) return invalid([error.diagnostic], sourceOf(error.diagnostic));
     if (error instanceof UsageError || error instanceof OutputError)
@@ -176,7 +177,8 @@ async function induct(candidate: string, run: Run): Promise<Report> {
       const [verdict] = outcome.failures;
       const message = phase > 1 ? unassignedMessage(verdict) : undefined;
       if (message !== undefined) return { status: "failure", message };
-      const violated = phase === 3 && verdict.kind === "violated" ? spec.evaluate(spec.invariants, verdict.trace).violated : [];
+      const violated =
+        phase === 3 && verdict.kind === "violated" ? spec.evaluate(spec.invariants, verdict.trace).violated : [];
       return reportFailure(verdict, violated, outcome.model, run);
     }
     if (phase === count) return reportSuccess(outcome, run);
@@ -185,7 +187,8 @@ async function induct(candidate: string, run: Run): Promise<Report> {
 
 /** Returns Quint's message if the candidate reads a variable before it gives it a domain. */
 function unassignedMessage(verdict: Verdict): string | undefined {
-  if (verdict.kind !== "evaluation-error" || verdict.diagnostic.code !== "E519" || isCounterexample(verdict)) return undefined;
+  if (verdict.kind !== "evaluation-error" || verdict.diagnostic.code !== "E519" || isCounterexample(verdict))
+    return undefined;
   const [x] = verdict.diagnostic.message.split(" ");
   const remedy = `either \`${x} == <expr>\` or \`${x}.in(<set>)\` before doing anything else with \`${x}\``;
   return `${x} is used before it is assigned. You need to have ${remedy} in your predicate.`;

@@ -20,14 +20,12 @@ export async function searchBackend(model: Model, backend: Backend, { signal, po
   const answer = await explore(model, { workers: backend.workers, signal, poll });
   const { verdict, warnings } = answer;
   const success = noErrorIn(answer, [], []);
-  // Quint gives TLC all invariants under one name
-  const shown = verdict.kind === "violated" && verdict.of === "invariant" ? { ...verdict, property: "q_inv" } : verdict;
-  if (success !== null || verdict.kind === "violated")
-    for (const message of [
-      ...endingOf({ ...answer, verdict: shown }, false).messages,
-      ...closingMessages(answer, false),
-    ])
-      emit(tlcText(message, false));
+  if (success !== null || verdict.kind === "violated") {
+    const [result] = endingOf(answer, false).messages; // the rest is the trace
+    // Quint gives TLC all invariants under one name
+    const text = result.text.replace(/^Invariant \w+/, "Invariant q_inv");
+    for (const message of [{ ...result, text }, ...closingMessages(answer, false)]) emit(tlcText(message, false));
+  }
   if (success === null) return { kind: "failed", failures: [verdict], warnings, examples: [] };
   return { kind: "passed", success, caveat: "", warnings, examples: [] };
 }

@@ -45,6 +45,8 @@ export interface Compilation {
 export interface Selection extends Pick<ModelRequest, "init" | "next" | "invariants" | "properties" | "constants"> {
   /** State predicates whose conjunction replaces `init`. */
   readonly initialStates?: readonly string[];
+  /** The assumptions to keep: those of all modules (the default), of the main one, or none. */
+  readonly assumptions?: "all" | "main" | "none";
 }
 
 /** Whether a formula is just a name, possibly qualified. */
@@ -106,11 +108,15 @@ export function selectFormulas(compilation: Compilation, selection: Selection, f
   };
   const differences = instantiation.differences();
   const given = constants.map((text) => /\w+/.exec(text)?.[0] ?? "");
-  const { flat, ...assumptions } = withCheckableAssumptions(instantiation.finish(), Object.values(formulas).flat(), {
-    isNeeded: ({ id, name }) =>
-      given.includes(lastSegment(name)) || declarationsOf(module).some((own) => own.id === id),
-    places,
-  });
+  const { flat, ...assumptions } = withCheckableAssumptions(
+    instantiation.finish(selection.assumptions),
+    Object.values(formulas).flat(),
+    {
+      isNeeded: ({ id, name }) =>
+        given.includes(lastSegment(name)) || declarationsOf(module).some((own) => own.id === id),
+      places,
+    },
+  );
   return { ...formulas, ...assumptions, differences, output: { ...output, modules: [flat] }, places };
 }
 

@@ -15,7 +15,7 @@ test("the help lists every command within 45 lines of 80 columns", () => {
   expect(lines.length).toBeLessThanOrEqual(45);
   expect(lines.filter((line) => line.length > 80)).toEqual([]);
   const listed = lines.flatMap((line) => /^ {2}(\S+)/.exec(line)?.[1] ?? []);
-  expect(listed.sort()).toEqual([...names, "gen-tests", "tlc", "apalache"].sort());
+  expect(listed.sort()).toEqual([...names, "gen-tests", "tlc", "apalache", "quint"].sort());
 });
 
 test.each(names)("the help of %s lists exactly its options", (name) => {

@@ -57,9 +57,9 @@ export const talus = {
   },
 };
 
-/** Servers, the queue, standard input, and limits that count the start of the process or all of its memory. */
+/** Servers, the queue, standard input, inherited streams, and limits that count the start of the process or all of its memory. */
 const ofProcess =
-  /^(?:worker|mcp|lsp)\b|--(?:cluster|watch|open|stdin|memory)|--timeout[ =][0-9](?:\.\d+)?(?![\d.])|\/dev\/|\/proc\/| -(?: |$)/;
+  /^(?:worker|mcp|lsp|quint (?!verify))\b|--(?:cluster|watch|open|stdin|memory)|--timeout[ =][0-9](?:\.\d+)?(?![\d.])|\/dev\/|\/proc\/| -(?: |$)/;
 
 /** The long checks run every command line as a process. */
 const residentShare = isLong ? 0 : 1;

@@ -1,0 +1,66 @@
+module ring {
+  var n: int
+  action init = n' = 0
+  action step = n' = (n + 1) % 6
+  action climb = all { n < 3, n' = n + 1 }
+  action fork = any { all { n == 0, n' = -1 }, all { n >= 0, n' = n + 1 } }
+  action nowhere = all { false, n' = 0 }
+  val inRange = n.in(0.to(5))
+  val wide = n.in(0.to(9))
+  val few = n.in(0.to(3))
+  val positive = n.in(1.to(5))
+  val small = n < 4
+  val notSeven = n != 7
+  val lookup = Map(0 -> true).get(n)
+  temporal grows = next(n) > n
+  temporal reachesFive = eventually(n == 5)
+  temporal reachesNine = eventually(n == 9)
+}
+
+module declared {
+  import ring.*
+  invariant belowFive = n < 5
+  observation two = n == 2
+  observation four = n == 4
+  observation nine = n == 9
+}
+
+module sized {
+  const N: int
+  assume large = N > 5
+  var k: int
+  action init = k' = 0
+  action step = k' = (k + 1) % N
+  invariant belowTwo = k < 2
+}
+
+module instance {
+  import sized(N = 3).*
+}
+
+module assuming {
+  import ring.*
+  assume wrong = 1 > 2
+}
+
+module folding {
+  var last: int
+  action init = last' = 0
+  action step = last' = Set(1, 2).fold(0, (_, e) => e)
+  val notOne = last != 1
+  val bounded = last.in(0.to(2))
+  val even = last.in(Set(0, 2))
+  observation one = last == 1
+}
+
+module values {
+  type Slot = Empty | Full({ id: int, tags: Set[str] })
+  var slots: int -> Slot
+  var log: List[(int, bool)]
+  action init = all {
+    slots' = Map(1 -> Empty, 2 -> Full({ id: 2^70, tags: Set("a rather long name", "another long name") })),
+    log' = [(1, true)],
+  }
+  action step = all { slots' = slots, log' = log }
+  invariant isEmpty = log == []
+}
