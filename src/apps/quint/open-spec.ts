@@ -41,6 +41,7 @@ export const never = (observation: string): string => `not(${observation})`;
 
 /** Returns the formulas of a comma-separated list. Only the compiler can tell the commas of expressions apart. */
 export function formulasIn(list: string): readonly string[] {
+  if (list === "false") return ["not(true)"]; // this asks for an initial state, but the literal would be E334
   const parts = list.split(",").map((part) => part.trim());
   return parts.length === 1 || parts.every(isName) ? parts : [`and(${list})`];
 }
@@ -59,8 +60,8 @@ export async function openSpec(request: VerifyRequest): Promise<OpenSpec> {
   const translate: OpenSpec["translate"] = (lists, further = []) => {
     const selection: Selection = {
       ...base,
-      // Quint passes on only the assumptions of the main module, and Apalache ignores those too
-      assumptions: lists.assumptions ?? (request.backend.kind === "tlc" ? "main" : "none"),
+      // Quint passes on only the assumptions of the main module
+      assumptions: lists.assumptions ?? "main",
       invariants: lists.invariants?.flatMap(formulasIn),
       properties: lists.properties?.flatMap(formulasIn),
       initialStates: lists.initialStates?.flatMap(formulasIn),

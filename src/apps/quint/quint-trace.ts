@@ -1,4 +1,4 @@
-// A trace as Quint prints it, and as the expressions that `--out` lists.
+// A trace as Quint prints it, as its ITF file, and as the expressions that `--out` lists.
 import { isJsonObject } from "../../core/trace/from-tlc-json.ts";
 import type { ItfTrace } from "../../core/trace/to-itf.ts";
 
@@ -7,6 +7,14 @@ export type Literal = { readonly id: 0 } & (
   | { readonly kind: "bool" | "int" | "str"; readonly value: boolean | string }
   | { readonly kind: "app"; readonly opcode: string; readonly args: readonly Literal[] }
 );
+
+/** Returns the file of `--out-itf`. Apalache has no empty tuple, and writes the unit value as a record. */
+export function itfText(itf: ItfTrace): string {
+  return JSON.stringify(itf, (key, value) => {
+    if (key === "varTypes" && value === itf["#meta"].varTypes) return JSON.parse(JSON.stringify(value).replaceAll("<<>>", "{ tag: Str }"));
+    return value?.["#tup"]?.length === 0 ? { tag: "UNIT" } : value;
+  });
+}
 
 /** Returns a record for each state. As in Apalache, a lasso ends with the first state of its loop. */
 export function statesOf({ states, loop }: ItfTrace): readonly Literal[] {

@@ -13,7 +13,7 @@ import { UsageError } from "../cli/usage-error.ts";
 import { OutputError, writeOutput } from "../cli/write-output.ts";
 import type { VerifyRequest } from "./arguments.ts";
 import { formulasIn, never, type OpenSpec, openSpec } from "./open-spec.ts";
-import { type Literal, statesOf, traceText } from "./quint-trace.ts";
+import { itfText, type Literal, statesOf, traceText } from "./quint-trace.ts";
 import { searchBackend, searchGoals } from "./search-backend.ts";
 
 /** The result of a run, in the fields of Quint's `--out`. */
@@ -231,6 +231,6 @@ function showTrace(trace: Trace, model: Model, { request, print }: Run): readonl
   const itf = toItf(trace, { source: request.spec }, model);
   const states = statesOf(itf);
   print("detail", traceText(states, request.width));
-  if (request.outItf !== undefined) writeOutput(request.outItf, [JSON.stringify(itf)]);
+  if (request.outItf !== undefined) writeOutput(request.outItf, [itfText(itf)]);
   return states;
 }

@@ -1,7 +1,7 @@
 // Converts between our traces and Apalache's, both in the Informal Trace Format (ITF). Apalache's form of a value
 // depends on its type: `<<1, 2>>` is a list as a sequence, `#tup` as a tuple, and `#map` as a function.
 import { domainList, isFunction, rangeList, shownRecord, type Value } from "../value/index.ts";
-import { parseType, type Type, type Types } from "./type.ts";
+import { parseType, printType, type Type, type Types } from "./type.ts";
 import { isJsonObject } from "./from-tlc-json.ts";
 
 /** An expression of the Informal Trace Format (Apalache ADR-015). */
@@ -111,6 +111,9 @@ function typesOfTrace(meta: Readonly<Record<string, unknown>>, scope: ItfScope):
   const types = new Map([...scope.types].filter(([name]) => !mismatches.includes(name)));
   for (const [name, text] of Object.entries(isJsonObject(meta.varTypes) ? meta.varTypes : {})) {
     const type = parseType(String(text));
+    const own = types.get(name);
+    // `quint verify` declares the unit type as a record
+    if (own !== undefined && printType(own).includes("<<>>")) continue;
     if (typeof type !== "string") types.set(name, type);
   }
   return types;
@@ -122,6 +125,7 @@ function untypedForm(json: unknown, type: Type | undefined, models: ReadonlyMap<
   if (typeof json === "string") return models.has(json) ? { "#unserializable": models.get(json) } : json;
   if (Array.isArray(json)) return json.map((element, i) => untypedForm(element, elementType(type, i), models));
   if (!isJsonObject(json)) return json;
+  if (type.kind === "tuple" && type.elements.length === 0 && json.tag === "UNIT") return { "#tup": [] };
   if (type.kind === "variant" && typeof json.tag === "string" && "value" in json)
     return { [json.tag]: untypedForm(json.value, type.fields.get(json.tag), models) };
   const typeAt = (key: string): Type | undefined => {

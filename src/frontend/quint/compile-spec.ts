@@ -45,8 +45,8 @@ export interface Compilation {
 export interface Selection extends Pick<ModelRequest, "init" | "next" | "invariants" | "properties" | "constants"> {
   /** State predicates whose conjunction replaces `init`. */
   readonly initialStates?: readonly string[];
-  /** The assumptions to keep: those of all modules (the default), of the main one, or none. */
-  readonly assumptions?: "all" | "main" | "none";
+  /** The assumptions to keep: those of all modules (the default), or of the main one. */
+  readonly assumptions?: "all" | "main";
 }
 
 /** Whether a formula is just a name, possibly qualified. */

@@ -82,7 +82,7 @@ export class Instantiation {
 
   /** Returns the flat module: the declarations that the formulas have reached, and the assumptions of the main module
    *  and of all modules that it imports, once for each instance, unless `assumptions` selects fewer. */
-  finish(assumptions: "all" | "main" | "none" = "all"): QuintModule {
+  finish(assumptions: "all" | "main" = "all"): QuintModule {
     const visited = new Map<Instance, Set<QuintModule>>();
     const visit = (site: Site): void => {
       const { module, instance } = site;
@@ -90,7 +90,7 @@ export class Instantiation {
       if (seen.has(module)) return;
       visited.set(instance, seen.add(module));
       for (const item of declarationsOf(module))
-        if (item.kind === "assume" && (assumptions === "all" || (assumptions === "main" && site === this.#main)))
+        if (item.kind === "assume" && (assumptions === "all" || site === this.#main))
           this.#copies.push({ ...item, assumption: this.#copy(item.assumption, site, new Map()) });
       for (const declaration of importsOf(module)) {
         const { proto, route } = sourceOf(declaration, module, this.#output.modules);

@@ -70,6 +70,8 @@ describe.runIf(hasQuint)("verify", () => {
     ],
     ["instance", "violation", "{ instance::sized::k: 2 }"],
     ["instance --no-invariant", "ok", "warning: the assumption large is false"],
+    ["assuming", "failure", "E534"],
+    ["ring --invariant false", "violation", "❌ false"],
     ["assuming --backend tlc", "failure", "E534"],
     ["sized", undefined, "cannot be checked"],
     ["folding --invariant bounded", "ok", ""],
@@ -88,12 +90,14 @@ describe.runIf(hasQuint)("verify", () => {
 
   test("Quint prints the ITF file as Talus prints the trace, and Talus replays it", async () => {
     const { stdout, directory } = await verify("values --out-itf t.itf.json");
-    const states = quintLibrary("itf").ofItfNormalized(JSON.parse(readFileSync(join(directory, "t.itf.json"), "utf8")));
+    const file = readFileSync(join(directory, "t.itf.json"), "utf8");
+    expect(file).toContain('{"tag":"Empty","value":{"tag":"UNIT"}}');
+    const states = quintLibrary("itf").ofItfNormalized(JSON.parse(file));
     const parts: string[] = [];
     quintLibrary("graphics").printTrace({ width: 80, out: (text: string) => parts.push(text) }, states, [], []);
     expect(stdout).toContain(`An example execution:\n\n${stripVTControlCharacters(parts.join(""))}[violation]`);
     const replayed = await talus.run(["replay", "t.itf.json", spec, "--main", "values"], {}, { directory });
-    expect(replayed.stdout).toContain("isEmpty");
+    expect(replayed.code, replayed.stdout).toBe(12);
   });
 
   test("--out replaces all output", async () => {
