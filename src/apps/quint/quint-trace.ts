@@ -11,7 +11,8 @@ export type Literal = { readonly id: 0 } & (
 /** Returns the file of `--out-itf`. Apalache has no empty tuple, and writes the unit value as a record. */
 export function itfText(itf: ItfTrace): string {
   return JSON.stringify(itf, (key, value) => {
-    if (key === "varTypes" && value === itf["#meta"].varTypes) return JSON.parse(JSON.stringify(value).replaceAll("<<>>", "{ tag: Str }"));
+    if (key === "varTypes" && value === itf["#meta"].varTypes)
+      return JSON.parse(JSON.stringify(value).replaceAll("<<>>", "{ tag: Str }"));
     return value?.["#tup"]?.length === 0 ? { tag: "UNIT" } : value;
   });
 }

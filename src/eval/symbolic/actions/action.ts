@@ -16,6 +16,7 @@ import { mentionsPrime } from "../../../core/ir/mentions-prime.ts";
 import { bindVariable } from "../bindings.ts";
 import { evaluate, evaluateBool, primed } from "../evaluate.ts";
 import { type ElementOrder, elementsIn } from "./element-order.ts";
+import { wideChoices } from "./wide-choices.ts";
 import { isOnlyData } from "./is-only-data.ts";
 import { type Inputs, type LabelSym, type Outcome, joinOutcomes, turn } from "./outcome.ts";
 import { assume } from "../path.ts";
@@ -42,6 +43,7 @@ export interface ActionContext {
   readonly trail?: FailureScope[];
   /** Absent where all ways are tried, so that their order does not matter. */
   readonly order?: ElementOrder;
+  readonly wideChoices?: ReturnType<typeof wideChoices>;
 }
 
 /** What fails on the way that `turns` tells. */
@@ -215,9 +217,10 @@ export function named(ax: ActionContext, o: Outcome): Outcome {
 
 function branch(
   ax: ActionContext,
-  { bindings, body }: Extract<Expr, { kind: "forall" | "exists" }>,
+  e: Extract<Expr, { kind: "forall" | "exists" }>,
   start: Outcome,
 ): readonly Outcome[] {
+  const { bindings, body } = e;
   const { inputs } = ax;
   let first = start;
   // all sets are evaluated, also after an empty one
@@ -248,7 +251,8 @@ function branch(
     };
     const { known, picked } = sets[i];
     if (known === null) return choose(picked, o);
-    const isListed = inputs === null || !wantsPick(ax.cx, known, inputs);
+    const isWide = joins(inside) && inside.wideChoices?.has(variable.id) === true;
+    const isListed = inputs === null || !(isWide || wantsPick(ax.cx, known, inputs));
     if (inputs !== null && (!isListed || (joins(inside) && isOnlyData(inside.cx, known, variable.id, body)))) {
       const from = withinSizeGuard(inside.cx, known, variable.id, body);
       const [element, after] = inputs.along(o, () => pick(at(ax, o), inputs, from, set.span));
@@ -259,7 +263,7 @@ function branch(
       return pickRecords(at(inside, o), inside.inputs, cells, o).flatMap(([element, after]) => choose(element, after));
     return cells.flatMap((cell, k) => choose(cell, turn(o, k)));
   };
-  return descend(ax, 0, first);
+  return descend({ ...ax, wideChoices: ax.wideChoices ?? wideChoices(ax.cx.machine.program, e) }, 0, first);
 }
 
 /** IF and CASE whose branches may assign. */
