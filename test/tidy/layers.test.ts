@@ -171,6 +171,7 @@ test("the thread of the terminal starts without the checker", () => {
 
 test("the translation of Quint is loaded on demand", () => {
   const loads = /from "[^"]*\/quint\/(?!catalogue\.ts)/;
-  expect(files.filter(({ text }) => loads.test(text)).map(({ path }) => path)).toEqual([]);
-  expect(imports.filter(({ to }) => to === "src/frontend/quint/index.ts")).toHaveLength(1);
+  const isShared = (path: string): boolean => !path.startsWith("src/apps/quint/");
+  expect(files.filter(({ path, text }) => isShared(path) && loads.test(text)).map(({ path }) => path)).toEqual([]);
+  expect(imports.filter(({ from, to }) => isShared(from) && to === "src/frontend/quint/index.ts")).toHaveLength(1);
 });

@@ -35,7 +35,7 @@ export const dropIns: readonly DropIn[] = [
   },
   {
     name: "quint",
-    summary: "run a `quint verify` command line, with its output and exit codes",
+    summary: "run a Quint command line, with its output and exit codes",
     load: () => import("../quint/main.ts"),
   },
 ];

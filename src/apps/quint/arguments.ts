@@ -149,7 +149,7 @@ function rejectUnsupported(given: Given): void {
     if (veilFlags.includes(name) && isSet(given, name))
       throw new UsageError(`--${name} needs --backend veil, which is not supported`);
     if (Array.isArray(value) && !lists.includes(name))
-      throw new UsageError(`--${name} can not be specified more than once`);
+      throw new UsageError(`--${name} cannot be specified more than once`);
     if (textsOf(given, name).some((text) => text.trim() === "")) throw new UsageError(`--${name} needs a value`);
   }
 }

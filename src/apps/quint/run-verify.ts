@@ -187,7 +187,7 @@ async function induct(candidate: string, run: Run): Promise<Report> {
 
 /** Returns Quint's message if the candidate reads a variable before it gives it a domain. */
 function unassignedMessage(verdict: Verdict): string | undefined {
-  if (verdict.kind !== "evaluation-error" || verdict.diagnostic.code !== "E519" || isCounterexample(verdict))
+  if (verdict.kind !== "evaluation-error" || verdict.diagnostic.code !== "E519" || verdict.trace.states.length > 0)
     return undefined;
   const [x] = verdict.diagnostic.message.split(" ");
   const remedy = `either \`${x} == <expr>\` or \`${x}.in(<set>)\` before doing anything else with \`${x}\``;

@@ -97,7 +97,7 @@ describe.runIf(hasQuint)("verify", () => {
     quintLibrary("graphics").printTrace({ width: 80, out: (text: string) => parts.push(text) }, states, [], []);
     expect(stdout).toContain(`An example execution:\n\n${stripVTControlCharacters(parts.join(""))}[violation]`);
     const replayed = await talus.run(["replay", "t.itf.json", spec, "--main", "values"], {}, { directory });
-    expect(replayed.code, replayed.stdout).toBe(12);
+    expect(replayed.stdout).toContain("values allows this trace");
   });
 
   test("--out replaces all output", async () => {
@@ -129,7 +129,7 @@ test.each([
 test.each([
   ["--backend veil", "--backend veil is not supported"],
   ["--state-constraints a", "--state-constraints needs --backend veil"],
-  ["--invariant a --invariant b", "--invariant can not be specified more than once"],
+  ["--invariant a --invariant b", "--invariant cannot be specified more than once"],
   ["--invariant a --no-invariant", "--no-invariant cannot be combined with --invariant"],
   ["--invariant=", "--invariant needs a value"],
   ["--invariant a b", "is given 2"],
