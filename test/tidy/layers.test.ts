@@ -77,7 +77,7 @@ const layers: readonly (string | readonly string[])[] = [
   ["src/index.ts", "src/browser.ts"],
   "src/apps/language",
   "src/apps/web",
-  ["src/apps/cli", "src/apps/lsp", "src/apps/mcp", "src/apps/tlc", "src/apps/apalache"],
+  ["src/apps/cli", "src/apps/lsp", "src/apps/mcp", "src/apps/tlc", "src/apps/apalache", "src/apps/quint"],
 ];
 
 /** Folders that must not know each other, whatever their layers: the two evaluators share no evaluation code, so that
@@ -172,6 +172,7 @@ test("the thread of the terminal starts without the checker", () => {
 
 test("the translation of Quint is loaded on demand", () => {
   const loads = /from "[^"]*\/quint\/(?!catalogue\.ts)/;
-  expect(files.filter(({ text }) => loads.test(text)).map(({ path }) => path)).toEqual([]);
-  expect(imports.filter(({ to }) => to === "src/frontend/quint/index.ts")).toHaveLength(1);
+  const isShared = (path: string): boolean => !path.startsWith("src/apps/quint/");
+  expect(files.filter(({ path, text }) => isShared(path) && loads.test(text)).map(({ path }) => path)).toEqual([]);
+  expect(imports.filter(({ from, to }) => isShared(from) && to === "src/frontend/quint/index.ts")).toHaveLength(1);
 });
