@@ -10,7 +10,10 @@ export const exitCodes = {
     code: 0,
     text: "every required check holds within the bound or is proved; as in TLC, this includes vacuous runs, which get a warning (W310, W311, W601 to W603, W612, W613)",
   },
-  assumption: { code: 10, text: "an ASSUME is false, or fails to evaluate" },
+  assumption: {
+    code: 10,
+    text: "an ASSUME is false, or fails to evaluate; a POSTCONDITION is false; a witness is unreachable",
+  },
   deadlock: { code: 11, text: "deadlock" },
   invariant: {
     code: 12,

@@ -51,7 +51,14 @@ async function checkCase(caseRequest: CaseRequest, { emit }: Supervisor<CaseRun>
       : await runEntry(caseRequest.engine, caseRequest.depth, runEngine);
   const { method } = choice;
   const goalBudget = new Budget({ timeoutSeconds: share * timeoutSeconds });
-  const answer = await addGoals(choice.answer, { memoryMegabytes }, goalBudget, isSuccess(choice.answer.verdict));
+  const onDraft = (draft: Checked): void =>
+    emit({ found: foundOf(draft), engine: method.engine, inputs: null, certificate: null });
+  const answer = await addGoals(
+    choice.answer,
+    { memoryMegabytes, onDraft },
+    goalBudget,
+    isSuccess(choice.answer.verdict),
+  );
   const run = {
     found: foundOf(answer),
     engine: method.engine,

@@ -24,7 +24,7 @@ type AdviceSettings = Pick<Settings, "out" | "options">;
 export function nextCommand(answer: Answer, settings: AdviceSettings): string {
   const documentedError = answer.warnings.find((d) => d.severity === "error" && codeExamples.has(d.code));
   if (documentedError !== undefined) return `To see an example: talus help ${documentedError.code}`;
-  const advice = [followUp(answer, settings), keepGoingAdvice(answer)].filter((line) => line !== "").join("\n");
+  const advice = [keepGoingAdvice(answer), followUp(answer, settings)].filter((line) => line !== "").join("\n");
   if (isSkippable(answer, settings)) {
     const how = answer.command === "check" ? "add" : "use talus check with";
     const skipAdvice = `To skip the steps that need this value: ${how} --undefined skip`;
