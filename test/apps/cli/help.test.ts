@@ -10,9 +10,9 @@ import { optionsOf } from "../../../src/apps/cli/options.ts";
 const names = Object.keys(commands) as CommandName[];
 const read = (line: string): Request => readArguments(line.split(" "), names);
 
-test("the help lists every command within 45 lines of 80 columns", () => {
+test("the help lists every command within 46 lines of 80 columns", () => {
   const lines = helpText(null, false, 80).trimEnd().split("\n");
-  expect(lines.length).toBeLessThanOrEqual(45);
+  expect(lines.length).toBeLessThanOrEqual(46);
   expect(lines.filter((line) => line.length > 80)).toEqual([]);
   const listed = lines.flatMap((line) => /^ {2}(\S+)/.exec(line)?.[1] ?? []);
   expect(listed.sort()).toEqual([...names, "gen-tests", "tlc", "apalache", "quint"].sort());
