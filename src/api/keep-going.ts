@@ -3,20 +3,22 @@ import type { Checked } from "../answer/index.ts";
 import { writesRegister } from "../core/ir/effects.ts";
 import { refutedIn } from "../eval/verdict/evidence.ts";
 import { distinctIds, isSame, type Obligation } from "../eval/verdict/obligation.ts";
-import { type Counterexample, isCounterexample, isError } from "../eval/verdict/verdict.ts";
+import { type Counterexample, failedCheck, isCounterexample, isError } from "../eval/verdict/verdict.ts";
 import type { Model } from "../frontend/model/index.ts";
 import { withFurtherErrors } from "../portfolio/further-errors.ts";
 import { answerOf } from "../portfolio/obligations/answer-of.ts";
 import { compareResults } from "../portfolio/rank.ts";
 import { deadlineIn } from "../runtime/clock.ts";
 import type { Options } from "./options.ts";
+import { readsDeadlockFlag } from "../search/hidden-input.ts";
+import { withOtherChecks } from "./with-other-checks.ts";
 
 export type Command = (model: Model, options: Options) => Promise<Checked>;
 
 /**
  * Runs a command until each check of the model is answered, or an error that belongs to no check ends it. Each round
  * poses a model that has only the open checks, so no proof can assume a violated one. Precondition for another round:
- * the failed checks set no register, which the others could read.
+ * the spec cannot notice, by a register or by `TLCGet("config")`, that the failed checks are gone.
  */
 export async function keepGoing(model: Model, options: Options, command: Command): Promise<Checked> {
   const { timeoutSeconds, onDraft } = options;
@@ -43,20 +45,17 @@ const errorsOf = ({ findings, details }: Checked): readonly Counterexample[] => 
   ...(details.furtherErrors ?? []),
 ];
 
-/** Returns the name of the check that an error is about; null for an error in Init or Next, and for an Assert. */
-const checkOf = (error: Counterexample): string | null =>
-  error.kind === "deadlock" ? "no deadlock" : "property" in error ? error.property : null;
-
 /** Returns the model without the checks that have failed in this answer; null if another round can add nothing. */
 function withoutFailed(model: Model, answer: Checked): Model | null {
   const { request, config } = model;
   const { problem, obligations = [] } = answer;
-  const failed = errorsOf(answer).map(checkOf);
+  const failed = errorsOf(answer).map(failedCheck);
   const isOpen = ({ required, name, result }: Obligation): boolean =>
     required && !failed.includes(name) && result.status !== "proved";
   if (problem === null || failed.includes(null) || !obligations.some(isOpen)) return null;
   const dropped = [...problem.checks, ...problem.liveness].filter(({ name }) => failed.includes(name));
   if (dropped.some(({ expr }) => writesRegister(problem.program, expr))) return null;
+  if (failed.includes("no deadlock") && readsDeadlockFlag(problem)) return null;
   const [invariants, properties] = [
     request.invariants ?? config?.invariants.map(({ text }) => text) ?? [],
     request.properties ?? config?.properties.map(({ text }) => text) ?? [],
@@ -65,7 +64,8 @@ function withoutFailed(model: Model, answer: Checked): Model | null {
   const kept = (names: readonly string[]): readonly string[] =>
     names.filter((name) => !failed.includes(name) && obligations.some((one) => one.required && one.name === name));
   const deadlock = failed.includes("no deadlock") ? false : request.deadlock;
-  return { ...model, request: { ...request, invariants: kept(invariants), properties: kept(properties), deadlock } };
+  const checks = { invariants: kept(invariants), properties: kept(properties), deadlock };
+  return { ...model, request: withOtherChecks(request, answer, checks) };
 }
 
 /** Returns the answer of the round with the leading error, with the errors of all rounds and each check's last result. */
@@ -78,7 +78,7 @@ function joined(rounds: readonly Checked[]): Checked {
   const refuted = distinctIds(rounds.flatMap(refutedIn));
   const resultOf = (obligation: Obligation): Obligation["result"] => {
     if (refuted.some((id) => isSame(id, obligation))) return { status: "violated" };
-    if (errors.some((error) => error.kind === "evaluation-error" && error.property === obligation.name))
+    if (errors.some((error) => "diagnostic" in error && failedCheck(error) === obligation.name))
       return { status: "unchecked", reason: "it cannot be evaluated" };
     const results = rounds.flatMap((round) => round.obligations?.find((one) => isSame(one, obligation))?.result ?? []);
     return results.findLast(({ status }) => status === "proved") ?? results[results.length - 1];

@@ -112,6 +112,8 @@ export interface PlainOptions {
   /** State predicates or actions, as names or expressions, that some behaviour must reach within the constraints.
    *  `details.witnesses` has the result of each. */
   readonly witnesses?: readonly string[];
+  /** List every premise and action in `details.goals`. Their search gets half of the time limit. Default false. */
+  readonly coverage?: boolean;
   /** One of `solverNames`. Default "auto": the embedded solvers. */
   readonly solver?: string;
   /** The integer encoding: "auto", "mixed", "bits" or "integers". Default "auto". */
@@ -193,6 +195,8 @@ export interface PlainOptions {
 
   // Internal options
 
+  /** Set by `talus tlc`: no goals are searched, so _POSSIBLE is about the states that the search has seen. */
+  readonly answersAsTlc?: boolean;
   /** Set by `talus apalache`, where values are typed: an undefined condition or integer may be any. Default false. */
   readonly choosesUndefined?: boolean;
   /** Set by `talus apalache`: the number of symbolic runs of the bounded search, each with a random action per step. */

@@ -95,6 +95,7 @@ function runOptions({ request, signal, poll, emit, print }: Run): Options {
   const { timeoutSeconds, userFile, simulation, progressSeconds = tuning.tlcProgress.interval } = request;
   let nextProgressAt = Math.min(tuning.tlcProgress.first, progressSeconds);
   return {
+    answersAsTlc: true,
     timeoutSeconds,
     signal,
     poll,

@@ -58,6 +58,12 @@ export const engineCatalogue = {
       `${p.construct} depends on the order of strings, so TLC may check other behaviours`,
     hint: "Talus orders strings and record fields alphabetically, TLC by first occurrence; make the choice unique, or use \\E",
   },
+  W615: {
+    severity: "warning",
+    text: (p: { name: string; steps: number; constraint: string }) =>
+      `${p.constraint} cuts off a behaviour that reaches ${p.name} in ${p.steps} ${p.steps === 1 ? "step" : "steps"}`,
+    hint: "only states and steps within the constraints count; relax this one",
+  },
   W605: {
     severity: "warning",
     text: (p: { name: string; whole: boolean }) =>
