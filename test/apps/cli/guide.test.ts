@@ -20,7 +20,7 @@ afterAll(() => temporaryFolders.forEach((path) => rmSync(path, { recursive: true
 test("the guide has pages with commands", ({ expect }) => expect(pages.length).toBeGreaterThan(5));
 
 /** `vitest -u` updates the pages with the current output. */
-test.concurrent.for([...pages, "../../SKILL.md"])(
+test.concurrent.for([...pages, "../../README.md", "../../SKILL.md"])(
   "%s shows the current output of its commands",
   { timeout },
   async (name, { expect }) => {
@@ -33,13 +33,7 @@ test.concurrent.for([...pages, "../../SKILL.md"])(
   },
 );
 
-test("the README's output is from the first guide page", ({ expect }) => {
-  const output = /^```console\n([^]*?)^```$/m.exec(readFileSync(`${guide}../../README.md`, "utf8"))?.[1];
-  expect(output).toContain("$ talus prove");
-  expect(readFileSync(`${guide}first-ten-minutes.md`, "utf8")).toContain(output);
-});
-
-test("the README's picture shows the current counterexample of the first guide page", async ({ expect }) => {
+test("the home page's picture shows the current counterexample of the first guide page", async ({ expect }) => {
   const [, spec] = /^```tla\n([^]*?)^```$/m.exec(readFileSync(`${guide}first-ten-minutes.md`, "utf8")) ?? ["", ""];
   const words = ["check", "Lock.tla", "--const", "Client={c1,c2,c3}", "--inv", "Mutex", "--engine", "bounded", "-q"];
   const { stdout } = await talus.run(words, { "Lock.tla": spec }, { environment: { FORCE_COLOR: "1" } });
