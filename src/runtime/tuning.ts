@@ -323,6 +323,8 @@ export const tuning = {
 
   /** Breadth-first search. */
   bfs: {
+    /** The searches for cycles cost about this fraction of building the graph. */
+    graphPass: 0.5,
     /** Deeper levels are reported at the rate of `progress`: a report costs far more than a narrow level. */
     reportedLevels: 1000,
     /** Fingerprints that the coordinator adds to a full shard before it blocks for the helpers; a shard has 1,200

@@ -187,12 +187,13 @@ export class BreadthFirstSearch {
       const found = await this.#expandLevel();
       this.#threads.rate?.chargeUpTo(total); // the whole level, wherever a violation has ended it
       if (found !== null) return found;
+      this.#threads.rate?.settle(this.#tools.facts.shared);
       const isLast = this.#store.queued === 0 || this.#steps === depth;
       if (this.#steps <= tuning.bfs.reportedLevels || isLast || this.#sinceLevelReport() >= tuning.progress) {
         this.#sinceLevelReport = workwatch();
         this.#tell(true);
       }
-      const seen = await observe();
+      const seen = await this.#threads.betweenLevels(observe);
       if (seen !== null) return seen;
     }
     if (this.#store.queued > 0) this.#save();

@@ -15,7 +15,7 @@ import type { SearchTools } from "../../search/search-tools.ts";
 import type { SharedSearch } from "../../search/shared-search.ts";
 import { DiskFailure } from "./disk/disk.ts";
 import { Explorer } from "./explorer.ts";
-import { FlatRate } from "./flat-rate.ts";
+import { FlatRate, type Totals } from "./flat-rate.ts";
 import { Helpers } from "./helpers.ts";
 import type { AtomPlan } from "./liveness/atom-plan.ts";
 import { OrderedCommit } from "./speculation/ordered-commit.ts";
@@ -65,8 +65,8 @@ export class SearchThreads {
   #initialWork = 0;
   /** The number of helpers in this round; null if its level is too small to share. */
   #activeHelpers: number | null = null;
-  /** The work seconds and the expanded states when learning had warmed up; null until then. */
-  #warm: { readonly work: number; readonly expanded: number } | null = null;
+  /** The work seconds and the totals when learning had warmed up; null until then. */
+  #warm: (Totals & { readonly work: number }) | null = null;
   /** The work per state just before sharing began. */
   #rateAlone: number | null = null;
   /** How often the budget was found spent in the middle of a state. */
@@ -122,7 +122,16 @@ export class SearchThreads {
   }
 
   #recordEndOfWarmUp(): void {
-    if (!this.explorer.isWarmingUp) this.#warm = { work: this.#worked(), expanded: this.#shared.expanded };
+    const { expanded, generated } = this.#shared;
+    if (!this.explorer.isWarmingUp) this.#warm = { work: this.#worked(), expanded, generated };
+  }
+
+  /** Runs work between two levels, such as a search for cycles, and keeps it out of the sample for the flat rate. */
+  async betweenLevels<T>(work: () => Promise<T>): Promise<T> {
+    const worked = workwatch();
+    const result = await work();
+    this.#warm &&= { ...this.#warm, work: this.#warm.work + worked() };
+    return result;
   }
 
   /** The counted work of expanding one state, on average. */
@@ -306,13 +315,12 @@ export class SearchThreads {
       const { workers, grant } = this.#settings;
       const { expanded } = this.#shared;
       const isAmidFirstLevel = expanded > 0 && expanded < this.#initialStates;
-      const mean = isAmidFirstLevel
-        ? this.secondsPerState
-        : this.#worked() / Math.max(1, expanded, this.#initialStates);
+      const start = isAmidFirstLevel
+        ? { work: this.#initialWork, expanded: 0, generated: this.#initialStates }
+        : { work: 0, expanded: 0, generated: 0 };
+      const from = grant === undefined ? start : (this.#warm ?? start);
       this.#rateAlone = this.secondsPerState;
-      const warm = this.#warm ?? { work: this.#initialWork, expanded: 0 };
-      const sampled = (this.#worked() - warm.work) / Math.max(1, expanded - warm.expanded);
-      this.rate = new FlatRate(grant === undefined ? mean / workers : sampled, expanded);
+      this.rate = new FlatRate((this.#worked() - from.work) / (grant === undefined ? workers : 1), from, this.#shared);
       this.#unmute = muteWork();
     }
     this.#startHelpers();

@@ -5,7 +5,7 @@ import { Explorer } from "../../../src/engines/bfs/explorer.ts";
 import { FlatRate } from "../../../src/engines/bfs/flat-rate.ts";
 import { Payoff } from "../../../src/engines/bfs/learned/payoff.ts";
 import { silentReporter } from "../../../src/eval/verdict/report.ts";
-import { Budget, spend, ThreadGrant, tuning } from "../../../src/runtime/index.ts";
+import { Budget, spend, ThreadGrant, tuning, workwatch } from "../../../src/runtime/index.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 import { localHelpers } from "./local-helpers.ts";
 import { plainOptions } from "./plain-options.ts";
@@ -51,6 +51,21 @@ test("under a grant, the flat rate is not fixed before learning has warmed up", 
   await search(cycle, "SPECIFICATION Spec", options);
   expect(warming.mock.results.at(-1)?.value).toBe(false);
   expect(charged.mock.invocationCallOrder[0]).toBeGreaterThan(warming.mock.invocationCallOrder.at(-1) ?? Infinity);
+});
+
+test("the flat rate follows the work of one thread when later states have fewer successors", async () => {
+  const lines = [
+    "VARIABLES x, n",
+    "Init == x \\in 0..1999 /\\ n = 0",
+    "Next == n' = (n + 1) % 40 /\\ \\E d \\in 1..(IF n < 2 THEN 100 ELSE 1) : x' = (x + d) % 2000",
+  ];
+  const workOf = async (workers: number): Promise<number> => {
+    const [grant, worked] = [new ThreadGrant(), workwatch()];
+    await search(lines, "INIT Init NEXT Next", { workers, grant, secondsAlone: 0.05 });
+    return worked();
+  };
+  const [alone, shared] = [await workOf(1), await workOf(2)];
+  expect(Math.abs(Math.log2(shared / alone))).toBeLessThan(1);
 });
 
 test("a helper starts to learn only once that has paid in the coordinator", () => {
