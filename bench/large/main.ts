@@ -3,9 +3,9 @@ import { existsSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { runProcess } from "../run-process.ts";
-import { development, heldOut, heldOutLiveness } from "./models.ts";
+import { development, publicModels, heldOutLiveness } from "./models.ts";
 
-const usage = `usage: npm run bench -- large --checkouts DIR [--held-out | --liveness] [--only REGEX] [--seconds 120] [--workers N] [COLUMN]...
+const usage = `usage: npm run bench -- large --checkouts DIR [--public | --liveness] [--only REGEX] [--seconds 120] [--workers N] [COLUMN]...
   A column is "both" (the default), "diagrams" or "symmetry" without the other, or another build's bin/talus.js.
   Repositories are cloned as OWNER+NAME.`;
 
@@ -23,7 +23,7 @@ export async function main(args: readonly string[], root: string): Promise<numbe
     only: text,
     seconds: text,
     workers: text,
-    "held-out": { type: "boolean" },
+    public: { type: "boolean" },
     liveness: { type: "boolean" },
   } as const;
   const { values, positionals } = parseArgs({ args: [...args], options, allowPositionals: true });
@@ -35,7 +35,7 @@ export async function main(args: readonly string[], root: string): Promise<numbe
   }
   console.log(`| model | ${columns.join(" | ")} |\n|---|${"---|".repeat(columns.length)}`);
   let exitCode = 0;
-  const models = values.liveness === true ? heldOutLiveness : values["held-out"] === true ? heldOut : development;
+  const models = values.liveness === true ? heldOutLiveness : values.public === true ? publicModels : development;
   for (const line of models.filter((one) => new RegExp(only).test(one))) {
     const [spec, ...own] = line.split(" ");
     const cwd = resolve(spec.startsWith("./") ? root : checkouts, dirname(spec));

@@ -13,8 +13,9 @@ export const development: readonly string[] = [
   `${examples}/aba-asyn-byz/aba_asyn_byz.tla --config=aba_asyn_byz.cfg --temporal=TRUE --const N=8 --const T=2 --const F=2`,
 ];
 
-/** Public models that release f9803c4d leaves incomplete after 120 s with one worker, on a busy machine. */
-export const heldOut: readonly string[] = [
+/** Public models that release f9803c4d leaves incomplete after 120 s with one worker, on a busy machine. They have
+ *  guided development too. EnvironmentController violates TypeOK. */
+export const publicModels: readonly string[] = [
   `${examples}/SlushProtocol/Slush.tla --config=SlushLarge.cfg`,
   `${examples}/MultiCarElevator/Elevator.tla --config=ElevatorSafetyLarge.cfg`,
   `${examples}/MultiCarElevator/Elevator.tla --config=ElevatorSafetyMedium.cfg`,

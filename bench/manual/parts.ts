@@ -3,7 +3,7 @@ import { readTable } from "../corpus/table.ts";
 import { readModels } from "../deep/models.ts";
 import { models as integerModels } from "../integers/models.ts";
 import { groups } from "../invariants/rows.ts";
-import { heldOut, heldOutLiveness } from "../large/models.ts";
+import { publicModels, heldOutLiveness } from "../large/models.ts";
 import { protocols } from "../quint/cases.ts";
 import { models as scalingModels } from "../scaling/models.ts";
 import { suites } from "../speed/suites.ts";
@@ -94,7 +94,7 @@ export function partsOf(root: string): readonly Part[] {
     reach("reach", 12, "development"),
     part("large", 2, "large --checkouts $DIR", ["tlaplus+Examples"]),
     large("liveness-held-out", 12, "--liveness --seconds 45", heldOutLiveness),
-    large("large-held-out", 36, "--held-out", heldOut),
+    large("large-public", 36, "--public", publicModels),
     consensus("consensus-held-out", 32, "held-out.tsv", "--held-out"),
     part("scaling", 30, scaling, scalingSpecs),
     part("scaling-held-out", 25, `${scaling} --held-out`, scalingSpecs),

@@ -454,6 +454,9 @@ export const tuning = {
     firstCheck: 2.5,
     /** Encoding or translating Next once. */
     maxEncoding: 2.5,
+    /** These limits apply instead if the search runs alone with a time limit. An enumerated state needs `stateBytes` of
+     *  the memory budget. */
+    withTimeLimit: { maxSlots: 4000, maxEncoding: 30, stateBytes: 2000 },
     /** Unless it runs alone with a time limit, the search gives up at `maxWork`, or after `trial` if a node stands for
      *  so few states that enumeration is as good. */
     maxWork: 300,

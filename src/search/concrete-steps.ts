@@ -43,11 +43,13 @@ export class ConcreteSteps implements Visitor {
   /** Whether a walk has met an error, which the diagram will reach too. */
   hasMetError = false;
   readonly #expander: Expander;
+  readonly #maxEnumerated: number;
   #states: State[] = [];
   #excluded: State[] = [];
   #checksInvariants = true;
 
-  constructor(problem: Problem, seed: number) {
+  constructor(problem: Problem, seed: number, maxEnumerated: number = tuning.diagrams.maxEnumerated) {
+    this.#maxEnumerated = maxEnumerated;
     this.tools = searchTools(problem, { mode: "bfs", shared: new SharedSearch(1), seed });
     this.random = randomFrom(seed);
     this.#expander = new Expander(this.tools, this, () => {});
@@ -148,13 +150,13 @@ export class ConcreteSteps implements Visitor {
   }
 
   enter(state: State): boolean {
-    if (this.#states.push(state.slice()) > tuning.diagrams.maxEnumerated)
+    if (this.#states.push(state.slice()) > this.#maxEnumerated)
       throw new Unsupported("there are too many initial states or successors to enumerate", noSpan);
     return this.#checksInvariants;
   }
 
   leaveOut(state: State): void {
-    if (this.#excluded.length < tuning.diagrams.maxEnumerated) this.#excluded.push(state.slice());
+    if (this.#excluded.length < this.#maxEnumerated) this.#excluded.push(state.slice());
   }
 
   keep(): void {}

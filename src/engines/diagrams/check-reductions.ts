@@ -3,27 +3,15 @@ import { effectOf, mayHaveOther } from "../../core/ir/effects.ts";
 import type { Expr, NamedExpr, Problem, Program } from "../../core/ir/ir.ts";
 import { EvaluationError } from "../../eval/explicit/index.ts";
 import { isUnsupported } from "../../eval/symbolic/index.ts";
-import { limitOrError } from "../../eval/verdict/limit-verdict.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
 import { close, type Part, unfoldFully } from "../../frontend/config/part.ts";
 import { tuning } from "../../runtime/index.ts";
-import { declaredPermutations } from "../../transforms/symmetry/symmetry.ts";
 import { ConcreteSteps } from "../../search/concrete-steps.ts";
 import { pathToError } from "./find-errors.ts";
 import { ZERO } from "./node-table.ts";
 import { incomplete } from "./pace.ts";
 import type { Reachability } from "./reachability.ts";
 import type { Diagram } from "./state-sets.ts";
-
-export function symmetryError(problem: Problem): Verdict | null {
-  try {
-    declaredPermutations(problem);
-    return null;
-  } catch (error) {
-    if (error instanceof EvaluationError) return limitOrError(error.diagnostic, -1);
-    throw error;
-  }
-}
 
 /** Whether the value of an expression may depend on more than the state, or its evaluation may change something. */
 export const hasEffect = mayHaveOther(["print", "assert", "outside", "property"]);

@@ -82,13 +82,13 @@ function visitSpans(
   edges: readonly Edge[],
   visit: (edge: Edge, first: number, last: number) => void,
 ): void {
-  const positions = new Int32Array(tuning.diagrams.maxSlots).fill(-1);
+  const positions = new Int32Array(order.reduce((size, { id }) => Math.max(size, id + 1), 0)).fill(-1);
   for (let i = 0; i < order.length; i++) positions[order[i].id] = i;
   for (const edge of edges) {
     spend(1 + (edge.slots.length >> 2));
     let [first, last] = [order.length, -1];
     for (const { id } of edge.slots) {
-      if (positions[id] < 0) continue;
+      if (id >= positions.length || positions[id] < 0) continue;
       first = Math.min(first, positions[id]);
       last = Math.max(last, positions[id]);
     }

@@ -4,11 +4,18 @@ import { abandonAfter, LimitReached, tuning, workwatch } from "../../runtime/ind
 import type { State } from "../../search/expander.ts";
 import { Circuit } from "./circuit.ts";
 import type { ConcreteSteps } from "../../search/concrete-steps.ts";
-import { Domains } from "../../search/domains.ts";
+import { type DomainLimits, Domains } from "../../search/domains.ts";
 import { candidateOrders, extendedOrder, type Order } from "./orders.ts";
 import { Relations } from "./relations.ts";
 import { Saturation } from "./saturation.ts";
 import { type Diagram, StateSets, type Vector } from "./state-sets.ts";
+
+/** The limits of one search; `tuning.diagrams` describes them. */
+export interface Limits extends DomainLimits {
+  readonly maxEncoding: number;
+  readonly maxEnumerated: number;
+  readonly memoryBytes: number;
+}
 
 /** Some reachable states, under one order of the slots. */
 export interface Reached extends Diagram {
@@ -25,16 +32,16 @@ export class Reachability {
   readonly domains: Domains;
   readonly initial: readonly Vector[];
   readonly #steps: ConcreteSteps;
-  readonly #memoryBytes: number;
+  readonly #limits: Limits;
   /** The best one first. */
   #candidates: readonly Reached[];
   #work: number = tuning.diagrams.rounds.first;
 
   /** Precondition: there is an initial state. */
-  constructor(steps: ConcreteSteps, initial: readonly State[], memoryBytes: number) {
+  constructor(steps: ConcreteSteps, initial: readonly State[], limits: Limits) {
     this.#steps = steps;
-    this.#memoryBytes = memoryBytes;
-    this.domains = new Domains(steps.tools.problem.program.variables, tuning.diagrams);
+    this.#limits = limits;
+    this.domains = new Domains(steps.tools.problem.program.variables, limits);
     for (const state of initial) this.domains.add(state);
     this.initial = initial.map((state) => this.domains.encode(state)).filter((vector) => vector !== null);
     steps.widen(this.domains, initial, tuning.diagrams.walks);
@@ -92,7 +99,7 @@ export class Reachability {
   #grow(from: Reached): Reached {
     const { sets } = from;
     const worked = workwatch();
-    const isFull = (): boolean => 2 * (sets.bytes + saturation.bytes) > this.#memoryBytes; // a table may still double
+    const isFull = (): boolean => 2 * (sets.bytes + saturation.bytes) > this.#limits.memoryBytes; // a table may still double
     const saturation = new Saturation(sets, () => isFull() || worked() > this.#work);
     // under a poor order, a single image may not end
     const root = abandonAfter(this.hasOrder ? Infinity : 4 * this.#work, () => saturation.run(from.root));
@@ -103,11 +110,11 @@ export class Reachability {
   }
 
   #encode(): Circuit {
-    return affordable(() => new Circuit(this.#steps.tools.problem, this.domains));
+    return affordable(this.#limits, () => new Circuit(this.#steps.tools.problem, this.domains));
   }
 
   #translate(circuit: Circuit, order: Order): Relations {
-    return affordable(() => new Relations(circuit, order));
+    return affordable(this.#limits, () => new Relations(circuit, order));
   }
 }
 
@@ -117,8 +124,8 @@ function copied(diagram: Diagram, relations: Relations, isClosed: boolean): Reac
 }
 
 /** Runs a stage that each widening repeats, and gives up if it is too costly for that. */
-function affordable<T>(run: () => T): T {
-  const result = abandonAfter(tuning.diagrams.maxEncoding, run);
+function affordable<T>({ maxEncoding }: Limits, run: () => T): T {
+  const result = abandonAfter(maxEncoding, run);
   if (result === undefined) throw new Unsupported("the next-state relation is too large for decision diagrams", noSpan);
   return result;
 }

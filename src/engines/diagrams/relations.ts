@@ -1,6 +1,6 @@
 // Translates the terms of a circuit into relations between states, for one order of the slots.
 //
-// The slot at a position has these levels in a formula: the inputs that it is the first to need, its current value,
+// The slot at a position has these levels in a formula: the inputs that belong to it, its current value,
 // and its next value. The last one is 0 for "unchanged", and otherwise the new value plus 1. No step satisfies both
 // spellings of "unchanged", so that level is never redundant, and a formula without it leaves the slot alone.
 import { invariant } from "../../base/invariant.ts";
@@ -161,9 +161,13 @@ export class Relations {
 
   readonly #scopeOf = remember((transition: Transition | undefined): Scope => {
     const scope: Scope = { levels: new Map(), formulas: new Map() };
-    const writes = [...(transition?.writes ?? [])].map(([{ id }, terms]) => ({ position: this.#positions[id], terms }));
-    for (const { position, terms } of writes.sort((a, b) => a.position - b.position))
-      for (const input of this.circuit.inputsOf(terms)) levelOfInput(scope, input, position);
+    const writes = [...(transition?.writes ?? [])].map(([{ id }, terms]) => ({
+      position: this.#positions[id],
+      inputs: this.circuit.inputsOf(terms),
+    }));
+    // an input belongs to the slot that has the fewest others, such as the element of a set that it selects
+    writes.sort((a, b) => a.inputs.length - b.inputs.length || a.position - b.position);
+    for (const { position, inputs } of writes) for (const input of inputs) levelOfInput(scope, input, position);
     return scope;
   });
 

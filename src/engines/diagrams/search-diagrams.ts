@@ -10,13 +10,14 @@ import { type Untaken, untakenFindings } from "../../eval/verdict/untaken.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
 import { type Budget, stopwatch, tuning, workwatch } from "../../runtime/index.ts";
 import { searchedExpressions } from "../../search/aspect.ts";
-import { hasEffect, symmetryError, viewError } from "./check-reductions.ts";
+import { symmetryError } from "../../transforms/symmetry/symmetry.ts";
+import { hasEffect, viewError } from "./check-reductions.ts";
 import { ConcreteSteps } from "../../search/concrete-steps.ts";
 import { findError, pathToError } from "./find-errors.ts";
 import { checkLiveness, leftOpen } from "./liveness/check-liveness.ts";
 import { LivenessSearch } from "./liveness/liveness-search.ts";
 import { gaveUp, incomplete, limitOf, resume } from "./pace.ts";
-import { Reachability } from "./reachability.ts";
+import { type Limits, Reachability } from "./reachability.ts";
 import type { Diagram } from "./state-sets.ts";
 import { validate } from "./validate.ts";
 import { allStates, cover, safetyOf } from "../../eval/verdict/coverage.ts";
@@ -84,8 +85,9 @@ async function checkSafety(
 ): Promise<{ readonly evidence: Evidence; readonly temporal?: LivenessSearch }> {
   const { trial, minStatesPerNode } = tuning.diagrams;
   const worked = workwatch();
-  const steps = new ConcreteSteps(problem, seed);
-  const rounds = search(steps, view, budget.memoryBytes);
+  const limits = limitsOf(budget, givesUp);
+  const steps = new ConcreteSteps(problem, seed, limits.maxEnumerated);
+  const rounds = search(steps, view, limits);
   try {
     for (let latest: Reachability | undefined; ; ) {
       const { done, value } = resume(rounds, budget, () => latest?.best.sets.bytes ?? 0);
@@ -107,8 +109,15 @@ async function checkSafety(
   }
 }
 
+function limitsOf({ memoryBytes }: Budget, givesUp: boolean): Limits {
+  const { withTimeLimit, ...usual } = tuning.diagrams;
+  if (givesUp) return { ...usual, memoryBytes };
+  const affordable = Math.min(memoryBytes, usual.maxMegabytes * 2 ** 20) / withTimeLimit.stateBytes;
+  return { ...usual, ...withTimeLimit, memoryBytes, maxEnumerated: Math.max(usual.maxEnumerated, affordable) };
+}
+
 /** Yields after each round. */
-function* search(steps: ConcreteSteps, view: NamedExpr | null, memoryBytes: number): Generator<Reachability, Evidence> {
+function* search(steps: ConcreteSteps, view: NamedExpr | null, limits: Limits): Generator<Reachability, Evidence> {
   const { problem, evaluator } = steps.tools;
   const failed = checkAssumptions(problem, evaluator);
   if (failed !== null) return resultOf(failed);
@@ -116,7 +125,7 @@ function* search(steps: ConcreteSteps, view: NamedExpr | null, memoryBytes: numb
   if (initial.error !== null) return resultOf(steps.verdictOf([], initial.error));
   if (initial.states.length === 0 || problem.next === null) return unknown("the model has no behaviour to search");
   const worked = workwatch();
-  const reachability = new Reachability(steps, initial.states, memoryBytes);
+  const reachability = new Reachability(steps, initial.states, limits);
   for (let checkAt: number = tuning.diagrams.firstCheck; ; ) {
     reachability.round();
     yield reachability;

@@ -12,6 +12,8 @@ import {
 } from "../../core/value/construct.ts";
 import { printValue } from "../../core/value/print.ts";
 import type { ModelValue, Value } from "../../core/value/value.ts";
+import { limitOrError } from "../../eval/verdict/limit-verdict.ts";
+import type { Verdict } from "../../eval/verdict/verdict.ts";
 import { spend, ticks } from "../../runtime/index.ts";
 import { generateGroup, type Permutation, type PermutationGroup } from "./generate-group.ts";
 
@@ -23,8 +25,19 @@ export function symmetryGroup(problem: Problem): PermutationGroup {
   return generateGroup(declaredPermutations(problem));
 }
 
+/** Returns the error or the limit that evaluating the SYMMETRY declaration meets, if any. */
+export function symmetryError(problem: Problem): Verdict | null {
+  try {
+    declaredPermutations(problem);
+    return null;
+  } catch (error) {
+    if (error instanceof EvaluationError) return limitOrError(error.diagnostic, -1);
+    throw error;
+  }
+}
+
 /** Returns the value of the SYMMETRY declaration. Throws as `symmetryGroup` does. */
-export function declaredPermutations({ program, symmetry }: Problem): readonly Permutation[] {
+function declaredPermutations({ program, symmetry }: Problem): readonly Permutation[] {
   if (symmetry === null) return [];
   const value = createEvaluator(program).constant(symmetry.expr);
   if (typeof value !== "object" || value.kind !== "set")

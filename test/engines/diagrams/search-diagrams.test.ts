@@ -174,3 +174,13 @@ test.each([
   plant();
   await expect(diagrams(counter("Up", "P == x # 3", safety), {})).rejects.toThrow(message);
 });
+
+test.each([
+  ["diagrams.maxSlots", "too many values"],
+  ["diagrams.maxEnumerated", "too many initial states or successors"],
+])("a time limit raises %s", async (name, reason) => {
+  const outcome = async (timeoutSeconds?: number): Promise<string> =>
+    outcomeOf(await withTuning({ [name]: 2 }, () => diagrams(dials(4, "TRUE"), { timeoutSeconds })));
+  expect(await outcome()).toContain(reason);
+  expect(await outcome(600)).toBe("all 10000 states");
+});
