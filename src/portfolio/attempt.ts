@@ -20,13 +20,14 @@ import {
   violatesLiveness,
 } from "./rank.ts";
 import type { Outlook } from "./outlook.ts";
-import { strategies } from "./strategies.ts";
+import { type Row, strategies } from "./strategies.ts";
 import { verdictOf } from "../eval/verdict/conclude.ts";
 import { type Coverage, maySkipStates } from "../eval/verdict/coverage.ts";
 
 /** The state of one strategy, accumulated from its events. */
 export interface Attempt<Name extends string = EngineName> {
   readonly engine: Name;
+  readonly covers: Row["covers"];
   readonly isRunning: boolean;
   /** Whether it has ended once, and was restarted to look for a shorter trace. */
   readonly isRestarted?: boolean;
@@ -66,6 +67,7 @@ export interface Attempt<Name extends string = EngineName> {
 export function bareAttempt<Name extends string>(engine: Name): Attempt<Name> {
   return {
     engine,
+    covers: "everything",
     isRunning: true,
     answer: null,
     failure: null,
@@ -88,7 +90,7 @@ export function bareAttempt<Name extends string>(engine: Name): Attempt<Name> {
  */
 export function newAttempt(engine: EngineName, hasView = false): Attempt {
   const { covers } = strategies[engine];
-  return { ...bareAttempt(engine), isThorough: covers === "behaviours" || (covers === "states" && !hasView) };
+  return { ...bareAttempt(engine), covers, isThorough: covers === "behaviours" || (covers === "states" && !hasView) };
 }
 
 /**
@@ -108,7 +110,7 @@ export function afterEvent<Name extends string>(
       return event.progress.hasRefutedCandidates === true ? attempt : afterProgress(attempt, event.progress, spent);
     case "outlook":
       // a search repeats the depths of its trial run; until it is past them, the trial's outlook is better
-      return attempt.engine === "explore" && (attempt.progress?.depth ?? 0) < attempt.depth
+      return attempt.covers === "states" && (attempt.progress?.depth ?? 0) < attempt.depth
         ? attempt
         : { ...attempt, outlook: event.outlook, outlookAt: seconds };
     case "bound":
@@ -200,7 +202,11 @@ export const ownVerdict = ({ answer }: Attempt<string>): Verdict | undefined =>
 
 /** Returns the attempt of the bounded search, which alone sees past a VIEW and chooses from sets such as Nat. */
 export const boundedIn = (attempts: readonly Attempt[]): Attempt | undefined =>
-  attempts.find(({ engine }) => engine === "bounded");
+  attempts.find(({ covers }) => covers === "behaviours");
+
+/** Returns the attempt of the explicit search, which alone counts states and decides a POSTCONDITION. */
+export const explicitIn = (attempts: readonly Attempt[]): Attempt | undefined =>
+  attempts.find(({ covers }) => covers === "states");
 
 /** Returns the depth up to which some strategy has checked all behaviours, or -1. */
 export const depthOf = (attempts: readonly Attempt[]): number =>
@@ -235,7 +241,7 @@ export function violationsIn(attempts: readonly Attempt[]): readonly Attempt[] {
   );
 }
 
-const isFinal = (attempt: Attempt): boolean => endsRun(ownVerdict(attempt), attempt.engine === "bounded");
+const isFinal = (attempt: Attempt): boolean => endsRun(ownVerdict(attempt), attempt.covers === "behaviours");
 
 /**
  * Whether the bounded search, which can choose an element of a set such as Nat symbolically, may still give an answer.
@@ -264,6 +270,6 @@ export function isShortest(found: Attempt, attempts: readonly Attempt[]): boolea
   const length = lengthOf(found);
   const isLasso = found.answer !== null && violatesLiveness(verdictOf(found.answer));
   // the explicit search does not find lassos in order of length
-  const thorough = attempts.filter((s) => s.isThorough && (s.engine === "bounded" || !isLasso));
+  const thorough = attempts.filter((s) => s.isThorough && (s.covers === "behaviours" || !isLasso));
   return length === 0 || thorough.some((s) => s.engine === found.engine || s.depth >= length - 1);
 }

@@ -6,12 +6,15 @@ import type { Run } from "./run/options.ts";
 import { checked } from "./run/checked.ts";
 import { refused } from "./run/refused.ts";
 import { bestOf } from "./best-of.ts";
-import type { Attempt } from "./attempt.ts";
+import { afterEvent, type Attempt, hasResult } from "./attempt.ts";
 import { hiddenInput } from "../search/hidden-input.ts";
 import type { Problem } from "../core/ir/ir.ts";
 import { listObligations } from "./obligations/list-obligations.ts";
 import { failureWarnings, contradictions } from "./failures.ts";
 import { verdictOf } from "../eval/verdict/conclude.ts";
+import { evidenceOf } from "../eval/verdict/evidence.ts";
+import { abandonAfter, tuning } from "../runtime/index.ts";
+import { symmetryError } from "../transforms/symmetry/symmetry.ts";
 import { joinedCoverage } from "./join-attempts.ts";
 
 /** The features that `check` supports when it runs all engines. */
@@ -25,12 +28,13 @@ export const checkAbilities: Abilities = {
 export function mergeAttempts(
   model: Model,
   posed: Posed,
-  attempts: readonly Attempt[],
+  given: readonly Attempt[],
   run: Run,
   bound?: number,
 ): Checked {
   const { problem } = posed;
   if (problem === null) return refused("check", model, posed.diagnostics, run);
+  const attempts = given.map((attempt) => withSymmetryError(attempt, problem));
   const obligations = listObligations("check", model, problem);
   const best = bestOf(attempts, run.budget.spent() ?? "budget", obligations);
   const bug = attempts.find(({ failure }) => failure?.failure === "bug")?.failure;
@@ -54,6 +58,16 @@ export function mergeAttempts(
     bound,
   );
   return { ...answer, warnings: withoutDuplicates(answer.warnings) };
+}
+
+/** The explicit search begins by evaluating SYMMETRY, which most engines ignore. If one of them has answered before the
+ *  search got that far, this gives the search the error that it would have reported. */
+function withSymmetryError(attempt: Attempt, problem: Problem): Attempt {
+  if (attempt.covers !== "states" || attempt.lastStep !== null || hasResult(attempt)) return attempt;
+  const error = abandonAfter(tuning.symmetry.validation, () => symmetryError(problem));
+  if (error?.kind !== "error") return attempt;
+  const answer = { ...evidenceOf([error]), engine: "explicit" };
+  return afterEvent({ ...attempt, answer: null }, { kind: "answer", answer }, attempt.seconds);
 }
 
 /** Whether the explicit search may skip states of this problem. */

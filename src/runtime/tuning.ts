@@ -241,6 +241,8 @@ export const tuning = {
     maxCombinations: 1024,
     /** The cache of the orders of candidates, in permutations times lists: some megabytes. */
     cacheSize: 2 ** 21,
+    /** The work to evaluate a SYMMETRY that no engine has used, only to report its errors. */
+    validation: 1,
     /** A symmetry that the model does not declare. */
     detected: {
       /** A search restarts under it once it has spent this much, or is forecast to need as much more. */

@@ -143,3 +143,32 @@ test("an argument without a value is an evaluation error in the bounded search",
   const model = modelOf("x = 0", cycle, 'x < atoi(<<"5">>[2])');
   expect(exitCodeOf(await runRow(strategies.bounded, model, {}))).toBe(76);
 });
+
+test.each([
+  ["has no value", "<<1>>[2]", "E501"],
+  ["is not a set", "1", "E521"],
+  ["permutes numbers", "Permutations({1, 2})", "E521"],
+])("a SYMMETRY that %s is an error, although the explicit search never runs", async (_, text, code) => {
+  const model = withSymmetry(text);
+  const bundle = bundleOf(model);
+  for (const other of ["bounded", "proof"] as const) {
+    const engines = [other, "explore"] as const;
+    const folder = jobFolder(model, { engines });
+    for (const name of folder.open()) if (folder.jobIn(name).job.engine === other) await folder.run(name);
+    const runner: Runner = {
+      places: 2,
+      run: async (job) =>
+        job.engine === other ? storedPart(await answerJob(job, bundle)) : unanswered("incomplete", "no worker took it"),
+    };
+    const stop = new AbortController();
+    const start = jobStarter(model, bundle.hash, runner);
+    const elsewhere: typeof start = (engine, options, emit) =>
+      start(engine, options, (event) => {
+        emit(event);
+        if (engine === other && event.kind === "answer") stop.abort();
+      });
+    const answer = await check(model, { engines, elsewhere, turn: new Promise(() => {}), signal: stop.signal });
+    for (const { verdict } of [await folder.merge(), answer])
+      expect(verdict).toMatchObject({ kind: "error", diagnostics: [{ code }] });
+  }
+});
