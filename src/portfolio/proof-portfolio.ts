@@ -16,7 +16,7 @@ import { type Attempt, hasResult, ownVerdict, ranked } from "./attempt.ts";
 import { contradictions, failureWarnings, isRefuted } from "./failures.ts";
 import { inlineExecutor, type StrategyExecutor, workerExecutor } from "./executors.ts";
 import type { PlainOptions } from "./options.ts";
-import type { Standing } from "./policy.ts";
+import type { Seat, Standing } from "./policy.ts";
 import { Portfolio } from "./portfolio.ts";
 import { graceAfter, settled } from "./standing.ts";
 import type { StrategyEvent, Subject } from "./strategy.ts";
@@ -28,15 +28,14 @@ import { verdictOf } from "../eval/verdict/conclude.ts";
 export interface ProofRequest {
   readonly name: string;
   readonly prover: Prover;
-  readonly delay: number;
+  /** With `hasWorker`, it gets one if the model can be copied. The others share this thread, and its parser. */
+  readonly seat: Seat;
   readonly options: PlainOptions;
 }
 
 export interface ProofPlan {
   /** The first is the main strategy. If nothing is decided, the run reports its reason or its failure. */
   readonly requests: readonly ProofRequest[];
-  /** The strategies that get a worker, if the model can be copied. The others share this thread, and its parser. */
-  readonly inWorkers?: readonly string[];
   /** Called with each complete search result and each proof, while the run still looks for a better one. */
   readonly onKnown?: ((report: ProofResult) => void) | undefined;
 }
@@ -44,11 +43,12 @@ export interface ProofPlan {
 type ProverOf = (attempt: Pick<Attempt<string>, "engine">) => Prover;
 
 /** Joins a run while an error is known to be reachable. The bounded search has this delay to find a shortest trace. */
-export const walks: Prover = { schedule: () => tuning.prove.strategies.walks, run: traceByWalks };
+export const walks: Prover = { seat: () => tuning.prove.strategies.walks, run: traceByWalks };
 
 /** Runs provers until one has a proof or a counterexample, and returns the best report. */
 export async function runProofPortfolio(subject: Subject, plan: ProofPlan): Promise<ProofResult> {
-  const { requests, inWorkers = [], onKnown } = plan;
+  const { requests, onKnown } = plan;
+  const inWorkers = requests.filter(({ seat }) => seat.hasWorker).map(({ name }) => name);
   const { run, problem } = subject;
   const proverOf: ProverOf = ({ engine }) => requests.find(({ name }) => name === engine)?.prover ?? walks;
   const executor: StrategyExecutor = (request, listener) => {
@@ -56,20 +56,8 @@ export async function runProofPortfolio(subject: Subject, plan: ProofPlan): Prom
     return (copy === null ? inlineExecutor(subject) : workerExecutor(copy, heapForHelper()))(request, listener);
   };
   const pipeline = new Pipeline();
-  const start = ({ name, prover, delay, options }: ProofRequest): void => {
-    // an invariant made of the spec's own predicates is more readable than a mined one
-    const stated = requests.find((other) => other.prover.candidates === "stated");
-    const yieldsTo = prover.candidates === "mined" ? stated?.name : undefined;
-    const { weight } = prover.schedule(nothingKnown);
-    const seat = {
-      delay,
-      weight,
-      yieldsTo,
-      isRelative: prover.candidates === "searched",
-      hasWorker: inWorkers.includes(name),
-    };
+  const start = ({ name, prover, seat, options }: ProofRequest): void =>
     portfolio.add({ name, load: async () => strategyOf(prover, pipeline), options }, seat);
-  };
   // the best inductive lemmas so far, which are reported if there is no proof
   let learned: Learned | undefined;
   const withLearned = (result: ProofResult): ProofResult & Evidence<Details> =>
@@ -126,12 +114,7 @@ function reactToProgress(
   const name = "walks";
   if (isErrorReachable) {
     if (!portfolio.attempts.some((a) => a.engine === name && a.isRunning))
-      start({
-        name,
-        prover: walks,
-        delay: walks.schedule(nothingKnown).delay,
-        options: { seed: requests[0].options.seed },
-      });
+      start({ name, prover: walks, seat: walks.seat(nothingKnown), options: { seed: requests[0].options.seed } });
     onKnown?.(unfinished("incomplete")); // withdraws a success that was already reported
   } else {
     portfolio.cancel(name);

@@ -10,7 +10,7 @@ import type { ProofResult } from "../proof/task.ts";
 import { tuning } from "../runtime/index.ts";
 import type { Subject } from "./strategy.ts";
 import { type Options, plainOptions } from "./options.ts";
-import { type ProofPlan, type ProofRequest, runProofPortfolio } from "./proof-portfolio.ts";
+import { type ProofRequest, runProofPortfolio } from "./proof-portfolio.ts";
 import { nothingKnown, type Prover, provers, type Traits } from "./provers.ts";
 import { proofIn } from "../eval/verdict/evidence.ts";
 
@@ -32,20 +32,20 @@ export async function proveModel(
   { isForAll = false, onKnown }: ProveModelOptions = {},
 ): Promise<ProofResult> {
   const { problem, options, run } = task;
-  const plan = planOf(task, await traitsOf(task), isForAll);
-  const report = await runProofPortfolio(task, { ...plan, onKnown });
+  const planned = requestsOf(task, await traitsOf(task), isForAll);
+  const report = await runProofPortfolio(task, { requests: planned, onKnown });
   if (options.besideOthers === true) return report; // `check` does not wait for other sizes
   const { all, allSmaller, attempt } = tuning.prove.generalizing;
   const limited = { ...task, run: { ...run, budget: run.budget.child({ workSeconds: isForAll ? allSmaller : all }) } };
   const best = await generalize(limited, report, isForAll);
   // If the invariants were inductive as written (the engine "induction"), an inferred invariant may hold for more
   // sizes, so the other provers get a turn.
-  const requests = plan.requests.filter(({ prover }) => prover.candidates !== "invariants" && mayGeneralize(prover));
+  const requests = planned.filter(({ prover }) => prover.candidates !== "invariants" && mayGeneralize(prover));
   const countSets = (found: ProofResult): number => proofIn(found)?.anySize?.sets.length ?? 0;
   const coversAllSets = countSets(best) === freeSets(problem.program).length;
   if (report.engine !== "induction" || coversAllSets || requests.length === 0 || hasWideIntegers(problem)) return best;
   const budget = limited.run.budget.child(isForAll ? {} : { workSeconds: attempt });
-  const second = await runProofPortfolio({ ...task, run: { ...run, budget } }, { ...plan, requests });
+  const second = await runProofPortfolio({ ...task, run: { ...run, budget } }, { requests });
   const inferred = await generalize(limited, second, isForAll);
   return countSets(inferred) > countSets(best) || inferred.findings.some(isCounterexample) ? inferred : best;
 }
@@ -61,7 +61,7 @@ async function traitsOf({ model, problem, options }: ModelTask): Promise<Traits>
 }
 
 /** Returns the provers that the user has named, or else those that apply. */
-function planOf({ problem, options }: ModelTask, traits: Traits, isForAll: boolean): ProofPlan {
+function requestsOf({ problem, options }: ModelTask, traits: Traits, isForAll: boolean): readonly ProofRequest[] {
   const { strategies, workers = 1 } = options;
   const applies = (prover: Prover): boolean =>
     (!isForAll || mayGeneralize(prover)) && (prover.applies?.(problem, options) ?? true);
@@ -69,11 +69,11 @@ function planOf({ problem, options }: ModelTask, traits: Traits, isForAll: boole
   const inWorkers = names.filter((name, i) => i > 0 && provers[name].isIndependent === true).slice(0, workers - 1);
   // the portfolio applies these options itself
   const shared = { ...options, timeoutSeconds: undefined, profile: undefined, strategies: undefined };
-  const requests = names.map((name): ProofRequest => {
-    const own = plainOptions({ ...shared, workers: 1, isChosen: strategies !== undefined });
-    return { name, prover: provers[name], delay: provers[name].schedule(traits).delay, options: own };
+  const own = plainOptions({ ...shared, workers: 1, isChosen: strategies !== undefined });
+  return names.map((name) => {
+    const seat = { ...provers[name].seat(traits), hasWorker: inWorkers.includes(name) };
+    return { name, prover: provers[name], seat, options: own };
   });
-  return { requests, inWorkers };
 }
 
 /** Returns the function that runs the two searches for the invariant of a liveness monitor, with the schedule of IC3
@@ -82,7 +82,7 @@ export function monitorPortfolio({ model, run }: Subject): LivenessTask["runSear
   return (problem, limits, searches) => {
     const requests = (["ic3", "houdini"] as const).map((name): ProofRequest => {
       const prover: Prover = { ...provers[name], run: searches[name] };
-      return { name, prover, delay: prover.schedule(nothingKnown).delay, options: {} };
+      return { name, prover, seat: prover.seat(nothingKnown), options: {} };
     });
     return runProofPortfolio({ model, problem, run: { ...run, ...limits } }, { requests });
   };

@@ -12,6 +12,7 @@ import { tuning } from "../runtime/index.ts";
 import { largeConstants } from "../transforms/resize/large-constants.ts";
 import type { PlainOptions } from "./options.ts";
 import { outlookOfProver } from "./outlook.ts";
+import type { Seat } from "./policy.ts";
 import type { Run } from "./run/options.ts";
 import type { Strategy } from "./strategy.ts";
 import { unanswered } from "../eval/verdict/evidence.ts";
@@ -37,27 +38,20 @@ export interface Traits {
 
 export const nothingKnown: Traits = { isWide: false, startsWide: false, hasWideQuorums: false, hasLemmas: false };
 
-interface Schedule {
-  readonly delay: number;
-  readonly weight: number;
-}
-
 /** A row of the table. The policy reads these fields, and never the name. */
 export interface Prover {
   /** Returns null if it does not apply, or finds no proof. */
   readonly run: (task: ProverTask) => Promise<ProofResult | null>;
-  /** Returns the second of the schedule at which it starts, and its share of the thread relative to the others. */
-  readonly schedule: (traits: Traits) => Schedule;
+  readonly seat: (traits: Traits) => Seat;
   /** Whether it runs unless the user names strategies. Default: always. */
   readonly applies?: (problem: Problem, options: PlainOptions) => boolean;
   /** "infers": it finds the finite domains of the variables. "needs": it is useless if those are not found. */
   readonly domains?: "infers" | "needs";
   /**
    * The source of its candidates: the model's invariants, all predicates that the spec states, templates that hold in
-   * sampled states, or a search from counterexamples to induction: for quantified lemmas, or for clauses over the state
-   * bits, which hardly ever hold for other sizes.
+   * sampled states, or clauses over the state bits, which hardly ever hold for other sizes.
    */
-  readonly candidates?: "invariants" | "stated" | "mined" | "searched" | "bits";
+  readonly candidates?: "invariants" | "stated" | "mined" | "bits";
   /** It may replace a proof by one for any size. */
   readonly generalizes?: true;
   /** It shares nothing with the others, so it can take a further thread. */
@@ -66,7 +60,7 @@ export interface Prover {
 
 const rows = tuning.prove.strategies;
 
-const scheduleOf = (row: Schedule & { readonly wideDelay: number }, isWide: boolean): Schedule => ({
+const seatOf = (row: Seat & { readonly wideDelay: number }, isWide: boolean): Seat => ({
   delay: isWide ? row.wideDelay : row.delay,
   weight: row.weight,
 });
@@ -75,22 +69,22 @@ const scheduleOf = (row: Schedule & { readonly wideDelay: number }, isWide: bool
 export const provers: Readonly<Record<ProverName, Prover>> = {
   /** IC3 over the state bits. Only this one is profiled, since a profile is of one program. */
   ic3: {
-    schedule: () => rows.ic3,
+    seat: () => rows.ic3,
     domains: "infers",
     run: ({ pipeline, run, ...task }) =>
       run.engine(task.problem.program, ({ profiler }) => pipeline.ic3({ ...task, run: { ...run, profiler } })),
   },
   /** The search that generalizes a proof: IC3 with the guards of actions as further predicates. */
   guards: {
-    schedule: () => rows.guards,
+    seat: () => rows.guards,
     applies: () => false,
     domains: "needs",
     run: (task) => task.pipeline.guards(task),
   },
   /** Houdini over the spec's predicates. It ends soon, so it gets most of the thread meanwhile. */
   houdini: {
-    schedule: ({ hasLemmas, startsWide }) => ({
-      ...scheduleOf(rows.houdini, startsWide),
+    seat: ({ hasLemmas, startsWide }) => ({
+      ...seatOf(rows.houdini, startsWide),
       ...(hasLemmas && { delay: 0 }),
     }),
     candidates: "stated",
@@ -98,7 +92,7 @@ export const provers: Readonly<Record<ProverName, Prover>> = {
   },
   /** All provers, on a model with smaller constants. */
   smaller: {
-    schedule: () => rows.smaller,
+    seat: () => rows.smaller,
     applies: ({ program }, { profile }) => profile !== true && largeConstants(program).length > 0,
     generalizes: true,
     isIndependent: true,
@@ -106,32 +100,32 @@ export const provers: Readonly<Record<ProverName, Prover>> = {
   },
   /** Houdini over mined candidates with up to 0, 1 and then 2 premises; then Spacer with the inductive ones. */
   mining: {
-    schedule: ({ startsWide }) => scheduleOf(rows.mining, startsWide),
+    // an invariant made of the spec's own predicates is more readable than a mined one
+    seat: ({ startsWide }) => ({ ...seatOf(rows.mining, startsWide), yieldsTo: "houdini" }),
     candidates: "mined",
     run: (task) => overIntegers(task, [0, 1, 2]),
   },
   /** Spacer with only a type invariant, for models on which Houdini is slow. */
   spacer: {
-    schedule: ({ startsWide }) => scheduleOf(rows.spacer, startsWide),
+    seat: ({ startsWide }) => seatOf(rows.spacer, startsWide),
     run: (task) => overIntegers(task, ["types"]),
   },
   /** Tests whether the invariants are inductive as written. Its budget is small, so it gets the thread. IC3 goes first
    *  if it can: it runs the same test, and also finds unreachable actions. */
   inductive: {
-    schedule: ({ isWide }) => scheduleOf(rows.inductive, isWide),
+    seat: ({ isWide }) => seatOf(rows.inductive, isWide),
     candidates: "invariants",
     run: async (task) => (await import("../proof/provers/inductive.ts")).proveInductive(task), // loads the parser
   },
   /** Quantified lemmas that exclude one counterexample to induction after another. It starts once the others have found
    *  nearly all of their proofs, and its weight is relative to all of them together. */
   lemmas: {
-    schedule: ({ hasWideQuorums }) => scheduleOf(rows.lemmas, hasWideQuorums),
-    candidates: "searched",
+    seat: ({ hasWideQuorums }) => ({ ...seatOf(rows.lemmas, hasWideQuorums), isRelative: true }),
     run: async (task) => (await import("../proof/provers/lemmas.ts")).proveByLemmas(task),
   },
   /** Clauses over the state bits that hold in sampled states. It starts once IC3 has found the easy proofs. */
   samples: {
-    schedule: ({ isWide }) => scheduleOf(rows.samples, isWide),
+    seat: ({ isWide }) => seatOf(rows.samples, isWide),
     applies: (_, { profile }) => profile !== true,
     domains: "needs",
     candidates: "bits",

@@ -28,8 +28,8 @@ interface Script {
 
 const requestFor = (name: ProverName, run: Prover["run"]): Request => ({
   name,
-  prover: { ...provers[name], schedule: () => ({ delay: 0, weight: 1 }), run },
-  delay: 0,
+  prover: { ...provers[name], run },
+  seat: { weight: 1 },
   options: {},
 });
 
