@@ -2,17 +2,18 @@
 import { writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
+import { type EngineName, engineNames } from "../../src/answer/index.ts";
 import { withValueOrderOf } from "../../src/frontend/model/value-order.ts";
 import { readModel } from "../../src/index.ts";
 import { median } from "../median.ts";
 import { runProcess } from "../run-process.ts";
 import { type PolicyModel, policyModels } from "./models.ts";
-import { record } from "./record.ts";
+import { record, recordAgain } from "./record.ts";
 import { type Recording, readRecordings, recordingsFile } from "./recording.ts";
 import { bestAlone, type Replayed, replay, scoreOf } from "./replay.ts";
 
 const usage = `usage: npm run bench -- policy [replay] [--held-out] [--only REGEX] [--cores 2]
-       npm run bench -- policy record --checkouts DIR [--held-out] [--only REGEX]
+       npm run bench -- policy record --checkouts DIR [--held-out] [--only REGEX] [--engine NAME]
        npm run bench -- policy measure --checkouts DIR [--held-out] [--only REGEX] [--rounds 1] [--build OTHER/bin/talus.js]
   Repositories are cloned as OWNER+NAME. Set TALUS_TUNING to replay other constants.`;
 
@@ -25,10 +26,12 @@ export async function main(args: readonly string[], root: string): Promise<numbe
     cores: text,
     rounds: text,
     build: text,
+    engine: text,
     "held-out": { type: "boolean" },
   } as const;
   const { values, positionals } = parseArgs({ args: [...args], options, allowPositionals: true });
   const { checkouts, only = "", cores = "2", rounds = "1", build } = values;
+  const engine = engineNames.find((name) => name === values.engine);
   const [action = "replay"] = positionals;
   const models = policyModels(root).filter(
     ({ name, isHeldOut }) => isHeldOut === (values["held-out"] === true) && new RegExp(only).test(name),
@@ -39,7 +42,8 @@ export async function main(args: readonly string[], root: string): Promise<numbe
     return recording === undefined ? [] : [{ model, recording }];
   });
   if (action === "replay") await printReplay(recorded, Number(cores));
-  else if (action === "record" && checkouts !== undefined) await recordAll(models, recordings, checkouts, root);
+  else if (action === "record" && checkouts !== undefined && engine === values.engine)
+    await recordAll(models, recordings, checkouts, root, engine);
   else if (action === "measure" && checkouts !== undefined) {
     const builds = [join(root, "bin/talus.js"), ...(build === undefined ? [] : [resolve(build)])];
     await printMeasured(recorded, checkouts, builds, Number(rounds));
@@ -74,16 +78,21 @@ async function printReplay(recorded: Recorded, cores: number): Promise<void> {
   printScore("Replayed, check", runs);
 }
 
-/** Replaces the recordings of these models, and saves them after each. */
+/** Replaces the recordings of these models, or only those of one engine, and saves them after each. */
 async function recordAll(
   models: readonly PolicyModel[],
   all: Map<number, Recording>,
   checkouts: string,
   root: string,
+  engine?: EngineName,
 ): Promise<void> {
   for (const { number, name, filesIn } of models) {
     const model = await readModel(filesIn(checkouts));
-    const recording = { model: number, ...(await withValueOrderOf(model, () => record(model))) };
+    const before = all.get(number);
+    const recorded = await withValueOrderOf(model, () =>
+      engine === undefined || before === undefined ? record(model) : recordAgain(model, engine, before),
+    );
+    const recording = { model: number, ...recorded };
     const lines = [...all.set(number, recording).values()].sort((a, b) => a.model - b.model);
     writeFileSync(join(root, recordingsFile), lines.map((line) => `${JSON.stringify(line)}\n`).join(""));
     console.log(`${name}: ${cell(bestAlone(recording, 2))}`);

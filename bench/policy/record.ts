@@ -7,10 +7,10 @@ import { type StrategyExecutor, workerExecutor } from "../../src/portfolio/execu
 import { checkAbilities, hidesStates } from "../../src/portfolio/merge-attempts.ts";
 import { requestOf, threadsOf } from "../../src/portfolio/plan-check.ts";
 import { strengthOf } from "../../src/portfolio/rank.ts";
-import type { StrategyEvent } from "../../src/portfolio/strategy.ts";
+import { isLast, type StrategyEvent } from "../../src/portfolio/strategy.ts";
 import type { Running } from "../../src/runtime/executor.ts";
 import { tuning } from "../../src/runtime/index.ts";
-import { append, type Entry, type Recording } from "./recording.ts";
+import { append, type Entry, eventOf, type Recording } from "./recording.ts";
 
 /** Each strategy gets this fraction of the processor time of the first to decide the model, since it rarely gets more. */
 const fractions: Readonly<Record<EngineName, number>> = {
@@ -79,15 +79,32 @@ class Recorder {
   }
 }
 
-/** Returns the recording of a model that has no errors. */
-export async function record(model: Model): Promise<Omit<Recording, "model">> {
+function recordersOf(model: Model, names: readonly EngineName[]): readonly { name: EngineName; recorder: Recorder }[] {
   const [{ problem }, copy] = [pose(model, checkAbilities), copyOf(model)];
   invariant(problem !== null && copy !== null, "a recorded model has no errors");
   const executor = workerExecutor(copy, 3000);
-  const recorders = engineNames.map((name) => {
+  return names.map((name) => {
     const request = requestOf(name, { detectsSymmetry: true }, threadsOf(name, problem, {}, 2));
     return { name, recorder: new Recorder((listener) => executor(request, listener)) };
   });
+}
+
+/** Records one strategy again, for as long as before, or twice as long if it had ended. */
+export async function recordAgain(model: Model, name: EngineName, before: Recording): Promise<Recording> {
+  const { events = [], costs = [] } = before.streams[name] ?? {};
+  const hadEnded = events.some((entry) => isLast(eventOf(entry, 1)));
+  const limit = (hadEnded ? 2 : 1) * (costs.at(-1)?.[1] ?? 0) + seconds.turn;
+  const [{ recorder }] = recordersOf(model, [name]);
+  for (let now = seconds.turn; now <= limit; now += seconds.turn) await recorder.runUntil(now);
+  await recorder.running.stop();
+  return { ...before, streams: { ...before.streams, [name]: { events: recorder.events, costs: recorder.costs } } };
+}
+
+/** Returns the recording of a model that has no errors. */
+export async function record(model: Model): Promise<Omit<Recording, "model">> {
+  const { problem } = pose(model, checkAbilities);
+  invariant(problem !== null, "a recorded model has no errors");
+  const recorders = recordersOf(model, engineNames);
   let [end, isViolated] = [Infinity, false];
   for (let now = seconds.turn; now <= seconds.promising; now += seconds.turn)
     for (const { name, recorder } of recorders) {

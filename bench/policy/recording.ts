@@ -8,11 +8,13 @@ import { evidenceOf } from "../../src/eval/verdict/evidence.ts";
 import { evaluation } from "../../src/eval/verdict/obligation.ts";
 import { notChecked } from "../../src/eval/verdict/omission.ts";
 import { unknownVerdict, type Verdict } from "../../src/eval/verdict/verdict.ts";
+import type { Forecast, StepProgress } from "../../src/eval/verdict/report.ts";
+import { type Outlook, outlookOfDiagrams, outlookOfSearch } from "../../src/portfolio/outlook.ts";
 import { reach, skipsStates, strengthOf, traceLength, violatesLiveness } from "../../src/portfolio/rank.ts";
 import type { Result, StrategyEvent } from "../../src/portfolio/strategy.ts";
 
 /** The work seconds of an event, its index in `kinds`, and its arguments. */
-export type Entry = readonly [at: number, kind: number, first: number, second: number, third?: number];
+export type Entry = readonly [at: number, kind: number, first: number, second: number, ...more: number[]];
 
 export interface Stream {
   readonly events: readonly Entry[];
@@ -29,7 +31,8 @@ export interface Recording {
   readonly streams: Readonly<Partial<Record<EngineName, Stream>>>;
 }
 
-const kinds = ["depth", "outlook", "bound", "answer", "failure"] as const;
+const kinds = ["depth", "outlook", "bound", "answer", "failure", "forecast", "diagram"] as const;
+const growths = ["growing", "slowing", "converging"] as const;
 const trends = ["stalled", "open", "promising", "finishing", "concluding"] as const;
 const results = [
   ...["unknown", "rejected", "seen all", "bounded", "sampled", "complete", "complete in a view"],
@@ -45,6 +48,8 @@ export function readRecordings(root: string): readonly Recording[] {
 
 /** Appends an event, unless it tells the policy nothing new. Of many depths, it keeps those that are a tenth apart. */
 export function append(entries: Entry[], event: StrategyEvent, at: number): void {
+  if (event.kind === "progress") appendMeasures(entries, event.progress, at);
+  if (event.kind === "outlook" && entries.some(isMeasure)) return;
   const numbers = numbersOf(event);
   if (numbers === null) return;
   const [kind, first, second, third] = numbers;
@@ -55,7 +60,20 @@ export function append(entries: Entry[], event: StrategyEvent, at: number): void
   entries.push([Math.round(at * 1000) / 1000, ...numbers]);
 }
 
-function numbersOf(event: StrategyEvent): readonly [number, number, number, number?] | null {
+const isMeasure = ([, kind]: Entry): boolean => kinds[kind] === "forecast" || kinds[kind] === "diagram";
+
+/** Forecasts and the sizes of diagrams are recorded in place of their outlooks, so that these rules can be tuned too. */
+function appendMeasures(entries: Entry[], { forecast, diagram, depth }: StepProgress, at: number): void {
+  const short = (value: number): number => Number(value.toPrecision(3));
+  const work = Math.round(at * 1000) / 1000;
+  if (at < 1.05 * (entries.findLast(isMeasure)?.[0] ?? 0) + 0.01) return;
+  if (diagram !== undefined) entries.push([work, kinds.indexOf("diagram"), short(diagram.states), diagram.nodes]);
+  if (forecast === undefined) return;
+  const { trend = "growing", seconds = 1e15, threads = 1 } = forecast ?? {};
+  entries.push([work, kinds.indexOf("forecast"), growths.indexOf(trend), threads, short(seconds), depth]);
+}
+
+function numbersOf(event: StrategyEvent): readonly [number, number, number, ...number[]] | null {
   if (event.kind === "note") return null;
   if (event.kind === "progress")
     return event.progress.done === true && event.progress.unit !== "frame" ? [0, event.progress.depth, 0] : null;
@@ -84,8 +102,15 @@ function nameOf(result: Result): (typeof results)[number] {
   }
 }
 
+/** Returns the forecast of an entry, if it is one. */
+export function forecastOf([, kind, growth, used, seconds]: Entry, threads = 1): Forecast | undefined {
+  if (kinds[kind] !== "forecast") return undefined;
+  return { states: 0, trend: growths[growth], seconds, threads: used > 1 ? threads : 1 };
+}
+
 /** Returns an event with the same meaning for the policy. A search that used several threads can use all `threads`. */
-export function eventOf([, kind, first, second, third]: Entry, threads: number): StrategyEvent {
+export function eventOf(entry: Entry, threads: number): StrategyEvent {
+  const [at, kind, first, second, third, depth = 0] = entry;
   const name = kinds[kind];
   if (name === "depth") return { kind: "progress", progress: { depth: first, done: true, seconds: 0, terms: 0 } };
   if (name === "outlook")
@@ -93,6 +118,16 @@ export function eventOf([, kind, first, second, third]: Entry, threads: number):
       kind: name,
       outlook: { trend: trends[first], threads: second > 1 ? threads : 1, until: third || undefined },
     };
+  if (name === "forecast" || name === "diagram") {
+    const open: Outlook = { trend: "open" };
+    const progress = { depth, seconds: 0, terms: 0 };
+    const forecast = forecastOf(entry, threads);
+    const outlook =
+      name === "forecast"
+        ? outlookOfSearch({ ...progress, forecast }, at, open)
+        : outlookOfDiagrams({ ...progress, diagram: { states: first, nodes: second } }, at, open);
+    return { kind: "outlook", outlook: outlook ?? open };
+  }
   if (name === "failure") return { kind: name, failure: "memory", message: "" };
   return { kind: name, answer: { ...resultOf(results[first], second), engine: "recorded" } };
 }
@@ -122,7 +157,7 @@ function resultOf(name: (typeof results)[number], steps: number): Result {
 
 /** Returns the events of a stream. If its recording ends while it minimizes a trace, that trace is its answer there. */
 export function eventsOf({ events, costs }: Stream): readonly Entry[] {
-  const last = events.findLast(([, kind]) => kinds[kind] !== "depth" && kinds[kind] !== "outlook");
+  const last = events.findLast(([, kind]) => ["bound", "answer", "failure"].includes(kinds[kind]));
   if (last === undefined || kinds[last[1]] !== "bound" || last[2] < results.indexOf("violation")) return events;
   return [
     ...events,

@@ -6,12 +6,14 @@ import { hasResult, ranked } from "../../src/portfolio/attempt.ts";
 import { runCheckPortfolio } from "../../src/portfolio/check-portfolio.ts";
 import type { StrategyExecutor } from "../../src/portfolio/executors.ts";
 import { required } from "../../src/portfolio/obligations/list-obligations.ts";
+import { isNearEnd } from "../../src/portfolio/outlook.ts";
 import { goalOf, requestOf } from "../../src/portfolio/plan-check.ts";
 import { strengthOf } from "../../src/portfolio/rank.ts";
 import { isLast, type StrategyEvent } from "../../src/portfolio/strategy.ts";
 import type { Listener } from "../../src/runtime/executor.ts";
 import { Budget, linkedSignal, tuning } from "../../src/runtime/index.ts";
-import { eventOf, eventsOf, type Recording, type Stream } from "./recording.ts";
+import { replayTrial } from "../../src/runtime/trial.ts";
+import { eventOf, eventsOf, forecastOf, type Recording, type Stream } from "./recording.ts";
 
 /** The model of a machine. Its figures are from `bench scaling` and `bench speed` on two cores. */
 const machine = {
@@ -84,10 +86,12 @@ export async function replay(
   limit = 120,
 ): Promise<Replayed> {
   const search = streams.explore ?? { events: [], costs: [] };
-  const trialEvents = search.events.filter(([at]) => at < tuning.check.trial).map((entry) => eventOf(entry, 1));
-  const trialWork = Math.min(tuning.check.trial, search.events.at(-1)?.[0] ?? Infinity);
+  const trial = trialOf(search);
+  const trialEvents = search.events.filter(([at]) => at < trial).map((entry) => eventOf(entry, 1));
+  const trialWork = Math.min(trial, search.events.at(-1)?.[0] ?? Infinity);
   let seconds = machine.start + Math.max(0, along(search.costs, 0, trialWork) - machine.worker) / machine.first;
-  if (trialEvents.some((event) => isLast(event) && decides(event))) return { seconds, winner: "explore" };
+  if (hidesStates === 0 && trialEvents.some((event) => isLast(event) && decides(event)))
+    return { seconds, winner: "explore" };
   const workers = new Set<Worker>();
   const stop = new AbortController();
   let isTickDue = false;
@@ -103,6 +107,8 @@ export async function replay(
     if (seconds > limit) stop.abort();
   };
   const executor: StrategyExecutor<EngineName> = ({ name, options }, listener) => {
+    if (name === "explore" && trialEvents.some(isLast))
+      return replayTrial({ events: trialEvents, isFinished: true, isShallow: false }, listener);
     const recorded = streams[name] ?? search;
     const stream = { ...recorded, events: options.length === undefined ? eventsOf(recorded) : [] }; // a restart is not recorded
     const worker = { stream, listener, next: 0, processorSeconds: 0, threads: 0 };
@@ -132,6 +138,14 @@ export async function replay(
     seconds,
     winner: best?.answer != null && decides({ kind: "answer", answer: best.answer }) ? best.engine : undefined,
   };
+}
+
+/** Returns the work after which the trial of the explicit search is abandoned. */
+function trialOf({ events }: Stream): number {
+  for (let spent: number = tuning.check.trial; ; spent += tuning.check.trial) {
+    const forecasts = events.filter(([at]) => at < spent).flatMap((entry) => forecastOf(entry) ?? []);
+    if (!isNearEnd(forecasts.at(-1), spent)) return spent;
+  }
 }
 
 /** Gives a worker processor time, and emits the events that it reaches. Returns whether it has ended. */

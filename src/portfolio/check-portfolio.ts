@@ -48,7 +48,8 @@ export function runCheckPortfolio(given: CheckPortfolio): Promise<readonly Attem
   return portfolio.run();
 }
 
-/** The diagrams decide many temporal properties, and the bounded search most queries up to a given length. */
+/** The diagrams decide many temporal properties and the provers few; the bounded search decides most queries up to a
+ *  given length. */
 function seatOf(name: EngineName, { obligations = [], asksFor }: Goal): Seat {
   const { weights, temporalWeights, lengthWeights, warmUp } = tuning.check;
   const isTemporal = obligations.some(({ kind }) => kind === "temporal");
@@ -58,7 +59,7 @@ function seatOf(name: EngineName, { obligations = [], asksFor }: Goal): Seat {
 
 /** Returns the initial attempt of a strategy, with the depth, outlook and partial result of its trial run. */
 function firstAttempt(engine: EngineName, { hidesStates, trialEvents = [] }: CheckPortfolio): Attempt {
-  const events = engine === "explore" ? trialEvents : [];
+  const events = strategies[engine].covers === "states" ? trialEvents : [];
   return events.reduce((attempt, event) => afterEvent(attempt, event, 0), newAttempt(engine, hidesStates));
 }
 

@@ -31,6 +31,12 @@ export const outlookOfSearch: Judge = ({ forecast, depth }, spent) => {
   return { trend: isInReach || spent < limits.trusted.to ? "promising" : "stalled", until, threads };
 };
 
+/** Whether the explicit search will end so soon that its trial should go on: a worker would start again, with cold code. */
+export function isNearEnd(forecast: StepProgress["forecast"], spent: number): boolean {
+  const { trial, trialPeriods } = tuning.check;
+  return forecast != null && Math.max(spent, 2 * forecast.seconds) < trialPeriods * trial;
+}
+
 /** Guided search makes progress while it finds new kinds of states. */
 export const outlookOfWalks: Judge = ({ coverage }) =>
   coverage?.guided &&

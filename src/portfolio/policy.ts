@@ -60,7 +60,7 @@ export interface Decision {
 
 /** Decides the next round of a run on `threads` threads, at this second of its schedule. */
 export function decide(runners: readonly Runner[], standing: Standing, seconds: number, threads: number): Decision {
-  const wanted = runners.map((runner) => weightOf(runner, runners, standing));
+  const wanted = runners.map((runner) => weightOf(runner, runners, standing, seconds));
   const starts = runners.map(({ hasStarted, delay = 0, warmUp = 0 }, i) =>
     hasStarted ? 0 : Math.max(delay, (warmUp * sum(wanted)) / (wanted[i] * threads)),
   );
@@ -83,14 +83,17 @@ export function decide(runners: readonly Runner[], standing: Standing, seconds: 
 const sum = (numbers: readonly number[]): number => numbers.reduce((total, number) => total + number, 0);
 
 /** Returns the weight of a runner's seat, scaled by its outlook. */
-function weightOf(runner: Runner, runners: readonly Runner[], standing: Standing): number {
-  const { factors } = tuning.policy;
+function weightOf(runner: Runner, runners: readonly Runner[], standing: Standing, seconds: number): number {
+  const { factors, overdue } = tuning.policy;
   const { name, weight, outlook, yieldsTo, isRelative } = runner;
   const rivals = runners.filter((other) => other !== runner && other.hasWorker !== true);
-  if (isRelative) return weight * Math.max(1, sum(rivals.map((rival) => weightOf(rival, runners, standing))));
+  if (isRelative) return weight * Math.max(1, sum(rivals.map((rival) => weightOf(rival, runners, standing, seconds))));
   if (standing.favoured?.includes(name)) return weight * factors.finishing;
   if (runners.some((other) => other.name === yieldsTo)) return weight * factors.stalled;
-  return outlook.trend === "open" || outlook.trend === "concluding" ? weight : weight * factors[outlook.trend];
+  if (outlook.trend === "open" || outlook.trend === "concluding") return weight;
+  // a forecast may be wrong forever, so the others get a floor
+  if (outlook.trend === "finishing" && seconds >= overdue) return weight * factors.overdue;
+  return weight * factors[outlook.trend];
 }
 
 /** While a prover certifies its invariant, the others pause. They resume at this second, since Z3 may never finish. */

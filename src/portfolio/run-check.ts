@@ -6,12 +6,13 @@ import type { ModelCopy, Posed } from "../frontend/model/index.ts";
 import { stopwatch, tuning } from "../runtime/index.ts";
 import { defaultMegabytes, heapOfWorker } from "../runtime/memory.node.ts";
 import { replayTrial, type Trial, trial } from "../runtime/trial.ts";
-import { type Attempt, violationsIn } from "./attempt.ts";
+import { type Attempt, explicitIn, violationsIn } from "./attempt.ts";
 import { runCheckPortfolio } from "./check-portfolio.ts";
 import { mergeAttempts, hidesStates } from "./merge-attempts.ts";
 import { findsMoreErrors, overflowsWithinBound } from "./standing.ts";
 import { bodyOf, type Request, type StrategyExecutor, workerExecutor } from "./executors.ts";
 import type { Options } from "./options.ts";
+import { isNearEnd } from "./outlook.ts";
 import { boundOf, goalOf, requestOf, threadsOf } from "./plan-check.ts";
 import { isEndedBySpec, type Strength, strengthOf } from "./rank.ts";
 import { afterTurn, alsoRemote } from "./remote-executor.ts";
@@ -20,7 +21,6 @@ import { workersFor } from "./run/workers.ts";
 import { strategies } from "./strategies.ts";
 import type { StrategyEvent, Subject } from "./strategy.ts";
 import { listObligations } from "./obligations/list-obligations.ts";
-import { beyondSafety } from "./run/skip-checks.ts";
 
 /** The model of `check`, with its problem and a copy for workers. */
 export interface CheckSubject extends Subject {
@@ -38,10 +38,8 @@ export async function runCheck(
   const { memoryMegabytes = defaultMegabytes(), elsewhere, turn } = options;
   const workers = workersFor(options.workers, memoryMegabytes);
   const goal = { ...goalOf(options), obligations: listObligations("check", model, problem) };
-  // the diagrams cannot complete a model with a check of the search itself, such as a POSTCONDITION
-  const skipsDiagrams = goal.hasListedEngines !== true && beyondSafety({ ...problem, liveness: [] }).length > 0;
   const requests = engineNames
-    .filter((name) => names.includes(name) && !(name === "diagrams" && skipsDiagrams))
+    .filter((name) => names.includes(name) && (goal.hasListedEngines || strategies[name].applies?.(problem) !== false))
     .map(
       (name): Request<EngineName> => ({
         ...requestOf(name, { detectsSymmetry: true, ...options }, threadsOf(name, problem, options, workers)),
@@ -61,7 +59,7 @@ export async function runCheck(
   // for each strength, a stopwatch that started with the first partial result of that strength
   const knownSince = new Map<Strength, () => number>();
   const hasOverflowed = tried?.events.some(
-    (event) => event.kind === "answer" && overflowsWithinBound({ engine: "explore", answer: event.answer }, goal),
+    (event) => event.kind === "answer" && overflowsWithinBound({ covers: "states", answer: event.answer }, goal),
   );
   const attempts = await runCheckPortfolio({
     requests: tried !== null && hasOverflowed === true ? [tried.request] : requests,
@@ -105,10 +103,20 @@ async function tryExplicitSearch(
   subject: Subject,
   requests: readonly Request<EngineName>[],
 ): Promise<(Trial<StrategyEvent> & { readonly request: Request<EngineName> }) | null> {
-  const request = requests.find(({ name }) => name === "explore");
+  const request = requests.find(({ name }) => strategies[name].covers === "states");
   if (request === undefined) return null;
   const body = bodyOf(subject, { ...request, options: { ...request.options, workers: 1, diskMegabytes: 0 } });
-  const tried = await trial(tuning.check.trial, body, subject.run.budget.signal);
+  const { budget } = subject.run;
+  const tried = await trial(tuning.check.trial, body, budget.signal, (events, spent) => {
+    const forecasts = events.map((event) => (event.kind === "progress" ? event.progress.forecast : undefined));
+    return (
+      budget.spent() === null &&
+      isNearEnd(
+        forecasts.findLast((forecast) => forecast !== undefined),
+        spent,
+      )
+    );
+  });
   if (tried === null || (tried.isShallow && tried.isFinished && !isConclusive(tried.events.at(-1)))) return null;
   return { ...tried, request };
 }
@@ -125,7 +133,7 @@ const isConclusive = (event: StrategyEvent | undefined): boolean =>
 function completionOf({ verdict }: Checked, attempts: readonly Attempt[], workers: number): Completion | undefined {
   if (isEndedBySpec(verdict) || verdict.kind === "error" || !["bounded", "unknown"].includes(strengthOf(verdict)))
     return undefined;
-  const { forecast: latest, answer, spent = 0 } = attempts.find(({ engine }) => engine === "explore") ?? {};
+  const { forecast: latest, answer, spent = 0 } = explicitIn(attempts) ?? {};
   const forecast = answer?.details.search?.whole === true ? null : latest;
   if (forecast != null && forecast.trend !== "growing" && forecast.seconds <= tuning.check.maxAdvisedSeconds) {
     // the forecast does not apply to `explore`, which detects no symmetry
@@ -134,5 +142,5 @@ function completionOf({ verdict }: Checked, attempts: readonly Attempt[], worker
     const seconds = (forecast.seconds + spent) / Math.min(workers, forecast.threads);
     return { command: "explore", forecast: { states: forecast.states, seconds } };
   }
-  return { command: attempts.some((a) => a.engine === "proof" && a.isRunning) ? "prove" : "check" };
+  return { command: attempts.some((a) => strategies[a.engine].command === "prove" && a.isRunning) ? "prove" : "check" };
 }

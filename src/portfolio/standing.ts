@@ -7,6 +7,7 @@ import {
   type Attempt,
   boundedIn,
   depthOf,
+  explicitIn,
   hasResult,
   isBounded,
   isInexact,
@@ -69,8 +70,11 @@ export function standingOf(given: readonly Attempt[], goal: Goal): Standing {
   // a VIEW may hide an error from the explicit search, so the bounded search, which sees past it, gets a short turn
   if (!complete.every(isInexact) || boundedIn(attempts)?.isRunning !== true) return settled;
   const grace = graceAfter(complete[0].seconds, tuning.policy.grace.view);
-  return { awaits: "errors that the VIEW hides", grace, favoured: ["bounded"] };
+  return { awaits: "errors that the VIEW hides", grace, favoured: boundedNames(attempts) };
 }
+
+const boundedNames = (attempts: readonly Attempt[]): readonly string[] =>
+  attempts.filter(({ covers }) => covers === "behaviours").map(({ engine }) => engine);
 
 /** Whether more work cannot improve the answer of a run without a counterexample. */
 function isSettled(attempts: readonly Attempt[], goal: Goal): boolean {
@@ -91,7 +95,7 @@ function withoutViolation(attempts: readonly Attempt[], goal: Goal): Standing {
   const hasAnswer = attempts.some(isBounded) && !awaitsPostcondition(attempts, goal, false);
   const awaits = hasAnswer ? "a complete answer" : "an answer";
   // once the bound is covered, the bounded search could only repeat that answer
-  const useless = attempts.some((a) => isBounded(a) && !isInexact(a)) ? ["bounded"] : [];
+  const useless = attempts.some((a) => isBounded(a) && !isInexact(a)) ? boundedNames(attempts) : [];
   if (goal.workSeconds !== undefined) return { awaits, useless, grace: { since: 0, seconds: goal.workSeconds } };
   const searches = attempts.filter((a) => !onlyFindsViolations(a));
   const finished = searches.filter((a) => !a.isRunning && isBounded(a));
@@ -106,7 +110,7 @@ function withoutViolation(attempts: readonly Attempt[], goal: Goal): Standing {
     hasAnswer ? limits : { ...long, min: long.max },
   );
   const awaited = attempts.filter(
-    ({ engine }) => goal.asksFor === "all" && (goal.waitsForSearch !== false || engine !== "explore"),
+    ({ covers }) => goal.asksFor === "all" && (goal.waitsForSearch !== false || covers !== "states"),
   );
   return { awaits, useless, grace, patientWith: awaited.map(({ engine }) => engine) };
 }
@@ -123,11 +127,12 @@ function afterViolation(attempts: readonly Attempt[], goal: Goal): Standing {
   const foundAt = Math.min(...violations.map(({ seconds }) => seconds));
   const max = Math.min(short.max, goal.shortening ?? Infinity);
   const grace = graceAfter(foundAt, { ...short, min: isFull ? max : short.min, max });
-  const cannotShorten = (a: Attempt): boolean => strategies[a.engine].covers === "everything" || isAuxiliary(a);
+  const cannotShorten = (a: Attempt): boolean => a.covers === "everything" || isAuxiliary(a);
   const useless = attempts.filter((a) => a !== violations[0] && cannotShorten(a)).map(({ engine }) => engine);
   // a trace is minimized first; then the bounded search may show that it is a shortest one
   const minimizing = violations.filter(isMinimizing).map(({ engine }) => engine);
-  const favoured = minimizing.length === 0 && lengthOf(violations[0]) <= goal.length ? ["bounded"] : minimizing;
+  const favoured =
+    minimizing.length === 0 && lengthOf(violations[0]) <= goal.length ? boundedNames(attempts) : minimizing;
   return { awaits: "a shorter trace", useless, favoured, ...(!(wantsMore && isBoundOpen) && { grace }) };
 }
 
@@ -142,15 +147,15 @@ export const findsMoreErrors = (attempt: Pick<Attempt, "engine">, { maxErrors }:
 /** Whether the explicit search, which alone can decide a POSTCONDITION, is still at work on one. Its depth-first turn
  *  counts only if the other obligations are proved. */
 function awaitsPostcondition(attempts: readonly Attempt[], { obligations = [] }: Goal, isProved: boolean): boolean {
-  const search = attempts.find(({ engine }) => engine === "explore");
+  const search = explicitIn(attempts);
   if (search?.isRunning !== true || !obligations.some(({ kind }) => kind === "postcondition")) return false;
   return !(isProved && search.proved.some(({ isDepthFirst }) => isDepthFirst));
 }
 
 /** Whether a behaviour within the bound overflows the call stack of the explicit search. No engine can cover the bound
  *  then, since the symbolic ones follow fewer calls, and each further overflow would take seconds. */
-export function overflowsWithinBound({ engine, answer }: Pick<Attempt, "engine" | "answer">, goal: Goal): boolean {
-  const unknown = engine === "explore" ? unknownIn(answer) : undefined;
+export function overflowsWithinBound({ covers, answer }: Pick<Attempt, "covers" | "answer">, goal: Goal): boolean {
+  const unknown = covers === "states" ? unknownIn(answer) : undefined;
   return unknown?.cause === "recursion" && unknown.depth + 1 < goal.length;
 }
 

@@ -6,6 +6,7 @@ import type { Problem } from "../core/ir/ir.ts";
 import { infinityAsLimit } from "../eval/verdict/limit-verdict.ts";
 import { largeConstants } from "../transforms/resize/large-constants.ts";
 import { begin } from "./run/options.ts";
+import { beyondSafety } from "./run/skip-checks.ts";
 import type { Result, Strategy } from "./strategy.ts";
 
 /** The options that only some strategies honour. All honour the others, or have no use for them. */
@@ -37,6 +38,8 @@ export interface Row {
   /** It decides few models that the others do not, so it keeps a run going only if the user has listed it or it is
    *  promising. Mutants, lemma tests and jobs do without it. */
   readonly isAuxiliary?: true;
+  /** Whether it runs unless the user lists the engines. Default: always. */
+  readonly applies?: (problem: Problem) => boolean;
   /** Loads its code. */
   readonly load: () => Promise<Strategy>;
 }
@@ -101,6 +104,8 @@ export const strategies: Readonly<Record<EngineName, Row>> = {
     threads: 0,
     heap: 1 / 4,
     isAuxiliary: true,
+    // it cannot complete a model with a check of the search itself, such as a POSTCONDITION
+    applies: (problem) => beyondSafety({ ...problem, liveness: [] }).length === 0,
     load: async () => (await import("./strategies/diagrams.ts")).diagrams,
   },
 };

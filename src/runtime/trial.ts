@@ -21,6 +21,9 @@ export interface Trial<Event> {
   readonly isShallow: boolean;
 }
 
+/** Whether a task that has emitted these events in `spent` work seconds is worth another period of its trial. */
+type IsNearEnd<Event> = (events: readonly Event[], spent: number) => boolean;
+
 /** Identifies the trial that the running code belongs to. */
 const currentTrial = asyncVariable<symbol>();
 
@@ -33,14 +36,15 @@ export async function trial<Event>(
   seconds: number,
   body: Body<Event>,
   signal: AbortSignal,
+  isNearEnd: IsNearEnd<Event> = () => false,
 ): Promise<Trial<Event> | null> {
-  if (isDedicated) return { ...(await runLimited(seconds, body, signal, () => true)), isShallow: false };
+  if (isDedicated) return { ...(await runLimited(seconds, body, signal, isNearEnd, () => true)), isShallow: false };
   // From a turn of its own to its next checkpoint, the task awaits nothing that lets another call run.
   await nextTurn();
   const token = Symbol();
   const isOwn = (): boolean => currentTrial.getStore() === token;
   return currentTrial.run(token, async () =>
-    isOwn() ? { ...(await runLimited(seconds, body, signal, isOwn)), isShallow: true } : null,
+    isOwn() ? { ...(await runLimited(seconds, body, signal, isNearEnd, isOwn)), isShallow: true } : null,
   );
 }
 
@@ -49,18 +53,24 @@ async function runLimited<Event>(
   seconds: number,
   body: Body<Event>,
   signal: AbortSignal,
+  isNearEnd: IsNearEnd<Event>,
   isOwn: () => boolean,
 ): Promise<Omit<Trial<Event>, "isShallow">> {
   const events: Event[] = [];
   let outer = currentAccount();
   const own = new Account(outer);
-  let limit = limitWork(own, seconds * ticksPerSecond, () => {
+  let isAbandoned = false;
+  let isLastPeriod = false;
+  const afterPeriod = (): void => {
     if (!isOwn()) return;
-    if (!hasFrames(deepStack)) abandon();
+    const isRenewed = isNearEnd(events, own.ticks / ticksPerSecond);
+    isAbandoned ||= isLastPeriod || !(isRenewed || hasFrames(deepStack));
+    if (isAbandoned) abandon();
+    isLastPeriod = !isRenewed;
     limit.lift();
-    limit = limitWork(own, deepExtension * seconds * ticksPerSecond, () => isOwn() && abandon());
-  });
-  const isSpent = (): boolean => limit.isReached();
+    limit = limitWork(own, (isRenewed ? 1 : deepExtension) * seconds * ticksPerSecond, afterPeriod);
+  };
+  let limit = limitWork(own, seconds * ticksPerSecond, afterPeriod);
   const yieldThread = async (): Promise<void> => {
     switchTo(outer);
     await nextTurn();
@@ -68,14 +78,14 @@ async function runLimited<Event>(
     switchTo(own);
   };
   const emit = (event: Event): void => {
-    if (!isSpent()) events.push(event); // a later event only reports the abandonment
+    if (!isAbandoned) events.push(event); // a later event only reports the abandonment
   };
   switchTo(own);
   await body(emit, linkedSignal(signal, signal, yieldThread)).finally(() => {
     limit.lift();
     switchTo(outer);
   });
-  return { events, isFinished: !isSpent() };
+  return { events, isFinished: !isAbandoned };
 }
 
 /** A task with this many calls on its stack gets this many times its work again. It is probably in an endless recursion,

@@ -862,7 +862,9 @@ export const tuning = {
   /** The scheduling policy of all portfolios; `portfolio/policy.ts` applies it. */
   policy: {
     /** The factor by which the trend of its outlook scales a strategy's weight. */
-    factors: { stalled: 0.25, promising: 5, finishing: 24 },
+    factors: { stalled: 0.25, promising: 5, finishing: 48, overdue: 10 },
+    /** The second from which a finishing search counts as overdue. */
+    overdue: 15,
     /** An explicit search is in reach if it is forecast to need at most this much work, and finishing if that is `soon`
      *  times its work so far. Between the two amounts of work in `trusted`, it is promising whatever its forecast. */
     forecast: { inReach: 600, soon: 8, trusted: { from: 1.5, to: 10 } },
@@ -885,6 +887,8 @@ export const tuning = {
   check: {
     /** The explicit search first runs this long without a worker: about the cost of starting one. */
     trial: 0.1,
+    /** It goes on there for up to this many such periods, while it is forecast to end within half as many. */
+    trialPeriods: 10,
     /** If the spec ends its own search at the end of a log of at most `maxLines`, the explicit search first tries each
      *  order for this long. */
     untilExit: { breadthFirst: 0.5, depthFirst: 12.5, maxLines: 1_000_000 },
@@ -893,7 +897,7 @@ export const tuning = {
     /** Each strategy's share of the threads, relative to the others. */
     weights: { bounded: 1, explore: 2.5, walks: 1.2, proof: 1.2, chained: 0.15, diagrams: 1.5 },
     /** These replace them if there is a temporal property, and if the user gives a length. */
-    temporalWeights: { diagrams: 2 },
+    temporalWeights: { diagrams: 2, proof: 0.5 },
     lengthWeights: { bounded: 4 },
     /** A strategy starts once its share amounts to this much work. */
     warmUp: 0.05,

@@ -26,7 +26,13 @@ test.each<[string, readonly Runner[], number, readonly number[]]>([
     "which takes longer beside a finishing one",
     [runner("a", { outlook: { trend: "finishing" } }), runner("b", worker)],
     12,
-    [24, 0],
+    [48, 0],
+  ],
+  [
+    "an overdue search leaves the others more",
+    [runner("a", { outlook: { trend: "finishing" } }), runner("b")],
+    15,
+    [10, 1],
   ],
   ["a strategy yields to one whose answer is preferred", [runner("a"), runner("b", { yieldsTo: "a" })], 0, [1, 0.25]],
   [
