@@ -10,7 +10,7 @@ export interface PolicyModel {
   readonly filesIn: (checkouts: string) => { readonly spec: string; readonly config: string };
 }
 
-/** Returns the public models on which the policy is recorded. Half are held out, by repository. */
+/** Returns the public models on which the policy is recorded. They are halved by repository; both halves have guided it. */
 export function policyModels(root: string): readonly PolicyModel[] {
   const [, ...lines] = readFileSync(join(root, "bench/policy/models.tsv"), "utf8").trim().split("\n");
   return lines.map((line, i) => {
