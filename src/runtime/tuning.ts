@@ -241,6 +241,8 @@ export const tuning = {
     maxCombinations: 1024,
     /** The cache of the orders of candidates, in permutations times lists: some megabytes. */
     cacheSize: 2 ** 21,
+    /** The work to evaluate a SYMMETRY that no engine has used, only to report its errors. */
+    validation: 1,
     /** A symmetry that the model does not declare. */
     detected: {
       /** A search restarts under it once it has spent this much, or is forecast to need as much more. */
@@ -323,6 +325,8 @@ export const tuning = {
 
   /** Breadth-first search. */
   bfs: {
+    /** The searches for cycles cost about this fraction of building the graph. */
+    graphPass: 0.5,
     /** Deeper levels are reported at the rate of `progress`: a report costs far more than a narrow level. */
     reportedLevels: 1000,
     /** Fingerprints that the coordinator adds to a full shard before it blocks for the helpers; a shard has 1,200
@@ -452,6 +456,9 @@ export const tuning = {
     firstCheck: 2.5,
     /** Encoding or translating Next once. */
     maxEncoding: 2.5,
+    /** These limits apply instead if the search runs alone with a time limit. An enumerated state needs `stateBytes` of
+     *  the memory budget. */
+    withTimeLimit: { maxSlots: 4000, maxEncoding: 30, stateBytes: 2000 },
     /** Unless it runs alone with a time limit, the search gives up at `maxWork`, or after `trial` if a node stands for
      *  so few states that enumeration is as good. */
     maxWork: 300,
@@ -875,7 +882,9 @@ export const tuning = {
   /** The scheduling policy of all portfolios; `portfolio/policy.ts` applies it. */
   policy: {
     /** The factor by which the trend of its outlook scales a strategy's weight. */
-    factors: { stalled: 0.25, promising: 5, finishing: 24 },
+    factors: { stalled: 0.25, promising: 5, finishing: 48, overdue: 10 },
+    /** The second from which a finishing search counts as overdue. */
+    overdue: 15,
     /** An explicit search is in reach if it is forecast to need at most this much work, and finishing if that is `soon`
      *  times its work so far. Between the two amounts of work in `trusted`, it is promising whatever its forecast. */
     forecast: { inReach: 600, soon: 8, trusted: { from: 1.5, to: 10 } },
@@ -898,6 +907,8 @@ export const tuning = {
   check: {
     /** The explicit search first runs this long without a worker: about the cost of starting one. */
     trial: 0.1,
+    /** It goes on there for up to this many such periods, while it is forecast to end within half as many. */
+    trialPeriods: 10,
     /** If the spec ends its own search at the end of a log of at most `maxLines`, the explicit search first tries each
      *  order for this long. */
     untilExit: { breadthFirst: 0.5, depthFirst: 12.5, maxLines: 1_000_000 },
@@ -906,7 +917,7 @@ export const tuning = {
     /** Each strategy's share of the threads, relative to the others. */
     weights: { bounded: 1, explore: 2.5, walks: 1.2, proof: 1.2, chained: 0.15, diagrams: 1.5 },
     /** These replace them if there is a temporal property, and if the user gives a length. */
-    temporalWeights: { diagrams: 2 },
+    temporalWeights: { diagrams: 2, proof: 0.5 },
     lengthWeights: { bounded: 4 },
     /** A strategy starts once its share amounts to this much work. */
     warmUp: 0.05,
