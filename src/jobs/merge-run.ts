@@ -34,6 +34,7 @@ import type { ObligationId } from "../eval/verdict/obligation.ts";
 import { infinityAsLimit } from "../eval/verdict/limit-verdict.ts";
 import { asSample } from "../search/as-sample.ts";
 import { migrateCoverage } from "./migrate-answer.ts";
+import { addGoals } from "../api/goals/with-goals.ts";
 
 /** Reads the model of a job folder from its bundle. The model has the diagnostic E750 if that fails. */
 export function modelOfRun(read: ReadFile): Model {
@@ -87,7 +88,10 @@ async function mergeOneText(model: Model, read: ReadFile, options: Options): Pro
       const isRoot = entry.combination === combination && entry.of === null && isOwn(entry.job);
       return isRoot ? [{ job: entry.job, answer: mergedAnswer(i, instance) }] : [];
     });
-    return { constants, answer: await withValueOrderOf(instance, () => mergeJobs(instance, roots, run)) };
+    // jobs only count the states of a _POSSIBLE, which a VIEW may hide
+    const merge = async (): Promise<Checked> =>
+      addGoals(await mergeJobs(instance, roots, run), { findVacuous: false }, run.budget);
+    return { constants, answer: await withValueOrderOf(instance, merge) };
   });
   const merged = await Promise.all(merging);
   const isSweep = merged.length !== 1 || merged[0].constants.length > 0;

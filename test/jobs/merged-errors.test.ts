@@ -41,6 +41,12 @@ const withSymmetry = (text: string): Model => modelOf("x = 0", cycle, "TRUE", [`
 const rows: readonly [name: string, model: Model, engines: readonly EngineName[], code: number][] = [
   ["a choice from Nat", account, ["explore", "proof"], 0],
   ["a choice from Nat that no engine makes", account, ["explore"], 20],
+  [
+    "a _POSSIBLE that the VIEW hides",
+    modelOf("x = 0", cycle, "TRUE", ["V == x % 2  P == x = 3", "VIEW V _POSSIBLE P"]),
+    ["explore"],
+    0,
+  ],
   ["an error in Init", modelOf("x = 1 \\div 0", early, "x >= 0"), ["bounded"], 75],
   ["an Assert in Init", modelOf('x = 0 /\\ Assert(x > 0, "")', early, "x >= 0"), searches, 14],
   ["an error in the first step", modelOf("x = 0", early, "6 \\div (1 - x) > 0"), searches, 76],

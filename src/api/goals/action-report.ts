@@ -38,7 +38,11 @@ export function actionReport({ answer, problem, depth, listsAll }: GoalSubject):
     const left = listed.flatMap(({ name, span, ...result }): readonly Untaken[] =>
       result.status === "reached" ? [] : [{ name, span, steps: result.status === "unreachable" ? null : result.depth }],
     );
-    const warnings = [...given.warnings.filter(({ code }) => code !== "W603"), ...untakenFindings(left)];
+    // a search for goals that has stopped short of the answer's depth is no reason for a warning
+    const notable = left.map((one) =>
+      (one.steps ?? Infinity) < depth ? { ...one, steps: stepsByKey.get(keyOf(one)) ?? 0 } : one,
+    );
+    const warnings = [...given.warnings.filter(({ code }) => code !== "W603"), ...untakenFindings(notable)];
     return { ...given, warnings, details: { ...given.details, untaken: left, ...(listsAll && { goals: listed }) } };
   };
   return { goals, addTo };

@@ -47,7 +47,9 @@ export async function addGoals(
   const subject = { answer, problem, depth, listsAll: coverage };
   const possible = possibleReport(subject, budget);
   const reports =
-    options.findVacuous === false ? [possible] : [actionReport(subject), premiseReport(subject), possible];
+    options.findVacuous === false || budget.signal.aborted
+      ? [possible]
+      : [actionReport(subject), premiseReport(subject), possible];
   const goals = reports.flatMap((report) => report.goals);
   const table = new GoalTable(problem, goals, lengthOf(answer, depth), !omissions.some(omitsBehaviours));
   const isWanted = coverage || possible.goals.length > 0;
