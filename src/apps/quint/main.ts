@@ -60,7 +60,12 @@ function forward(words: readonly string[], { soon, now }: Signals): Promise<numb
   if (process.env.TALUS_CALLS_QUINT !== undefined)
     throw new UsageError("the `quint` on the PATH is Talus itself", "Talus needs Quint's compiler under that name");
   const { program, args, shell } = commandLine("quint", words);
-  const child = spawn(program, args, { shell, stdio: "inherit", env: { ...process.env, TALUS_CALLS_QUINT: "1" } });
+  const child = spawn(program, args, {
+    shell,
+    stdio: "inherit",
+    windowsHide: true,
+    env: { ...process.env, TALUS_CALLS_QUINT: "1" },
+  });
   soon.addEventListener("abort", () => child.kill());
   now.addEventListener("abort", () => child.kill("SIGKILL"));
   return new Promise((resolve, reject) => {
