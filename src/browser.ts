@@ -5,7 +5,7 @@ import type { Model, ModelRequest } from "./frontend/model/index.ts";
 import { readIndependentModel } from "./frontend/model/read-model.ts";
 import { withValueOrderOf } from "./frontend/model/value-order.ts";
 import type { Checked, Replayed } from "./answer/index.ts";
-import { bounded } from "./api/bounded.ts";
+import { bounded, boundedWithGoals } from "./api/bounded.ts";
 import { type ExplainOptions, explainWith } from "./api/explain-with.ts";
 import type { BoundedOptionName, OptionsOf } from "./api/options.ts";
 
@@ -24,7 +24,7 @@ export type CheckOptions = OptionsOf<BoundedOptionName>;
 
 /** Looks for a violation within `length` steps, by bounded model checking. */
 export function check(model: Model, options: CheckOptions = {}): Promise<Checked> {
-  return withValueOrderOf(model, () => bounded(model, options));
+  return withValueOrderOf(model, () => boundedWithGoals(model, options));
 }
 
 /** Explains a saved trace, or the counterexample that `check` finds. */

@@ -1,8 +1,8 @@
 import type { Checked } from "../answer/index.ts";
 import { copyOf, type Model, pose, resolve } from "../frontend/model/index.ts";
 import { strategies } from "../portfolio/strategies.ts";
+import { withinLimits } from "../portfolio/strategy.ts";
 import { runAlone, withExpressions } from "../portfolio/run-alone.ts";
-import type { Strategy } from "../portfolio/strategy.ts";
 import { checkAbilities } from "../portfolio/merge-attempts.ts";
 import { boundOf, chooseEngines, givenOptions } from "../portfolio/plan-check.ts";
 import { runCheck } from "../portfolio/run-check.ts";
@@ -12,7 +12,6 @@ import { refused } from "../portfolio/run/refused.ts";
 import type { Options } from "../portfolio/options.ts";
 import type { OptionsOf, BoundedOptionName } from "./options.ts";
 import { pastUndefined } from "./past-undefined.ts";
-import { infinityAsLimit } from "../eval/verdict/limit-verdict.ts";
 import { answerAll } from "./answer-all.ts";
 import { withEveryOrder } from "./with-every-order.ts";
 import type { Diagnostic } from "../core/diagnostic/index.ts";
@@ -70,9 +69,8 @@ async function checkWithTlcSemantics(given: Model, options: CheckOptions): Promi
   if (isSingleLocalEngine || problem.init === null || copy === null) {
     // No portfolio is needed, or none is possible: run the first engine on this thread.
     const row = strategies[names[0]];
-    const strategy = await row.load();
-    const alone: Strategy = { ...strategy, run: async (task) => infinityAsLimit(await strategy.run(task)) };
-    const answer = await runAlone(row.command, alone, model, { ...engineOptions, bound }, bound);
+    const alone = withinLimits(await row.load());
+    const answer = await runAlone(row.command, alone, model, { ...engineOptions, bound }, { bound });
     return explained(withWarnings({ ...answer, command: "check" }));
   }
   // Validate the view and the spill folder now, because the engine that reads them may start too late to reject them.

@@ -5,7 +5,7 @@ import { type Evidence, evidenceOf } from "../eval/verdict/evidence.ts";
 import type { Model } from "../frontend/model/index.ts";
 import { checked } from "../portfolio/run/checked.ts";
 import { confirmGenerated } from "../portfolio/strategies/confirm-generated.ts";
-import { explainVerdict } from "../portfolio/strategies/explain-verdict.ts";
+import { explainVerdict } from "./explain-verdict.ts";
 import { begin } from "../portfolio/run/options.ts";
 import { refused } from "../portfolio/run/refused.ts";
 import { openTrace, replayed } from "./replay.ts";

@@ -4,11 +4,14 @@ import type { Model } from "../frontend/model/index.ts";
 import type { Options } from "./options.ts";
 import { runDiagnostic } from "../portfolio/run/catalogue.ts";
 import { begin, defaultLength } from "../portfolio/run/options.ts";
+import { errorsOf, withFailures } from "../portfolio/further-errors.ts";
+import { answerOf } from "../portfolio/obligations/answer-of.ts";
 import { strategies } from "../portfolio/strategies.ts";
 
 /** Returns the length, in states, of the trace to an undefined value; null if no verdict has one. */
-function statesToUndefined({ verdict, others }: Checked): number | null {
-  return [verdict, ...others].find(isAboutUndefined)?.trace.states.length ?? null;
+function statesToUndefined(answer: Checked): number | null {
+  const errors = answer.details.hasKeptGoing === true ? errorsOf(answer) : [answer.verdict, ...answer.others];
+  return errors.find(isAboutUndefined)?.trace.states.length ?? null;
 }
 
 /**
@@ -36,7 +39,17 @@ export async function pastUndefined(
   const timeoutSeconds = budget.deadline.left() ?? undefined;
   const second = await (await import("./bounded.ts")).bounded(model, { ...options, length, timeoutSeconds });
   const { verdict } = second;
-  if (verdict.kind !== "unknown" || verdict.reason !== "incomplete" || verdict.depth >= traceStates) return second;
+  if (verdict.kind !== "unknown" || verdict.reason !== "incomplete" || verdict.depth >= traceStates)
+    return withEarlierErrors(second, first);
   const reason = headline(verdict, { brief: true }).replace(/\.$/, "");
   return { ...first, warnings: [...first.warnings, runDiagnostic("W735", { reason }, verdict.span ?? noSpan)] };
+}
+
+/** A run that has kept going may have found errors that the bounded search does not reach. */
+function withEarlierErrors(second: Checked, first: Checked): Checked {
+  const errors = errorsOf(first).filter((error) => !isAboutUndefined(error));
+  if (first.details.hasKeptGoing !== true || second.problem === null || errors.length === 0) return second;
+  const details = { ...first.details, furtherErrors: [] };
+  const failures = errors.map((error) => ({ ...first, covered: [], refuted: undefined, findings: [error], details }));
+  return answerOf(withFailures(second, failures, second.problem));
 }

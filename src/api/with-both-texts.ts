@@ -10,12 +10,13 @@ import { readModel } from "../frontend/model/read-model.ts";
 import { moduleDiagnostic } from "../frontend/module/catalogue.ts";
 import type { PlusCalText } from "../frontend/module/parse-file.ts";
 import { isDoubtful } from "../frontend/module/translation-status.ts";
+import { errorsOf, withFurtherErrors } from "../portfolio/further-errors.ts";
 import { reach } from "../portfolio/rank.ts";
 import { deadlineIn } from "../runtime/clock.ts";
 import type { Options } from "./options.ts";
 import { withdrawn } from "../eval/verdict/evidence.ts";
 import { answerForAll, answerOf } from "../portfolio/obligations/answer-of.ts";
-import { isSame, type ObligationResult } from "../eval/verdict/obligation.ts";
+import { isSame, leastDepth } from "../eval/verdict/obligation.ts";
 import { isSuccess, unknownVerdict } from "../eval/verdict/verdict.ts";
 
 type Judged = Checked | Followed;
@@ -64,7 +65,7 @@ export async function withBothTexts<O extends Options, A extends Judged>(
     timeoutSeconds: timeoutSeconds && timeoutSeconds / 2,
     onDraft: onDraft && ((draft, left) => onDraft(withoutSuccess(draft, text), left)),
   });
-  if (fails(first)) return aboutOnly(first, text);
+  if (fails(first) && options.keepGoing !== true) return aboutOnly(first, text);
   const earlier: Judged = first;
   const second = await command(other, {
     ...options,
@@ -80,20 +81,21 @@ export async function withBothTexts<O extends Options, A extends Judged>(
 const passes = (answer: Judged): boolean => exitCodeOf(answer) === exitCodes.ok.code;
 const fails = (answer: Judged): boolean => !passes(answer) && exitCodeOf(answer) !== exitCodes.unknown.code;
 
-/** `text` is that of the first answer. Precondition: that answer does not fail. */
+/** `text` is that of the first answer. If both fail, its error leads. */
 function weakerOf<A extends Judged>(first: A, second: A, text: PlusCalText): A {
   const summary = (of: PlusCalText, answer: Judged): string =>
-    `the ${of} ${passes(answer) ? "passes" : "is undecided"}`;
+    `the ${of} ${passes(answer) ? "passes" : fails(answer) ? "fails too" : "is undecided"}`;
   const depthOf = (answer: Judged): number => (answer.kind === "checked" ? reach(answer.verdict) : 0);
   const isShallower = passes(first) === passes(second) ? depthOf(second) < depthOf(first) : passes(first);
-  const isSecondWeaker = fails(second) || isShallower;
+  const isSecondWeaker = !fails(first) && (fails(second) || isShallower);
   const weaker = isSecondWeaker
     ? about(second, otherText[text], summary(text, first))
     : about(first, text, summary(otherText[text], second));
   if (weaker.kind !== "checked" || first.kind !== "checked" || second.kind !== "checked") return weaker;
   if (weaker.obligations === undefined) return weaker;
   const details = withWeakerSweep(weaker.details, isSecondWeaker ? first.details : second.details);
-  return { ...weaker, ...answerForAll({ ...weaker, details }, [first, second]) };
+  const worst = withFurtherErrors<Checked>({ ...weaker, details }, fails(first) ? errorsOf(second) : []);
+  return { ...weaker, ...answerForAll(worst, [first, second]) };
 }
 
 /** Returns a failing answer about the first text. No check holds, since the other text may violate it. */
@@ -106,15 +108,13 @@ function aboutOnly<A extends Judged>(answer: A, text: PlusCalText): A {
 /** Limits the claims about each combination of a sweep to those about the other text. Errors stay. */
 function withWeakerSweep(details: Details, other: Details): Details {
   const reason = "the other PlusCal text was not checked";
-  const depthOf = (result: ObligationResult): number =>
-    result.status === "proved" ? Infinity : result.status === "holds" ? result.depth : -1;
   const sweep = details.sweep?.map((own, i) => {
     const theirs = other.sweep?.[i] ?? { verdict: unknownVerdict(reason), depth: -1, obligations: [] };
     const lacksSuccess = isSuccess(own.verdict) && !isSuccess(theirs.verdict);
     const { verdict, depth } = lacksSuccess || reach(theirs.verdict) < reach(own.verdict) ? theirs : own;
     const obligations = own.obligations?.map((one) => {
       const result = theirs.obligations?.find((id) => isSame(id, one))?.result ?? { status: "unchecked", reason };
-      return depthOf(result) < depthOf(one.result) ? { ...one, result } : one;
+      return leastDepth([{ result }]) < leastDepth([one]) ? { ...one, result } : one;
     });
     return { constants: own.constants, verdict, depth, obligations };
   });

@@ -5,6 +5,10 @@ import { isSuccess } from "../eval/verdict/verdict.ts";
 import type { Model } from "../frontend/model/index.ts";
 import { memoryHost } from "../frontend/model/memory-host.ts";
 import { readModel } from "../frontend/model/read-model.ts";
+import { withoutNamed } from "../core/ir/checks-of.ts";
+import { errorsOf, failedChecks } from "../portfolio/further-errors.ts";
+import { withoutFailed } from "../portfolio/keep-going.ts";
+import { answerOf } from "../portfolio/obligations/answer-of.ts";
 import { deadlineIn } from "../runtime/clock.ts";
 import type { Options } from "./options.ts";
 import { hasErrors } from "../core/diagnostic/index.ts";
@@ -34,9 +38,12 @@ export async function withEveryOrder<O extends Options>(
     ...options,
     timeoutSeconds: timeoutSeconds && timeoutSeconds / (usesAllTime ? 2 : 1),
   });
-  if (!lacksOnlyOrders(sorted) || sorted.problem?.checkDeadlock !== false || options.signal?.aborted) return sorted;
+  if (!lacksOnlyOrders(sorted) || sorted.problem === null || options.signal?.aborted) return sorted;
+  const failed = failedChecks([sorted]);
+  if (withoutNamed(sorted.problem, failed).checkDeadlock) return sorted;
+  const { request } = failed.length === 0 ? model : withoutFailed(model, sorted.problem, failed);
   onNote?.("No error with the folds in sorted order; checking every order.");
-  const { diagnostics, ...rewritten } = readModel(model.request, memoryHost(files, model.host));
+  const { diagnostics, ...rewritten } = readModel(request, memoryHost(files, model.host));
   if (hasErrors(diagnostics)) return sorted;
   const all = await command(
     { ...rewritten, diagnostics: model.diagnostics.filter(({ code }) => code !== "W293") },
@@ -47,6 +54,7 @@ export async function withEveryOrder<O extends Options>(
       resume: undefined,
       elsewhere: undefined, // other machines have the sorted translation
       explain: undefined,
+      keepGoing: options.keepGoing === true && failed.length === 0,
       onBound: undefined,
       onDraft: onDraft && ((draft, left) => onDraft(combined(sorted, draft), left)),
     },
@@ -57,6 +65,10 @@ export async function withEveryOrder<O extends Options>(
 /** An error of `all` may need orders that contradict each other, so none is shown, not even beyond the bound (W731). */
 function combined(sorted: Checked, all: Checked): Checked {
   if (!isSuccess(all.verdict)) return sorted;
+  if (errorsOf(sorted).length > 0) {
+    const model = { ...sorted.model, quint: all.model.quint };
+    return answerOf({ ...sorted, model, covered: all.covered, omissions: all.omissions });
+  }
   const warnings = [
     ...all.warnings.filter(({ code }) => code !== "W731"),
     ...sorted.warnings.filter(({ code }) => code === "W731"),
@@ -64,5 +76,8 @@ function combined(sorted: Checked, all: Checked): Checked {
   return { ...all, warnings, details: { ...all.details, beyond: sorted.details.beyond } };
 }
 
-const lacksOnlyOrders = ({ verdict, omissions }: Checked): boolean =>
-  verdict.kind === "unknown" && omissions.length > 0 && omissions.every(({ reason }) => reason === "translation");
+/** A run that has kept going may have errors of other checks. */
+const lacksOnlyOrders = ({ verdict, omissions, details }: Checked): boolean =>
+  (verdict.kind === "unknown" || details.hasKeptGoing === true) &&
+  omissions.length > 0 &&
+  omissions.every(({ reason }) => reason === "translation");

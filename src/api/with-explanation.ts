@@ -2,7 +2,7 @@ import type { Checked, Details } from "../answer/index.ts";
 import { hasSummary, summaryReason } from "../core/value/summary.ts";
 import { isCounterexample } from "../eval/verdict/verdict.ts";
 import type { Run } from "../portfolio/run/options.ts";
-import { explainVerdict } from "../portfolio/strategies/explain-verdict.ts";
+import { explainVerdict } from "./explain-verdict.ts";
 import { withRandomChoices } from "../transforms/random/index.ts";
 import type { Options } from "./options.ts";
 

@@ -19,11 +19,12 @@ import { required } from "../portfolio/obligations/list-obligations.ts";
 import { begin } from "../portfolio/run/options.ts";
 import { refused } from "../portfolio/run/refused.ts";
 import { Budget, deadlineIn, tuning } from "../runtime/index.ts";
-import type { Command } from "./keep-going.ts";
+import type { Command } from "./answer-all.ts";
 import type { Options } from "./options.ts";
 import { textsOf } from "./with-both-texts.ts";
 import { hidingConstraints, predicateGoal } from "../analysis/goals/index.ts";
-import { concludeGoals } from "./goals/conclude-goals.ts";
+import { errorsOf } from "../portfolio/further-errors.ts";
+import { answerOf } from "../portfolio/obligations/answer-of.ts";
 import { readsDeadlockFlag } from "../search/hidden-input.ts";
 import { withOtherChecks } from "./with-other-checks.ts";
 import { orBugReport } from "./goals/or-bug-report.ts";
@@ -153,7 +154,7 @@ function goalOf({ lowered, config }: Model, name: string): Goal {
 }
 
 function witnessOf({ name, about, negation }: Goal, searched?: Checked): Witness {
-  const [found] = [...(searched?.findings ?? []), ...(searched?.details.furtherErrors ?? [])]
+  const [found] = (searched === undefined ? [] : errorsOf(searched))
     .filter((one) => one.kind === "violated")
     .filter(({ property }) => property === negation)
     .sort((a, b) => a.trace.states.length - b.trace.states.length);
@@ -194,7 +195,8 @@ function withResults(main: Checked, goals: readonly Goal[], searched?: Checked, 
     faults.length === 0 ? main.model.sources : new Map([...main.model.sources, ...(searched?.model.sources ?? [])]);
   const unreachable = witnesses.filter(({ status }) => status === "unreachable");
   const possible = (main.details.witnesses ?? []).filter(({ name }) => goals.every((goal) => goal.name !== name));
-  return concludeGoals(main, {
+  return answerOf({
+    ...main,
     warnings: main.warnings.filter(({ code }) => code !== "W310"), // the goals are something to check
     refuted: [...refutedIn(main), ...unreachable.map(({ name }) => ({ kind: "possible", name }) as const)],
     model: faults.length === 0 ? main.model : { ...main.model, sources },

@@ -16,6 +16,7 @@ import { unreadModel } from "../frontend/model/unread-model.ts";
 import { begin, type Run } from "../portfolio/run/options.ts";
 import { checkAbilities, mergeAttempts, hidesStates } from "../portfolio/merge-attempts.ts";
 import { afterEvent, newAttempt } from "../portfolio/attempt.ts";
+import { loadStrategy } from "../portfolio/strategies.ts";
 import { strengthOf } from "../portfolio/rank.ts";
 import { joinSweep, type Swept, withConstants } from "../api/sweep.ts";
 import { bundleHost } from "./bundle.ts";
@@ -90,7 +91,7 @@ async function mergeOneText(model: Model, read: ReadFile, options: Options): Pro
     });
     // jobs only count the states of a _POSSIBLE, which a VIEW may hide
     const merge = async (): Promise<Checked> =>
-      addGoals(await mergeJobs(instance, roots, run), { findVacuous: false }, run.budget);
+      addGoals(await mergeJobs(instance, roots, run), { findVacuous: false }, loadStrategy, run.budget);
     return { constants, answer: await withValueOrderOf(instance, merge) };
   });
   const merged = await Promise.all(merging);
@@ -135,7 +136,7 @@ async function mergeJobs(model: Model, jobs: readonly Answered[], run: Run): Pro
     const event = { kind: "answer", answer: joinAnswers(own) } as const;
     return [afterEvent(newAttempt(engine, posed.problem !== null && hidesStates(posed.problem)), event, 0)];
   });
-  return mergeAttempts(model, posed, attempts, run, jobs.at(0)?.job.options.bound);
+  return mergeAttempts(model, posed, attempts, run, { bound: jobs.at(0)?.job.options.bound });
 }
 
 /** Warns of the jobs that have no answer (W750) or timed out (W752), unless they have been subdivided. */

@@ -9,7 +9,7 @@ import type { Forecast, StepProgress } from "../eval/verdict/report.ts";
 import { type Counterexample, isCounterexample, type Verdict } from "../eval/verdict/verdict.ts";
 import type { Evidence } from "../eval/verdict/evidence.ts";
 import { endsRun } from "../eval/verdict/ends-run.ts";
-import type { Failure, StrategyEvent } from "./strategy.ts";
+import type { Failure, Result, StrategyEvent } from "./strategy.ts";
 import {
   compareResults,
   hasViolation,
@@ -35,6 +35,9 @@ export interface Attempt<Name extends string = EngineName> {
   readonly answer: Evidence<Details> | null;
   /** Every counterexample of its results, including those that a later one has replaced. */
   readonly found: readonly Counterexample[];
+  /** The errors that it has gone on after, and the second of the schedule of the latest. */
+  readonly failures: readonly Evidence<Details>[];
+  readonly failedAt: number;
   /** The coverage of its partial results that needs no bound. */
   readonly proved: readonly Coverage[];
   /** A counterexample that it found beyond the bound. */
@@ -75,6 +78,8 @@ export function bareAttempt<Name extends string>(engine: Name): Attempt<Name> {
     lastStep: null,
     forecast: null,
     found: [],
+    failures: [],
+    failedAt: 0,
     proved: [],
     depth: -1,
     outlook: { trend: "open" },
@@ -114,6 +119,7 @@ export function afterEvent<Name extends string>(
         ? attempt
         : { ...attempt, outlook: event.outlook, outlookAt: seconds };
     case "bound":
+      if (event.answer.details.hasKeptGoing === true) return afterFailure(attempt, event.answer, seconds);
       return afterPartialResult(withFound(attempt, event.answer), event.answer, seconds);
     case "answer":
       return afterAnswer(withFound(attempt, event.answer), event.answer, seconds);
@@ -124,6 +130,28 @@ export function afterEvent<Name extends string>(
     }
   }
 }
+
+/** A reachable error that the strategy knew of is this one. */
+const afterFailure = <Name extends string>(
+  attempt: Attempt<Name>,
+  failure: Result,
+  seconds: number,
+): Attempt<Name> => ({
+  ...attempt,
+  failures: [...attempt.failures, failure],
+  failedAt: seconds,
+  isErrorReachable: false,
+  isThorough: attempt.isThorough && failure.details.isShortest !== false,
+});
+
+/** Returns each failure of a run, with `details.isShortest`. */
+export const failuresIn = (attempts: readonly Attempt[]): readonly Result[] =>
+  attempts.flatMap((attempt) =>
+    attempt.failures.map((answer) => ({
+      ...answer,
+      details: { ...answer.details, isShortest: isShortest({ ...attempt, answer }, attempts) },
+    })),
+  );
 
 const withFound = <Name extends string>(attempt: Attempt<Name>, { findings }: Evidence<Details>): Attempt<Name> => ({
   ...attempt,

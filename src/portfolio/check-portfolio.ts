@@ -3,6 +3,7 @@ import { verdictOf } from "../eval/verdict/conclude.ts";
 import { tuning } from "../runtime/index.ts";
 import { afterEvent, type Attempt, isBounded, isShortest, lengthOf, newAttempt, violationsIn } from "./attempt.ts";
 import type { Request, StrategyExecutor } from "./executors.ts";
+import { failedChecks } from "./further-errors.ts";
 import type { Seat } from "./policy.ts";
 import { Portfolio, type Question } from "./portfolio.ts";
 import type { Run } from "./run/options.ts";
@@ -38,13 +39,15 @@ export function runCheckPortfolio(given: CheckPortfolio): Promise<readonly Attem
     standingOf: (attempts) => standingOf(attempts, goal),
     react: (attempt, event) => {
       if ("answer" in event && portfolio.decision.endsAt > portfolio.seconds) given.onResult(portfolio.attempts);
+      if (event.kind === "bound") dropFailed(portfolio, given);
       if ("answer" in event || event.kind === "failure") shorten(attempt, event);
       report(attempt, event);
     },
   });
   const [shorten, report] = [traceShortener(portfolio, given), progressReporter(portfolio, given)];
   for (const request of requests) portfolio.add(request, seatOf(request.name, goal), firstAttempt(request.name, given));
-  if (portfolio.attempts.some(isBounded)) given.onResult(portfolio.attempts);
+  dropFailed(portfolio, given);
+  if (portfolio.attempts.some((a) => isBounded(a) || a.failures.length > 0)) given.onResult(portfolio.attempts);
   return portfolio.run();
 }
 
@@ -85,6 +88,21 @@ function progressReporter(portfolio: Portfolio<EngineName>, { run: { reporter } 
   };
 }
 
+/** Restarts the provers without the checks that others have found errors of. The delay collects further errors. */
+function dropFailed(portfolio: Portfolio<EngineName>, { requests, goal }: CheckPortfolio): void {
+  const failures = portfolio.attempts.flatMap((attempt) => attempt.failures);
+  const failed = failedChecks(failures);
+  for (const [i, attempt] of portfolio.attempts.entries()) {
+    const { engine, failure } = attempt;
+    const isOutdated = failure === null && failedChecks(attempt.failures).length < failed.length;
+    if (strategies[engine].restartsFor !== "the open checks" || !isOutdated) continue;
+    portfolio.cancel(engine);
+    const request = { ...requests[i], options: { ...requests[i].options, failed } };
+    const seat = { ...seatOf(engine, goal), delay: tuning.policy.grace.short.min };
+    portfolio.add(request, seat, { ...newAttempt(engine), proved: attempt.proved, failures });
+  }
+}
+
 /**
  * Returns a handler that restarts idle strategies after a violation: with a smaller bound if the trace may not be a
  * shortest one, and with its length as the bound to find further counterexamples.
@@ -106,7 +124,7 @@ function traceShortener(portfolio: Portfolio<EngineName>, { requests, goal, run 
     for (const [i, attempt] of attempts.entries()) {
       const { engine, isRunning, failure, depth } = attempt;
       const wantsMore = findsMoreErrors(attempt, goal) && attempt !== found;
-      const mayShorten = !isSettled && strategies[engine].shortens === true && depth < length - 1;
+      const mayShorten = !isSettled && strategies[engine].restartsFor === "a shorter trace" && depth < length - 1;
       const isUseful = wantsMore || mayShorten;
       if (isRunning || failure !== null || !isUseful || restartedForLength.get(engine) === length) continue;
       restartedForLength.set(engine, length);

@@ -5,6 +5,7 @@ import { noSpan } from "../base/span.ts";
 import type { Diagnostic } from "../core/diagnostic/index.ts";
 import { isDisagreement } from "../certificate/cross-check/disagreement.ts";
 import {
+  failedCheck,
   isCounterexample,
   type Verdict,
   type Counterexample,
@@ -16,7 +17,8 @@ import { runDiagnostic } from "./run/catalogue.ts";
 import { type Attempt, ownVerdict } from "./attempt.ts";
 import { headline } from "../answer/index.ts";
 import { boundFor, reach, skipsStates, violatesLiveness } from "./rank.ts";
-import { verdictsOf } from "../eval/verdict/conclude.ts";
+import { failedChecks } from "./further-errors.ts";
+import { verdictOf, verdictsOf } from "../eval/verdict/conclude.ts";
 
 /** Whether the cross-check has refuted this strategy's result. */
 export const isRefuted = ({ failure }: Attempt<string>): boolean => failure !== null && isDisagreement(failure.message);
@@ -43,11 +45,13 @@ export function failureWarnings(attempts: readonly Attempt<string>[], verdict: V
  */
 export function contradictions(attempts: readonly Attempt<string>[]): readonly Diagnostic[] {
   const found = attempts
-    .flatMap((attempt) => [ownVerdict(attempt), attempt.beyond])
+    .flatMap((attempt) => [ownVerdict(attempt), attempt.beyond, ...attempt.failures.map(verdictOf)])
     .filter((verdict) => verdict !== undefined)
     .filter(isComparable);
   const warnings = attempts.flatMap((attempt) => {
-    const missed = found.find((verdict) => clearedDepth(attempt, verdict) >= boundFor(verdict));
+    const dropped = failedChecks(attempt.failures);
+    const checked = found.filter((error) => !dropped.some((name) => name === failedCheck(error)));
+    const missed = checked.find((verdict) => clearedDepth(attempt, verdict) >= boundFor(verdict));
     if (missed === undefined) return [];
     const error = headline(missed, { brief: true }).replace(/\.$/, "");
     return [runDiagnostic("W715", { engine: attempt.engine, error }, noSpan)];

@@ -1,15 +1,30 @@
-import type { Details } from "../answer/index.ts";
-import { type Evidence, evidenceOf, refutedIn } from "../eval/verdict/evidence.ts";
+// An answer has one leading error, and beside it the best error of each other check.
+import type { Problem } from "../core/ir/ir.ts";
+import { verdictOf } from "../eval/verdict/conclude.ts";
+import { narrowed } from "../eval/verdict/coverage.ts";
+import { evidenceOf, refutedIn } from "../eval/verdict/evidence.ts";
 import { distinctIds } from "../eval/verdict/obligation.ts";
 import { type Counterexample, failedCheck, isCounterexample } from "../eval/verdict/verdict.ts";
 import { compareResults } from "./rank.ts";
+import type { Result } from "./strategy.ts";
+
+/** Returns all counterexamples of a result. */
+export const errorsOf = ({ findings, details }: Result): readonly Counterexample[] => [
+  ...findings.filter(isCounterexample),
+  ...(details.furtherErrors ?? []),
+];
+
+/** Returns the names of the checks that these results have errors of. */
+export const failedChecks = (results: readonly Result[]): readonly string[] => [
+  ...new Set(results.flatMap(errorsOf).flatMap((error) => failedCheck(error) ?? [])),
+];
 
 /** The check that an error is about, or else its kind. */
 const subjectOf = (error: Counterexample): string =>
   failedCheck(error) === null ? error.kind : `check ${failedCheck(error)}`;
 
 /** Adds the best of these errors for each check that the evidence has no error of, as `details.furtherErrors`. */
-export function withFurtherErrors<E extends Evidence<Details>>(evidence: E, errors: readonly Counterexample[]): E {
+export function withFurtherErrors<E extends Result>(evidence: E, errors: readonly Counterexample[]): E {
   const known = evidence.findings.filter(isCounterexample).map(subjectOf);
   const furtherErrors = [...(evidence.details.furtherErrors ?? []), ...errors]
     .sort((a, b) => compareResults(evidenceOf([a]), evidenceOf([b])))
@@ -20,4 +35,35 @@ export function withFurtherErrors<E extends Evidence<Details>>(evidence: E, erro
   if (furtherErrors.length === 0) return evidence;
   const refuted = distinctIds([...refutedIn(evidence), ...refutedIn(evidenceOf(furtherErrors))]);
   return { ...evidence, refuted, details: { ...evidence.details, furtherErrors } };
+}
+
+/** Joins the failures of a run that has kept going with the result about its `open` checks. An evaluation error leads
+ *  only if no check is violated. The order of the checks breaks a tie, since that of their discovery depends on timing. */
+export function withFailures<E extends Result>(open: E, failures: readonly Result[], { checks }: Problem): E {
+  const isFault = (result: Result): number => Number(verdictOf(result).kind === "evaluation-error");
+  const position = (result: Result): number => checks.findIndex(({ name }) => name === failedChecks([result])[0]);
+  const failing = [...failures, open]
+    .filter((result) => isCounterexample(verdictOf(result)))
+    .sort((a, b) => isFault(a) - isFault(b) || compareResults(a, b) || position(a) - position(b));
+  if (failing.length === 0) return { ...open, details: { ...open.details, hasKeptGoing: true } };
+  const [{ findings, depth, engine, solver, details: leading }] = failing;
+  const errors = failing.flatMap(errorsOf);
+  const faulty = errors.filter((error) => "diagnostic" in error).map(failedCheck);
+  // a search may have finished before it found a lasso
+  const finished = narrowed(
+    failures.flatMap(({ covered }) => covered),
+    ({ kind }) => kind !== "evaluation",
+  );
+  const covered = [...open.covered, ...finished.filter(({ extent }) => extent === "all")];
+  const { search, walks, coverage, untaken, engines } = open.details;
+  const { isShortest, fair, starvation, end } = leading;
+  const joined: E = {
+    ...open,
+    ...{ depth, engine, solver },
+    findings: [findings.filter(isCounterexample)[0], ...open.findings.filter((one) => !isCounterexample(one))],
+    refuted: distinctIds([open, ...failures].flatMap(refutedIn)),
+    covered: narrowed(covered, ({ name }) => !faulty.includes(name)),
+    details: { search, walks, coverage, untaken, engines, isShortest, fair, starvation, end, hasKeptGoing: true },
+  };
+  return withFurtherErrors(joined, errors);
 }

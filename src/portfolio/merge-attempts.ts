@@ -6,7 +6,7 @@ import type { Run } from "./run/options.ts";
 import { checked } from "./run/checked.ts";
 import { refused } from "./run/refused.ts";
 import { bestOf } from "./best-of.ts";
-import { afterEvent, type Attempt, hasResult } from "./attempt.ts";
+import { afterEvent, type Attempt, failuresIn, hasResult } from "./attempt.ts";
 import { hiddenInput } from "../search/hidden-input.ts";
 import type { Problem } from "../core/ir/ir.ts";
 import { listObligations } from "./obligations/list-obligations.ts";
@@ -15,6 +15,9 @@ import { verdictOf } from "../eval/verdict/conclude.ts";
 import { evidenceOf } from "../eval/verdict/evidence.ts";
 import { abandonAfter, tuning } from "../runtime/index.ts";
 import { symmetryError } from "../transforms/symmetry/symmetry.ts";
+import { withoutNamed } from "../core/ir/checks-of.ts";
+import { failedChecks } from "./further-errors.ts";
+import type { Options } from "./options.ts";
 import { joinedCoverage } from "./join-attempts.ts";
 
 /** The features that `check` supports when it runs all engines. */
@@ -30,16 +33,18 @@ export function mergeAttempts(
   posed: Posed,
   given: readonly Attempt[],
   run: Run,
-  bound?: number,
+  { bound, keepGoing }: Pick<Options, "bound" | "keepGoing"> = {},
 ): Checked {
   const { problem } = posed;
   if (problem === null) return refused("check", model, posed.diagnostics, run);
   const attempts = given.map((attempt) => withSymmetryError(attempt, problem));
-  const obligations = listObligations("check", model, problem);
+  const failures = failuresIn(attempts);
+  const failed = failedChecks(failures);
+  const obligations = listObligations("check", model, problem).filter(({ name }) => !failed.includes(name));
   const best = bestOf(attempts, run.budget.spent() ?? "budget", obligations);
   const bug = attempts.find(({ failure }) => failure?.failure === "bug")?.failure;
-  if (best.engine === null && bug != null) throw new InternalError(bug.message);
-  const evidence = { ...best, covered: joinedCoverage(best, attempts, problem) };
+  if (best.engine === null && bug != null && failures.length === 0) throw new InternalError(bug.message);
+  const evidence = { ...best, covered: joinedCoverage(best, attempts, withoutNamed(problem, failed)) };
   const warnings = [
     // W340 reports an unused replacement, but an engine that ignores --view cannot tell that it is unused
     ...best.warnings.filter(({ code }) => code !== "W340"),
@@ -47,16 +52,10 @@ export function mergeAttempts(
     ...contradictions(attempts),
   ];
   const whole = { ...run, isPartial: false, profile: () => undefined };
-  const answer = checked(
-    "check",
-    model,
-    problem,
-    { ...evidence, warnings },
-    posed.diagnostics,
-    whole,
-    best.details,
+  const answer = checked("check", model, problem, { ...evidence, warnings }, posed.diagnostics, whole, best.details, {
     bound,
-  );
+    failures: keepGoing === true ? failures : undefined,
+  });
   return { ...answer, warnings: withoutDuplicates(answer.warnings) };
 }
 

@@ -205,6 +205,8 @@ export interface PlainOptions {
   readonly stutters?: boolean;
   /** Set by a portfolio: only an error within this many steps is the verdict. Default: an error at any depth is. */
   readonly bound?: number;
+  /** Set by a portfolio, with `keepGoing`: the checks that other strategies have found errors of. */
+  readonly failed?: readonly string[];
   /** Set by a portfolio: the maximum number of steps of a walk. Default 100. */
   readonly walkLength?: number;
   /**

@@ -1,13 +1,14 @@
 // Runs one strategy as a command. This is where its evidence becomes answers, and reaches the released callbacks.
 import type { Checked, CommandName } from "../answer/index.ts";
-import { type Model, pose } from "../frontend/model/index.ts";
+import type { Model } from "../frontend/model/index.ts";
+import { runOnOpenChecks } from "./keep-going.ts";
 import type { Options } from "./options.ts";
 import { checked } from "./run/checked.ts";
-import { begin } from "./run/options.ts";
+import { begin, type Run } from "./run/options.ts";
 import { refused } from "./run/refused.ts";
 import { isAtBound } from "./strategies/length-bound.ts";
 import type { Row } from "./strategies.ts";
-import type { Result, Strategy } from "./strategy.ts";
+import { poseFor, type Result, type Strategy } from "./strategy.ts";
 
 /** Runs a strategy in this thread, and returns its answer. `bound` is the length that the user has given to `check`. */
 export async function runAlone(
@@ -15,26 +16,29 @@ export async function runAlone(
   strategy: Strategy,
   given: Model,
   options: Options = {},
-  bound?: number,
+  { bound, run = begin(options) }: { readonly bound?: number | undefined; readonly run?: Run } = {},
 ): Promise<Checked> {
-  const run = begin(options);
   const model = await withExpressions(given, options);
-  const posed = (strategy.pose ?? ((own: Model) => pose(own)))(model, options);
+  const posed = poseFor(strategy, model, options);
   const { problem, diagnostics } = posed;
   if (problem === null) return refused(command, model, diagnostics, run);
+  const failures: Result[] = [];
+  const question = { bound, failures: options.keepGoing === true ? failures : undefined };
   const answer = (result: Result, isPartial = run.isPartial): Checked => {
     const [first] = result.findings;
-    return result.engine === null && first?.kind === "error"
+    return result.engine === null && first?.kind === "error" && failures.length === 0
       ? refused(command, model, first.diagnostics, run)
-      : checked(command, model, problem, result, diagnostics, { ...run, isPartial }, result.details, bound);
+      : checked(command, model, problem, result, diagnostics, { ...run, isPartial }, result.details, question);
   };
   const { onBound, onFound, onDraft } = options;
   const emit = (partial: Result): void => {
+    if (partial.details.hasKeptGoing === true) failures.push(partial);
     if (command === "explore" && isAtBound(partial)) onBound?.(answer(partial, true));
     else if (onFound !== undefined) onFound(answer(partial));
     else onDraft?.(answer(partial), run.budget.millisecondsLeft());
   };
-  return answer(await strategy.run({ model, posed, problem, options, run, emit, reportsBound: onBound !== undefined }));
+  const task = { model, posed, problem, options, run, emit, reportsBound: onBound !== undefined };
+  return answer(await runOnOpenChecks(strategy, task));
 }
 
 /** Runs one row of the table of `check` alone, and answers as its own command does. */

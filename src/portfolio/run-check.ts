@@ -44,7 +44,7 @@ export async function runCheck(
       (name): Request<EngineName> => ({
         ...requestOf(name, { detectsSymmetry: true, ...options }, threadsOf(name, problem, options, workers)),
         megabytes: heapOfWorker(memoryMegabytes, 1 / strategies[name].heap),
-        ...(strategies[name].shortens === true && { start: "first" }),
+        ...(strategies[name].restartsFor === "a shorter trace" && { start: "first" }),
       }),
     );
   // `elsewhere` also runs each engine on a cluster, and `turn` delays the local start; either rules out the trial
@@ -55,7 +55,7 @@ export async function runCheck(
   const executor: StrategyExecutor<EngineName> = (request, listener) =>
     tried?.isFinished === true && request === tried.request ? replayTrial(tried, listener) : local(request, listener);
   const merged = (attempts: readonly Attempt[]): Checked =>
-    mergeAttempts(model, posed, attempts, run, boundOf(options));
+    mergeAttempts(model, posed, attempts, run, { bound: boundOf(options), keepGoing: options.keepGoing });
   // for each strength, a stopwatch that started with the first partial result of that strength
   const knownSince = new Map<Strength, () => number>();
   const hasOverflowed = tried?.events.some(

@@ -8,6 +8,7 @@ import {
   boundedIn,
   depthOf,
   explicitIn,
+  failuresIn,
   hasResult,
   isBounded,
   isInexact,
@@ -19,6 +20,7 @@ import {
   violationsIn,
 } from "./attempt.ts";
 import { isRefuted } from "./failures.ts";
+import { failedChecks } from "./further-errors.ts";
 import { completed } from "./join-attempts.ts";
 import type { Standing } from "./policy.ts";
 import { hasViolation, isEndedBySpec } from "./rank.ts";
@@ -58,9 +60,23 @@ export function graceAfter(
   return { since, seconds: Math.min(max, Math.max(min, factor * since)) };
 }
 
+/** A run that keeps going is about its open checks. Once they are settled, it waits a short while for shorter traces. */
+export function standingOf(attempts: readonly Attempt[], goal: Goal): Standing {
+  const failures = failuresIn(attempts);
+  const failed = failedChecks(failures);
+  const obligations = goal.obligations?.filter(({ kind, name }) => kind !== "assumption" && !failed.includes(name));
+  const isAnswered = failures.length > 0 && obligations?.length === 0;
+  const standing = isAnswered ? settled : standingOfOpen(completed(attempts, obligations), { ...goal, obligations });
+  const shortest = failedChecks(failures.filter(({ details }) => details.isShortest));
+  if (standing !== settled || shortest.length === failed.length) return standing;
+  const grace = graceAfter(Math.max(...attempts.map(({ failedAt }) => failedAt)), tuning.policy.grace.short);
+  return { awaits: "a shorter trace", grace, useless: attempts.filter(cannotShorten).map(({ engine }) => engine) };
+}
+
+const cannotShorten = (attempt: Attempt): boolean => attempt.covers === "everything" || isAuxiliary(attempt);
+
 /** A run ends on a complete answer or a shortest counterexample, or when its strategies have ended. */
-export function standingOf(given: readonly Attempt[], goal: Goal): Standing {
-  const attempts = completed(given, goal.obligations);
+function standingOfOpen(attempts: readonly Attempt[], goal: Goal): Standing {
   const isAwaited = (a: Attempt): boolean => !isAuxiliary(a) || goal.hasListedEngines === true || isMinimizing(a);
   if (!attempts.some((a) => a.isRunning && isAwaited(a)) || refusalIn(attempts) !== undefined) return settled;
   if (violationsIn(attempts).length > 0) return afterViolation(attempts, goal);
@@ -127,7 +143,6 @@ function afterViolation(attempts: readonly Attempt[], goal: Goal): Standing {
   const foundAt = Math.min(...violations.map(({ seconds }) => seconds));
   const max = Math.min(short.max, goal.shortening ?? Infinity);
   const grace = graceAfter(foundAt, { ...short, min: isFull ? max : short.min, max });
-  const cannotShorten = (a: Attempt): boolean => a.covers === "everything" || isAuxiliary(a);
   const useless = attempts.filter((a) => a !== violations[0] && cannotShorten(a)).map(({ engine }) => engine);
   // a trace is minimized first; then the bounded search may show that it is a shortest one
   const minimizing = violations.filter(isMinimizing).map(({ engine }) => engine);

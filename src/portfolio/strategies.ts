@@ -3,11 +3,11 @@
 import { type EngineName, engineNames } from "../answer/engine-names.ts";
 import type { CommandName } from "../answer/index.ts";
 import type { Problem } from "../core/ir/ir.ts";
-import { infinityAsLimit } from "../eval/verdict/limit-verdict.ts";
 import { largeConstants } from "../transforms/resize/large-constants.ts";
+import { runOnOpenChecks } from "./keep-going.ts";
 import { begin } from "./run/options.ts";
 import { beyondSafety } from "./run/skip-checks.ts";
-import type { Result, Strategy } from "./strategy.ts";
+import { type Result, type Strategy, withinLimits } from "./strategy.ts";
 
 /** The options that only some strategies honour. All honour the others, or have no use for them. */
 export type SpecialOption = "maxErrors" | "view" | "solver" | "encoding" | "profile" | "undefinedValues";
@@ -33,8 +33,8 @@ export interface Row {
   readonly maxThreads?: (problem: Problem) => number;
   /** The fraction of the memory budget that limits its heap. */
   readonly heap: number;
-  /** It can be restarted with a bound below the length of a trace, to look for a shorter one. */
-  readonly shortens?: true;
+  /** After another's error, it starts again: with a bound below the length of that trace, or without the failed check. */
+  readonly restartsFor?: "a shorter trace" | "the open checks";
   /** It decides few models that the others do not, so it keeps a run going only if the user has listed it or it is
    *  promising. Mutants, lemma tests and jobs do without it. */
   readonly isAuxiliary?: true;
@@ -53,7 +53,7 @@ export const strategies: Readonly<Record<EngineName, Row>> = {
     splitsBy: ["invariant", "action"],
     threads: 0,
     heap: 1 / 4,
-    shortens: true,
+    restartsFor: "a shorter trace",
     load: async () => (await import("./strategies/bounded.ts")).bounded,
   },
   explore: {
@@ -72,7 +72,7 @@ export const strategies: Readonly<Record<EngineName, Row>> = {
     splitsBy: ["seed"],
     threads: 1 / 4,
     heap: 1 / 4,
-    shortens: true,
+    restartsFor: "a shorter trace",
     load: async () => (await import("./strategies/simulate.ts")).walks(true),
   },
   proof: {
@@ -84,6 +84,7 @@ export const strategies: Readonly<Record<EngineName, Row>> = {
     // the provers share one, and only the prover of a smaller model gets another
     maxThreads: ({ program }) => (largeConstants(program).length > 0 ? 2 : 1),
     heap: 1 / 4,
+    restartsFor: "the open checks",
     load: async () => (await import("./strategies/prove.ts")).prove,
   },
   chained: {
@@ -121,14 +122,16 @@ export const isAuxiliary = ({ engine }: Named): boolean => strategies[engine].is
 /** The engines that are not auxiliary, in table order. */
 export const mainEngines: readonly EngineName[] = engineNames.filter((engine) => !isAuxiliary({ engine }));
 
+export const loadStrategy = (engine: EngineName): Promise<Strategy> => strategies[engine].load();
+
 /** Loads a row as a part of a portfolio: it has its own clock and statistics, and only the portfolio's signal stops it. */
 export async function inPortfolio(row: Row): Promise<Strategy> {
-  const strategy = await row.load();
+  const strategy = withinLimits(await row.load());
   const run: Strategy["run"] = async (task) => {
     const own = { ...begin({ ...task.options, signal: task.run.budget.signal }), reporter: task.run.reporter };
-    const measured = (result: Result): Result => infinityAsLimit({ ...result, stats: own.measured(result.stats) });
+    const measured = (result: Result): Result => ({ ...result, stats: own.measured(result.stats) });
     const emit = (partial: Result): void => task.emit(measured(partial));
-    return measured(await strategy.run({ ...task, run: own, emit, reportsBound: true }));
+    return measured(await runOnOpenChecks(strategy, { ...task, run: own, emit, reportsBound: true }));
   };
   return { ...strategy, run };
 }

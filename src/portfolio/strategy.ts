@@ -4,7 +4,8 @@ import type { Details } from "../answer/index.ts";
 import type { Diagnostic } from "../core/diagnostic/index.ts";
 import type { Problem } from "../core/ir/ir.ts";
 import { type Evidence, evidenceOf } from "../eval/verdict/evidence.ts";
-import type { Reporter, StepProgress } from "../eval/verdict/report.ts";
+import { infinityAsLimit } from "../eval/verdict/limit-verdict.ts";
+import type { GoesOn, Reporter, StepProgress } from "../eval/verdict/report.ts";
 import { type Model, type Posed, pose } from "../frontend/model/index.ts";
 import { workwatch } from "../runtime/index.ts";
 import { isOutOfMemory } from "../runtime/is-out-of-memory.ts";
@@ -27,6 +28,8 @@ export interface Task extends Subject {
   readonly options: Options;
   /** Takes a partial result, which the strategy then tries to improve. */
   readonly emit: (partial: Result) => void;
+  /** Set by `runOnOpenChecks`, for the engines that can drop a violated check. */
+  readonly goesOn?: GoesOn | undefined;
   /** The explicit search emits a result once it has covered `options.length` steps. */
   readonly reportsBound?: boolean;
 }
@@ -40,10 +43,20 @@ export interface Strategy {
   readonly outlook?: Judge;
 }
 
+/** Returns the problem that a model poses to a strategy. `problem` is that of its portfolio, if it is at hand. */
+export const poseFor = (strategy: Strategy, model: Model, options: Options, problem = model.problem): Posed =>
+  strategy.pose?.(model, options) ?? pose({ ...model, problem });
+
 /** Returns the result of a strategy that cannot check its model at all. */
 export const rejection = (diagnostics: readonly Diagnostic[]): Result => ({
   ...evidenceOf([{ kind: "error", diagnostics }]),
   warnings: diagnostics,
+});
+
+/** Returns a strategy for which an infinite set is a limit, and not an error of the spec. */
+export const withinLimits = (strategy: Strategy): Strategy => ({
+  ...strategy,
+  run: async (task) => infinityAsLimit(await strategy.run({ ...task, emit: (one) => task.emit(infinityAsLimit(one)) })),
 });
 
 /** Why a strategy has no result. `error` is the exception, if it threw one. */
@@ -97,7 +110,7 @@ export function runStrategy(
   return emitEvents(emit, async (reporter, emitPartial) => {
     const { model, problem, run } = subjectOf();
     const strategy = await load();
-    const posed = strategy.pose?.(model, options) ?? pose({ ...model, problem: problem ?? model.problem });
+    const posed = poseFor(strategy, model, options, problem);
     if (posed.problem === null) return rejection(posed.diagnostics);
     let outlook: Outlook = { trend: "open" };
     const step = (progress: StepProgress): void => {

@@ -4,8 +4,8 @@ import { omissionsOf } from "../certificate/induction/obligation.ts";
 import type { Certificate } from "../certificate/invariant/certificate-module.ts";
 import { provedNames } from "../certificate/invariant/proved-names.ts";
 import type { Problem } from "../core/ir/ir.ts";
-import { keyOf, namedActions } from "../eval/problem/named-actions.ts";
-import { type Untaken, untakenFindings } from "../eval/verdict/untaken.ts";
+import { keyOf } from "../eval/problem/named-actions.ts";
+import { type Untaken, untakenActions, untakenFindings } from "../eval/verdict/untaken.ts";
 import type { ProofListeners, ProofResult, ProveOptions } from "./task.ts";
 import { allStates, type Certified, cover, type Coverage, safetyOf } from "../eval/verdict/coverage.ts";
 import { evidenceOf, withOmissions } from "../eval/verdict/evidence.ts";
@@ -54,12 +54,12 @@ export function reportOf(
   };
 }
 
-function untakenIn({ program, next }: Problem, { impossible }: InductReport): readonly Untaken[] {
+function untakenIn(problem: Problem, { impossible }: InductReport): readonly Untaken[] {
   const impossibleKeys = new Set(impossible.map(keyOf));
-  return (next === null ? [] : namedActions(program, next)).map((action) => ({
-    name: action.name,
-    span: action.span,
-    // null: the action is never taken; 0: nothing is known about it
-    steps: impossibleKeys.has(keyOf(action)) ? null : 0,
-  }));
+  // null: the action is never taken; 0: nothing is known about it
+  return untakenActions(
+    problem,
+    () => false,
+    (action) => (impossibleKeys.has(keyOf(action)) ? null : 0),
+  );
 }

@@ -494,9 +494,9 @@ export const tuning = {
     maxSubformulas: 5000,
   },
 
-  /** The queries of the bounded search for actions that are never taken. */
+  /** The queries of the bounded search for an initial state within the constraints. */
   vacuity: {
-    /** Queries for actions that are never taken only add warnings: they get this much, or this share of the search. */
+    /** They only add warnings: they get this much, or this share of the search. */
     min: 2,
     share: 0.1,
   },

@@ -25,6 +25,8 @@ export interface Visitor {
    * If present, it is called with each violated invariant or action property and the state, and the search continues.
    */
   readonly onViolation?: (check: number, state: State) => void;
+  /** If present, it decides whether a violated check is dropped, so that the search continues with the others. */
+  readonly dropsCheck?: (check: number) => boolean;
   /**
    * If present, it decides whether to drop a state in which a check is false or undefined, and continue with the
    * others.
@@ -83,7 +85,7 @@ export class Expander {
   readonly #thread: number;
   readonly #poll: () => void;
   readonly #judge: Judge;
-  readonly #invariants: readonly Expr[];
+  #invariants: readonly Expr[];
   /** Whether there are neither constraints nor _POSSIBLE checks. */
   readonly #isUnconstrained: boolean;
   readonly #needsBehaviour: boolean;
@@ -102,7 +104,7 @@ export class Expander {
     this.#thread = thread;
     this.#poll = poll;
     this.#judge = new Judge(problem, evaluator);
-    this.#invariants = checksOf(problem, "required", "state").map((check) => check.expr);
+    this.#invariants = this.#judge.invariants.map((check) => check.expr);
     this.#possible = checksOf(problem, "possible");
     this.tally = emptyTally(this.#possible.length);
     this.#isUnconstrained = checksOf(problem, "restriction").length === 0 && this.#possible.length === 0;
@@ -116,6 +118,12 @@ export class Expander {
   get counts(): Counts {
     const actions = this.#tools.evaluator.labels.map(({ name, defined }) => ({ name, span: defined }));
     return countsOf(this.tally, actions);
+  }
+
+  /** Stops evaluating the invariants and properties of this name. */
+  dropCheck(name: string): void {
+    this.#judge.drop(name);
+    this.#invariants = this.#judge.invariants.map((check) => check.expr);
   }
 
   /** Generates the initial states. Returns the first error in one of them or in Init, or null. */
@@ -351,11 +359,12 @@ export class Expander {
     this.tally.violations++;
   }
 
-  /** Ends the search with the first check that is not true. */
+  /** Ends the search with the first check that is not true, unless the visitor drops that check. */
   readonly #fail: Tell = (check, error) => {
     if (error !== null) endIfAbandoned(error);
-    const kind = error === null ? "violated" : "evaluation-error";
-    throw new ErrorFound({ kind, check: this.#tools.problem.checks.indexOf(check) }, [check, error]);
+    const index = this.#tools.problem.checks.indexOf(check);
+    if (error === null && this.#visitor.dropsCheck?.(index) === true) return this.dropCheck(check.name);
+    throw new ErrorFound({ kind: error === null ? "violated" : "evaluation-error", check: index }, [check, error]);
   };
 
   /** Returns the path to the state being expanded, plus the successor while that is being checked. */

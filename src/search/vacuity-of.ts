@@ -1,8 +1,8 @@
 import type { Diagnostic } from "../core/diagnostic/diagnostic.ts";
 import type { Problem } from "../core/ir/ir.ts";
-import { namedActions } from "../eval/problem/named-actions.ts";
+import type { NamedAction } from "../eval/problem/named-actions.ts";
 import { noStates } from "../eval/verdict/no-states.ts";
-import { type Untaken, untakenFindings } from "../eval/verdict/untaken.ts";
+import { type Untaken, untakenActions, untakenFindings } from "../eval/verdict/untaken.ts";
 import type { ActionCount, SearchStatistics } from "./counters.ts";
 import type { Reach } from "../eval/verdict/coverage.ts";
 
@@ -25,16 +25,12 @@ export function vacuityOf(
 /** Returns the named actions of Next that were never taken. An action is matched with its count by its name and the
  *  location of its definition. For `steps`, see `Untaken`. */
 export function untakenBy(
-  { program, next }: Problem,
+  problem: Problem,
   counts: readonly Pick<ActionCount, "name" | "span" | "taken">[],
   steps: Untaken["steps"],
 ): readonly Untaken[] {
-  if (next === null) return [];
   const taken = counts.filter((count) => count.taken > 0);
-  return namedActions(program, next)
-    .filter(
-      ({ name, defined: { file, start } }) =>
-        !taken.some((count) => count.name === name && count.span.file === file && count.span.start === start),
-    )
-    .map(({ name, span }) => ({ name, span, steps }));
+  const isTaken = ({ name, defined: { file, start } }: NamedAction): boolean =>
+    taken.some((count) => count.name === name && count.span.file === file && count.span.start === start);
+  return untakenActions(problem, isTaken, () => steps);
 }

@@ -10,7 +10,7 @@ import type { Model, ModelRequest } from "../frontend/model/index.ts";
 import { readModel } from "../frontend/model/read-model.ts";
 import { runRow } from "../portfolio/run-alone.ts";
 import { walks as walksOf } from "../portfolio/strategies/simulate.ts";
-import { strategies } from "../portfolio/strategies.ts";
+import { loadStrategy, strategies } from "../portfolio/strategies.ts";
 import { revalidate } from "../certificate/validate/revalidate.ts";
 import type { CaseRequest, CaseResult, CaseRun } from "./run-case.ts";
 import { foundOf, withSize } from "./found-of.ts";
@@ -56,6 +56,7 @@ async function checkCase(caseRequest: CaseRequest, { emit }: Supervisor<CaseRun>
   const answer = await addGoals(
     choice.answer,
     { memoryMegabytes, onDraft },
+    loadStrategy,
     goalBudget,
     isSuccess(choice.answer.verdict),
   );

@@ -4,6 +4,7 @@ import { assert, expect, test } from "vitest";
 import { actionGoals, GoalTable, premisesOf, searchGoals } from "../../src/analysis/goals/index.ts";
 import { check } from "../../src/api/check.ts";
 import { decideGoals } from "../../src/api/goals/decide-goals.ts";
+import { loadStrategy } from "../../src/portfolio/strategies.ts";
 import { Budget } from "../../src/runtime/index.ts";
 import { isLong } from "../long-checks.ts";
 import { modelOfLines } from "../soundness/model-of-lines.ts";
@@ -52,7 +53,12 @@ test("each premise and each action gets the answer of an enumeration", () =>
     assert(answer.problem !== null);
     const goals = [...premisesOf(answer.problem), ...actionGoals(answer.problem)];
     const table = new GoalTable(answer.problem, goals);
-    const limits = { budget: new Budget(), workSeconds: 10, length: Infinity };
+    const limits = {
+      budget: new Budget().child({ workSeconds: 10 }),
+      workSeconds: 10,
+      length: Infinity,
+      load: loadStrategy,
+    };
     await (engine === null ? searchGoals(table, limits) : decideGoals(table, answer, {}, limits));
     const results = goals
       .map((goal) => table.resultOf(goal))

@@ -1,7 +1,6 @@
 import { call } from "../../core/ir/build.ts";
-import type { Argument, Expr, Problem } from "../../core/ir/ir.ts";
-import { evaluatedParts, reachable } from "../../core/ir/reachable.ts";
-import { keyOf, namedActions } from "../../eval/problem/named-actions.ts";
+import type { Problem } from "../../core/ir/ir.ts";
+import { calledKey, keyOf, namedActions } from "../../eval/problem/named-actions.ts";
 import { close, type Part, unfold } from "../../frontend/config/part.ts";
 import type { Goal, Negation } from "./goal.ts";
 
@@ -10,15 +9,8 @@ export function actionGoals({ program, next }: Problem): readonly Goal[] {
   if (next === null) return [];
   const actions = namedActions(program, next);
   const negations = new Map(actions.map((action): [string, Negation[]] => [keyOf(action), []]));
-  const calledKey = (e: Argument): string => {
-    if (e.kind !== "apply") return "";
-    const { name, body } = program.definitions[e.definition];
-    return keyOf({ name, span: body.span });
-  };
-  /** The other disjuncts, such as an IF, which may take a named action too. */
-  const others: Expr[] = [];
   const visit = ({ expr, frames }: Part): void => {
-    const own = negations.get(calledKey(expr));
+    const own = negations.get(calledKey(program, expr));
     const inner = expr.kind === "apply" ? unfold(program, { expr, frames }) : null;
     if (own !== undefined) own.push({ about: "step", expr: close({ expr: call("~", expr), frames }) });
     else if (inner !== null) visit(inner);
@@ -26,12 +18,13 @@ export function actionGoals({ program, next }: Problem): readonly Goal[] {
       visit({ expr: expr.body, frames: [...frames, { kind: "forall", bindings: expr.bindings }] });
     else if (expr.kind === "or" || (expr.kind === "and" && expr.items.length === 1))
       for (const item of expr.items) visit({ expr: item, frames });
-    else others.push(close({ expr, frames }));
   };
   visit({ expr: next, frames: [] });
-  const partial = new Set(others.flatMap((e) => [...reachable(e, (x) => evaluatedParts(x, program))].map(calledKey)));
-  return actions.map(({ name, span }) => {
-    const key = keyOf({ name, span });
-    return { kind: "action", name, span, negations: negations.get(key) ?? [], isPartial: partial.has(key) };
-  });
+  return actions.map(({ name, span, isPartial }) => ({
+    kind: "action",
+    name,
+    span,
+    negations: negations.get(keyOf({ name, span })) ?? [],
+    isPartial,
+  }));
 }

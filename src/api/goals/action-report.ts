@@ -12,9 +12,6 @@ export function actionReport({ answer, problem, depth, listsAll }: GoalSubject):
   const lists = [counted, untaken, coverage?.untaken].filter((list) => list !== undefined);
   const stepsByKey = new Map(untakenByAll(lists).map((action) => [keyOf(action), action.steps ?? Infinity]));
   const all = listsAll || stepsByKey.size > 0 ? actionGoals(problem) : [];
-  // the engines go by labels, and a step of such an action may have the label of the definition around it
-  for (const key of all.filter(({ isPartial }) => isPartial).map(keyOf))
-    if (stepsByKey.has(key)) stepsByKey.set(key, 0);
   const goals = all.filter((goal) => {
     const steps = stepsByKey.get(keyOf(goal));
     return listsAll ? steps !== Infinity : steps !== undefined && steps < depth;

@@ -3,13 +3,15 @@ import type { Checked, EngineName } from "../../answer/index.ts";
 import type { Check } from "../../core/ir/ir.ts";
 import { proofIn } from "../../eval/verdict/evidence.ts";
 import { levelOf } from "../../frontend/lower/levels.ts";
-import { type Model, pose } from "../../frontend/model/index.ts";
+import type { Model } from "../../frontend/model/index.ts";
 import { readModel } from "../../frontend/model/read-model.ts";
 import { inlineText } from "../../frontend/print/index.ts";
-import { checkInline, inlineOptions } from "../../portfolio/check-inline.ts";
-import { requestOf } from "../../portfolio/plan-check.ts";
+import { errorsOf } from "../../portfolio/further-errors.ts";
+import { runAlone } from "../../portfolio/run-alone.ts";
+import { withinLimits } from "../../portfolio/strategy.ts";
+import type { LoadStrategy } from "./with-goals.ts";
 import { begin, defaultLength } from "../../portfolio/run/options.ts";
-import { type Budget, workwatch } from "../../runtime/index.ts";
+import type { Budget } from "../../runtime/index.ts";
 import type { Options } from "../options.ts";
 import { leastDepth } from "../../eval/verdict/obligation.ts";
 import { withOtherChecks } from "../with-other-checks.ts";
@@ -21,38 +23,32 @@ interface Query {
   readonly names: readonly string[];
 }
 
-/** Gives the open goals to the engine that has given the answer, which is the most likely to exclude them. It starts
- *  again after each goal that it reaches or cannot evaluate. `length` is the depth to cover. */
+/** Gives the open goals to the engine that has given the answer, which is the most likely to exclude them. `length` is
+ *  the depth to cover. */
 export async function decideGoals(
   table: GoalTable,
   answer: Checked,
   { memoryMegabytes, encoding, crossCheck }: Options,
-  { budget, workSeconds, length }: { readonly budget: Budget; readonly workSeconds: number; readonly length: number },
+  { budget, length, load }: { readonly budget: Budget; readonly length: number; readonly load: LoadStrategy },
 ): Promise<void> {
-  const worked = workwatch();
-  const bound = length < Infinity ? { length, looksBeyond: false } : {};
-  const options = { ...inlineOptions, ...bound, memoryMegabytes, encoding, crossCheck, detectsSymmetry: true };
-  for (let open = table.openWithin(length); open.length > 0 && worked() < workSeconds && budget.spent() === null; ) {
-    const { engine, model, names } = queryOf(table, open, answer);
-    const posed = pose(model);
-    if (posed.problem === null) return;
+  const open = table.openWithin(length);
+  if (open.length === 0 || budget.spent() !== null) return;
+  const { engine, model, names } = queryOf(table, open, answer);
+  const options: Options = {
     // a bounded search that has seen every behaviour does so again at the same depth
-    const own = engine === "bounded" ? { length: Math.max(defaultLength, answer.depth + 1), ...options } : options;
-    const { verdict, obligations = [] } = await checkInline(
-      { model, problem: posed.problem, run: { ...begin(own), budget } },
-      posed,
-      [{ request: requestOf(engine, own), seat: { weight: 1 } }],
-      { length: own.length ?? defaultLength, workSeconds: workSeconds - worked(), shortening: 0 },
-    );
-    const depths = names.map((name) => leastDepth(obligations.filter((one) => one.name === name)));
-    const failed = open.filter((_, i) => "property" in verdict && names[i] === verdict.property);
-    if (failed.length === 0) {
-      for (const { name } of open) table.exclude(name, Math.min(...depths.filter((_, i) => open[i].name === name)));
-      return;
-    }
-    if (verdict.kind === "violated")
-      for (const { name } of failed) table.reach(name, verdict.trace.states.length - 1, () => verdict);
-    open = open.filter(({ name }) => failed.every((check) => check.name !== name));
+    ...(engine === "bounded" && { length: Math.max(defaultLength, answer.depth + 1) }),
+    ...(length < Infinity && { length, bound: length }),
+    ...{ memoryMegabytes, encoding, crossCheck, workers: 1, diskMegabytes: 0, minimize: "quick", findVacuous: false },
+    ...{ detectsSymmetry: true, besideOthers: true, keepGoing: true },
+  };
+  const run = { ...begin(options), budget };
+  const searched = await runAlone("check", withinLimits(await load(engine)), model, options, { run });
+  for (const goal of new Set(open.map(({ name }) => name))) {
+    const own = names.filter((_, i) => open[i].name === goal);
+    const found = errorsOf(searched).find((error) => error.kind === "violated" && own.includes(error.property));
+    const depthOf = (name: string): number => leastDepth(searched.obligations?.filter((o) => o.name === name) ?? []);
+    if (found === undefined) table.exclude(goal, Math.min(...own.map(depthOf)));
+    else table.reach(goal, found.trace.states.length - 1, () => found);
   }
 }
 

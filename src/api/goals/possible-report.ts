@@ -10,7 +10,7 @@ import { notChecked } from "../../eval/verdict/omission.ts";
 import { constraintsOf, restrictionText } from "../../eval/verdict/restriction.ts";
 import { type Finding, unknownVerdict } from "../../eval/verdict/verdict.ts";
 import type { Budget } from "../../runtime/index.ts";
-import { concludeGoals } from "./conclude-goals.ts";
+import { answerOf } from "../../portfolio/obligations/answer-of.ts";
 import type { GoalReport, GoalSubject } from "./goal-report.ts";
 import { orBugReport } from "./or-bug-report.ts";
 
@@ -81,7 +81,8 @@ function withResult(answer: Checked, { name, span }: Check, { status, about: wha
   const entry = answer.model.config?.possible.find(({ text }) => text === name)?.span;
   const isOther = (id: ObligationId): boolean => id.kind !== "possible" || id.name !== name;
   const refuted = refutedIn(answer).filter(isOther);
-  return concludeGoals(answer, {
+  return answerOf({
+    ...answer,
     findings: [...answer.findings.filter((finding) => !isOwn(finding)), ...findings[status]],
     refuted: status === "unreachable" ? [...refuted, { kind: "possible", name }] : refuted,
     covered: [...narrowed(answer.covered, isOther), ...reachedGoals(status === "reached" ? [{ name }] : [])],

@@ -1,14 +1,15 @@
 // After a run, says what it has exercised. The goals get a search of their own, so they cannot change how the checks are
 // searched: every reduction stays on, and an error in a premise is not an error of the run.
 import { GoalTable, searchGoals } from "../../analysis/goals/index.ts";
-import type { Checked } from "../../answer/index.ts";
+import type { Checked, EngineName } from "../../answer/index.ts";
 import { strongest } from "../../eval/verdict/coverage.ts";
 import { errorIn, isAboutSearch, isPastAssumptions } from "../../eval/verdict/evidence.ts";
 import { evaluation } from "../../eval/verdict/obligation.ts";
 import { omitsBehaviours } from "../../eval/verdict/omission.ts";
 import type { Model } from "../../frontend/model/index.ts";
+import type { Strategy } from "../../portfolio/strategy.ts";
 import { Budget, stopwatch, tuning } from "../../runtime/index.ts";
-import type { Command } from "../keep-going.ts";
+import type { Command } from "../answer-all.ts";
 import type { Options } from "../options.ts";
 import { actionReport } from "./action-report.ts";
 import { possibleReport } from "./possible-report.ts";
@@ -16,8 +17,16 @@ import { premiseReport } from "./premise-report.ts";
 import { isError } from "../../eval/verdict/verdict.ts";
 import { orBugReport } from "./or-bug-report.ts";
 
+/** A parameter, since the library for browsers has only the bounded search. */
+export type LoadStrategy = (engine: EngineName) => Promise<Strategy>;
+
 /** Runs a command, and then decides the premises, the actions and _POSSIBLE. They get the end of the time limit. */
-export async function withGoals(model: Model, options: Options, command: Command): Promise<Checked> {
+export async function withGoals(
+  model: Model,
+  options: Options,
+  load: LoadStrategy,
+  command: Command,
+): Promise<Checked> {
   const { findVacuous, besideOthers, timeoutSeconds, coverage = false } = options;
   const isUnwanted = findVacuous === false && (model.config?.possible ?? []).length === 0;
   if (isUnwanted || options.answersAsTlc === true || besideOthers === true || model.request.mutation !== undefined)
@@ -29,13 +38,14 @@ export async function withGoals(model: Model, options: Options, command: Command
     timeoutSeconds:
       timeoutSeconds && timeoutSeconds - (coverage ? timeoutSeconds / 2 : Math.min(max, share * timeoutSeconds)),
   });
-  return addGoals(answer, options, budget);
+  return addGoals(answer, options, load, budget);
 }
 
 /** Returns the answer with the results of its goals. `isThorough`: a verdict or a listing depends on them. */
 export async function addGoals(
   answer: Checked,
   options: Options,
+  load: LoadStrategy,
   budget: Budget,
   isThorough = false,
 ): Promise<Checked> {
@@ -60,7 +70,11 @@ export async function addGoals(
     await searchGoals(table, { ...search, workSeconds: work.search, shortens: isWanted });
     if (table.openWithin(depth).length === 0) return [];
     const { decideGoals } = await import("./decide-goals.ts");
-    await decideGoals(table, answer, options, { budget, workSeconds: work.engine, length: depth });
+    await decideGoals(table, answer, options, {
+      budget: budget.child({ workSeconds: work.engine }),
+      length: depth,
+      load,
+    });
     return [];
   });
   let whole: Checked = { ...answer, warnings: [...answer.warnings, ...failures] };

@@ -9,3 +9,13 @@ export function checksOf(problem: Problem, role: Check["role"], about?: Check["a
 export function withoutChecks(problem: Problem, role: Check["role"]): Problem {
   return { ...problem, checks: problem.checks.filter((check) => check.role !== role) };
 }
+
+/** Returns the problem without the required checks and the temporal properties that have these names. */
+export function withoutNamed(problem: Problem, names: readonly string[]): Problem {
+  return {
+    ...problem,
+    checks: problem.checks.filter(({ role, name }) => role !== "required" || !names.includes(name)),
+    liveness: problem.liveness.filter(({ name }) => !names.includes(name)),
+    checkDeadlock: problem.checkDeadlock && !names.includes("no deadlock"),
+  };
+}

@@ -20,7 +20,16 @@ import type { SearchTools } from "../../search/search-tools.ts";
 import { type Violation, violationFilter } from "./violations.ts";
 import { groupSize } from "../../transforms/symmetry/detected-orbits.ts";
 import type { Reach } from "../../eval/verdict/coverage.ts";
+import { evidenceOf } from "../../eval/verdict/evidence.ts";
 import { restrictionsOf } from "../../eval/verdict/restriction.ts";
+
+/** Thrown through the threads' round to end the search. */
+class Ended {
+  readonly verdict: Verdict;
+  constructor(verdict: Verdict) {
+    this.verdict = verdict;
+  }
+}
 
 /** One run of breadth-first search, level by level: all threads expand the states of a level, and the next begins when
  *  the last is done. So the depth is exact, and a violation is a shortest one, however many threads there are.
@@ -45,6 +54,8 @@ export class BreadthFirstSearch {
   readonly #isReported: (check: number) => boolean;
   /** Steps from an initial state to the states of the level; -1 until all initial states are known. */
   #steps = -1;
+  /** The number of expanded states at the end of this level. */
+  #levelEnd = 0;
   readonly #isReportDue = every(tuning.progress);
   readonly #levels = new LevelSizes();
   /** Unlike `every`, it follows the flat rate of a parallel search. */
@@ -74,7 +85,7 @@ export class BreadthFirstSearch {
       bytes: () => this.#bytes,
       progress: () => this.#tell(false),
       note,
-      violations: (found) => this.#record(found),
+      violations: (found) => (settings.goesOn === undefined ? this.#record(found) : this.#dropViolated(found)),
     });
   }
 
@@ -84,6 +95,7 @@ export class BreadthFirstSearch {
     try {
       return await this.#search(observe);
     } catch (error) {
+      if (error instanceof Ended) return error.verdict;
       if (error instanceof LimitReached) return error.verdict(this.#steps);
       if (isOutOfMemory(error)) return new LimitReached("memory").verdict(this.#steps);
       throw error;
@@ -183,9 +195,9 @@ export class BreadthFirstSearch {
     }
     if (this.isDepthFirst) return this.#searchStack();
     while (this.#store.queued > 0 && this.#steps !== depth) {
-      const total = this.#tools.facts.shared.expanded + this.#store.current.size;
+      this.#levelEnd = this.#tools.facts.shared.expanded + this.#store.current.size;
       const found = await this.#expandLevel();
-      this.#threads.rate?.chargeUpTo(total); // the whole level, wherever a violation has ended it
+      this.#threads.rate?.chargeUpTo(this.#levelEnd); // the whole level, wherever a violation has ended it
       if (found !== null) return found;
       this.#threads.rate?.settle(this.#tools.facts.shared);
       const isLast = this.#store.queued === 0 || this.#steps === depth;
@@ -302,6 +314,20 @@ export class BreadthFirstSearch {
       this.violations.push(this.#conclude(violation, violation.hash));
       this.#reported.push(violation);
       this.#settings.onViolation?.();
+    }
+  }
+
+  /** Reports the first violation of each check. Throws `Ended` if the search may not go on after one. */
+  #dropViolated(found: readonly Violation[]): void {
+    const { dropped, rate } = this.#threads;
+    for (const violation of found) {
+      const { name } = this.#tools.problem.checks[violation.claim.check];
+      if (dropped.includes(name)) continue;
+      rate?.chargeUpTo(this.#levelEnd); // its place within a shared level depends on timing
+      const verdict = this.#conclude(violation);
+      if (this.#settings.goesOn?.({ ...evidenceOf([verdict]), engine: "explicit", solver: "none" }) !== true)
+        throw new Ended(verdict);
+      dropped.push(name);
     }
   }
 

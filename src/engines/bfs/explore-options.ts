@@ -7,6 +7,7 @@ import type { Checkpoints } from "./disk/checkpoint.ts";
 import type { Disk } from "./disk/disk.ts";
 import type { StartHelper } from "./helpers.ts";
 import type { EngineDetails, Evidence } from "../../eval/verdict/evidence.ts";
+import type { GoesOn } from "../../eval/verdict/report.ts";
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import type { Aspect } from "../../search/aspect.ts";
 import type { Orbits } from "../../transforms/symmetry/detected-orbits.ts";
@@ -57,6 +58,8 @@ export interface ExploreOptions {
   readonly checkpoints?: Checkpoints;
   /** Continue after violated invariants and action properties, and report so many; see `violationFilter`. */
   readonly maxViolations?: number;
+  /** Not with `maxViolations` or `checkpoints`. */
+  readonly goesOn?: GoesOn | undefined;
   /** Takes the violations so far, each time that their number has doubled. */
   readonly onViolations?: (report: ExploreResult) => void;
 }

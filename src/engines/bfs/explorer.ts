@@ -37,6 +37,8 @@ export interface ExplorerParts {
   /** See `Predecessors`. Absent in helpers: a spec that reads its behaviour is searched by one thread. */
   readonly pathTo?: (position: number) => readonly number[];
   readonly maxViolations: ExploreOptions["maxViolations"];
+  /** Whether a violated check is collected in `violations` and dropped. */
+  readonly dropsChecks: boolean;
   readonly eagerThreads: ExploreOptions["eagerThreads"];
   /** Null: every step is evaluated. */
   readonly learning: LearningOptions | null;
@@ -311,6 +313,18 @@ export class Explorer implements Visitor, KnownVisitor {
     Object.assign(facts, { level, behaviour });
     this.#known = { state, way };
     return way;
+  }
+
+  /** A speculative batch ends at a violation, and the coordinator expands it again. */
+  readonly dropsCheck = (check: number): boolean => {
+    if (!this.#parts.dropsChecks || this.#speculation !== null) return false;
+    this.violations.push({ parent: this.#parent, claim: { kind: "violated", check } });
+    return true;
+  };
+
+  /** Stops evaluating the checks that another thread has found violated. */
+  dropChecks(names: Iterable<string>): void {
+    for (const name of names) this.#expander.dropCheck(name);
   }
 
   #collector(max: number): Visitor["onViolation"] {

@@ -29,6 +29,7 @@ export interface HelperStart {
   readonly eagerThreads?: boolean;
   readonly wantsGraph: boolean;
   readonly maxViolations: number | undefined;
+  readonly dropsChecks: boolean;
   /** See `StateStore`. */
   readonly maxOutputBytes: number;
   readonly maxDictionarySize: number;
@@ -50,6 +51,8 @@ export type HelperRequest =
       readonly batches: readonly QueuedBatch[];
       readonly news: readonly ThreadNews[];
       readonly speculation: SpeculativeRound | null;
+      /** The names of the checks that the search has dropped. */
+      readonly dropped: readonly string[];
     }
   /** The set of fingerprints has moved. */
   | { readonly kind: "set"; readonly memory: SetMemory };

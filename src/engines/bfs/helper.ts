@@ -75,6 +75,7 @@ class Helper {
       tools,
       thread,
       maxViolations,
+      dropsChecks: start.dropsChecks,
       eagerThreads: start.eagerThreads,
       learning: start.learning,
       atoms: start.wantsGraph ? planAtoms(problem, seed) : null,
@@ -93,6 +94,7 @@ class Helper {
         return this.#set.attach(request.memory);
       case "level": {
         for (const { thread, pages } of request.news) this.#codec.learn(thread, pages);
+        this.#explorer.dropChecks(request.dropped);
         const edges: [number, Edges][] = [];
         if (request.speculation !== null) this.#explorer.beginSpeculation(request.speculation);
         const finding = this.#expandLevel(request, edges);

@@ -131,6 +131,7 @@ export class Helpers {
     steps: number,
     round: readonly QueuedBatch[],
     speculation: SpeculativeRound | null,
+    dropped: readonly string[],
   ): Promise<readonly Extract<HelperReply, { kind: "level" }>[]> {
     const batches = this.#share(round);
     const busy = this.#helpers.filter((h) => h.ready);
@@ -138,7 +139,7 @@ export class Helpers {
       (helper) =>
         new Promise<Extract<HelperReply, { kind: "level" }>>((resolve) => {
           helper.level = resolve;
-          this.#send(helper, { kind: "level", steps, batches, news: this.#newsFor(helper), speculation });
+          this.#send(helper, { kind: "level", steps, batches, news: this.#newsFor(helper), speculation, dropped });
         }),
     );
     return new Promise((resolve, reject) => {

@@ -45,6 +45,8 @@ export interface SearchHooks {
 export class SearchThreads {
   readonly explorer: Explorer;
   readonly helpers: Helpers;
+  /** The names of the violated checks that no thread needs to evaluate any more. */
+  readonly dropped: string[] = [];
   /** Null until a round is shared under a VIEW. */
   ordered: OrderedCommit | null = null;
   /** The flat rate that replaces work counting once the helpers start. */
@@ -95,6 +97,7 @@ export class SearchThreads {
       look: () => this.#checkBudget(),
       pathTo: (position) => store.pathTo(position),
       maxViolations: settings.maxViolations,
+      dropsChecks: settings.goesOn !== undefined,
       eagerThreads: settings.eagerThreads,
       learning: learningOf(settings),
       atoms,
@@ -170,11 +173,12 @@ export class SearchThreads {
     this.#activeHelpers = isLarge && serialBatches === 0 ? helpers.ready : null;
     const isShared = (this.#activeHelpers ?? 0) > 0;
     explorer.isShared = isShared;
+    explorer.dropChecks(this.dropped);
     shared.beginLevel(this.#activeHelpers ?? 0);
     const speculation = isShared ? this.#beginSpeculation() : null;
     const fail = (error: unknown): readonly never[] => this.#fail(error);
     markPhase?.("round");
-    const others = isShared ? helpers.expand(steps, batches, speculation).catch(fail) : [];
+    const others = isShared ? helpers.expand(steps, batches, speculation, this.dropped).catch(fail) : [];
     // this thread would finish a small level before any helper wakes up
     while (eagerThreads && isShared && shared.claim(0) === 0 && !shared.stopped) await nextTurn();
     const firstEdges = edges.length;
@@ -344,6 +348,7 @@ export class SearchThreads {
         orbits: this.#settings.orbits,
         wantsGraph,
         maxViolations,
+        dropsChecks: this.#settings.goesOn !== undefined,
         eagerThreads,
         learning: learningOf(this.#settings),
         evaluationSeconds: evaluationSecondsLeft(),

@@ -7,8 +7,8 @@ export interface Violation {
   /** The position of the state before it; -1 for an initial state. */
   readonly parent: number;
   readonly claim: Extract<Claim, { kind: "violated" }>;
-  /** The hash of the violating state, which distinguishes it from the parent's other successors. */
-  readonly hash: number;
+  /** The hash of the violating state, which distinguishes it from the parent's other successors; absent: any. */
+  readonly hash?: number;
 }
 
 /** Returns the violations followed by the final findings. It lowers the depth of each "unknown" to before the first

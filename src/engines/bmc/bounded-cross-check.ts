@@ -12,13 +12,12 @@ import {
   Walker,
 } from "../../certificate/cross-check/index.ts";
 import type { Walk } from "../../certificate/cross-check/probe-walk.ts";
-import { checksOf } from "../../core/ir/checks-of.ts";
+import { checksOf, withoutNamed } from "../../core/ir/checks-of.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import type { Trace } from "../../core/trace/trace.ts";
 import { withTotals } from "../../eval/explicit/runtime/totals.ts";
 import type { EncodedPredicate, Machine, StateSym } from "../../eval/symbolic/index.ts";
 import type { CheckOptions } from "../../eval/verdict/report.ts";
-import type { EngineDetails } from "../../eval/verdict/evidence.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
 import { tuning } from "../../runtime/index.ts";
 import { knowsIntegers } from "../../solver/names.ts";
@@ -167,14 +166,14 @@ export class BoundedCrossCheck {
   }
 
   /** Throws `Disagreement` if the search found no error and the sample contradicts it. Returns the counts to report:
-   *  the states in which the checks were evaluated, those found in the encoding, and the compared predicates. */
-  confirm(verdict: Verdict, untaken: EngineDetails["untaken"]): Record<string, number> {
+   *  the states in which the checks were evaluated, those found in the encoding, and the compared predicates.
+   *  The verdict is not about the `violated` checks. */
+  confirm(verdict: Verdict, violated: readonly string[]): Record<string, number> {
     if (verdict.kind !== "holds") return {};
     const { temporal, complete, depth } = verdict;
     const crossCheckedStates = this.#explicitly(() =>
-      testClaim(this.#problem, sampleWith(this.#walks), {
+      testClaim(withoutNamed(this.#problem, violated), sampleWith(this.#walks), {
         temporal,
-        untaken,
         maxSteps: complete ? depth : Infinity,
         stutters: this.#options.stutters,
         allowsUndefined: this.#machine.freeChoices !== null,

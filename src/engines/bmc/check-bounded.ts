@@ -43,7 +43,7 @@ export async function checkBounded(problem: Problem, options: CheckOptions, repo
   if (problem.init === null || problem.next === null)
     return report(evidenceOf([], [noBehaviours(problem)]), 0, options.solver);
   const search: DrawSearch = (posed, progress, isRewritten) => {
-    const asked = isRewritten ? { ...options, findLemmas: undefined, onFound: undefined } : options;
+    const asked = isRewritten ? { ...options, findLemmas: undefined, onFound: undefined, goesOn: undefined } : options;
     return pastUndefined(posed, asked, (own, isFree) =>
       asked.runs === undefined || own.next === null
         ? searchAll(own, asked, progress, { isFree, runs: null })
@@ -166,13 +166,13 @@ async function searchWith(
     ...evidence,
     skipped: search.skipped,
     warnings: search.warnings,
-    details: { untaken: search.untaken, ...(search.isShortest ? {} : { isShortest: false }) },
+    details: search.isShortest ? {} : { isShortest: false },
     depth: search.depth,
     engine: "bmc",
     solver: solver.name,
     stats: {
       ...counts,
-      ...(success === undefined ? {} : search.crossCheck?.confirm(success, search.untaken)),
+      ...(success === undefined ? {} : search.crossCheck?.confirm(success, search.open.violated)),
       ...(richShapes.size === 0 ? {} : { richShapes: richShapes.size }),
       solverSeconds: seconds,
       terms: machine.m.terms.size,

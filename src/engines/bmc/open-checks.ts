@@ -1,4 +1,4 @@
-import { checksOf } from "../../core/ir/checks-of.ts";
+import { checksOf, withoutNamed } from "../../core/ir/checks-of.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import type { Wrong } from "../../core/ir/wrong.ts";
 import { isUnsupported, locationOf, type Target } from "../../eval/symbolic/index.ts";
@@ -12,6 +12,8 @@ import type { IntegerTable } from "../../solver/term/integer-table.ts";
 export class OpenChecks {
   /** The problem without the checks that were dropped. */
   rest: Problem;
+  /** The names of the violated checks that the search has gone on without. */
+  readonly violated: string[] = [];
   readonly #reasons: Omission[] = [];
   /** The descriptions of the queries that ran out of budget. */
   readonly #postponed = new Set<string>();
@@ -79,6 +81,17 @@ export class OpenChecks {
     if (claim.kind === "deadlock") this.rest = { ...this.rest, checkDeadlock: false };
     else if (checksOf(this.rest, "required").some((check) => check === claim.check))
       this.rest = { ...this.rest, checks: this.rest.checks.filter((check) => check !== claim.check) };
+  }
+
+  /** Drops the checks of this name, which is decided. */
+  dropViolated(name: string): void {
+    this.violated.push(name);
+    this.rest = withoutNamed(this.rest, [name]);
+  }
+
+  /** Whether the claim is about a check that `dropViolated` has dropped. */
+  isDecided(claim: Wrong): boolean {
+    return claim.kind !== "deadlock" && claim.check?.role === "required" && this.violated.includes(claim.check.name);
   }
 
   /** Returns the targets (the formulas for an error) of the remaining checks. A check that cannot be encoded is

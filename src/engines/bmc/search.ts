@@ -26,7 +26,6 @@ import { withLemmas } from "./bounded-lemmas.ts";
 import { BoundedLiveness } from "./bounded-liveness.ts";
 import { trueOfAll } from "../../eval/temporal/true-of-all.ts";
 import type { CheckOptions, Reporter } from "../../eval/verdict/report.ts";
-import type { Untaken } from "../../eval/verdict/untaken.ts";
 import { type Verdict, unknownVerdict } from "../../eval/verdict/verdict.ts";
 import { isStackOverflow } from "../../eval/explicit/runtime/failure.ts";
 import { Assertions } from "../../eval/unrolling/assertions.ts";
@@ -63,7 +62,6 @@ export class Search {
   /** The errors and limits that the search has met. */
   readonly verdicts: Verdict[] = [];
   readonly warnings: Diagnostic[] = [];
-  untaken: readonly Untaken[] | undefined;
   /** Steps that were searched completely. */
   depth = -1;
   /** False if the violated check was left undecided at a smaller depth. */
@@ -241,7 +239,6 @@ export class Search {
       ...(complete ? (this.#liveness?.findings() ?? []) : []),
       ...(this.#vacuity?.findings(depth, complete) ?? []),
     );
-    this.untaken = this.#vacuity?.untaken(depth, complete);
   }
 
   /** Ends the search at a construct without an encoding. */
@@ -301,12 +298,22 @@ export class Search {
       if (found.kind === "unknown") return this.#stop(found);
       if (found.kind !== "counterexample")
         return found.kind === "empty" || this.#ends ? this.#noBehaviour(k) : this.#settleDoubts();
+      if (this.#goesOn(found.verdict, found.isShortest)) continue;
       this.isShortest &&= found.isShortest;
       this.#add(k, found.verdict);
       if (this.#hasEnough()) return false;
       const states = this.#steps.map((s) => s.state);
       blocked.push(differs(this.#machine, this.#options.view, states, found.trace));
     }
+  }
+
+  /** Whether the search goes on without the check that this counterexample violates. */
+  #goesOn(verdict: Verdict, isShortest: boolean): boolean {
+    if (verdict.kind !== "violated") return false;
+    const found = { ...evidenceOf([verdict]), engine: "bmc", solver: this.#solver.name, details: { isShortest } };
+    if (this.#options.goesOn?.(found) !== true) return false;
+    this.open.dropViolated(verdict.property);
+    return true;
   }
 
   /** Whether `OpenChecks` ends the search, or a search with higher limits may decide a check that is open. */

@@ -79,7 +79,8 @@ export class TargetSearch {
   /** Returns a replayed counterexample, if there is one. `blocked` are assumptions that exclude the counterexamples
    *  that were already reported. */
   async next(blocked: readonly Term[]): Promise<Found> {
-    const { machine, assertions, onPhase } = this.#unrolling;
+    const { machine, assertions, open, onPhase } = this.#unrolling;
+    this.#targets = this.#targets.filter(({ claim }) => !open.isDecided(claim));
     onPhase("solve");
     // a query on only the last steps would miss that no behaviour is this long
     if (this.#targets.length > 0 && blocked.length === 0 && !machine.feasible([], true)) return { kind: "empty" };

@@ -8,22 +8,18 @@ import type { Machine, StateSym, Step, Target } from "../../eval/symbolic/index.
 import { FALSE, type Term, TRUE } from "../../solver/term/term-table.ts";
 import { engineDiagnostic } from "../../eval/verdict/catalogue.ts";
 import { holdsByShape } from "./holds-by-shape.ts";
-import { keyOf, type NamedAction, namedActions } from "../../eval/problem/named-actions.ts";
 import { noStates } from "../../eval/verdict/no-states.ts";
-import { type Untaken, untakenFindings } from "../../eval/verdict/untaken.ts";
 
 /** Asks the solver of the search, under what it has asserted so far, for at most so many work seconds. */
 export type Ask = (assumptions: readonly Term[], workSeconds: number) => Promise<Answer>;
 
 /** Watches a search for signs that it could not have found anything: an Init without states, constraints that cut every
- *  behaviour off, actions that are never taken, invariants that nothing could violate. What is not decided within its
- *  budget is not reported. */
+ *  behaviour off, invariants that nothing could violate. What is not decided within its budget is not reported. */
 export class Vacuity {
   readonly #problem: Problem;
   readonly #machine: Machine;
   readonly #ask: Ask;
   readonly #worked = workwatch();
-  readonly #untaken: Map<string, NamedAction>;
   readonly #idle: Set<string>;
   #spent = 0;
   #decided = true;
@@ -36,12 +32,6 @@ export class Vacuity {
     this.#problem = problem;
     this.#machine = machine;
     this.#ask = ask;
-    this.#untaken = new Map(
-      (problem.next === null ? [] : namedActions(problem.program, problem.next)).map((action) => [
-        keyOf(action),
-        action,
-      ]),
-    );
     this.#idle = new Set(checksOf(problem, "required", "state").map((invariant) => invariant.name));
   }
 
@@ -53,7 +43,6 @@ export class Vacuity {
       return false;
     }
     this.#lookAt(step.state, targets, pruned);
-    if (!initial) await this.#lookForActions(step);
     return true;
   }
 
@@ -61,13 +50,6 @@ export class Vacuity {
   async expanding(k: number, expanded: Term): Promise<boolean> {
     if (k === 0 && expanded !== TRUE && (await this.#possible(expanded)) === false) this.#expanded = "none";
     return this.#expanded === "some";
-  }
-
-  /** The actions that no behaviour of up to `depth` steps takes; `complete`: there are no longer ones. Undefined where
-   *  that is not known. */
-  untaken(depth: number, complete: boolean): readonly Untaken[] | undefined {
-    if (!this.#decided || this.#initial === "none" || this.#expanded === "none") return undefined;
-    return [...this.#untaken.values()].map(({ name, span }) => ({ name, span, steps: complete ? null : depth }));
   }
 
   /** What is worth saying after a search of `depth` steps that found nothing. */
@@ -81,18 +63,8 @@ export class Vacuity {
       ({ name, expr }) =>
         this.#idle.has(name) && [...mentionedVariables(this.#problem.program, expr)].every((id) => this.#open.has(id)),
     );
-    return [
-      ...untakenFindings(this.untaken(depth, complete) ?? []),
-      ...(idle.length === 0
-        ? []
-        : [
-            engineDiagnostic(
-              "N604",
-              { names: [...new Set(idle.map((invariant) => invariant.name))], steps: complete ? null : depth },
-              idle[0].span,
-            ),
-          ]),
-    ];
+    const names = [...new Set(idle.map((invariant) => invariant.name))];
+    return idle.length === 0 ? [] : [engineDiagnostic("N604", { names, steps: complete ? null : depth }, idle[0].span)];
   }
 
   #lookAt(state: StateSym, targets: readonly Target[], pruned: boolean): void {
@@ -104,20 +76,6 @@ export class Vacuity {
     for (const invariant of checksOf(this.#problem, "required", "state")) {
       if (this.#idle.has(invariant.name) && !holdsByShape(this.#machine, invariant, state))
         this.#idle.delete(invariant.name);
-    }
-  }
-
-  /** Takes one action after the other off the list of those that were never taken, by steps that take one. */
-  async #lookForActions(step: Step): Promise<void> {
-    const { terms } = this.#machine.m;
-    for (;;) {
-      const open = step.labels.filter(({ value }) => value !== null && this.#untaken.has(keyOf(value)));
-      const some = terms.any(open.map((label) => label.guard));
-      if (some === FALSE) return;
-      const answer = await this.#query(some);
-      if (answer === null || answer.kind !== "sat") return;
-      for (const { guard, value } of open)
-        if (value !== null && answer.model.truth(guard)) this.#untaken.delete(keyOf(value));
     }
   }
 

@@ -1,12 +1,12 @@
 // The search with decision diagrams; docs/internals/decision-diagrams.md describes it.
 import { maxCount } from "../../base/format-count.ts";
 import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
-import { keyOf, namedActions } from "../../eval/problem/named-actions.ts";
+import { keyOf } from "../../eval/problem/named-actions.ts";
 import { checkAssumptions } from "../../eval/verdict/check-assumptions.ts";
 import { notChecked } from "../../eval/verdict/omission.ts";
 import type { Reporter, StepProgress } from "../../eval/verdict/report.ts";
 import { type Evidence, evidenceOf, withOmissions } from "../../eval/verdict/evidence.ts";
-import { type Untaken, untakenFindings } from "../../eval/verdict/untaken.ts";
+import { type Untaken, untakenActions, untakenFindings } from "../../eval/verdict/untaken.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
 import { type Budget, stopwatch, tuning, workwatch } from "../../runtime/index.ts";
 import { searchedExpressions } from "../../search/aspect.ts";
@@ -158,7 +158,7 @@ function success({ best, domains }: Reachability, steps: ConcreteSteps): Evidenc
   const { omissions, terms } = sets.relations.circuit;
   const drawnStates = validate(best, domains, steps);
   const covered = [cover(safetyOf(problem), allStates(problem), { kind: "fixpoint" })];
-  const untaken = omissions.length === 0 ? untakenActions(problem, best) : undefined;
+  const untaken = omissions.length === 0 ? untakenIn(problem, best) : undefined;
   const sizes = { diagramStates: statesIn({ sets, root }), diagramNodes: sets.nodesOf(root).flat().length };
   return {
     ...withOmissions({ ...resultOf(), covered }, omissions),
@@ -169,12 +169,15 @@ function success({ best, domains }: Reachability, steps: ConcreteSteps): Evidenc
   };
 }
 
-function untakenActions({ program, next }: Problem, { sets, root }: Diagram): readonly Untaken[] {
+function untakenIn(problem: Problem, { sets, root }: Diagram): readonly Untaken[] {
   const taken = new Set<string>();
   for (const transition of sets.relations.circuit.transitions)
     for (const { guard: term, value } of transition.labels)
       if (value !== null && !taken.has(keyOf(value)) && sets.enables(root, sets.relations.test({ term, transition })))
         taken.add(keyOf(value));
-  const actions = next === null ? [] : namedActions(program, next);
-  return actions.filter((action) => !taken.has(keyOf(action))).map(({ name, span }) => ({ name, span, steps: null }));
+  return untakenActions(
+    problem,
+    (action) => taken.has(keyOf(action)),
+    () => null,
+  );
 }

@@ -5,7 +5,7 @@ import type { Profiler } from "../../core/profile/index.ts";
 import { checkAssumptions } from "../../eval/verdict/check-assumptions.ts";
 import { type WalkCoverage, noCoverage } from "../../eval/verdict/walk-coverage.ts";
 import { noStates } from "../../eval/verdict/no-states.ts";
-import type { Reporter, StepProgress } from "../../eval/verdict/report.ts";
+import type { GoesOn, Reporter, StepProgress } from "../../eval/verdict/report.ts";
 import { isCounterexample, type Verdict, unknownVerdict } from "../../eval/verdict/verdict.ts";
 import { type Budget, type Limit, LimitReached, tuning, workwatch } from "../../runtime/index.ts";
 import { dependsOnOrder, mayFailByOrder } from "../../search/hidden-input.ts";
@@ -29,6 +29,7 @@ export interface SimulateOptions {
   readonly maxErrors?: number;
   /** Takes the errors so far; the last one may still get shorter. */
   readonly onFound?: (report: SimulateResult) => void;
+  readonly goesOn?: GoesOn | undefined;
   /** Greatest number of steps from an initial state. */
   readonly length: number;
   /** What TLCGet("config").mode is; default "generate". */
@@ -102,6 +103,10 @@ export async function simulate(
       }
       if (isDoubtful(verdict)) return report(errors.length > 0 ? [] : [otherOrder]);
       if (!isCounterexample(verdict)) return report([verdict]);
+      if (verdict.kind === "violated" && simulation.dropCheck && options.goesOn?.(report([verdict]))) {
+        simulation.dropCheck(verdict.property);
+        continue;
+      }
       known.add(causeOf(verdict));
       if (errors.push(verdict) >= maxErrors) return report([]);
       options.onFound?.(report([]));

@@ -19,6 +19,8 @@ export interface Simulation {
   readonly walk: (length: number) => Promise<Verdict> | "no initial state" | null;
   /** Whether further walks are still likely to cover something new. */
   readonly isGrowing: () => boolean;
+  /** Stops evaluating the checks of this name; absent if the simulation cannot. */
+  readonly dropCheck?: (name: string) => void;
   /** Describes the walks so far, without the work of minimization. */
   readonly coverage: () => Omit<WalkCoverage, "walks">;
 }
@@ -113,7 +115,7 @@ export function guidedSimulation({ tools, budget, minimize, known, onFound }: Si
       coverageAtError = undefined;
     }
     // the last initial state had an error, which has been reported, so another one is sampled
-    if (walker === null && known.size > 0) {
+    if (walker === null && known.size + dropped.size > 0) {
       start = sample();
       walker = walkerFrom(start);
     }
@@ -121,5 +123,10 @@ export function guidedSimulation({ tools, budget, minimize, known, onFound }: Si
     if (found?.kind !== "violation") return null;
     return known.size > 0 && isKnown(found) ? null : minimized(found);
   };
-  return { walk, isGrowing: () => walker?.isGrowing ?? false, coverage };
+  const dropped = new Set<string>();
+  const dropCheck = (name: string): void => {
+    dropped.add(name);
+    stepper.checker.watch = { isOpen: (check) => !dropped.has(check.name) };
+  };
+  return { walk, isGrowing: () => walker?.isGrowing ?? false, dropCheck, coverage };
 }

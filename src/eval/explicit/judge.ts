@@ -39,9 +39,9 @@ export function truthOf(
 /** Evaluates the checks of a problem on states and steps, each kind in its declared order. */
 export class Judge {
   readonly #evaluator: Evaluator;
-  readonly #invariants: readonly Check[];
-  readonly #initialProperties: readonly Check[];
-  readonly #actionProperties: readonly Check[];
+  #invariants: readonly Check[];
+  #initialProperties: readonly Check[];
+  #actionProperties: readonly Check[];
   readonly #constraints: readonly Check[];
   readonly #actionConstraints: readonly Check[];
 
@@ -52,6 +52,19 @@ export class Judge {
     this.#actionProperties = checksOf(problem, "required", "step");
     this.#constraints = checksOf(problem, "restriction", "state");
     this.#actionConstraints = checksOf(problem, "restriction", "step");
+  }
+
+  /** The invariants that are still evaluated. */
+  get invariants(): readonly Check[] {
+    return this.#invariants;
+  }
+
+  /** Stops evaluating the invariants and properties of this name. */
+  drop(name: string): void {
+    const others = (checks: readonly Check[]): readonly Check[] => checks.filter((check) => check.name !== name);
+    this.#invariants = others(this.#invariants);
+    this.#initialProperties = others(this.#initialProperties);
+    this.#actionProperties = others(this.#actionProperties);
   }
 
   /** Reports the invariants that fail in a state. */

@@ -19,6 +19,7 @@ import { restrictionText } from "./restriction.ts";
 import {
   type Claim,
   type Earned,
+  isCounterexample,
   isError,
   isSuccess,
   type Success,
@@ -33,7 +34,7 @@ export interface Question {
   readonly obligations: readonly Obligation[];
   /** The user's length. A success is then `holds`, either complete or at most at this depth. */
   readonly bound?: number | undefined;
-  /** The omissions of the model's translation. They are reported only if nothing else prevents a success. */
+  /** The omissions of the model's translation. No limit needs them as a further reason. */
   readonly untranslated?: readonly Omission[] | undefined;
   /** Other engines work on the same problem, so an obligation that the evidence does not mention is left to them. */
   readonly isPartial?: boolean | undefined;
@@ -58,7 +59,8 @@ export function conclude<E extends Evidence<unknown>>(question: Question, given:
   const decided = (of: Evidence<unknown>): readonly Obligation[] => question.obligations.map((one) => decide(one, of));
   const isClaimed = !isPartial && isSuccess(verdictOf(given));
   const open = isClaimed ? notChecked([...new Set(unmet(decided(given)).map(({ name }) => name))]) : [];
-  const translated = isClaimed ? withOmissions(given, untranslated) : given;
+  const hasError = !isPartial && given.findings.some(isCounterexample); // other checks may be covered beside it
+  const translated = isClaimed || hasError ? withOmissions(given, untranslated) : given;
   const whole = { ...translated, omissions: [...translated.omissions, ...open] };
   const evidence = bound === undefined ? whole : cutAt(bound, whole);
   const [first, ...rest] = verdictsOf(evidence);

@@ -4,6 +4,12 @@ import type { Profiler } from "../../core/profile/index.ts";
 import type { WalkCoverage } from "./walk-coverage.ts";
 import type { Evidence } from "./evidence.ts";
 
+/**
+ * Takes a replayed violation of an invariant or action property. If it returns true, the engine drops all checks of that
+ * name and goes on, so its result says nothing about them. Otherwise the violation ends the engine as usual.
+ */
+export type GoesOn = (violation: Evidence) => boolean;
+
 /** What a bounded check is asked to do; every limit is explicit, so that an engine reads no clock setting or global. */
 export interface CheckOptions {
   /** Greatest number of steps; 0 checks the initial states only. */
@@ -12,6 +18,7 @@ export interface CheckOptions {
   readonly maxErrors: number;
   /** Takes the counterexamples so far whenever one is found, since the search may go on for more. */
   readonly onFound?: (report: Evidence) => void;
+  readonly goesOn?: GoesOn | undefined;
   /** Two counterexamples are different when this expression differs in some state of theirs; null: the whole state. */
   readonly view: NamedExpr | null;
   readonly seed: number;

@@ -1,5 +1,7 @@
 import type { Span } from "../../base/span.ts";
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
+import type { Problem } from "../../core/ir/ir.ts";
+import { type NamedAction, namedActions } from "../problem/named-actions.ts";
 import { engineDiagnostic } from "./catalogue.ts";
 
 /**
@@ -10,6 +12,17 @@ export interface Untaken {
   readonly name: string;
   readonly span: Span;
   readonly steps: number | null;
+}
+
+/** Returns the named actions that an engine has not seen as the label of a step, which it has excluded for `steps`. */
+export function untakenActions(
+  { program, next }: Problem,
+  isTaken: (action: NamedAction) => boolean,
+  steps: (action: NamedAction) => Untaken["steps"],
+): readonly Untaken[] {
+  return (next === null ? [] : namedActions(program, next))
+    .filter((action) => !isTaken(action))
+    .map((action) => ({ name: action.name, span: action.span, steps: action.isPartial ? 0 : steps(action) }));
 }
 
 /** Returns the warnings (W603): one for all actions that are never enabled, and one for each bound within which some

@@ -12,7 +12,8 @@ import {
 } from "../../eval/verdict/obligation.ts";
 import { required } from "./list-obligations.ts";
 import { limitTexts } from "../../answer/headline.ts";
-import { isError } from "../../eval/verdict/verdict.ts";
+import { errorsOf } from "../further-errors.ts";
+import { failedCheck, isError } from "../../eval/verdict/verdict.ts";
 
 /** The evidence about a model, with the obligations that it is to meet. Every `Checked` is one. */
 export type Unconcluded = Omit<Checked, "verdict" | "others">;
@@ -78,9 +79,15 @@ export function withReasons(
   );
 }
 
-function whyUnchecked({ kind }: Obligation, evidence: Evidence<Checked["details"]>): string {
-  const verdict = verdictOf(evidence);
-  const { induction, search, walks } = evidence.details;
+function whyUnchecked({ kind, name }: Obligation, evidence: Evidence<Checked["details"]>): string {
+  const { induction, search, walks, hasKeptGoing } = evidence.details;
+  const failures = hasKeptGoing === true ? errorsOf(evidence) : [];
+  const own = failures.find((error) => failedCheck(error) === name);
+  if (own !== undefined) return "diagnostic" in own ? "it cannot be evaluated" : "another part of it is violated";
+  // such a run ends at a limit, unless an error prevents it from going on
+  const limits = evidence.findings.filter((finding) => finding.kind === "unknown");
+  const isLimited = failures.length > 0 && limits.length + evidence.omissions.length > 0;
+  const verdict = verdictOf(isLimited ? { ...evidence, findings: limits } : evidence);
   if (evidence.omissions.some(({ reason }) => reason === "translation")) return "`quint run` may have other behaviours";
   if (kind === "periodic") return "_PERIODIC is not supported";
   if (induction !== undefined && verdict.kind !== "unknown") return "the induction failed";

@@ -12,6 +12,15 @@ export interface InductionGoals {
   readonly unchecked?: readonly string[] | undefined;
 }
 
+/** Returns the names that the request gives, or else the configuration. */
+export const requestedChecks = ({
+  request,
+  config,
+}: Model): Record<"invariants" | "properties", readonly string[]> => ({
+  invariants: request.invariants ?? config?.invariants.map(({ text }) => text) ?? [],
+  properties: request.properties ?? config?.properties.map(({ text }) => text) ?? [],
+});
+
 /**
  * Returns everything that a command is asked to check, all of it still unchecked.
  *
@@ -21,15 +30,11 @@ export interface InductionGoals {
  * Precondition: `problem` is the one that the model poses, before an engine has removed anything.
  */
 export function listObligations(command: CommandName, model: Model, problem: Problem): readonly Obligation[] {
-  const { request, config } = model;
+  const { request } = model;
   const { program, liveness, postcondition, periodic, checkDeadlock, next } = problem;
   const checks = checksOf(problem, "required");
-  const named = [
-    ...(request.invariants ?? config?.invariants.map(({ text }) => text) ?? []),
-    ...(request.properties ?? config?.properties.map(({ text }) => text) ?? []),
-  ];
   // the comparison of a mutant's steps with the original's does not check the named properties
-  const requested = request.comparesSteps === true ? [] : named;
+  const requested = request.comparesSteps === true ? [] : Object.values(requestedChecks(model)).flat();
   const missing = requested.filter((name) => ![...checks, ...liveness].some((check) => check.name === name));
   const skipsLiveness = command === "prove" && request.invariants !== undefined && request.properties === undefined;
   const temporal = liveness.map(({ name }) => required("temporal", name));

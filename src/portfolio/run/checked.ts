@@ -5,6 +5,8 @@ import { searchEnd, whyLasso } from "../../analysis/explain/index.ts";
 import { isCounterexample, type Verdict } from "../../eval/verdict/verdict.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { type Model, pose } from "../../frontend/model/index.ts";
+import { errorsOf, withFailures } from "../further-errors.ts";
+import type { Result } from "../strategy.ts";
 import { aliasOf } from "./apply-alias.ts";
 import { runDiagnostic } from "./catalogue.ts";
 import type { Run } from "./options.ts";
@@ -22,7 +24,7 @@ import { answerOf, type Unconcluded } from "../obligations/answer-of.ts";
 /**
  * Builds the answer of a command from an engine's evidence, and from the model and its `diagnostics`. Only `untaken` is
  * copied from the engine's details; the command passes all others in `details`. `bound` is the length that the user has
- * given to `check`.
+ * given to `check`. If the run has kept going after its `failures`, the evidence is about the other checks.
  */
 export function checked(
   command: CommandName,
@@ -32,12 +34,13 @@ export function checked(
   diagnostics: readonly Diagnostic[],
   run: Run,
   details: Details = {},
-  bound?: number,
+  { bound, failures }: { readonly bound?: number | undefined; readonly failures?: readonly Result[] | undefined } = {},
 ): Checked {
   const { covered, findings, omissions, refuted, depth, engine, solver, warnings, stats } = evidence;
   const { untaken } = evidence.details;
   const claimed = verdictOf(evidence);
-  const hasStarted = findings.some(isPastAssumptions) || (details.walks?.generated ?? 0) > 0;
+  const errors = [...findings, ...(failures ?? []).flatMap(errorsOf)];
+  const hasStarted = errors.some(isPastAssumptions) || (details.walks?.generated ?? 0) > 0;
   const known: Unconcluded = {
     kind: "checked",
     command,
@@ -53,19 +56,18 @@ export function checked(
     warnings: [...diagnostics, ...unchecked(command, model, problem, claimed), ...warnings],
     stats: run.measured(stats),
     shown: aliasOf(problem),
-    details: {
-      ...details,
-      ...explainLiveness(claimed, problem, model),
-      ...(untaken === undefined ? {} : { untaken }),
-      profile: run.profile(problem.program),
-    },
+    details: { ...details, ...(untaken === undefined ? {} : { untaken }) },
   };
   if (command === "export") return answerOf(known);
-  const obligations = obligationsOf(known, problem);
-  const answer = answerOf({ ...withBound(withQuintAdvice(withQuintErrors(known)), bound), obligations }, run.isPartial);
+  const worded = (result: Result): Unconcluded => withQuintAdvice(withQuintErrors({ ...known, ...result }));
+  const whole = failures === undefined ? worded(known) : withFailures(worded(known), failures.map(worded), problem);
+  const explained = { ...explainLiveness(verdictOf(whole), problem, model), profile: run.profile(problem.program) };
+  const described = withBound({ ...whole, details: { ...whole.details, ...explained } }, bound);
+  const answer = answerOf({ ...described, obligations: obligationsOf(known, problem) }, run.isPartial);
   if (run.isPartial) return answer;
   const trivial = trivialEventualities(model, problem);
-  return { ...answer, warnings: [...answer.warnings, ...trivial, ...crossCheckWarnings(answer, problem)] };
+  const unconfirmed = crossCheckWarnings(errors.length > findings.length ? known : answer, problem);
+  return { ...answer, warnings: [...answer.warnings, ...trivial, ...unconfirmed] };
 }
 
 /** Records the user's bound for the conclusion. A longer violation becomes W731, unless there is one within the bound. */

@@ -35,7 +35,7 @@ export const bounded: Strategy = {
 };
 
 /** Runs the engine, and qualifies its result by the checks that it does not support. */
-async function search({ model, posed, problem, options, run, emit }: Task): Promise<Result> {
+async function search({ model, posed, problem, options, run, emit, goesOn }: Task): Promise<Result> {
   const { solver = "auto", view } = options;
   const resolvedView = model.lowered === null ? null : resolve(model.lowered, "view", view ?? null);
   if (resolvedView !== null && resolvedView.diagnostics.length > 0)
@@ -59,7 +59,11 @@ async function search({ model, posed, problem, options, run, emit }: Task): Prom
       const onFound = (partial: Evidence): void => emit(withoutHistory(confirmed(partial)));
       const found = await checkBounded(
         hasHistory ? { ...ranged.problem, liveness: [] } : ranged.problem,
-        { ...checkOptions, ...(checkOptions.maxErrors > 1 ? { onFound } : {}) },
+        {
+          ...checkOptions,
+          ...(checkOptions.maxErrors > 1 ? { onFound } : {}),
+          goesOn: goesOn && ((found) => goesOn(withoutHistory(confirmed(found)))),
+        },
         // the portfolio concludes from finished depths, and none is finished if Gen omits values
         posed.strict === null ? run.reporter : neverDone(run.reporter),
       );
@@ -71,9 +75,7 @@ async function search({ model, posed, problem, options, run, emit }: Task): Prom
       ...(options.besideOthers === true ? { postcondition: null } : {}),
     };
     const before = cover(safetyOf(problem), { extent: "stopped", depth: report.depth, within: constraintsOf(problem) });
-    const { isShortest, untaken } = report.details;
-    const details = { untaken, ...(isShortest === false && { isShortest }) };
-    return { ...skipChecks(withoutHistory(infinityAsLimit(report, before)), skipped), details };
+    return skipChecks(withoutHistory(infinityAsLimit(report, before)), skipped);
   } catch (error) {
     return rejection([...posed.diagnostics, unusableSolver(solver, error)]);
   } finally {

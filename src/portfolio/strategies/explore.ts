@@ -54,7 +54,7 @@ function isFinished({ findings, details: { search } }: Result): boolean {
 /** Runs the search on opened storage. `gap` is the reason why a resumed checkpoint lacks some states, if it does. */
 async function searchWithStorage(
   { problem, diagnostics, disk, checkpoints, gap }: Storage,
-  { model, options, run, emit, reportsBound = false }: Task,
+  { model, options, run, emit, goesOn, reportsBound = false }: Task,
 ): Promise<Result> {
   const { memoryMegabytes = defaultMegabytes() } = options;
   const workers = searchThreads(options, memoryMegabytes, run);
@@ -97,6 +97,7 @@ async function searchWithStorage(
         onInitialStates: options.onInitialStates,
         maxViolations: options.continue === true ? (options.maxErrors ?? tuning.bfs.maxViolations) : undefined,
         onViolations: (partial) => emit(reported(partial)),
+        goesOn,
         seed: options.seed ?? 1,
         ...(reportsBound && { bound: { steps, tell: (seen) => emit(reported(skipChecks(seen, skipped))) } }),
       },

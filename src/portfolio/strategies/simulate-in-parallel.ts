@@ -75,10 +75,12 @@ export async function simulateInParallel(
     if (event.kind === "progress")
       return thread === 0 ? reporter.step(walksProgress(coverage(), elapsed())) : undefined;
     // the event is a partial result ("bound") or a final one
-    const { findings, stats, warnings } = event.answer;
+    if (event.kind === "bound" && options.goesOn?.(event.answer) === true) return;
+    const { findings, stats, warnings, details } = event.answer;
     if (thread !== 0) workerWarnings.set(thread, warnings);
     const found = findings.filter(isCounterexample);
-    const isMinimizing = event.kind === "bound" && found.length > (stats.violations ?? 0);
+    const isMinimizing =
+      event.kind === "bound" && details.hasKeptGoing !== true && found.length > (stats.violations ?? 0);
     errors.update(thread, found, isMinimizing);
     // once there are enough errors, only the threads that are still minimizing one go on
     if (errors.isFull) for (const [other, cancel] of cancels.entries()) if (!errors.minimizing.has(other)) cancel();
@@ -143,14 +145,14 @@ function startInThisThread(
 }
 
 function startWorker(
-  { walks = Infinity, length, seed, uniform, minimize, maxErrors, mode }: SimulateOptions,
+  { walks = Infinity, length, seed, uniform, minimize, maxErrors, mode, goesOn }: SimulateOptions,
   { copy, threads, megabytes }: Threads,
   listener: Listener<StrategyEvent>,
 ): Running {
   const besideSearch = mode === "bfs";
   const options = { walks, walkLength: length, seed, uniform, minimize, maxErrors, besideSearch, workers: 1 };
   return workerExecutor(copy, heapOfWorker(megabytes, threads))(
-    { name: "walks", load: strategies.walks.load, options },
+    { name: "walks", load: strategies.walks.load, options: { ...options, keepGoing: goesOn !== undefined } },
     listener,
   );
 }

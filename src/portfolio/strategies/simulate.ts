@@ -33,7 +33,7 @@ export function walks(replacesSearch: boolean): Strategy {
   return { run, outlook: outlookOfWalks };
 }
 
-async function walk({ model, problem, options, run, emit }: Task, replacesSearch: boolean): Promise<Result> {
+async function walk({ model, problem, options, run, emit, goesOn }: Task, replacesSearch: boolean): Promise<Result> {
   const { walks, length = tuning.simulate.length, seed = 1, uniform, minimize, besideSearch = false } = options;
   const maxErrors = Math.max(1, options.maxErrors ?? 1);
   const reported = (report: SimulateResult): Result => {
@@ -48,7 +48,18 @@ async function walk({ model, problem, options, run, emit }: Task, replacesSearch
   const threads = needsOneThread({ ...problem, view: null, postcondition: null }) ? 1 : threadsFor(options);
   const copy = threads > 1 ? copyOf(model) : null;
   const report = await run.engine(problem.program, async (common) => {
-    const walkOptions = { ...common, walks, length, seed, mode, uniform, minimize, maxErrors, onFound } as const;
+    const walkOptions = {
+      ...common,
+      walks,
+      length,
+      seed,
+      mode,
+      uniform,
+      minimize,
+      maxErrors,
+      onFound,
+      goesOn,
+    } as const;
     if (copy === null) return simulateProblem(problem, { ...walkOptions, replacesSearch }, run.reporter);
     const { simulateInParallel } = await import("./simulate-in-parallel.ts");
     return simulateInParallel(problem, walkOptions, run.reporter, {

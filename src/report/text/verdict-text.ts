@@ -33,7 +33,8 @@ export function verdictSections(answer: Checked, style: Style): readonly Section
   }
   const verdicts = [verdict, ...others];
   const isCovered = !isSuccess(verdict) || verdicts.some((v) => v.kind === "unknown" || v.kind === "proved");
-  const printed = verdicts.filter((v) => !isCovered || v.kind !== "holds");
+  const isInTable = (v: Verdict): boolean => v.kind === "unknown" && details.hasKeptGoing === true;
+  const printed = verdicts.filter((v) => (!isCovered || v.kind !== "holds") && !isInTable(v));
   const further = (details.furtherErrors ?? []).map((error) => `Also: ${headline(error)}\n`);
   return [
     ...printed.flatMap((one, i) => [plain(i === 0 ? "" : "\n"), ...sectionsOf(one, i, answer, style)]),

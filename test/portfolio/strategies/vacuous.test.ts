@@ -5,7 +5,7 @@ import { type Untaken, untakenByAll, untakenFindings } from "../../../src/eval/v
 import type { Model } from "../../../src/frontend/model/index.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
-import { bounded } from "../alone.ts";
+import { boundedWithGoals as bounded } from "../../../src/api/bounded.ts";
 import { bestOf } from "../../../src/portfolio/best-of.ts";
 import { afterEvent, type Attempt, newAttempt } from "../../../src/portfolio/attempt.ts";
 import { dfs, explore, induct, prove, simulate } from "../../../src/api/index.ts";
