@@ -49,7 +49,8 @@ export function contradictions(attempts: readonly Attempt<string>[]): readonly D
     .filter((verdict) => verdict !== undefined)
     .filter(isComparable);
   const warnings = attempts.flatMap((attempt) => {
-    const dropped = failedChecks(attempt.failures);
+    const skipped = attempt.answer?.omissions.flatMap(({ checks = [] }) => checks) ?? [];
+    const dropped = [...failedChecks(attempt.failures), ...skipped];
     const checked = found.filter((error) => !dropped.some((name) => name === failedCheck(error)));
     const missed = checked.find((verdict) => clearedDepth(attempt, verdict) >= boundFor(verdict));
     if (missed === undefined) return [];

@@ -3,68 +3,83 @@
 import { checksOf, withoutNamed } from "../core/ir/checks-of.ts";
 import { writesRegister } from "../core/ir/effects.ts";
 import type { Problem } from "../core/ir/ir.ts";
-import { verdictOf } from "../eval/verdict/conclude.ts";
+import { unknownIn, verdictOf } from "../eval/verdict/conclude.ts";
 import { narrowed, strongest } from "../eval/verdict/coverage.ts";
 import { endsRun } from "../eval/verdict/ends-run.ts";
+import { withOmissions } from "../eval/verdict/evidence.ts";
+import { type Omission, undecidedChecks } from "../eval/verdict/omission.ts";
+import { neverDone } from "../eval/verdict/report.ts";
 import { failedCheck, isCounterexample } from "../eval/verdict/verdict.ts";
 import { type Model, pose } from "../frontend/model/index.ts";
 import { readsDeadlockFlag } from "../search/hidden-input.ts";
 import { listObligations, requestedChecks } from "./obligations/list-obligations.ts";
+import type { Options } from "./options.ts";
 import { boundFor } from "./rank.ts";
 import { poseFor, rejection, type Result, type Strategy, type Task } from "./strategy.ts";
 
 /** Runs a strategy, with the option `keepGoing` until no check is open. Unless its engine can drop a failed check, it
- *  starts again on a model without it, so that no proof assumes a violated invariant. */
+ *  starts again on a model without it, so that no proof assumes a violated invariant. It also starts again without a
+ *  check whose evaluation meets a limit, which another engine may still decide. */
 export async function runOnOpenChecks(strategy: Strategy, task: Task): Promise<Result> {
   const { options, run } = task;
   if (options.keepGoing !== true) return strategy.run(task);
   const failed = new Set(options.failed);
+  const skipped: Omission[] = [];
+  const ofOpenChecks = (result: Result): Result => {
+    const covered = narrowed(result.covered, ({ kind, name }) => kind === "assumption" || !failed.has(name));
+    return withOmissions({ ...result, covered }, skipped);
+  };
   for (;;) {
-    const model = failed.size === 0 ? task.model : withoutFailed(task.model, task.problem, [...failed]);
-    const posed = failed.size === 0 ? task.posed : poseFor(strategy, model, options);
+    const dropped = [...failed, ...skipped.flatMap(({ checks = [] }) => checks)];
+    const model = dropped.length === 0 ? task.model : withoutFailed(task.model, task.problem, dropped);
+    const posed = dropped.length === 0 ? task.posed : poseFor(strategy, model, options);
     const { problem } = posed;
     if (problem === null) return rejection(posed.diagnostics);
-    const open: Task = { ...task, model, posed, problem };
-    const ofOpenChecks = (result: Result): Result => ({
-      ...result,
-      covered: narrowed(result.covered, ({ kind, name }) => kind === "assumption" || !failed.has(name)),
-    });
+    const mayDrop = (name: string, { covered }: Result): boolean =>
+      isUnnoticed(problem, name) && hasOpenCheck(task, [...failed, name], covered);
     const goesOn = (result: Result): boolean => {
-      const name = droppableCheck(result, open, failed);
-      if (name === null) return false;
+      const name = failureOf(result, options);
+      if (name === null || !mayDrop(name, result)) return false;
       task.emit({ ...ofOpenChecks(result), details: { ...result.details, hasKeptGoing: true } });
       failed.add(name);
       return true;
     };
-    const emit = (partial: Result): void => (goesOn(partial) ? undefined : task.emit(ofOpenChecks(partial)));
-    // a search evaluates the checks of a violating state twice
-    const mayDrop = !problem.checks.some(({ expr }) => writesRegister(problem.program, expr));
-    const result = await strategy.run({ ...open, emit, goesOn: mayDrop ? goesOn : undefined });
-    if (run.budget.spent() !== null || !goesOn(result)) return ofOpenChecks(result);
+    const result = await strategy.run({
+      ...{ ...task, model, posed, problem },
+      // a finished depth would stand for the skipped checks too
+      run: skipped.length === 0 ? run : { ...run, reporter: neverDone(run.reporter) },
+      emit: (partial) => (goesOn(partial) ? undefined : task.emit(ofOpenChecks(partial))),
+      // a search evaluates the checks of a violating state twice
+      goesOn: problem.checks.some(({ expr }) => writesRegister(problem.program, expr)) ? undefined : goesOn,
+    });
+    const [limit, hasBudget] = [unknownIn(result), run.budget.spent() === null];
+    if (hasBudget && limit?.check !== undefined && mayDrop(limit.check, result))
+      skipped.push(undecidedChecks([limit.check], limit));
+    else if (!hasBudget || !goesOn(result)) {
+      const details = { ...result.details, ...(skipped.length > 0 && { isShortest: false }) };
+      return ofOpenChecks({ ...result, details });
+    }
   }
 }
 
-/**
- * Returns the check that this result has an error of, if the run can go on without it. Preconditions for that: the error
- * would be the verdict, another check is open, and the spec cannot notice, by a register or by `TLCGet("config")`, that
- * the check is gone.
- */
-function droppableCheck(result: Result, { model, problem, options }: Task, failed: ReadonlySet<string>): string | null {
+/** Returns the check that this result has an error of, if that error would be the verdict of a run. */
+function failureOf(result: Result, { bound = Infinity, besideOthers }: Options): string | null {
   const error = verdictOf(result);
-  if (!isCounterexample(error) || boundFor(error) > (options.bound ?? Infinity)) return null;
-  const name = failedCheck(error);
-  if (name === null || !endsRun(error, options.besideOthers !== true || result.engine === "bmc")) return null;
-  const parts = [...checksOf(problem, "required"), ...problem.liveness].filter((check) => check.name === name);
-  const isUnnoticed =
-    error.kind === "deadlock"
-      ? !readsDeadlockFlag(problem)
-      : parts.length > 0 && !parts.some(({ expr }) => writesRegister(problem.program, expr));
-  const hasOpenCheck = listObligations("check", model, problem).some((one) => {
-    if (one.kind === "assumption" || one.name === name || failed.has(one.name)) return false;
-    return strongest(result.covered, one)?.extent !== "all";
-  });
-  return isUnnoticed && hasOpenCheck ? name : null;
+  const isFinal = endsRun(error, besideOthers !== true || result.engine === "bmc");
+  return isCounterexample(error) && isFinal && boundFor(error) <= bound ? failedCheck(error) : null;
 }
+
+/** The precondition for dropping a check: the spec cannot notice that, by a register or by `TLCGet("config")`. */
+function isUnnoticed(problem: Problem, name: string): boolean {
+  if (name === "no deadlock") return !readsDeadlockFlag(problem);
+  const parts = [...checksOf(problem, "required"), ...problem.liveness].filter((check) => check.name === name);
+  return parts.length > 0 && !parts.some(({ expr }) => writesRegister(problem.program, expr));
+}
+
+const hasOpenCheck = ({ model, problem }: Task, failed: readonly string[], covered: Result["covered"]): boolean =>
+  listObligations("check", model, problem).some(
+    (one) => one.kind !== "assumption" && !failed.includes(one.name) && strongest(covered, one)?.extent !== "all",
+  );
 
 /** Returns a model with the same behaviours as `problem`, and with its checks but for the failed ones. */
 export function withoutFailed(model: Model, problem: Problem, failed: readonly string[]): Model {

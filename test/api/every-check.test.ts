@@ -5,6 +5,8 @@ import { check, type CheckOptions, prove, simulate } from "../../src/api/index.t
 import { sweep } from "../../src/api/sweep.ts";
 import { memoryHost } from "../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
+import { failedCheck } from "../../src/eval/verdict/verdict.ts";
+import { errorsOf } from "../../src/portfolio/further-errors.ts";
 import { toJson, toText } from "../../src/report/index.ts";
 import { modelOfLines } from "../soundness/model-of-lines.ts";
 
@@ -190,4 +192,68 @@ test("a witness in an initial state is not evaluated on later steps", async () =
   const model = counter(`${stops} ACTION_CONSTRAINT Leap`);
   const answer = await check(model, { witnesses: ["Partial"], ...only("explore") });
   expect([exitCodeOf(answer), outcomes(answer)]).toEqual([0, [0]]);
+});
+
+const tower = (invariants: string, config = "") =>
+  modelOfLines(
+    [
+      "VARIABLES x, y",
+      "Init == x = 0 /\\ y = 0",
+      "Next == x < 8 /\\ x' = x + 1 /\\ y' \\in 0..40",
+      "Low == x < 2  Middle == x < 4  AlsoMiddle == x # 4  High == x < 6  InRange == x < 9  Both == <<x, y>>",
+      "Endless == x > 2 => \\A n \\in Nat : <<n>> # <<-1>>  Flat == [][y' <= y]_y",
+    ],
+    `INIT Init NEXT Next CHECK_DEADLOCK FALSE INVARIANTS ${invariants} ${config}`,
+  );
+
+const traceSteps = (answer: Checked) =>
+  Object.fromEntries(errorsOf(answer).map((error) => [failedCheck(error), error.trace.states.length - 1]));
+
+test.each<[string, CheckOptions, string]>([
+  ["the explicit search", only("explore"), ""],
+  ["the explicit search on 8 threads", { engines: ["explore"], workers: 8, eagerThreads: true }, ""],
+  ["3 threads under a VIEW", { engines: ["explore"], workers: 3, eagerThreads: true }, "VIEW Both"],
+  ["the bounded search", only("bounded"), ""],
+])("%s visits each depth once, and finds a shortest trace of each check", async (_, options, config) => {
+  const depths: number[] = [];
+  const answer = await check(tower("High Middle InRange AlsoMiddle Low", `PROPERTY Flat ${config}`), {
+    ...{ ...options, keepGoing: true, findVacuous: false },
+    onProgress: ({ done, depth }) => done && depths.push(depth),
+  });
+  expect(traceSteps(answer)).toEqual({ Flat: 1, Low: 2, Middle: 4, AlsoMiddle: 4, High: 6 });
+  expect(statuses(answer).InRange).toBe("proved");
+  expect(depths.slice(0, 8)).toEqual([0, 1, 2, 3, 4, 5, 6, 7]);
+});
+
+test.each([1, 3])("walks on %i threads go on through the states that violate other checks", async (workers) => {
+  const answer = await check(tower("Low Middle High"), { engines: ["walks"], workers, keepGoing: true });
+  expect(traceSteps(answer)).toEqual({ Low: 2, Middle: 4, High: 6 });
+});
+
+test.each([2, 8])("with %i workers, a proof drops the invariant that only walks can violate", async (workers) => {
+  const model = modelOfLines(
+    [
+      "VARIABLES x, y, z",
+      "Init == x = 0 /\\ y = 0 /\\ z = 0",
+      "Next == x' = x + 1 /\\ y' = y + 2 /\\ \\E n \\in 0..9 : z' = z + n * x * x",
+      "Deep == x < 70  Twice == y = 2 * x",
+    ],
+    "INIT Init NEXT Next INVARIANTS Deep Twice",
+  );
+  const answer = await check(model, { engines: ["walks", "proof"], workers, keepGoing: true });
+  expect(statuses(answer)).toEqual({ Deep: "violated", Twice: "proved", "no deadlock": "proved" });
+  expect([exitCodeOf(answer), answer.engine]).toEqual([12, "random-walks"]);
+});
+
+test("a check that exceeds a limit of the evaluator affects only itself", async () => {
+  const answer = await check(tower("Endless High InRange"), { keepGoing: true, ...only("explore") });
+  expect(statuses(answer)).toEqual({ Endless: "unchecked", High: "violated", InRange: "proved" });
+  expect(toText(answer, style)).toMatch(/^Endless +not checked \(the elements of Nat/m);
+  const alone = await check(tower("Endless InRange"), { keepGoing: true, ...only("explore") });
+  expect([exitCodeOf(alone), statuses(alone)]).toEqual([20, { Endless: "unchecked", InRange: "proved" }]);
+});
+
+test("an error beyond the bound is not an error of its check", async () => {
+  const answer = await check(tower("Low High"), { keepGoing: true, length: 4, workers: 1 });
+  expect([statuses(answer), traceSteps(answer)]).toEqual([{ Low: "violated", High: "holds" }, { Low: 2 }]);
 });

@@ -1,7 +1,7 @@
 // A pass says what it has exercised: its premises, its actions and _POSSIBLE.
 import { expect, test } from "vitest";
 import { type Checked, exitCodeOf } from "../../src/answer/index.ts";
-import { check, explore, prove, tests } from "../../src/api/index.ts";
+import { check, dfs, explore, prove, tests } from "../../src/api/index.ts";
 import { nextCommand } from "../../src/apps/cli/next-command.ts";
 import { toJson, toText } from "../../src/report/index.ts";
 import { modelOfLines } from "../soundness/model-of-lines.ts";
@@ -154,8 +154,11 @@ test("test generation covers an action beyond its limit of states", async () => 
   });
 });
 
-test("an action that is taken only under a guard is not called dead", async () => {
+test.each([explore, dfs, check])("an action that is taken only under a guard is not called dead (%#)", async (run) => {
   const lines = ["VARIABLE x", "Init == x = 0", "At(n) == x = n /\\ x' = 0", "Next == At(7) \\/ (x < 1 /\\ At(0))"];
-  const { warnings } = await explore(modelOfLines(lines, "INIT Init NEXT Next"), { workers: 1 });
+  const { warnings } = await run(modelOfLines(lines, "INIT Init NEXT Next"), {
+    workers: 1,
+    findVacuous: run === explore,
+  });
   expect(warnings.map(({ code }) => code)).toEqual(["W310"]);
 });

@@ -53,6 +53,13 @@ test("a goal that only one text reaches is not decided, and hides no violation i
   expect([talus.exitCodeOf(answer), answer.details.witnesses?.[0].status]).toEqual([12, "not reached"]);
 });
 
+test("a run that keeps going checks both texts, also after an error in the first", async () => {
+  const invariants = ["floor < 1", "OpensAtTop", "floor < 9"];
+  const model = await modelOf(project(harmless(forced), "OpensAtTop"), { invariants });
+  const { obligations = [] } = await talus.check(model, { keepGoing: true, engines: ["explore"], workers: 1 });
+  expect(obligations.slice(0, 3).map(({ result }) => result.status)).toEqual(["violated", "violated", "proved"]);
+});
+
 test.each([
   ["a helper", sample("Gate"), "12 W216 W218"],
   [

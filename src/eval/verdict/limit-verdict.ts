@@ -51,7 +51,8 @@ function asLimit(finding: Finding, depth: number): Finding | null {
   const { code, message, hint, span } = finding.diagnostic;
   if (!isAboutInfinity(finding.diagnostic)) return null;
   const detail = code === "E522" && hint !== undefined ? `${message}; ${hint}` : message;
-  return { kind: "unknown", depth, reason: "incomplete", detail, span };
+  const check = finding.kind === "evaluation-error" ? finding.property : null;
+  return { kind: "unknown", depth, reason: "incomplete", detail, span, ...(check !== null && { check }) };
 }
 
 /** Whether an infinite set or function was enumerated, or a variable has no set, as in `\E x : P`. */

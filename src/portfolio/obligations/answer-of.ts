@@ -84,6 +84,9 @@ function whyUnchecked({ kind, name }: Obligation, evidence: Evidence<Checked["de
   const failures = hasKeptGoing === true ? errorsOf(evidence) : [];
   const own = failures.find((error) => failedCheck(error) === name);
   if (own !== undefined) return "diagnostic" in own ? "it cannot be evaluated" : "another part of it is violated";
+  const omitted =
+    hasKeptGoing && evidence.omissions.find((one) => one.reason === "undecided" && one.checks?.includes(name));
+  if (omitted) return omitted.detail;
   // such a run ends at a limit, unless an error prevents it from going on
   const limits = evidence.findings.filter((finding) => finding.kind === "unknown");
   const isLimited = failures.length > 0 && limits.length + evidence.omissions.length > 0;

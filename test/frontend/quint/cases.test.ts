@@ -112,6 +112,14 @@ describe.runIf(hasQuint)("Quint's meaning", () => {
     expect([exitCodeOf(answer), isWarned, answer.details.beyond !== undefined]).toEqual([0, hasError, hasError]);
   });
 
+  test.each([
+    ["picking", { invariants: ["early", "small"] }, ["violated", "proved"]],
+    ["listing", { invariants: ["n == 1", "isShort"] }, ["violated", "unchecked"]],
+  ])("beside an error of %s, another invariant is proved only for every order", async (name, request, expected) => {
+    const { obligations = [] } = await check(await modelOf(name, request), { workers: 1, keepGoing: true });
+    expect(obligations.filter(({ kind }) => kind === "invariant").map(({ result }) => result.status)).toEqual(expected);
+  });
+
   test("a mutant does not get the original's success in every order", async () => {
     const model = await modelOf("picking", { next: "guarded", ...inv("small") });
     expect(exitCodeOf(await mutate(model, { workers: 1, mutant: 1 }))).toBe(20);
