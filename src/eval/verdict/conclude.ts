@@ -3,7 +3,7 @@
 import { remember } from "../../base/remember.ts";
 import { isFirstStepsRestriction } from "../../frontend/model/first-steps.ts";
 import { type Coverage, decides, obligationsIn, reachOf, scopeOf, strongest } from "./coverage.ts";
-import { type Evidence, refutedIn, withOmissions } from "./evidence.ts";
+import { type Evidence, refutedIn, withGaps } from "./evidence.ts";
 import {
   evaluation,
   isAboutBehaviours,
@@ -60,7 +60,7 @@ export function conclude<E extends Evidence<unknown>>(question: Question, given:
   const isClaimed = !isPartial && isSuccess(verdictOf(given));
   const open = isClaimed ? notChecked([...new Set(unmet(decided(given)).map(({ name }) => name))]) : [];
   const hasError = !isPartial && given.findings.some(isCounterexample); // other checks may be covered beside it
-  const translated = isClaimed || hasError ? withOmissions(given, untranslated) : given;
+  const translated = isClaimed || hasError ? withGaps(given, untranslated) : given;
   const whole = { ...translated, omissions: [...translated.omissions, ...open] };
   const evidence = bound === undefined ? whole : cutAt(bound, whole);
   const [first, ...rest] = verdictsOf(evidence);

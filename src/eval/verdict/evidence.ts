@@ -87,6 +87,13 @@ export function withOmissions<E extends Evidence<unknown>>(evidence: E, further:
   };
 }
 
+/** Like `withOmissions`, for omissions that apply at every depth, and so also to a search that a limit has stopped. */
+export function withGaps<E extends Evidence<unknown>>(evidence: E, further: readonly Omission[]): E {
+  if (!further.some(omitsBehaviours)) return withOmissions(evidence, further);
+  const covered = evidence.covered.map((one) => (one.extent === "stopped" ? { ...one, hasGaps: true as const } : one));
+  return withOmissions({ ...evidence, covered }, further);
+}
+
 /** The finding "assumption" also stands for a false POSTCONDITION or _POSSIBLE; its code tells them apart. */
 const kindByCode: Readonly<Partial<Record<string, ObligationKind>>> = { E535: "postcondition", E538: "possible" };
 

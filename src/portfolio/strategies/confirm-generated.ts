@@ -5,7 +5,7 @@ import { createLevelled } from "../../eval/explicit/levelled.ts";
 import { replayEnd } from "../../eval/explicit/replay.ts";
 import type { TraceReplay } from "../../eval/replay/index.ts";
 import type { Omission } from "../../eval/verdict/omission.ts";
-import { type Evidence, mapFindings, withOmissions } from "../../eval/verdict/evidence.ts";
+import { type Evidence, mapFindings, withGaps } from "../../eval/verdict/evidence.ts";
 import { type Counterexample, isCounterexample, type Verdict, unknownVerdict } from "../../eval/verdict/verdict.ts";
 import { partsUnderEnabled } from "../../frontend/generate/index.ts";
 import { metered, ticksPerSecond, tuning } from "../../runtime/index.ts";
@@ -32,9 +32,7 @@ export function confirmGenerated(result: Evidence, strict: Problem | null): Evid
     omissions.push({ reason: "unconfirmed", detail, depth: -1 });
     return unknownVerdict(detail);
   });
-  // a search that was stopped has omitted these values at every depth
-  const covered = confirmed.covered.map((one) => (one.extent === "stopped" ? { ...one, hasGaps: true as const } : one));
-  return withOmissions({ ...confirmed, covered }, omissions);
+  return withGaps(confirmed, omissions);
 }
 
 /** Returns why the counterexample may depend on the omitted values; null if it does not. */

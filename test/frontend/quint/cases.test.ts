@@ -120,6 +120,11 @@ describe.runIf(hasQuint)("Quint's meaning", () => {
     expect(obligations.filter(({ kind }) => kind === "invariant").map(({ result }) => result.status)).toEqual(expected);
   });
 
+  test("the sorted order alone clears no depth", async () => {
+    const { obligations } = await check(await modelOf("listing", {}), { workers: 1 });
+    expect(obligations).toMatchObject([{ name: "isShort", result: { status: "unchecked" } }]);
+  });
+
   test("a mutant does not get the original's success in every order", async () => {
     const model = await modelOf("picking", { next: "guarded", ...inv("small") });
     expect(exitCodeOf(await mutate(model, { workers: 1, mutant: 1 }))).toBe(20);
