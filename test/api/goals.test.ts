@@ -162,3 +162,23 @@ test.each([explore, dfs, check])("an action that is taken only under a guard is 
   });
   expect(warnings.map(({ code }) => code)).toEqual(["W310"]);
 });
+
+test.each([
+  ["never taken", "Never \\/ \\E n \\in {1, 2} : Late(n)", ["2 actions: Never, Late cannot be taken within 4 steps"]],
+  ["taken in the last step only", "Last", []],
+  ["without a name", "(x > 9 /\\ x' = 0 /\\ y' = y)", []],
+])(
+  "the bounded search decides the actions that are %s, where no search can enumerate Next",
+  async (_, more, expected) => {
+    const lines = [
+      "VARIABLES x, y  Init == x = 0 /\\ y = 0",
+      "Up == x' = x + 1 /\\ y' \\in Nat",
+      "Never == x > 7 /\\ x' = 0 /\\ y' = y  Late(n) == x = n /\\ y < 0 /\\ x' = 0 /\\ y' = 0",
+      "Last == x = 3 /\\ y = 123456 /\\ x' = 9 /\\ y' = 1",
+      `Next == Up \\/ ${more}`,
+    ];
+    const model = modelOfLines(lines, "INIT Init NEXT Next CHECK_DEADLOCK FALSE");
+    const { warnings } = await check(model, { engines: ["bounded"], length: 4 });
+    expect(warnings.filter(({ code }) => code === "W603").map(({ message }) => message)).toEqual(expected);
+  },
+);

@@ -81,25 +81,6 @@ test.each<[string, readonly string[], string, readonly string[]]>([
     ["holds 1, complete"],
   ],
   [
-    "actions that are never taken",
-    [
-      init,
-      up,
-      "Never == x > 7 /\\ x' = 0 /\\ y' = y",
-      "Late(n) == x = n /\\ y = 1 /\\ x' = 0 /\\ y' = 0",
-      "Next == Up \\/ Never \\/ \\E n \\in {1, 2} : Late(n)",
-    ],
-    model,
-    ["holds 4", "W603 2 actions: Never, Late cannot be taken within 4 steps"],
-  ],
-  [
-    "an action that is taken in the last step only",
-    ["Init == x = 0 /\\ y = 0", up, "Last == x = 3 /\\ y' = 1 /\\ x' = 9", "Next == Up \\/ Last"],
-    `${model}CHECK_DEADLOCK FALSE`,
-    ["holds 4"],
-  ],
-  ["a disjunct without a name", [init, up, "Next == Up \\/ (x > 9 /\\ x' = 0 /\\ y' = y)"], model, ["holds 4"]],
-  [
     "a violation says nothing of the sort",
     [init, up, "Never == x > 7 /\\ x' = 0 /\\ y' = y", "Next == Up \\/ Never", "Inv == x < 3"],
     `${model}INVARIANT Inv`,

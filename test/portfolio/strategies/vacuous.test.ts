@@ -48,7 +48,6 @@ test.each<readonly [string, string, Readonly<Record<string, string>>]>([
     `${behaviour}INVARIANT TypeOK`,
     {
       ...inEveryEngine(`W603 ${neverEntered}`),
-      bounded: "W603 the action Enter cannot be taken within 3 steps",
       simulate: "W608 the action Enter was not taken on any random walk",
     },
   ],
