@@ -10,7 +10,7 @@ const usage =
 interface Report {
   readonly verdict: string;
   readonly goals?: readonly { readonly kind: string; readonly status: string }[];
-  readonly warnings: readonly { readonly code: string; readonly message: string }[];
+  readonly warnings: readonly Readonly<Record<"code" | "message" | "file" | "line", string>>[];
   readonly stats: { readonly wallSeconds?: number; readonly goalSeconds?: number };
 }
 
@@ -21,8 +21,8 @@ export async function main([list, ...options]: readonly string[], root: string):
   }
   const costs: number[] = [];
   const total = { premises: 0, open: 0 };
-  for (const line of readFileSync(list, "utf8").trim().split(/\r?\n/)) {
-    const [spec, config] = line.split("\t");
+  for (const row of readFileSync(list, "utf8").trim().split(/\r?\n/)) {
+    const [spec, config] = row.split("\t");
     const talus = [process.execPath, join(root, "bin/talus.js")];
     const { stdout } = await runProcess([...talus, "check", spec, "--config", config, "--json", ...options]);
     const { verdict, goals = [], warnings, stats }: Report = JSON.parse(stdout);
@@ -35,8 +35,8 @@ export async function main([list, ...options]: readonly string[], root: string):
     console.log(
       [config, verdict, `${open} of ${premises.length} open`, `${goalSeconds} of ${wallSeconds} s`].join("\t"),
     );
-    for (const { code, message } of warnings)
-      if (/^(W61[23]|N614|W712)$/.test(code)) console.log(`  ${code} ${message}`);
+    for (const { code, message, file, line } of warnings)
+      if (/^(W61[23]|N614|W712)$/.test(code)) console.log(`  ${code} ${file}:${line} ${message}`);
   }
   console.log(`${total.open} of ${total.premises} premises are open.`);
   const [middle, worst] = [median(costs), Math.max(...costs)].map((percent) => percent.toFixed(1));

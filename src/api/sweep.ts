@@ -6,6 +6,7 @@ import { readIndependentModel } from "../frontend/model/read-model.ts";
 import { withValueOrderOf } from "../frontend/model/value-order.ts";
 import { begin } from "../portfolio/run/options.ts";
 import { type Strength, strengthOf } from "../portfolio/rank.ts";
+import type { Diagnostic } from "../core/diagnostic/index.ts";
 import type { Options } from "./options.ts";
 import { withdrawn } from "../eval/verdict/evidence.ts";
 import { answerForAll, answerOf } from "../portfolio/obligations/answer-of.ts";
@@ -73,7 +74,7 @@ const worstFirst: readonly Strength[] = ["violated", "unknown", "bounded", "comp
 
 /** Selects the worst answer: by strength, an unreachable goal after other errors, then one with an error beyond its
  *  bound. Among `unknown` or bounded ones it takes the shallowest, since its depth must hold for the others too. */
-function worstOf(answers: readonly Swept[]): Checked {
+function worstOf(answers: readonly Swept[]): Swept {
   const rank = ({ answer }: Swept): number => worstFirst.indexOf(strengthOf(answer.verdict));
   const isAboutGoal = ({ answer: { verdict, details } }: Swept): number =>
     Number(verdict.kind === "assumption" && details.witnesses?.some(({ name }) => name === verdict.name) === true);
@@ -84,25 +85,37 @@ function worstOf(answers: readonly Swept[]): Checked {
   const [worst] = answers.toSorted(
     (a, b) => rank(a) - rank(b) || isAboutGoal(a) - isAboutGoal(b) || isClean(a) - isClean(b) || reach(a) - reach(b),
   );
-  return worst.answer;
+  return worst;
 }
+
+/** The warnings about actions and premises, which other constants may exercise. */
+const unexercised: ReadonlySet<string> = new Set(["W603", "W608", "W612", "W613", "N614"]);
 
 /** Returns the worst answer of a sweep, with all verdicts in `details.sweep`. */
 export function joinSweep(answers: readonly Swept[]): Checked {
-  const answer = worstOf(answers);
+  const worst = worstOf(answers);
+  const { answer } = worst;
   const swept = answers.map(({ constants, answer: { verdict, depth, obligations } }) => ({
     constants,
     verdict,
     depth,
     obligations,
   }));
-  // An error beyond the bound (W731) is reported for every combination that has one.
-  const beyondWarnings = answers.flatMap(({ constants, answer: { warnings } }) =>
-    warnings
-      .filter(({ code }) => code === "W731")
-      .map((item) => ({ ...item, message: `with ${constants.join(", ")}, ${item.message}` })),
-  );
-  const warnings = [...answer.warnings.filter(({ code }) => code !== "W731"), ...beyondWarnings];
+  const qualified = (item: Diagnostic, { constants }: Swept): Diagnostic => ({
+    ...item,
+    message: `with ${constants.join(", ")}, ${item.message}`,
+  });
+  const isShared = ({ message }: Diagnostic): boolean =>
+    answers.every((other) => other.answer.warnings.some((item) => item.message === message));
+  const warnings = [
+    ...answer.warnings
+      .filter(({ code }) => code !== "W731")
+      .map((item) => (unexercised.has(item.code) && !isShared(item) ? qualified(item, worst) : item)),
+    // An error beyond the bound (W731) is reported for every combination that has one.
+    ...answers.flatMap((one) =>
+      one.answer.warnings.filter(({ code }) => code === "W731").map((item) => qualified(item, one)),
+    ),
+  ];
   const details = { ...answer.details, sweep: swept };
   return answerForAll(
     { ...answer, warnings, details },

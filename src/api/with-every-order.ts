@@ -7,7 +7,7 @@ import { memoryHost } from "../frontend/model/memory-host.ts";
 import { readModel } from "../frontend/model/read-model.ts";
 import { withoutNamed } from "../core/ir/checks-of.ts";
 import { errorsOf, failedChecks } from "../portfolio/further-errors.ts";
-import { withoutFailed } from "../portfolio/keep-going.ts";
+import { withoutFailed } from "../portfolio/obligations/without-failed.ts";
 import { answerOf } from "../portfolio/obligations/answer-of.ts";
 import { deadlineIn } from "../runtime/clock.ts";
 import type { Options } from "./options.ts";
@@ -41,7 +41,7 @@ export async function withEveryOrder<O extends Options>(
   if (!lacksOnlyOrders(sorted) || sorted.problem === null || options.signal?.aborted) return sorted;
   const failed = failedChecks([sorted]);
   if (withoutNamed(sorted.problem, failed).checkDeadlock) return sorted;
-  const { request } = failed.length === 0 ? model : withoutFailed(model, sorted.problem, failed);
+  const { request } = withoutFailed(model, failed);
   onNote?.("No error with the folds in sorted order; checking every order.");
   const { diagnostics, ...rewritten } = readModel(request, memoryHost(files, model.host));
   if (hasErrors(diagnostics)) return sorted;

@@ -25,7 +25,7 @@ import { textsOf } from "./with-both-texts.ts";
 import { hidingConstraints, predicateGoal } from "../analysis/goals/index.ts";
 import { errorsOf } from "../portfolio/further-errors.ts";
 import { answerOf } from "../portfolio/obligations/answer-of.ts";
-import { readsDeadlockFlag } from "../search/hidden-input.ts";
+import { mayReadDeadlockFlag, readsDeadlockFlag } from "../search/hidden-input.ts";
 import { withOtherChecks } from "./with-other-checks.ts";
 import { orBugReport } from "./goals/or-bug-report.ts";
 
@@ -122,9 +122,9 @@ function obstacleIn(problem: Problem): string | undefined {
 
 function effectIn({ lowered }: Model, witnesses: readonly string[]): string | undefined {
   const bodies = witnesses.flatMap((name) => lowered?.find(name)?.body ?? []);
-  return lowered !== null && bodies.some((e) => writesRegister(lowered.program, e))
-    ? "a witness calls TLCSet"
-    : undefined;
+  if (lowered === null) return undefined;
+  if (bodies.some((e) => mayReadDeadlockFlag(lowered.program, e))) return "a witness reads whether deadlock is checked";
+  return bodies.some((e) => writesRegister(lowered.program, e)) ? "a witness calls TLCSet" : undefined;
 }
 
 function witnessErrors({ lowered, diagnostics }: Model, witnesses: readonly string[]): readonly Diagnostic[] {

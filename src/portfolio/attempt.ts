@@ -19,6 +19,7 @@ import {
   traceLength,
   violatesLiveness,
 } from "./rank.ts";
+import { failedChecks } from "./further-errors.ts";
 import type { Outlook } from "./outlook.ts";
 import { type Row, strategies } from "./strategies.ts";
 import { verdictOf } from "../eval/verdict/conclude.ts";
@@ -38,6 +39,8 @@ export interface Attempt<Name extends string = EngineName> {
   /** The errors that it has gone on after, and the second of the schedule of the latest. */
   readonly failures: readonly Evidence<Details>[];
   readonly failedAt: number;
+  /** The checks that it was restarted without, since other strategies had found errors of them. */
+  readonly startedWithout: readonly string[];
   /** The coverage of its partial results that needs no bound. */
   readonly proved: readonly Coverage[];
   /** A counterexample that it found beyond the bound. */
@@ -80,6 +83,7 @@ export function bareAttempt<Name extends string>(engine: Name): Attempt<Name> {
     found: [],
     failures: [],
     failedAt: 0,
+    startedWithout: [],
     proved: [],
     depth: -1,
     outlook: { trend: "open" },
@@ -143,6 +147,12 @@ const afterFailure = <Name extends string>(
   isErrorReachable: false,
   isThorough: attempt.isThorough && failure.details.isShortest !== false,
 });
+
+/** Returns the checks that the strategy has stopped checking. */
+export const droppedBy = ({ failures, startedWithout }: Attempt<string>): readonly string[] => [
+  ...failedChecks(failures),
+  ...startedWithout,
+];
 
 /** Returns each failure of a run, with `details.isShortest`. */
 export const failuresIn = (attempts: readonly Attempt[]): readonly Result[] =>
@@ -298,6 +308,9 @@ export function isShortest(found: Attempt, attempts: readonly Attempt[]): boolea
   const length = lengthOf(found);
   const isLasso = found.answer !== null && violatesLiveness(verdictOf(found.answer));
   // the explicit search does not find lassos in order of length
-  const thorough = attempts.filter((s) => s.isThorough && (s.covers === "behaviours" || !isLasso));
+  const checks = failedChecks(found.answer === null ? [] : [found.answer]);
+  const thorough = attempts
+    .filter((s) => s.isThorough && (s.covers === "behaviours" || !isLasso))
+    .filter(({ startedWithout }) => !checks.some((name) => startedWithout.includes(name)));
   return length === 0 || thorough.some((s) => s.engine === found.engine || s.depth >= length - 1);
 }

@@ -1,7 +1,17 @@
 import { type EngineName, headline } from "../answer/index.ts";
-import { verdictOf } from "../eval/verdict/conclude.ts";
+import { unknownIn, verdictOf } from "../eval/verdict/conclude.ts";
 import { tuning } from "../runtime/index.ts";
-import { afterEvent, type Attempt, isBounded, isShortest, lengthOf, newAttempt, violationsIn } from "./attempt.ts";
+import {
+  afterEvent,
+  type Attempt,
+  droppedBy,
+  isBounded,
+  isShortest,
+  lengthOf,
+  newAttempt,
+  ownVerdict,
+  violationsIn,
+} from "./attempt.ts";
 import type { Request, StrategyExecutor } from "./executors.ts";
 import { failedChecks } from "./further-errors.ts";
 import type { Seat } from "./policy.ts";
@@ -39,7 +49,7 @@ export function runCheckPortfolio(given: CheckPortfolio): Promise<readonly Attem
     standingOf: (attempts) => standingOf(attempts, goal),
     react: (attempt, event) => {
       if ("answer" in event && portfolio.decision.endsAt > portfolio.seconds) given.onResult(portfolio.attempts);
-      if (event.kind === "bound") dropFailed(portfolio, given);
+      if ("answer" in event) dropFailed(portfolio, given);
       if ("answer" in event || event.kind === "failure") shorten(attempt, event);
       report(attempt, event);
     },
@@ -88,18 +98,22 @@ function progressReporter(portfolio: Portfolio<EngineName>, { run: { reporter } 
   };
 }
 
-/** Restarts the provers without the checks that others have found errors of. The delay collects further errors. */
+/** Restarts the provers, and the strategies that have given up, without the checks that others have found errors of.
+ *  The delay collects further errors. */
 function dropFailed(portfolio: Portfolio<EngineName>, { requests, goal }: CheckPortfolio): void {
-  const failures = portfolio.attempts.flatMap((attempt) => attempt.failures);
-  const failed = failedChecks(failures);
+  const failed = failedChecks(portfolio.attempts.flatMap(({ failures }) => failures));
   for (const [i, attempt] of portfolio.attempts.entries()) {
-    const { engine, failure } = attempt;
-    const isOutdated = failure === null && failedChecks(attempt.failures).length < failed.length;
-    if (strategies[engine].restartsFor !== "the open checks" || !isOutdated) continue;
+    const { engine, isRunning, failure, answer } = attempt;
+    const news = failed.filter((name) => !droppedBy(attempt).includes(name));
+    const hasGivenUp =
+      !isRunning && (ownVerdict(attempt)?.kind === "error" || unknownIn(answer)?.reason === "incomplete");
+    const isUseful = hasGivenUp || strategies[engine].restartsFor === "the open checks";
+    if (news.length === 0 || failure !== null || !isUseful) continue;
     portfolio.cancel(engine);
     const request = { ...requests[i], options: { ...requests[i].options, failed } };
     const seat = { ...seatOf(engine, goal), delay: tuning.policy.grace.short.min };
-    portfolio.add(request, seat, { ...newAttempt(engine), proved: attempt.proved, failures });
+    const fresh = { answer: null, isErrorReachable: false, outlook: { trend: "open" } } as const;
+    portfolio.add(request, seat, { ...attempt, ...fresh, startedWithout: [...attempt.startedWithout, ...news] });
   }
 }
 

@@ -14,10 +14,9 @@ import {
   temporalOf,
 } from "../eval/verdict/verdict.ts";
 import { runDiagnostic } from "./run/catalogue.ts";
-import { type Attempt, ownVerdict } from "./attempt.ts";
+import { type Attempt, droppedBy, ownVerdict } from "./attempt.ts";
 import { headline } from "../answer/index.ts";
 import { boundFor, reach, skipsStates, violatesLiveness } from "./rank.ts";
-import { failedChecks } from "./further-errors.ts";
 import { verdictOf, verdictsOf } from "../eval/verdict/conclude.ts";
 
 /** Whether the cross-check has refuted this strategy's result. */
@@ -50,7 +49,7 @@ export function contradictions(attempts: readonly Attempt<string>[]): readonly D
     .filter(isComparable);
   const warnings = attempts.flatMap((attempt) => {
     const skipped = attempt.answer?.omissions.flatMap(({ checks = [] }) => checks) ?? [];
-    const dropped = [...failedChecks(attempt.failures), ...skipped];
+    const dropped = [...droppedBy(attempt), ...skipped];
     const checked = found.filter((error) => !dropped.some((name) => name === failedCheck(error)));
     const missed = checked.find((verdict) => clearedDepth(attempt, verdict) >= boundFor(verdict));
     if (missed === undefined) return [];

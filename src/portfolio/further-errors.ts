@@ -1,7 +1,7 @@
 // An answer has one leading error, and beside it the best error of each other check.
 import type { Problem } from "../core/ir/ir.ts";
 import { verdictOf } from "../eval/verdict/conclude.ts";
-import { narrowed } from "../eval/verdict/coverage.ts";
+import { finishedChecks, narrowed } from "../eval/verdict/coverage.ts";
 import { evidenceOf, refutedIn } from "../eval/verdict/evidence.ts";
 import { distinctIds } from "../eval/verdict/obligation.ts";
 import { type Counterexample, failedCheck, isCounterexample } from "../eval/verdict/verdict.ts";
@@ -50,12 +50,8 @@ export function withFailures<E extends Result>(open: E, failures: readonly Resul
   const errors = failing.flatMap(errorsOf);
   const faulty = errors.filter((error) => "diagnostic" in error).map(failedCheck);
   // a search may have finished before it found a lasso
-  const finished = narrowed(
-    failures.flatMap(({ covered }) => covered),
-    ({ kind }) => kind !== "evaluation",
-  );
-  const covered = [...open.covered, ...finished.filter(({ extent }) => extent === "all")];
-  const { search, walks, coverage, untaken, engines } = open.details;
+  const covered = [...open.covered, ...finishedChecks(failures.flatMap((failure) => failure.covered))];
+  const { search, walks, coverage, untaken, engines, beyond } = open.details;
   const { isShortest, fair, starvation, end } = leading;
   const joined: E = {
     ...open,
@@ -63,7 +59,19 @@ export function withFailures<E extends Result>(open: E, failures: readonly Resul
     findings: [findings.filter(isCounterexample)[0], ...open.findings.filter((one) => !isCounterexample(one))],
     refuted: distinctIds([open, ...failures].flatMap(refutedIn)),
     covered: narrowed(covered, ({ name }) => !faulty.includes(name)),
-    details: { search, walks, coverage, untaken, engines, isShortest, fair, starvation, end, hasKeptGoing: true },
+    details: {
+      search,
+      walks,
+      coverage,
+      untaken,
+      engines,
+      beyond,
+      isShortest,
+      fair,
+      starvation,
+      end,
+      hasKeptGoing: true,
+    },
   };
   return withFurtherErrors(joined, errors);
 }

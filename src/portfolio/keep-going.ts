@@ -1,20 +1,24 @@
 // `--keep-going`: a strategy reports the error of a check as a partial result, a *failure*, and goes on with the open
 // checks. Its other results are about those alone. `withFailures` joins both, before the answer is concluded.
-import { checksOf, withoutNamed } from "../core/ir/checks-of.ts";
+import type { Span } from "../base/span.ts";
+import { checksOf, withoutChecks } from "../core/ir/checks-of.ts";
 import { writesRegister } from "../core/ir/effects.ts";
-import type { Problem } from "../core/ir/ir.ts";
+import type { Expr, NamedExpr, Problem } from "../core/ir/ir.ts";
+import { evaluatedParts, reachable } from "../core/ir/reachable.ts";
 import { unknownIn, verdictOf } from "../eval/verdict/conclude.ts";
-import { narrowed, strongest } from "../eval/verdict/coverage.ts";
+import { type Coverage, finishedChecks, narrowed, strongest } from "../eval/verdict/coverage.ts";
 import { endsRun } from "../eval/verdict/ends-run.ts";
 import { withOmissions } from "../eval/verdict/evidence.ts";
+import type { ObligationId } from "../eval/verdict/obligation.ts";
 import { type Omission, undecidedChecks } from "../eval/verdict/omission.ts";
 import { neverDone } from "../eval/verdict/report.ts";
 import { failedCheck, isCounterexample } from "../eval/verdict/verdict.ts";
-import { type Model, pose } from "../frontend/model/index.ts";
-import { readsDeadlockFlag } from "../search/hidden-input.ts";
+import { searchedExpressions } from "../search/aspect.ts";
+import { hiddenInput, readsDeadlockFlag } from "../search/hidden-input.ts";
 import { listObligations, requestedChecks } from "./obligations/list-obligations.ts";
+import { withoutFailed } from "./obligations/without-failed.ts";
 import type { Options } from "./options.ts";
-import { boundFor } from "./rank.ts";
+import { boundFor, traceLength } from "./rank.ts";
 import { poseFor, rejection, type Result, type Strategy, type Task } from "./strategy.ts";
 
 /** Runs a strategy, with the option `keepGoing` until no check is open. Unless its engine can drop a failed check, it
@@ -25,13 +29,18 @@ export async function runOnOpenChecks(strategy: Strategy, task: Task): Promise<R
   if (options.keepGoing !== true) return strategy.run(task);
   const failed = new Set(options.failed);
   const skipped: Omission[] = [];
+  /** The finished coverage of the rounds that a limit has ended. */
+  const earlier: Coverage[] = [];
   const ofOpenChecks = (result: Result): Result => {
-    const covered = narrowed(result.covered, ({ kind, name }) => kind === "assumption" || !failed.has(name));
-    return withOmissions({ ...result, covered }, skipped);
+    const isOpen = ({ kind, name }: ObligationId): boolean => kind === "assumption" || !failed.has(name);
+    return withOmissions({ ...result, covered: narrowed([...result.covered, ...earlier], isOpen) }, skipped);
   };
+  // `prove --inv` leaves out the temporal properties of the configuration
+  const posedNames = propertiesOf(task.problem).map(({ name }) => name);
+  const unposed = requestedChecks(task.model).properties.filter((name) => !posedNames.includes(name));
   for (;;) {
     const dropped = [...failed, ...skipped.flatMap(({ checks = [] }) => checks)];
-    const model = dropped.length === 0 ? task.model : withoutFailed(task.model, task.problem, dropped);
+    const model = dropped.length === 0 ? task.model : withoutFailed(task.model, [...dropped, ...unposed]);
     const posed = dropped.length === 0 ? task.posed : poseFor(strategy, model, options);
     const { problem } = posed;
     if (problem === null) return rejection(posed.diagnostics);
@@ -49,30 +58,52 @@ export async function runOnOpenChecks(strategy: Strategy, task: Task): Promise<R
       // a finished depth would stand for the skipped checks too
       run: skipped.length === 0 ? run : { ...run, reporter: neverDone(run.reporter) },
       emit: (partial) => (goesOn(partial) ? undefined : task.emit(ofOpenChecks(partial))),
-      // a search evaluates the checks of a violating state twice
-      goesOn: problem.checks.some(({ expr }) => writesRegister(problem.program, expr)) ? undefined : goesOn,
+      goesOn: hasEffects(problem) ? undefined : goesOn,
     });
-    const [limit, hasBudget] = [unknownIn(result), run.budget.spent() === null];
-    if (hasBudget && limit?.check !== undefined && mayDrop(limit.check, result))
-      skipped.push(undecidedChecks([limit.check], limit));
-    else if (!hasBudget || !goesOn(result)) {
+    const limit = unknownIn(result);
+    const blamed = limit?.reason === "incomplete" && limit.span !== undefined ? checkAt(problem, limit.span) : null;
+    const hasBudget = run.budget.spent() === null;
+    if (hasBudget && limit !== undefined && blamed !== null && mayDrop(blamed, result)) {
+      skipped.push(undecidedChecks([blamed], limit));
+      earlier.push(...finishedChecks(result.covered));
+    } else if (!hasBudget || !goesOn(result)) {
       const details = { ...result.details, ...(skipped.length > 0 && { isShortest: false }) };
       return ofOpenChecks({ ...result, details });
     }
   }
 }
 
+/** Whether an engine must start again to drop a check. Its result would stay a sample after it has dropped one with a
+ *  hidden input, and it evaluates the checks of a violating state twice. */
+const hasEffects = (problem: Problem): boolean =>
+  hiddenInput(problem) !== null || problem.checks.some(({ expr }) => writesRegister(problem.program, expr));
+
+/** Returns the first check that evaluates the expression at this location; null if Init or Next does too. */
+function checkAt(problem: Problem, { file, start }: Span): string | null {
+  const isHere = ({ span }: { readonly span: Span }): boolean => span.file === file && span.start === start;
+  const evaluates = (e: Expr): boolean =>
+    [...reachable(e, (part) => evaluatedParts(part, problem.program))].some(isHere);
+  if (searchedExpressions(withoutChecks(problem, "required")).some(evaluates)) return null;
+  return propertiesOf(problem).find((check) => isHere(check) || evaluates(check.expr))?.name ?? null;
+}
+
+const propertiesOf = (problem: Problem): readonly NamedExpr[] => [
+  ...checksOf(problem, "required"),
+  ...problem.liveness,
+];
+
 /** Returns the check that this result has an error of, if that error would be the verdict of a run. */
 function failureOf(result: Result, { bound = Infinity, besideOthers }: Options): string | null {
   const error = verdictOf(result);
-  const isFinal = endsRun(error, besideOthers !== true || result.engine === "bmc");
-  return isCounterexample(error) && isFinal && boundFor(error) <= bound ? failedCheck(error) : null;
+  if (!isCounterexample(error) || !endsRun(error, besideOthers !== true || result.engine === "bmc")) return null;
+  // unlike an error of Next, that of a check needs no further step
+  return ("diagnostic" in error ? traceLength(error) : boundFor(error)) <= bound ? failedCheck(error) : null;
 }
 
 /** The precondition for dropping a check: the spec cannot notice that, by a register or by `TLCGet("config")`. */
 function isUnnoticed(problem: Problem, name: string): boolean {
   if (name === "no deadlock") return !readsDeadlockFlag(problem);
-  const parts = [...checksOf(problem, "required"), ...problem.liveness].filter((check) => check.name === name);
+  const parts = propertiesOf(problem).filter((check) => check.name === name);
   return parts.length > 0 && !parts.some(({ expr }) => writesRegister(problem.program, expr));
 }
 
@@ -80,23 +111,3 @@ const hasOpenCheck = ({ model, problem }: Task, failed: readonly string[], cover
   listObligations("check", model, problem).some(
     (one) => one.kind !== "assumption" && !failed.includes(one.name) && strongest(covered, one)?.extent !== "all",
   );
-
-/** Returns a model with the same behaviours as `problem`, and with its checks but for the failed ones. */
-export function withoutFailed(model: Model, problem: Problem, failed: readonly string[]): Model {
-  const open = withoutNamed(problem, failed);
-  const isOpen = (name: string): boolean =>
-    [...checksOf(open, "required"), ...open.liveness].some((check) => check.name === name);
-  const { invariants, properties } = requestedChecks(model);
-  const request = {
-    ...model.request,
-    invariants: invariants.filter(isOpen),
-    properties: properties.filter(isOpen),
-    deadlock: open.checkDeadlock,
-    // if the configuration names no behaviour spec, the temporal properties decide between Spec and Next
-    ...(choosesSpec(model) && { prefersSpec: true }),
-  };
-  return { ...model, request, ...(model.problem !== undefined && { problem: open }) };
-}
-
-const choosesSpec = (model: Model): boolean =>
-  pose(model, { traceInvariants: true }).diagnostics.some(({ code }) => code === "N303");

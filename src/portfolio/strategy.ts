@@ -9,6 +9,7 @@ import type { GoesOn, Reporter, StepProgress } from "../eval/verdict/report.ts";
 import { type Model, type Posed, pose } from "../frontend/model/index.ts";
 import { workwatch } from "../runtime/index.ts";
 import { isOutOfMemory } from "../runtime/is-out-of-memory.ts";
+import { withoutFailed } from "./obligations/without-failed.ts";
 import type { Options } from "./options.ts";
 import type { Judge, Outlook } from "./outlook.ts";
 import type { Run } from "./run/options.ts";
@@ -110,7 +111,7 @@ export function runStrategy(
   return emitEvents(emit, async (reporter, emitPartial) => {
     const { model, problem, run } = subjectOf();
     const strategy = await load();
-    const posed = poseFor(strategy, model, options, problem);
+    const posed = poseFor(strategy, withoutFailed(model, options.failed), options, problem);
     if (posed.problem === null) return rejection(posed.diagnostics);
     let outlook: Outlook = { trend: "open" };
     const step = (progress: StepProgress): void => {

@@ -4,6 +4,7 @@ import { omissionsOf } from "../certificate/induction/obligation.ts";
 import type { Certificate } from "../certificate/invariant/certificate-module.ts";
 import { provedNames } from "../certificate/invariant/proved-names.ts";
 import type { Problem } from "../core/ir/ir.ts";
+import { checksOf } from "../core/ir/checks-of.ts";
 import { keyOf } from "../eval/problem/named-actions.ts";
 import { type Untaken, untakenActions, untakenFindings } from "../eval/verdict/untaken.ts";
 import type { ProofListeners, ProofResult, ProveOptions } from "./task.ts";
@@ -55,7 +56,8 @@ export function reportOf(
 }
 
 function untakenIn(problem: Problem, { impossible }: InductReport): readonly Untaken[] {
-  const impossibleKeys = new Set(impossible.map(keyOf));
+  // the induction leaves out the steps that a constraint cuts off, which count as taken
+  const impossibleKeys = new Set(checksOf(problem, "restriction").length === 0 ? impossible.map(keyOf) : []);
   // null: the action is never taken; 0: nothing is known about it
   return untakenActions(
     problem,

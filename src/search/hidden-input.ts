@@ -131,7 +131,8 @@ export function readsDeadlockFlag(problem: Problem): boolean {
   return all.some((e) => mayReadDeadlockFlag(problem.program, e));
 }
 
-const mayReadDeadlockFlag = mayHave(["config"], (e, program) => {
+/** Whether an expression may read `TLCGet("config").deadlock`. */
+export const mayReadDeadlockFlag = mayHave(["config"], (e, program) => {
   const isOtherField =
     e.kind === "select" &&
     effectOf(e.function) === "config" &&

@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import { type Checked, exitCodeOf } from "../../src/answer/index.ts";
 import { check, type CheckOptions, prove, simulate } from "../../src/api/index.ts";
 import { sweep } from "../../src/api/sweep.ts";
+import type { ModelRequest } from "../../src/frontend/model/index.ts";
 import { memoryHost } from "../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
 import { failedCheck } from "../../src/eval/verdict/verdict.ts";
@@ -256,4 +257,58 @@ test("a check that exceeds a limit of the evaluator affects only itself", async 
 test("an error beyond the bound is not an error of its check", async () => {
   const answer = await check(tower("Low High"), { keepGoing: true, length: 4, workers: 1 });
   expect([statuses(answer), traceSteps(answer)]).toEqual([{ Low: "violated", High: "holds" }, { Low: 2 }]);
+});
+
+const ring = (config: string, request: Partial<ModelRequest> = {}) => {
+  const model = modelOfLines(
+    [
+      "VARIABLE x",
+      "Init == x = 0  Next == x' = (x + 1) % 50  Spec == Init /\\ [][Next]_x /\\ WF_x(Next)",
+      "RECURSIVE Climb(_)  Climb(n) == IF n < 2 THEN TRUE ELSE Climb(n + 1)",
+      "Early == x < 2  Late == x < 30  InRange == x < 50  Short(history) == Len(history) < 3",
+      'Divides == 6 \\div (2 - x) > 0  Runaway == Climb(x)  Young == TLCGet("level") < 3',
+      "Unbounded == x < 3 \\/ \\A n \\in Nat : n < 0  Hidden == \\EE y : [](y = x)  Returns == []<>(x = 0)",
+    ],
+    `SPECIFICATION Spec CHECK_DEADLOCK FALSE ${config}`,
+  );
+  return { ...model, request: { ...model.request, ...request } };
+};
+
+test.each<[string, Checked["model"], CheckOptions, string]>([
+  ["an evaluation error at the bound", ring("INVARIANTS Divides Early"), { length: 2 }, "unchecked violated"],
+  ["a trace invariant", ring("", { invariants: ["Late", "InRange", "Short"] }), {}, "violated proved violated"],
+  [
+    "an invariant that the diagrams cannot encode",
+    ring("INVARIANTS Unbounded Late InRange"),
+    { engines: ["bounded", "diagrams"] },
+    "violated violated proved",
+  ],
+  ["an invariant with a hidden input", ring("INVARIANTS Young InRange"), only("explore"), "violated proved"],
+  ["an endless recursion", ring("INVARIANTS Runaway Late InRange"), only("explore"), "unchecked violated proved"],
+  ["an unsupported temporal property", ring("PROPERTIES Hidden Returns"), only("explore"), "unchecked proved"],
+])("%s does not affect the other checks", async (_, model, options, expected) => {
+  const answer = await check(model, { workers: 2, ...options, keepGoing: true });
+  expect(Object.values(statuses(answer)).join(" ")).toBe(expected);
+  expect(toText(answer, style)).not.toContain("visited states");
+});
+
+test("an error beyond the bound is reported beside that of another check", async () => {
+  const { warnings } = await check(ring("INVARIANTS Early Late"), { length: 5, keepGoing: true, workers: 2 });
+  expect(warnings.filter(({ code }) => code === "W731")).toMatchObject([
+    { message: expect.stringContaining("Late is violated") },
+  ]);
+});
+
+test("a witness that reads whether deadlock is checked is not called unreachable", async () => {
+  const answer = await check(ring("", { deadlock: true }), { witnesses: ['TLCGet("config").deadlock'] });
+  expect(outcomes(answer)).toEqual(["not reached"]);
+});
+
+test("a sweep names the constants of a premise that other constants make true", async () => {
+  const model = modelOfLines(
+    ["CONSTANT N VARIABLE x", "Init == x = 0  Next == x' = N  P == x = 2 => x > 0  Q == x = 3 => x > 0"],
+    "INIT Init NEXT Next INVARIANTS P Q CONSTANT N = 1",
+  );
+  const { warnings } = await sweep(model, [["N=1"], ["N=2"]], only("explore"), check);
+  expect(warnings.map(({ message }) => message.replace(/ holds.*/, ""))).toEqual(["with N=1, P", "Q"]);
 });

@@ -54,6 +54,7 @@ test.each<[string, string, readonly string[]]>([
   ["x = 4 => x > 0", "INVARIANT P CONSTRAINT Low", ["x = 4"]],
   ["x = 4 => x > 0", "INVARIANT P VIEW Parity", []],
   ["[][x' = x + 2 => x > 0]_x", "PROPERTY P", ["x' = x + 2"]],
+  ["[][x = 1 => x' > 0]_(x > 3)", "PROPERTY P", []],
   ["x = 9 ~> x = 0", "PROPERTY P", ["x = 9"]],
   ["x = 3 ~> x = 0", "PROPERTY P", []],
   ["x = 3 ~> x = 0", "PROPERTY P CONSTRAINT Low", ["x = 3"]],
@@ -182,3 +183,16 @@ test.each([
     expect(warnings.filter(({ code }) => code === "W603").map(({ message }) => message)).toEqual(expected);
   },
 );
+
+test("a premise outside [] is said to be about the initial states", async () => {
+  const { warnings } = await explore(counter(["P == x = 5 => [](x = 5)"], "PROPERTY P"), { workers: 1 });
+  expect(warnings.map(({ message }) => message)).toEqual([expect.stringContaining("only about the initial states")]);
+});
+
+test("a proof counts an action whose steps an ACTION_CONSTRAINT cuts off", async () => {
+  const lines = ["VARIABLE x", "Init == x = 0", "Up == x < 3 /\\ x' = x + 1  Cut == x = 3 /\\ x' = 4"];
+  const more = ["Dead == x = 4 /\\ x' = 5  Next == Up \\/ Cut \\/ Dead  Low == x' < 4  P == x < 9"];
+  const config = "INIT Init NEXT Next INVARIANT P ACTION_CONSTRAINT Low";
+  const { details } = await prove(modelOfLines([...lines, ...more], config), { workers: 1 });
+  expect(details.untaken).toMatchObject([{ name: "Dead", steps: null }]);
+});

@@ -34,7 +34,7 @@ test("each premise and each action gets the answer of an enumeration", () =>
     const firstOf = (steps: typeof edges) => Math.min(...steps.map(([from]) => (depths.get(from) ?? Infinity) + 1));
     const expected = [
       state === 0 ? 0 : firstOf(edges.filter(([, to]) => to === state)),
-      firstOf(edges.filter((one) => `${one}` === `${change}` && one[0] !== one[1])),
+      firstOf(edges.filter((one) => `${one}` === `${change}`)),
       depths.get(state) ?? Infinity,
       ...edges.map((one) => firstOf([one])),
     ];

@@ -80,10 +80,8 @@ class PremiseCollector {
         if (e.operator === "~") return this.visit(left, { ...at, isNegated: !at.isNegated });
         return e.operator === "=>" && !at.isNegated ? this.#implication(left, right, at) : undefined;
       }
-      case "box-action": {
-        const stutters: Expr = { kind: "unchanged", body: e.subscript, span: e.span };
-        return at.isNegated ? undefined : this.visit(e.action, unless(at, stutters));
-      }
+      case "box-action": // the action is also evaluated on the steps that leave its subscript unchanged
+        return at.isNegated ? undefined : this.visit(e.action, { ...at, about: "step" });
       case "temporal":
         return this.#temporal(e, at);
       default: {

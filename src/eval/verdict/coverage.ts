@@ -104,6 +104,10 @@ export function narrowed(covered: readonly Coverage[], test: (id: ObligationId) 
     .filter(({ obligations }) => obligations.length > 0);
 }
 
+/** Returns the complete coverage without `evaluation`, so that it cannot make another result a success by itself. */
+export const finishedChecks = (covered: readonly Coverage[]): readonly Coverage[] =>
+  narrowed(covered, ({ kind }) => kind !== "evaluation").filter(({ extent }) => extent === "all");
+
 export const obligationsIn = (covered: readonly Coverage[]): readonly ObligationId[] =>
   distinctIds(covered.flatMap(({ obligations }) => obligations));
 

@@ -18,7 +18,7 @@ export function errorVerdict(
   if (isAssertion({ diagnostic })) return { kind: "assert", diagnostic, trace, ...(check && { check: check.name }) };
   const searchedDepth = trace.states.length - 2; // the steps before the one that ends the trace
   const atLimit = limitVerdict(diagnostic, searchedDepth);
-  if (atLimit !== null) return { ...atLimit, ...(check && { check: check.name }) };
+  if (atLimit !== null) return atLimit;
   return { kind: "evaluation-error", in: placeOfError(check), property: check?.name ?? null, diagnostic, trace };
 }
 

@@ -51,8 +51,7 @@ function asLimit(finding: Finding, depth: number): Finding | null {
   const { code, message, hint, span } = finding.diagnostic;
   if (!isAboutInfinity(finding.diagnostic)) return null;
   const detail = code === "E522" && hint !== undefined ? `${message}; ${hint}` : message;
-  const check = finding.kind === "evaluation-error" ? finding.property : null;
-  return { kind: "unknown", depth, reason: "incomplete", detail, span, ...(check !== null && { check }) };
+  return { kind: "unknown", depth, reason: "incomplete", detail, span };
 }
 
 /** Whether an infinite set or function was enumerated, or a variable has no set, as in `\E x : P`. */

@@ -93,8 +93,6 @@ export type Finding =
       readonly cause?: "walks" | "skipped" | "formula" | "bound" | "disk" | "exit" | "recursion" | "encoding";
       readonly detail: string;
       readonly span?: Span;
-      /** The check whose evaluation has met a limit. */
-      readonly check?: string;
       /** A proof needed finite domains, and a variable or a choice is unbounded. */
       readonly isUnbounded?: true;
       readonly otherwise?: "no error" | "no error up to depth";

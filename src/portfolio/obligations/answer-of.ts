@@ -87,6 +87,8 @@ function whyUnchecked({ kind, name }: Obligation, evidence: Evidence<Checked["de
   const omitted =
     hasKeptGoing && evidence.omissions.find((one) => one.reason === "undecided" && one.checks?.includes(name));
   if (omitted) return omitted.detail;
+  const witness = kind === "possible" ? evidence.details.witnesses?.find((one) => one.name === name) : undefined;
+  if (hasKeptGoing === true && witness?.status === "not reached") return "it was not reached";
   // such a run ends at a limit, unless an error prevents it from going on
   const limits = evidence.findings.filter((finding) => finding.kind === "unknown");
   const isLimited = failures.length > 0 && limits.length + evidence.omissions.length > 0;

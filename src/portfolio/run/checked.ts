@@ -2,7 +2,7 @@ import { type Checked, type CommandName, type Details, headline } from "../../an
 import { noSpan } from "../../base/span.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import { searchEnd, whyLasso } from "../../analysis/explain/index.ts";
-import { isCounterexample, type Verdict } from "../../eval/verdict/verdict.ts";
+import { type Counterexample, failedCheck, type Verdict } from "../../eval/verdict/verdict.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { type Model, pose } from "../../frontend/model/index.ts";
 import { errorsOf, withFailures } from "../further-errors.ts";
@@ -74,7 +74,9 @@ export function checked(
 function withBound(evidence: Unconcluded, bound: number | undefined): Unconcluded {
   if (bound === undefined) return evidence;
   const { beyond, ...details } = evidence.details;
-  if (beyond === undefined || evidence.findings.some(isCounterexample)) return { ...evidence, bound, details };
+  const hidesIt = (error: Counterexample): boolean =>
+    details.hasKeptGoing !== true || (beyond !== undefined && failedCheck(error) === failedCheck(beyond));
+  if (beyond === undefined || errorsOf(evidence).some(hidesIt)) return { ...evidence, bound, details };
   const warning = runDiagnostic("W731", { bound, error: headline(beyond).replace(/\.$/, "") }, noSpan);
   return { ...evidence, bound, warnings: [...evidence.warnings, warning] };
 }

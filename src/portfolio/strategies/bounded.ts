@@ -62,7 +62,8 @@ async function search({ model, posed, problem, options, run, emit, goesOn }: Tas
         {
           ...checkOptions,
           ...(checkOptions.maxErrors > 1 ? { onFound } : {}),
-          goesOn: goesOn && ((found) => goesOn(withoutHistory(confirmed(found)))),
+          // without its trace invariants, a new search has no history, and finds lassos
+          goesOn: goesOn && !hasHistory ? (found) => goesOn(confirmed(found)) : undefined,
         },
         // the portfolio concludes from finished depths, and none is finished if Gen omits values
         posed.strict === null ? run.reporter : neverDone(run.reporter),
