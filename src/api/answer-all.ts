@@ -1,5 +1,7 @@
-import type { Checked, CommandName } from "../answer/index.ts";
+import { type Checked, type CommandName, headline } from "../answer/index.ts";
+import { failedCheck } from "../eval/verdict/verdict.ts";
 import type { Model } from "../frontend/model/index.ts";
+import { errorsOf } from "../portfolio/further-errors.ts";
 import { loadStrategy } from "../portfolio/strategies.ts";
 import type { Options } from "./options.ts";
 import { withBothTexts } from "./with-both-texts.ts";
@@ -16,5 +18,15 @@ export function answerAll(name: CommandName, model: Model, options: Options, com
   return import("./with-witnesses.ts").then(({ withWitnesses }) => withWitnesses(name, model, options, checks));
 }
 
-/** Each check gets one trace, and jobs stop at their first error. */
-const forKeepGoing = (options: Options): Options => ({ ...options, maxErrors: undefined, elsewhere: undefined });
+/** Each check gets one trace, and a note as soon as it fails. Jobs would stop at their first error. */
+function forKeepGoing(options: Options): Options {
+  const announced = new Set<string | null>();
+  const onDraft: Options["onDraft"] = (draft, left) => {
+    for (const error of errorsOf(draft)) {
+      if (!announced.has(failedCheck(error))) options.onNote?.(`Found: ${headline(error, { brief: true })}`);
+      announced.add(failedCheck(error));
+    }
+    options.onDraft?.(draft, left);
+  };
+  return { ...options, maxErrors: undefined, elsewhere: undefined, onDraft };
+}

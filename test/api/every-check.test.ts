@@ -312,3 +312,12 @@ test("a sweep names the constants of a premise that other constants make true", 
   const { warnings } = await sweep(model, [["N=1"], ["N=2"]], only("explore"), check);
   expect(warnings.map(({ message }) => message.replace(/ holds.*/, ""))).toEqual(["with N=1, P", "Q"]);
 });
+
+test("each error is announced once, while the run goes on", async () => {
+  const notes: string[] = [];
+  await prove(tower("Low High InRange"), { keepGoing: true, workers: 1, onNote: (note) => notes.push(note) });
+  expect(notes.filter((note) => note.startsWith("Found"))).toEqual([
+    "Found: Invariant Low is violated after 2 steps.",
+    "Found: Invariant High is violated after 6 steps.",
+  ]);
+});
