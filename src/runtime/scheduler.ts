@@ -100,6 +100,7 @@ export class Scheduler<Event> {
     try {
       while (!isOver()) {
         this.#beginRound();
+        this.#deliver(() => -Infinity); // one that arrived between two rounds has woken nobody
         while (!isOver() && this.#isWaiting(endsAt())) {
           await new Promise<void>((resolve) => {
             this.#wake = resolve;

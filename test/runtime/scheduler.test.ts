@@ -2,7 +2,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Listener, Running } from "../../src/runtime/executor.ts";
-import { Budget, checkpoint, spend, ticksPerSecond, workwatch } from "../../src/runtime/index.ts";
+import { Budget, checkpoint, linkedSignal, spend, ticksPerSecond, workwatch } from "../../src/runtime/index.ts";
 import { runInline } from "../../src/runtime/run-inline.ts";
 import { Scheduler } from "../../src/runtime/scheduler.ts";
 
@@ -102,3 +102,23 @@ test("inline tasks share the thread by weight, and a budget counts only the work
   expect(log).toEqual(["weight 3: 3.0 after 4", "weight 1: 3.0 after 6"]);
   expect(total()).toBeCloseTo(6, 1);
 });
+
+test.each([1, 2, 3, 4, 5, 6, 7, 8])(
+  "a remote event after round %i is delivered, though its task never works",
+  async (round) => {
+    let listener: Listener<string> | undefined;
+    let rounds = 0;
+    const betweenRounds = async () => (++rounds === round ? listener?.emit("error") : undefined);
+    const budget = new Budget({ signal: linkedSignal(never, never, betweenRounds) });
+    const scheduler = new Scheduler<string>({ workers: 2, budget });
+    const events: string[] = [];
+    const start = (own: Listener<string>): Running => {
+      listener = own;
+      setImmediate(() => rounds < round && own.emit("error")); // the schedule is already waiting
+      return { isInline: false, allow: () => {}, stop: async () => {} };
+    };
+    scheduler.add({ start, delay: 0, weight: () => 1, onEvent: (event) => events.push(event) });
+    await scheduler.run(() => (events.length > 0 ? 0 : Infinity));
+    expect(events).toEqual(["error"]);
+  },
+);
