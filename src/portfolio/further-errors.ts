@@ -41,10 +41,11 @@ export function withFurtherErrors<E extends Result>(evidence: E, errors: readonl
  *  only if no check is violated. The order of the checks breaks a tie, since that of their discovery depends on timing. */
 export function withFailures<E extends Result>(open: E, failures: readonly Result[], { checks }: Problem): E {
   const isFault = (result: Result): number => Number(verdictOf(result).kind === "evaluation-error");
-  const position = (result: Result): number => checks.findIndex(({ name }) => name === failedChecks([result])[0]);
+  const lastFirst = checks.map(({ name }) => name).reverse();
+  const priority = (result: Result): number => lastFirst.lastIndexOf(failedChecks([result])[0]);
   const failing = [...failures, open]
     .filter((result) => isCounterexample(verdictOf(result)))
-    .sort((a, b) => isFault(a) - isFault(b) || compareResults(a, b) || position(a) - position(b));
+    .sort((a, b) => isFault(a) - isFault(b) || compareResults(a, b) || priority(b) - priority(a));
   if (failing.length === 0) return { ...open, details: { ...open.details, hasKeptGoing: true } };
   const [{ findings, depth, engine, solver, details: leading }] = failing;
   const errors = failing.flatMap(errorsOf);

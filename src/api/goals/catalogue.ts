@@ -4,10 +4,10 @@ import { type Catalogue, diagnosticsOf } from "../../core/diagnostic/diagnostic.
 export const premiseCatalogue = {
   W612: {
     severity: "warning",
-    text: (p: { name: string; isSet: boolean; isInitial: boolean }) =>
-      p.isInitial
-        ? `${p.name} holds vacuously: without [], it is only about the initial states, where ${p.isSet ? "this set is empty" : "its premise is false"}`
-        : `${p.name} holds vacuously: ${p.isSet ? "this set is always empty" : "its premise is never true"}`,
+    text: (p: { name: string; isSet: boolean; isAboutAllStates: boolean }) =>
+      p.isAboutAllStates
+        ? `${p.name} holds vacuously: ${p.isSet ? "this set is always empty" : "its premise is never true"}`
+        : `${p.name} holds vacuously: without [], it is only about the initial states, where ${p.isSet ? "this set is empty" : "its premise is false"}`,
     hint: "is a guard or a constraint too strong, or a constant too small? To state that P never holds, write ~P",
   },
   W613: {

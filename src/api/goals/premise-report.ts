@@ -54,8 +54,8 @@ function diagnosticsOf(missed: readonly Premise[], table: GoalTable, depth: numb
       ? []
       : [premiseDiagnostic(code, { names: [...new Set(group.map(subjectOf))], steps: depth }, group[0].span)];
   const warnings = never.map((one) => {
-    const isInitial = one.negations.every(({ about }) => about === "initial state");
-    return premiseDiagnostic("W612", { name: subjectOf(one), isSet: one.isSet, isInitial }, one.span);
+    const isAboutAllStates = one.negations.some(({ about }) => about !== "initial state");
+    return premiseDiagnostic("W612", { name: subjectOf(one), isSet: one.isSet, isAboutAllStates }, one.span);
   });
   const distinct = new Map(warnings.map((warning) => [JSON.stringify(warning), warning]));
   return [...distinct.values(), ...grouped("W613", bounded), ...grouped("N614", undecided)];

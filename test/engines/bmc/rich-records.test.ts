@@ -48,11 +48,11 @@ ${lines}
   return checkBounded(problem, { ...options, maxRecords, budget: new Budget() }, silentReporter);
 }
 
-/** The verdict with the number of its steps, and the actions that were never taken. */
-function summary({ verdict, details }: WithVerdict): string {
+/** The verdict with the number of its steps. */
+function summary({ verdict }: WithVerdict): string {
   const steps = "trace" in verdict && verdict.trace !== null ? [verdict.trace.states.length - 1] : [];
   const code = verdict.kind === "evaluation-error" ? [verdict.diagnostic.code] : [];
-  return [verdict.kind, ...code, ...steps, ...(details.untaken ?? []).map(({ name }) => name)].join(" ");
+  return [verdict.kind, ...code, ...steps].join(" ");
 }
 
 const inv = "INVARIANT Inv";
@@ -60,6 +60,7 @@ const inv = "INVARIANT Inv";
 const withAction = (action: string): string =>
   `Extra == (${action}) /\\ UNCHANGED <<log, bag>>\nNext == Steps \\/ Extra`;
 const keepsMessages = "UNCHANGED msgs";
+const isNeverTaken = 'Assert(FALSE, "Extra is taken")';
 
 // Columns: the feature, further definitions, the configuration, and the expected summary.
 test.each([
@@ -80,12 +81,17 @@ test.each([
     "",
     "holds",
   ],
-  ["an untaken action", withAction(`\\E m \\in msgs : m.value = 5 /\\ ${keepsMessages}`), "", "holds Extra"],
+  [
+    "an untaken action",
+    withAction(`\\E m \\in msgs : m.value = 5 /\\ ${keepsMessages} /\\ ${isNeverTaken}`),
+    "",
+    "holds",
+  ],
   [
     "a negated choice",
-    withAction(`${keepsMessages} /\\ msgs # {} /\\ ~\\E m \\in msgs' : m.value > 0`),
+    withAction(`${keepsMessages} /\\ msgs # {} /\\ ~(\\E m \\in msgs' : m.value > 0) /\\ ${isNeverTaken}`),
     "",
-    "holds Extra",
+    "holds",
   ],
   ["ENABLED", 'Inv == (ENABLED \\E m \\in msgs : Learn(m)) <=> \\E m \\in msgs : m.type = "tell"', inv, "holds"],
   ["a deadlock", "Next == Steps /\\ \\A m \\in msgs' : m.value < 4", "", "deadlock 2"],
