@@ -1,11 +1,11 @@
 // Runs `check` on some models, and reports their premises: the warnings, the open ones, and the time that they add.
 import { readFileSync } from "node:fs";
-import { join } from "node:path";
+import { join, resolve } from "node:path";
 import { median } from "../median.ts";
 import { runProcess } from "../run-process.ts";
 
-const usage =
-  "usage: goals LIST [OPTION...]\nEach line of LIST has a spec, a tab and a configuration. The options go to check.";
+const usage = `usage: npm run bench -- goals DIR LIST [OPTION...]
+  LIST is a table like bench/goals/small.tsv. DIR holds its repositories as OWNER+NAME. The options go to check.`;
 
 interface Report {
   readonly verdict: string;
@@ -14,15 +14,16 @@ interface Report {
   readonly stats: { readonly wallSeconds?: number; readonly goalSeconds?: number };
 }
 
-export async function main([list, ...options]: readonly string[], root: string): Promise<number> {
+export async function main([checkouts, list, ...options]: readonly string[], root: string): Promise<number> {
   if (list === undefined || list.startsWith("-")) {
     console.log(usage);
-    return list === "--help" ? 0 : 1;
+    return checkouts === "--help" ? 0 : 1;
   }
   const costs: number[] = [];
   const total = { premises: 0, open: 0 };
-  for (const row of readFileSync(list, "utf8").trim().split(/\r?\n/)) {
-    const [spec, config] = row.split("\t");
+  for (const row of readFileSync(list, "utf8").trim().split(/\r?\n/).slice(1)) {
+    const [repository, , ...paths] = row.split("\t");
+    const [spec, config] = paths.map((path) => resolve(checkouts, repository.replace("/", "+"), path));
     const talus = [process.execPath, join(root, "bin/talus.js")];
     const { stdout } = await runProcess([...talus, "check", spec, "--config", config, "--json", ...options]);
     const { verdict, goals = [], warnings, stats }: Report = JSON.parse(stdout);
