@@ -4,20 +4,23 @@ import { basename, join } from "node:path";
 /** A row of `models.tsv`, in which "-" stands for none and ";" separates items. */
 export interface DeepModel {
   readonly name: string;
-  /** "development"; "held-out" and "held-out-extra": never used for tuning; "unreachable": the property holds;
-   *  "data": our own models, whose bugs need exact data. */
+  /** "development"; "held-out" and "held-out-extra": chosen before any guided run; "hard-tuning" and
+   *  "hard-blind": the halves, by protocol, of 20 bugs that take guided search longer; "unreachable": the property
+   *  holds; "data": our own models, whose bugs need exact data. */
   readonly set: string;
   /** Below the checkouts, each of which is named `<repository>-<first 7 digits of the revision>`. */
   readonly folder: string;
   /** True: `folder` is below the root of this project instead. */
   readonly isOwn: boolean;
   readonly module: string;
+  /** The name of the configuration in the prepared copy, and its path below `folder`. */
   readonly config: string;
+  readonly configPath: string;
   /** The text of the configuration, for a model that has no file. */
   readonly configText: string | null;
   /** `Name=value`, replacing the configuration's. */
   readonly constants: readonly string[];
-  /** A violation of any of these counts. */
+  /** A violation of any of these counts. One that the configuration does not name is added as an invariant. */
   readonly properties: readonly string[];
   readonly publishedDepth: number | null;
   /** `File.tla:first-last`: the lines of a conjunct that becomes TRUE. */
@@ -36,7 +39,8 @@ export function readModels(file: string): readonly DeepModel[] {
       isOwn: repository === "-",
       folder: repository === "-" ? folder : join(`${basename(repository)}-${revision.slice(0, 7)}`, folder),
       module,
-      config: config.endsWith(".cfg") ? config : module.replace(/tla$/, "cfg"),
+      config: config.endsWith(".cfg") ? basename(config) : module.replace(/tla$/, "cfg"),
+      configPath: config,
       configText: config.endsWith(".cfg") ? null : config,
       constants: list(constants),
       properties: list(property),
@@ -65,7 +69,9 @@ export function prepareModel(model: DeepModel, checkouts: string, directory: str
       const old = new RegExp(`^\\s*${constant.split("=")[0]}\\s*=.*`, "m");
       return old.test(text) ? text.replace(old, constant) : `${text}\nCONSTANT ${constant}\n`;
     },
-    model.configText ?? readFileSync(join(source, model.config), "utf8"),
+    model.configText ?? readFileSync(join(source, model.configPath), "utf8"),
   );
-  writeFileSync(join(directory, model.config), config);
+  const names = new Set(config.replace(/\\\*.*/g, "").split(/\W+/));
+  const added = model.properties.filter((name) => !names.has(name)).map((name) => `\nINVARIANT ${name}\n`);
+  writeFileSync(join(directory, model.config), config + added.join(""));
 }
