@@ -546,6 +546,15 @@ export const tuning = {
     /** Full-length walks from an initial state seed the archive, and later bring in new weights and initial states. */
     firstFresh: 5,
     freshEvery: 32,
+    /**
+     * Up to `max` projections are drawn from the components that the properties read: `size` of them, or all if they are
+     * at most `maxSize`. If `attempts` draws give fewer than `min`, other components join in.
+     */
+    projections: { max: 32, min: 16, size: 3, maxSize: 6, attempts: 400 },
+    /** Shrinking takes at most this share of the work; `maxSteps` completes it on a path of the default length. */
+    shrink: { share: 0.5, maxSteps: 5000 },
+    /** One restart in `every` splices, and then takes `span` random steps. One splice in `ownEvery` uses its own path. */
+    splice: { every: 2, ownEvery: 3, span: 4 },
     /** Groups, and cells of each, that compete for a restart. */
     tournament: 16,
     /** Added to the depth in a cell's score, so that the first few steps do not dominate it. */
@@ -554,8 +563,10 @@ export const tuning = {
     maxGroup: 2000,
     /** Keeps the archive of a Raft-sized spec within a few hundred megabytes. */
     maxCells: 200_000,
-    /** Fields count as variables up to this many in all: the cost of pairs is quadratic. */
+    /** Fields count as variables up to this many in all: each is hashed at each change of its variable. */
     components: 32,
+    /** More keys are rather data than nodes, and a projection costs a step for each node. */
+    maxNodes: 64,
     /** Deeper parts of a value are ignored, since shared structure can be exponentially large. */
     maxValueDepth: 6,
     /** A larger collection counts by its size alone: its features would cost far more than the step. */

@@ -15,6 +15,8 @@ import { mix } from "./mix.ts";
  *  - the elements of the constant sets of model values.
  *  A wrong guess changes only which states are preferred. */
 export class Abstraction {
+  /** The most common domain of the variables that are indexed by nodes; empty if there is none. */
+  readonly nodes: readonly Value[];
   readonly #namedNodes: ReadonlySet<Value>;
   readonly #numberedNodes: readonly Value[];
   /** The hashes of strings and model values. A lookup is cheaper than hashing a string again. */
@@ -26,8 +28,10 @@ export class Abstraction {
     const strings = stringDomains(problem);
     this.#namedNodes = new Set([...models, ...domains.flat().filter((key) => strings.has(key))]);
     const numeric = this.#namedNodes.size > 0 ? [] : domains.filter((keys) => typeof keys[0] === "number");
-    const uses = (keys: readonly Value[]): number => numeric.filter((other) => sameKeys(keys, other)).length;
-    this.#numberedNodes = numeric.toSorted((a, b) => uses(b) - uses(a)).at(0) ?? [];
+    this.#numberedNodes = mostCommon(numeric);
+    const named = domains.filter((keys) => keys.every((key) => this.#namedNodes.has(key)));
+    const nodes = named.length > 0 ? mostCommon(named) : this.#numberedNodes;
+    this.nodes = nodes.length <= tuning.guided.maxNodes ? nodes : none;
     if (this.#namedNodes.size > 0 || this.#numberedNodes.length > 0) return;
     // model values that belong to the same constant sets get the same hash
     for (const { id, body } of problem.program.definitions)
@@ -38,6 +42,11 @@ export class Abstraction {
   /** Whether the value is a true record, as opposed to a function on nodes that are strings. */
   isRecord(value: Value): value is Extract<Value, { kind: "record" }> {
     return typeof value === "object" && value.kind === "record" && !this.#namedNodes.has(value.fields[0]);
+  }
+
+  /** Whether the domain of an initial value is `nodes`. */
+  isLocal(value: Value): boolean {
+    return this.nodes.length > 0 && sameKeys(keysOf(value), this.nodes);
   }
 
   /** Counts the outer levels of an initial value that are indexed by numbered nodes. Elsewhere a node's number cannot be
@@ -107,6 +116,11 @@ const keysOf = (value: Value): readonly Value[] =>
 
 const sameKeys = (a: readonly Value[], b: readonly Value[]): boolean =>
   a.length === b.length && a.every((key, i) => key === b[i]);
+
+function mostCommon(domains: readonly (readonly Value[])[]): readonly Value[] {
+  const uses = (keys: readonly Value[]): number => domains.filter((other) => sameKeys(keys, other)).length;
+  return domains.toSorted((a, b) => uses(b) - uses(a)).at(0) ?? none;
+}
 
 /** Returns the strings in each constant set S for which Init has `[n \in S |-> e]` or `[S -> T]`. As values, such
  *  functions cannot be told from records, so their domains are read from the syntax. */

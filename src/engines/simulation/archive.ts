@@ -1,25 +1,32 @@
 // The archive of guided search (novelty search).
-// - A feature is a projection of states, such as a pair of variables. Features come in families.
+// - A feature is a projection of states, such as a variable. Features come in families.
 // - A cell stands for the states in which one feature has one value. It keeps the shallowest of them as its entry.
 // - A group holds the cells of one feature.
 import { spend, ticks, tuning } from "../../runtime/index.ts";
 
 /** The states in which a feature has the value `key`. `depth` is that of `entry`. */
-interface Cell<Entry> {
+export interface Cell<Entry> {
+  readonly family: number;
+  readonly feature: number;
   readonly key: number;
   visits: number;
   depth: number;
   entry: Entry;
+  /** Whether the entry's needless steps have been dropped. Only a shallower one replaces it then. */
+  isShrunk: boolean;
 }
 
-/** The cells of one feature, such as a pair of variables. */
+/** The cells of one feature, such as a variable. */
 interface Group<Entry> {
   readonly byKey: Map<number, Cell<Entry>>;
   readonly cells: Cell<Entry>[];
 }
 
-/** The states from which walks restart. Each family of features gets the same share of the restarts. Invariant: there
- *  are at most `maxCells` cells; beyond that, the largest groups are halved. */
+/** The family whose features follow the properties. */
+export const mainFamily = 0;
+
+/** The states from which walks restart. The main family gets half of the restarts, and the others share the rest
+ *  equally. Invariant: there are at most `maxCells` cells; beyond that, the largest groups are halved. */
 export class Archive<Entry extends { readonly depth: number }> {
   /** The number of cells that were ever added. */
   discovered = 0;
@@ -56,11 +63,12 @@ export class Archive<Entry extends { readonly depth: number }> {
     const known = byKey.get(key);
     if (known !== undefined) {
       known.visits++;
-      if (entry.depth > known.depth) return;
+      if (entry.depth > known.depth || (known.isShrunk && entry.depth === known.depth)) return;
+      known.isShrunk = false;
       known.depth = entry.depth;
       known.entry = entry;
     } else if (cells.length < this.#maxGroup) {
-      const cell: Cell<Entry> = { key, visits: 1, depth: entry.depth, entry };
+      const cell: Cell<Entry> = { family, feature, key, visits: 1, depth: entry.depth, entry, isShrunk: false };
       byKey.set(key, cell);
       if (cells.push(cell) <= tuning.guided.firstCells) this.breakthroughs++;
       if (cells.length <= tuning.guided.growth.smallGroup) this.coarseCells++;
@@ -69,16 +77,18 @@ export class Archive<Entry extends { readonly depth: number }> {
     }
   }
 
-  /** Draws an entry of fewer than `maxDepth` steps that `isOpen` accepts; null if the draw meets none. `below` returns
+  /** Draws a cell whose entry has fewer than `maxDepth` steps and is open; null if the draw meets none. `below` returns
    *  a random integer below its argument.
    *
    *  A tournament prefers rarely visited cells, small groups and shallow states. Without the last two, a growing log
-   *  would be novel forever. */
-  draw(below: (limit: number) => number, maxDepth: number, isOpen?: (entry: Entry) => boolean): Entry | null {
+   *  would be novel forever. The main family ignores the depth, so that it pursues long scenarios. */
+  draw(below: (limit: number) => number, maxDepth: number, isOpen?: (entry: Entry) => boolean): Cell<Entry> | null {
     const { tournament, depthOffset } = tuning.guided;
-    const families = this.#families.filter((groups) => groups.length > 0);
-    if (families.length === 0) return null;
-    const groups = families[below(families.length)];
+    const main = this.#families.at(mainFamily) ?? [];
+    const others = this.#families.filter((groups) => groups !== main && groups.length > 0);
+    const isMain = others.length === 0 || (main.length > 0 && below(2) === 0);
+    const groups = isMain ? main : others[below(others.length)];
+    if (groups.length === 0) return null;
     let best: Cell<Entry> | null = null;
     let minScore = Infinity;
     for (let round = 0; round < tournament; round++) {
@@ -87,7 +97,7 @@ export class Archive<Entry extends { readonly depth: number }> {
       spend(count * ticks.element);
       for (let i = 0; i < count; i++) {
         const cell = cells[count === cells.length ? i : below(cells.length)];
-        const score = cell.visits * cells.length * (cell.depth + depthOffset) ** 2;
+        const score = cell.visits * cells.length * (isMain ? 1 : (cell.depth + depthOffset) ** 2);
         if (score >= minScore || cell.depth >= maxDepth || isOpen?.(cell.entry) === false) continue;
         best = cell;
         minScore = score;
@@ -95,13 +105,22 @@ export class Archive<Entry extends { readonly depth: number }> {
     }
     if (best === null) return null;
     best.visits++;
-    return best.entry;
+    return best;
   }
 
   /** Drops the cells of a family, when its features change their meaning. */
   forget(family: number): void {
     for (const { cells } of this.#families[family]?.splice(0) ?? []) this.size -= cells.length;
     this.#byFeature[family]?.splice(0);
+  }
+
+  /** Drops the cells of a feature that is no longer used. */
+  forgetFeature(family: number, feature: number): void {
+    const group = this.#byFeature[family]?.[feature];
+    if (group === undefined) return;
+    this.size -= group.cells.length;
+    this.#families[family].splice(this.#families[family].indexOf(group), 1);
+    this.#byFeature[family][feature] = undefined;
   }
 
   #addGroup(family: number, feature: number): Group<Entry> {

@@ -1,38 +1,35 @@
 // The features by which guided search recognizes a novel state. Each step visits cells of the archive (see archive.ts),
 // in five families of features:
+// - projection: the abstract hash of a few components, mostly those that a property reads (see projections.ts);
 // - component: the abstract hash of a variable or field that the step has changed;
-// - pair: that hash together with the hash of each other component;
 // - leaf: each new scalar and each new size, by its position in its variable;
 // - signature: which tests inside a property were true (see step-checker.ts);
 // - context: each changed component under each property's latest signature, so that progress after a rare signature is
 //   novel again (as in best-first width search).
-import type { Problem } from "../../core/ir/ir.ts";
+import type { Check, Problem } from "../../core/ir/ir.ts";
 import type { Value } from "../../core/value/index.ts";
 import { spend, ticks, tuning } from "../../runtime/index.ts";
 import type { State } from "../../search/expander.ts";
 import { Abstraction, partsOf } from "./abstraction.ts";
-import type { Archive } from "./archive.ts";
+import { type Archive, type Cell, mainFamily } from "./archive.ts";
+import { Components } from "./components.ts";
 import { mix } from "./mix.ts";
 import type { Path } from "./path.ts";
+import { Projections } from "./projections.ts";
 import type { StepChecker } from "./step-checker.ts";
 
 /** A path in the archive, with the action weights of the walk that found it. */
 export interface Entry {
   readonly path: Path;
   readonly depth: number;
+  /** The entry of the path's prefix. */
+  readonly before: Entry | null;
   readonly weights: Uint16Array;
   /** For each property, the number of its latest signature. */
   readonly contexts: readonly (number | undefined)[];
 }
 
-const families = { component: 0, pair: 1, leaf: 2, signature: 3, context: 4 } as const;
-
-/** A variable, or one field of the records in it. */
-interface Component {
-  readonly variable: number;
-  readonly field: string | null;
-  readonly numberedLevels: number;
-}
+const families = { projection: mainFamily, component: 1, leaf: 2, signature: 3, context: 4 } as const;
 
 /** A position inside a variable with all indices left out, such as `log[_][_].term`. */
 interface Position {
@@ -40,72 +37,90 @@ interface Position {
   readonly children: Map<string | number, Position>;
 }
 
-/** Maps each step to cells of the archive. A component with too many values is no longer combined with others. Once
+/** Maps each step to cells of the archive. A component with too many values is no longer combined with signatures. Once
  *  half of all components have so many, those are hashed by their shape instead, which is much coarser. */
 export class Features {
   readonly #archive: Archive<Entry>;
   readonly #abstraction: Abstraction;
-  readonly #components: readonly Component[];
+  readonly #components: Components;
+  readonly #projections: Projections;
   readonly #root: Position = { id: 0, children: new Map() };
   #positions = 1;
   /** Numbers the signatures, by a hash of property and signature. */
   readonly #contexts = new Map<number, number>();
-  /** The hash of each component in `#state`. */
-  readonly #hashes: number[] = [];
-  #state: State = [];
   /** The components that have had too many values, and those among them that are now hashed by their shape. */
   readonly #overflowed = new Set<number>();
   #coarse: readonly number[] = [];
 
-  constructor(problem: Problem, initial: State, archive: Archive<Entry>) {
+  /** `below` returns a random integer below its argument. There are no projections until `focus` is called. */
+  constructor(problem: Problem, initial: State, archive: Archive<Entry>, below: (limit: number) => number) {
     this.#archive = archive;
     this.#abstraction = new Abstraction(problem, initial);
-    this.#components = componentsOf(initial, this.#abstraction);
+    this.#components = new Components(initial, this.#abstraction);
+    this.#projections = new Projections(problem, this.#components.all, below);
+  }
+
+  /** The nodes that index the local components. */
+  get nodes(): readonly Value[] {
+    return this.#abstraction.nodes;
+  }
+
+  /** Keeps the projections to the properties that are still open. */
+  focus(isOpen: (check: Check) => boolean): void {
+    for (const { id } of this.#projections.focus(isOpen)) this.#archive.forgetFeature(families.projection, id);
+  }
+
+  /** Returns a test of whether a state is in the cell of a projection; null for any other cell. */
+  membershipOf({ family, feature, key }: Cell<Entry>): ((state: State) => boolean) | null {
+    const projection = this.#projections.current.find(({ id }) => family === families.projection && id === feature);
+    if (projection === undefined) return null;
+    return (state) => {
+      this.#components.moveTo(state);
+      return this.#components.project(projection.components) === key;
+    };
   }
 
   /** Visits the cells of the path's last step, and returns its entry. `before` is the entry of its prefix. */
   record(path: Path, weights: Uint16Array, before: Entry | null, signatures: StepChecker["signatures"]): Entry {
-    const entry: Entry = { path, depth: path.depth, weights, contexts: this.#contextsAfter(before, signatures) };
+    const contexts = this.#contextsAfter(before, signatures);
+    const entry: Entry = { path, depth: path.depth, before, weights, contexts };
     const archive = this.#archive;
-    const hashes = this.#hashes;
+    const components = this.#components;
     const { state, prefix } = path;
     const hasNewOverflow = this.#overflowed.size > this.#coarse.length;
-    if (hasNewOverflow && 2 * this.#overflowed.size >= hashes.length) this.#coarsen();
-    if (prefix !== null && prefix.state !== this.#state) this.#moveTo(prefix.state);
-    const changed = this.#moveTo(state);
+    if (hasNewOverflow && 2 * this.#overflowed.size >= components.all.length) this.#coarsen();
+    if (prefix !== null) components.moveTo(prefix.state);
+    const changed = components.moveTo(state);
     for (const [property, hash] of signatures) archive.visit(families.signature, property, hash, entry);
-    for (const component of changed) {
-      archive.visit(families.component, component, hashes[component], entry);
-      if (archive.isInformative(families.component, component)) this.#combine(component, entry);
-      else this.#overflowed.add(component);
-    }
-    if (this.#coarse.length > 0) this.#visitNewContexts(entry, before, changed);
+    for (const component of changed) this.#visitComponent(component, entry);
+    spend(this.#projections.current.length);
+    for (const { id, components: some } of this.#projections.current)
+      if (some.some((component) => changed.includes(component)))
+        archive.visit(families.projection, id, components.project(some), entry);
+    if (this.#coarse.length > 0) this.#visitNewContexts(entry, changed);
     for (let v = 0; prefix !== null && v < state.length; v++)
       if (state[v] !== prefix.state[v])
         this.#visitLeaves(this.#child(this.#root, v), state[v], prefix.state[v], entry, 0);
     return entry;
   }
 
-  /** Visits the cells that combine a changed component with a signature or another component. */
-  #combine(component: number, entry: Entry): void {
+  /** Visits the cell of a changed component, and those that combine it with a signature. */
+  #visitComponent(component: number, entry: Entry): void {
     const archive = this.#archive;
-    const hashes = this.#hashes;
+    const hash = this.#components.project([component]);
+    archive.visit(families.component, component, hash, entry);
+    if (!archive.isInformative(families.component, component)) return void this.#overflowed.add(component);
     for (const context of entry.contexts)
-      if (context !== undefined) archive.visit(families.context, context, mix(component, hashes[component]), entry);
-    for (let other = 0; other < hashes.length; other++) {
-      if (other === component || !archive.isInformative(families.component, other)) continue;
-      const [low, high] = [Math.min(component, other), Math.max(component, other)];
-      archive.visit(families.pair, low * hashes.length + high, mix(hashes[low], hashes[high]), entry);
-    }
+      if (context !== undefined) archive.visit(families.context, context, mix(component, hash), entry);
   }
 
   /** Combines each signature that the step has changed with the coarse components that it has left unchanged. */
-  #visitNewContexts(entry: Entry, before: Entry | null, changed: readonly number[]): void {
+  #visitNewContexts(entry: Entry, changed: readonly number[]): void {
     const unchanged = this.#coarse.filter((component) => !changed.includes(component));
     for (const [property, context] of entry.contexts.entries()) {
-      if (context === undefined || context === before?.contexts[property]) continue;
+      if (context === undefined || context === entry.before?.contexts[property]) continue;
       for (const component of unchanged)
-        this.#archive.visit(families.context, context, mix(component, this.#hashes[component]), entry);
+        this.#archive.visit(families.context, context, mix(component, this.#components.project([component])), entry);
     }
   }
 
@@ -113,8 +128,8 @@ export class Features {
    *  obsolete. */
   #coarsen(): void {
     this.#coarse = [...this.#overflowed];
-    this.#state = [];
-    for (const family of [families.component, families.pair, families.context]) this.#archive.forget(family);
+    this.#components.coarsen(this.#coarse);
+    for (const family of [families.projection, families.component, families.context]) this.#archive.forget(family);
   }
 
   /** Returns the contexts of `before`, updated for the properties that the step has evaluated. */
@@ -127,21 +142,6 @@ export class Features {
       contexts[property] = known.get(key);
     }
     return contexts;
-  }
-
-  /** Updates the hashes for `state`, and returns the components whose hash has changed. */
-  #moveTo(state: State): readonly number[] {
-    const changed: number[] = [];
-    this.#components.forEach(({ variable, field, numberedLevels }, i) => {
-      if (state[variable] === this.#state[variable]) return;
-      const hash = this.#coarse.includes(i)
-        ? this.#abstraction.shape(state[variable])
-        : this.#abstraction.hash(state[variable], numberedLevels, field);
-      if (hash !== (this.#hashes[i] ?? hash)) changed.push(i);
-      this.#hashes[i] = hash;
-    });
-    this.#state = state;
-    return changed;
   }
 
   /** Visits the parts of `value` that `old` does not share. */
@@ -182,18 +182,4 @@ export class Features {
 function membersOf(value: Value | undefined): readonly Value[] | null {
   if (typeof value !== "object") return null;
   return value.kind === "set" ? value.elements : value.kind === "function" ? value.keys : null;
-}
-
-/**
- * Returns a component for each variable. A spec with few variables keeps its state in records, so their fields become
- * components too.
- */
-function componentsOf(initial: State, abstraction: Abstraction): readonly Component[] {
-  const fieldsOf = (value: Value | undefined): readonly string[] =>
-    value === undefined ? [] : abstraction.isRecord(value) ? value.fields : fieldsOf(partsOf(value).at(0));
-  const variables = initial.map(
-    (value, variable): Component => ({ variable, field: null, numberedLevels: abstraction.numberedLevels(value) }),
-  );
-  const fields = variables.flatMap((whole) => fieldsOf(initial[whole.variable]).map((field) => ({ ...whole, field })));
-  return [...variables, ...fields.slice(0, Math.max(0, tuning.guided.components - variables.length))];
 }

@@ -1,12 +1,16 @@
 // Guided search: random walks that restart from rare states instead of from Init.
-import { spend, tuning } from "../../runtime/index.ts";
+import type { Check } from "../../core/ir/ir.ts";
+import { spend, tuning, workwatch } from "../../runtime/index.ts";
 import { Archive } from "./archive.ts";
 import { type Entry, Features } from "./features.ts";
-import type { Path, Violation } from "./path.ts";
+import { type Path, prefixesOf, type Violation } from "./path.ts";
+import { randomRenaming, renameNodes } from "./rename-nodes.ts";
+import { shrinkPath } from "./shrink-path.ts";
 import type { Stepped, Stepper } from "./stepper.ts";
 
 /** Takes short walks from rare states of its archive. Each walk has random action weights (swarm testing), most of them
- *  inherited from the walk that found its first state. See docs/internals/explicit-search.md. */
+ *  inherited from the walk that found its first state. Some first replay the steps of another path (splicing). See
+ *  docs/internals/explicit-search.md. */
 export class GuidedWalker {
   readonly archive = new Archive<Entry>(tuning.guided.maxCells);
   /** The greatest depth so far. */
@@ -20,13 +24,16 @@ export class GuidedWalker {
   /** The cells discovered after geometrically increasing numbers of walks. */
   readonly #history = [{ walks: 0, cells: 0, coarse: 0 }];
   #walks = 0;
+  /** The work seconds since the start, and those of them that went into shrinking. */
+  readonly #worked = workwatch();
+  #shrinkSeconds = 0;
   /** The paths that end in a reported error. */
   readonly #closed = new WeakSet<Path>();
 
   /** `start` is any initial state. `poll` is called at each step, and may throw. */
   constructor(stepper: Stepper, start: Path, poll: () => void) {
     this.#stepper = stepper;
-    this.#features = new Features(stepper.tools.problem, start.state, this.archive);
+    this.#features = new Features(stepper.tools.problem, start.state, this.archive, this.#below);
     this.#poll = poll;
     this.#untried = new Uint16Array(stepper.actions.length);
     this.#start = start;
@@ -46,14 +53,17 @@ export class GuidedWalker {
   /** Takes one walk that ends at most `length` steps from an initial state, and returns its error, if any. A fresh walk
    *  starts in an initial state. Any other starts from the archive and is short, but each breakthrough extends it. */
   walk(length: number): Violation | null {
-    const { freshEvery, firstFresh, span, growth } = tuning.guided;
+    const { freshEvery, firstFresh, span, growth, splice } = tuning.guided;
     if (this.#walks > this.#history[this.#history.length - 1].walks * growth.resolution)
       this.#history.push({ walks: this.#walks, cells: this.archive.discovered, coarse: this.archive.coarseCells });
     const isFresh = ++this.#walks <= firstFresh || this.#walks % freshEvery === 0;
-    const origin = isFresh ? null : this.archive.draw(this.#below, length, this.#isOpen);
+    if (isFresh) this.#features.focus(this.#isWatched);
+    const origin = isFresh ? null : this.#draw(length);
+    if (origin !== null && "claim" in origin) return origin;
     const weights = this.#weights(origin);
-    let current = origin ?? this.#initial(weights);
-    for (let stepsLeft = origin === null ? length : span; !("claim" in current); stepsLeft--) {
+    const splices = origin !== null && this.#below(splice.every) === 0;
+    let current = splices ? this.#splice(origin, weights, length) : (origin ?? this.#initial(weights));
+    for (let stepsLeft = origin === null ? length : splices ? splice.span : span; !("claim" in current); stepsLeft--) {
       if (stepsLeft <= 0 || current.depth >= length) return null;
       this.#poll();
       const stepped = this.#step(current.path, weights);
@@ -76,7 +86,49 @@ export class GuidedWalker {
     return true;
   };
 
+  readonly #isWatched = (check: Check): boolean => this.#stepper.checker.watch?.isOpen(check) ?? true;
+
   readonly #below = (limit: number): number => this.#stepper.sampler.below(limit);
+
+  /** Draws an entry of fewer than `length` steps. That of a projection is shrunk first: a needless step may have used
+   *  up a bound of the model, such as its last election. Shrinking may meet an error. */
+  #draw(length: number): Entry | Violation | null {
+    const cell = this.archive.draw(this.#below, length, this.#isOpen);
+    if (cell === null) return null;
+    const mayShrink = !cell.isShrunk && this.#shrinkSeconds <= tuning.guided.shrink.share * this.#worked();
+    const isInCell = mayShrink ? this.#features.membershipOf(cell) : null;
+    if (isInCell === null) return cell.entry;
+    let { entry } = cell;
+    const seconds = workwatch();
+    cell.isShrunk = true;
+    const steps = shrinkPath(this.#stepper, entry.path, isInCell, this.#poll);
+    this.#shrinkSeconds += seconds();
+    if ("claim" in steps) return steps;
+    const { weights } = entry;
+    while (entry.before !== null && steps.length > 0 && entry.depth >= steps[0].path.depth) entry = entry.before;
+    for (const { path, signatures } of steps) entry = this.#features.record(path, weights, entry, signatures);
+    if (entry.depth < cell.depth) [cell.entry, cell.depth] = [entry, entry.depth];
+    cell.isShrunk = true;
+    return cell.entry;
+  }
+
+  /** Extends the entry by the steps of an archived path, or of a suffix of it, with the nodes permuted. Disabled steps
+   *  are skipped. So a scenario that was hard to find, such as an election, is repeated by other nodes. */
+  #splice(origin: Entry, weights: Uint16Array, length: number): Entry | Violation {
+    const donor = this.#below(tuning.guided.splice.ownEvery) === 0 ? origin : (this.#draw(length) ?? origin);
+    if ("claim" in donor) return donor;
+    const names = randomRenaming(this.#features.nodes, this.#below);
+    const skipped = donor.depth === 0 || this.#below(2) === 0 ? 0 : this.#below(donor.depth);
+    let entry = origin;
+    for (const step of prefixesOf(donor.path).slice(1 + skipped)) {
+      if (entry.depth >= length) break;
+      this.#poll();
+      const stepped = this.#stepper.imitate(entry.path, renameNodes(step, names));
+      if (stepped?.kind === "violation") return stepped;
+      if (stepped !== null) entry = this.#record(stepped, weights, entry);
+    }
+    return entry;
+  }
 
   /** Draws the action weights of a walk. Most are inherited from its origin, if it has one. */
   #weights(origin: Entry | null): Uint16Array {
@@ -90,7 +142,7 @@ export class GuidedWalker {
   /** Samples an initial state. If sampling finds none, the last one is used again. */
   #initial(weights: Uint16Array): Entry | Violation {
     const start = this.#stepper.random(null, 0);
-    if (start === null) return { path: this.#start, depth: 0, weights, contexts: [] };
+    if (start === null) return { path: this.#start, depth: 0, before: null, weights, contexts: [] };
     if (start.kind === "violation") return start;
     this.#start = start;
     return this.#record(start, weights, null);

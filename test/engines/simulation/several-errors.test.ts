@@ -99,7 +99,7 @@ test("the archive draws only open entries", () => {
   const archive = new Archive<{ depth: number }>(10);
   for (const depth of [1, 2]) archive.visit(0, 0, depth, { depth });
   const isOpen = ({ depth }: { depth: number }): boolean => depth > 1;
-  expect(archive.draw(() => 0, 9, isOpen)).toEqual({ depth: 2 });
+  expect(archive.draw(() => 0, 9, isOpen)?.entry).toEqual({ depth: 2 });
 });
 
 test("a cause belongs to the first search that reports it, which may still shorten its trace", () => {
