@@ -14,7 +14,7 @@ const usage = `usage: node bench/run.js deep --checkouts DIR [--only REGEX] [--s
   tlc      the same with TLC's -simulate, on one seed
   check    check without options, for 60 s on the clock
   chained  the same with --engine chained; for its models, add --only 'data|raft-no-fsync|autobahn-da23'
-  claims   explain one counterexample of each model of all sets, and check each "needed by step n" by evaluation
+  claims   explain one counterexample of each model outside the hard sets, and check each "needed by step n" by evaluation
   memory   ten minutes of guided search on the first model, without its invariants`;
 
 const searches = ["guided", "uniform", "tlc", "check", "chained"];
@@ -40,7 +40,8 @@ export async function main(args: readonly string[], root: string): Promise<numbe
   const text = { type: "string" } as const;
   const options = { checkouts: text, only: text, seeds: text, seconds: text, tlc: text };
   const { values, positionals: parts } = parseArgs({ args: [...args], options, allowPositionals: true });
-  const only = new RegExp(values.only ?? (parts.join() === "claims" ? "" : "development|held-out"));
+  const sets = parts.join() === "claims" ? "development|held-out|unreachable|data" : "development|held-out";
+  const only = new RegExp(values.only ?? sets);
   const models = readModels(join(root, "bench/deep/models.tsv")).filter((m) => only.test(m.name) || only.test(m.set));
   const isKnown = (part: string): boolean =>
     part === "tlc" ? values.tlc !== undefined : part === "memory" || part === "claims" || searches.includes(part);

@@ -4,9 +4,9 @@ import { basename, join } from "node:path";
 /** A row of `models.tsv`, in which "-" stands for none and ";" separates items. */
 export interface DeepModel {
   readonly name: string;
-  /** "development"; "held-out" and "held-out-extra": chosen before any guided run; "hard-tuning" and
-   *  "hard-blind": the halves, by protocol, of 20 bugs that take guided search longer; "unreachable": the property
-   *  holds; "data": our own models, whose bugs need exact data. */
+  /** "development" and "development-extra"; "held-out" and "held-out-extra": never used for tuning; "hard-tuning" and
+   *  "hard-blind": the halves, by protocol, of 20 harder bugs, of which the second is held out; "unreachable": the
+   *  property holds; "data": our own models, whose bugs need exact data. */
   readonly set: string;
   /** Below the checkouts, each of which is named `<repository>-<first 7 digits of the revision>`. */
   readonly folder: string;
