@@ -55,18 +55,22 @@ export function runCheckPortfolio(given: CheckPortfolio): Promise<readonly Attem
     },
   });
   const [shorten, report] = [traceShortener(portfolio, given), progressReporter(portfolio, given)];
-  for (const request of requests) portfolio.add(request, seatOf(request.name, goal), firstAttempt(request.name, given));
+  for (const request of requests) portfolio.add(request, seatOf(request, goal), firstAttempt(request.name, given));
   dropFailed(portfolio, given);
   if (portfolio.attempts.some((a) => isBounded(a) || a.failures.length > 0)) given.onResult(portfolio.attempts);
   return portfolio.run();
 }
 
 /** The diagrams decide many temporal properties and the provers few; the bounded search decides most queries up to a
- *  given length. */
-function seatOf(name: EngineName, { obligations = [], asksFor }: Goal): Seat {
-  const { weights, temporalWeights, lengthWeights, warmUp } = tuning.check;
-  const isTemporal = obligations.some(({ kind }) => kind === "temporal");
-  const all = { ...weights, ...(isTemporal && temporalWeights), ...(asksFor !== "all" && lengthWeights) };
+ *  given length. The walks must look for the errors of all checks at once in a run that keeps going. */
+function seatOf({ name, options }: Request<EngineName>, { obligations = [], asksFor }: Goal): Seat {
+  const { weights, temporalWeights, lengthWeights, keepGoingWeights, warmUp } = tuning.check;
+  const all = {
+    ...weights,
+    ...(obligations.some(({ kind }) => kind === "temporal") && temporalWeights),
+    ...(asksFor !== "all" && lengthWeights),
+    ...(asksFor === "all" && options.keepGoing === true && keepGoingWeights),
+  };
   return { weight: all[name], hasWorker: true, warmUp };
 }
 
@@ -111,7 +115,7 @@ function dropFailed(portfolio: Portfolio<EngineName>, { requests, goal }: CheckP
     if (news.length === 0 || failure !== null || !isUseful) continue;
     portfolio.cancel(engine);
     const request = { ...requests[i], options: { ...requests[i].options, failed } };
-    const seat = { ...seatOf(engine, goal), delay: tuning.policy.grace.short.min };
+    const seat = { ...seatOf(request, goal), delay: tuning.policy.grace.short.min };
     const fresh = { answer: null, isErrorReachable: false, outlook: { trend: "open" } } as const;
     portfolio.add(request, seat, { ...attempt, ...fresh, startedWithout: [...attempt.startedWithout, ...news] });
   }
@@ -146,7 +150,7 @@ function traceShortener(portfolio: Portfolio<EngineName>, { requests, goal, run 
       const options = { ...requests[i].options, length: steps, walkLength: steps, seed: length };
       const start = hasWarmWorker.delete(engine) ? "again" : "first";
       const restarted: Attempt = { ...attempt, isRestarted: true, outlook: { trend: "open" } };
-      portfolio.add({ ...requests[i], options, start }, seatOf(engine, goal), restarted);
+      portfolio.add({ ...requests[i], options, start }, seatOf(requests[i], goal), restarted);
     }
   };
 }

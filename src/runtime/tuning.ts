@@ -926,10 +926,11 @@ export const tuning = {
     /** Its cost per state is sampled for this long before it takes further threads. */
     sample: 0.2,
     /** Each strategy's share of the threads, relative to the others. */
-    weights: { bounded: 1, explore: 2.5, walks: 1.2, proof: 1.2, chained: 0.15, diagrams: 1.5 },
-    /** These replace them if there is a temporal property, and if the user gives a length. */
+    weights: { bounded: 1, explore: 2.5, walks: 2, proof: 1.2, chained: 0.15, diagrams: 1.5 },
+    /** These replace them if there is a temporal property, if the user gives a length, and if all errors are wanted. */
     temporalWeights: { diagrams: 2, proof: 0.5 },
     lengthWeights: { bounded: 4 },
+    keepGoingWeights: { walks: 12 },
     /** A strategy starts once its share amounts to this much work. */
     warmUp: 0.05,
     /** A smaller memory budget cannot spare the workers of the auxiliary strategies. */
