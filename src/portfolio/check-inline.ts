@@ -3,14 +3,10 @@ import type { Posed } from "../frontend/model/index.ts";
 import { depthOf, newAttempt } from "./attempt.ts";
 import { inlineExecutor, type Request } from "./executors.ts";
 import { hidesStates, mergeAttempts } from "./merge-attempts.ts";
-import type { Options } from "./options.ts";
 import type { Seat } from "./policy.ts";
 import { Portfolio } from "./portfolio.ts";
 import { type Goal, settled, standingOf } from "./standing.ts";
 import type { Subject } from "./strategy.ts";
-
-/** The options of a small search whose only purpose is to find some error. */
-export const inlineOptions: Options = { diskMegabytes: 0, minimize: "quick", findVacuous: false };
 
 /** Runs some rows of `check` in this thread, within a work budget. The run also ends once it has covered `depth` steps. */
 export async function checkInline(

@@ -9,8 +9,8 @@ import { isCounterexample, type Restriction, isComplete } from "../eval/verdict/
 import { type Model, pose } from "../frontend/model/index.ts";
 import type { LemmaSearch } from "../proof/workbench/test-failing-lemmas.ts";
 import { tuning, withWorkLimit } from "../runtime/index.ts";
-import type { Run } from "./run/options.ts";
-import { checkInline, inlineOptions } from "./check-inline.ts";
+import { inlineOptions, type Run } from "./run/options.ts";
+import { checkInline } from "./check-inline.ts";
 import type { Request } from "./executors.ts";
 import { requestOf } from "./plan-check.ts";
 import type { Strategy } from "./strategy.ts";

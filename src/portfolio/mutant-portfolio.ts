@@ -3,13 +3,13 @@
 import type { Checked, EngineName } from "../answer/index.ts";
 import { type Model, pose } from "../frontend/model/index.ts";
 import { tuning, workwatch } from "../runtime/index.ts";
-import { checkInline, inlineOptions } from "./check-inline.ts";
+import { checkInline } from "./check-inline.ts";
 import { checkAbilities } from "./merge-attempts.ts";
 import { listObligations } from "./obligations/list-obligations.ts";
 import type { Options } from "./options.ts";
 import { requestOf } from "./plan-check.ts";
 import { skipsStates, strengthOf } from "./rank.ts";
-import { begin, defaultLength } from "./run/options.ts";
+import { begin, defaultLength, inlineOptions } from "./run/options.ts";
 import { refused } from "./run/refused.ts";
 
 export interface MutantOptions extends Options {

@@ -10,7 +10,7 @@ import { errorsOf } from "../../portfolio/further-errors.ts";
 import { runAlone } from "../../portfolio/run-alone.ts";
 import { withinLimits } from "../../portfolio/strategy.ts";
 import type { LoadStrategy } from "./with-goals.ts";
-import { begin, defaultLength } from "../../portfolio/run/options.ts";
+import { begin, defaultLength, inlineOptions } from "../../portfolio/run/options.ts";
 import type { Budget } from "../../runtime/index.ts";
 import type { Options } from "../options.ts";
 import { leastDepth } from "../../eval/verdict/obligation.ts";
@@ -38,7 +38,8 @@ export async function decideGoals(
     // a bounded search that has seen every behaviour does so again at the same depth
     ...(engine === "bounded" && { length: Math.max(defaultLength, answer.depth + 1) }),
     ...(length < Infinity && { length, bound: length }),
-    ...{ memoryMegabytes, encoding, crossCheck, workers: 1, diskMegabytes: 0, minimize: "quick", findVacuous: false },
+    ...inlineOptions,
+    ...{ memoryMegabytes, encoding, crossCheck, workers: 1 },
     ...{ detectsSymmetry: true, besideOthers: true, keepGoing: true },
   };
   const run = { ...begin(options), budget };

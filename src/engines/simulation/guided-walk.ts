@@ -108,7 +108,7 @@ export class GuidedWalker {
     while (entry.before !== null && steps.length > 0 && entry.depth >= steps[0].path.depth) entry = entry.before;
     for (const { path, signatures } of steps) entry = this.#features.record(path, weights, entry, signatures);
     if (entry.depth < cell.depth) [cell.entry, cell.depth] = [entry, entry.depth];
-    cell.isShrunk = true;
+    cell.isShrunk = true; // recording a shallower entry has reset it
     return cell.entry;
   }
 

@@ -8,6 +8,9 @@ import type { Options } from "../options.ts";
 /** The default bound of `check`, in steps. */
 export const defaultLength = 10;
 
+/** The options of a small search whose only purpose is to find some error. */
+export const inlineOptions: Options = { diskMegabytes: 0, minimize: "quick", findVacuous: false };
+
 /** The options that all engines take. */
 export interface EngineOptions {
   readonly budget: Budget;
