@@ -175,7 +175,7 @@ function evaluationError(verdict: Extract<Verdict, { kind: "evaluation-error" }>
     property: `Property ${verdict.property ?? ""}`,
   }[verdict.in];
   const where = verdict.trace.states.length === 0 ? "" : ` ${reached(verdict.trace)}`;
-  return `${what.trim()} cannot be evaluated${where}`;
+  return `${verdict.isWitness === true ? `Witness ${verdict.property}` : what.trim()} cannot be evaluated${where}`;
 }
 
 function unknown(verdict: Unknown): string {

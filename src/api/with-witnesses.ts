@@ -167,6 +167,12 @@ function witnessOf({ name, about, negation }: Goal, searched?: Checked): Witness
     : { name, about, status: "not reached", depth, within };
 }
 
+/** Removes the notes that point into the negated goal, which the user has not written. */
+function withoutNegation<Fault extends { readonly diagnostic: Diagnostic }>(fault: Fault): Fault {
+  const related = fault.diagnostic.related?.filter(({ span }) => span.file !== "--inv" && span.file !== "--temporal");
+  return { ...fault, diagnostic: { ...fault.diagnostic, related } };
+}
+
 /** Adds the goals to an answer, as obligations like those of _POSSIBLE. `searched` is the answer about their negations. */
 function withResults(main: Checked, goals: readonly Goal[], searched?: Checked, obstacle?: string): Checked {
   if (main.obligations === undefined) return main;
@@ -175,9 +181,9 @@ function withResults(main: Checked, goals: readonly Goal[], searched?: Checked, 
     .filter(({ kind }) => kind !== "violated" && kind !== "unknown")
     .flatMap((fault): readonly Finding[] => {
       const goal = goals.find(({ negation }) => isCounterexample(fault) && failedCheck(fault) === negation);
-      if (goal !== undefined && fault.kind === "assert") return [{ ...fault, check: goal.name }];
-      if (goal !== undefined && isCounterexample(fault) && "property" in fault)
-        return [{ ...fault, property: goal.name }];
+      if (goal !== undefined && fault.kind === "assert") return [{ ...withoutNegation(fault), check: goal.name }];
+      if (goal !== undefined && fault.kind === "evaluation-error")
+        return [{ ...withoutNegation(fault), property: goal.name, isWitness: true }];
       return errorIn(main) === undefined ? [fault] : []; // an error of the spec may be the one that is known
     });
   const hasError = errorIn(main) !== undefined || faults.length > 0;
@@ -190,7 +196,7 @@ function withResults(main: Checked, goals: readonly Goal[], searched?: Checked, 
     return [{ kind: "assumption", name, diagnostic }];
   });
   const reached = witnesses.filter(({ status }) => status === "reached");
-  // the diagnostic of a fault quotes the negated goal
+  // the diagnostic of a goal that is an expression quotes its negation
   const sources =
     faults.length === 0 ? main.model.sources : new Map([...main.model.sources, ...(searched?.model.sources ?? [])]);
   const unreachable = witnesses.filter(({ status }) => status === "unreachable");

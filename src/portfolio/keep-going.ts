@@ -13,6 +13,7 @@ import type { ObligationId } from "../eval/verdict/obligation.ts";
 import { type Omission, undecidedChecks } from "../eval/verdict/omission.ts";
 import { neverDone } from "../eval/verdict/report.ts";
 import { failedCheck, isCounterexample } from "../eval/verdict/verdict.ts";
+import { readsCounterexample } from "../search/after-search.ts";
 import { searchedExpressions } from "../search/aspect.ts";
 import { hiddenInput, readsDeadlockFlag } from "../search/hidden-input.ts";
 import { listObligations, requestedChecks } from "./obligations/list-obligations.ts";
@@ -100,8 +101,9 @@ function failureOf(result: Result, { bound = Infinity, besideOthers }: Options):
   return ("diagnostic" in error ? traceLength(error) : boundFor(error)) <= bound ? failedCheck(error) : null;
 }
 
-/** The precondition for dropping a check: the spec cannot notice that, by a register or by `TLCGet("config")`. */
+/** The precondition for dropping a check: the spec cannot notice that, by a register, `TLCGet("config")` or CounterExample. */
 function isUnnoticed(problem: Problem, name: string): boolean {
+  if (readsCounterexample(problem)) return false;
   if (name === "no deadlock") return !readsDeadlockFlag(problem);
   const parts = propertiesOf(problem).filter((check) => check.name === name);
   return parts.length > 0 && !parts.some(({ expr }) => writesRegister(problem.program, expr));

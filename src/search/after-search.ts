@@ -2,6 +2,7 @@ import { EvaluationError, type Evaluator } from "../eval/explicit/index.ts";
 import { evaluationDiagnostic } from "../eval/explicit/catalogue.ts";
 import { checksOf } from "../core/ir/checks-of.ts";
 import type { NamedExpr, Problem } from "../core/ir/ir.ts";
+import { reaches } from "../core/ir/reaches.ts";
 import { makeRecord, makeSet } from "../core/value/construct.ts";
 import { printValue } from "../core/value/print.ts";
 import type { Value } from "../core/value/value.ts";
@@ -28,7 +29,7 @@ export function afterSearch(finished: Finished): Pick<Evidence, "findings" | "co
   keepCounts(finished);
   keep(
     finished.evaluator,
-    "counterexample",
+    counterexampleKey,
     makeRecord([
       ["action", makeSet([])],
       ["state", makeSet([])],
@@ -49,6 +50,17 @@ export function asksOnlyPostcondition(problem: Problem): boolean {
   const hasProperties = problem.liveness.length > 0 || checksOf(problem, "required").length > 0;
   return problem.postcondition !== null && !hasProperties && !problem.checkDeadlock;
 }
+
+/** The register behind the operator CounterExample of TLCExt. */
+const counterexampleKey = "counterexample";
+
+const mayReadCounterexample = reaches(
+  (e) => e.kind === "builtin" && e.arguments.some((key) => key.kind === "literal" && key.value === counterexampleKey),
+);
+
+/** Whether the POSTCONDITION may depend on whether the search has found an error. */
+export const readsCounterexample = ({ program, postcondition }: Problem): boolean =>
+  postcondition !== null && mayReadCounterexample(program, postcondition.expr);
 
 /** The register in which TLC counts for _POSSIBLE. */
 const register = "s:_possible";

@@ -151,6 +151,26 @@ test("a later round reports a POSTCONDITION that cannot be evaluated", async () 
   expect(toText(answer, style)).toContain("E501");
 });
 
+test("a POSTCONDITION about the counterexample is not proved beside a violation", async () => {
+  const lines = ["VARIABLE x", "Init == x = 0", "Next == x' = (x + 1) % 5", "Small == x < 3"];
+  const clean = "LOCAL INSTANCE TLCExt\nLOCAL Found == CounterExample.state\nClean == Found = {}";
+  const model = modelOfLines(
+    [...lines, "I == INSTANCE Inner", "Post == I!Clean"],
+    "INIT Init NEXT Next INVARIANT Small POSTCONDITION Post",
+    { "Inner.tla": `---- MODULE Inner ----\n${clean}\n====` },
+  );
+  for (const options of [only("explore"), { workers: 2 }]) {
+    const { Small, Post } = statuses(await check(model, { keepGoing: true, ...options }));
+    expect([Small, Post]).toEqual(["violated", expect.stringMatching(/violated|unchecked/)]);
+  }
+});
+
+test("the evaluation error of a witness is about the witness, and not about its negation", async () => {
+  const text = toText(await check(counter(stops), { witnesses: ["Broken"], ...only("explore") }), style);
+  expect(text).toMatch(/^Witness Broken cannot be evaluated in the initial state/m);
+  expect(text).not.toMatch(/--inv|~\(/);
+});
+
 test("a CONSTRAINT guards the ACTION_CONSTRAINT in a goal too", async () => {
   const model = counter(`${stops} CONSTRAINT Small ACTION_CONSTRAINT Guarded`);
   expect(outcomes(await check(model, { witnesses: ["x = 3"], ...only("explore") }))).toEqual(["unreachable"]);

@@ -77,6 +77,8 @@ export type Finding =
       readonly kind: "evaluation-error";
       readonly in: "next" | "invariant" | "property";
       readonly property: string | null;
+      /** The property is a goal that the user wants a witness of. */
+      readonly isWitness?: true;
       readonly diagnostic: Diagnostic;
       readonly trace: Trace;
     }
