@@ -103,7 +103,7 @@ function nameOf(result: Result): (typeof results)[number] {
 }
 
 /** Returns the forecast of an entry, if it is one. */
-export function forecastOf([, kind, growth, used, seconds]: Entry, threads = 1): Forecast | undefined {
+function forecastOf([, kind, growth, used, seconds]: Entry, threads: number): Forecast | undefined {
   if (kinds[kind] !== "forecast") return undefined;
   return { states: 0, trend: growths[growth], seconds, threads: used > 1 ? threads : 1 };
 }

@@ -6,21 +6,20 @@ import { hasResult, ranked } from "../../src/portfolio/attempt.ts";
 import { runCheckPortfolio } from "../../src/portfolio/check-portfolio.ts";
 import type { StrategyExecutor } from "../../src/portfolio/executors.ts";
 import { required } from "../../src/portfolio/obligations/list-obligations.ts";
-import { isNearEnd } from "../../src/portfolio/outlook.ts";
 import { goalOf, requestOf } from "../../src/portfolio/plan-check.ts";
 import { strengthOf } from "../../src/portfolio/rank.ts";
 import { isLast, type StrategyEvent } from "../../src/portfolio/strategy.ts";
 import type { Listener } from "../../src/runtime/executor.ts";
 import { Budget, linkedSignal, tuning } from "../../src/runtime/index.ts";
 import { replayTrial } from "../../src/runtime/trial.ts";
-import { eventOf, eventsOf, forecastOf, type Recording, type Stream } from "./recording.ts";
+import { eventOf, eventsOf, type Recording, type Stream } from "./recording.ts";
 
 /** The model of a machine. Its figures are from `bench scaling` and `bench speed` on two cores. */
 const machine = {
   /** Seconds to start the command and read a model. */
   start: 0.8,
-  /** The processor seconds of a recording that only start its worker. The trial in the calling thread saves them. */
-  worker: 0.3,
+  /** Seconds that an abandoned trial of the explicit search costs. */
+  trial: 0.15,
   /** The processors that one thread occupies, with V8's compiler and collector, and those of each further thread. */
   first: 1.3,
   further: 0.7,
@@ -86,12 +85,8 @@ export async function replay(
   limit = 120,
 ): Promise<Replayed> {
   const search = streams.explore ?? { events: [], costs: [] };
-  const trial = trialOf(search);
-  const trialEvents = search.events.filter(([at]) => at < trial).map((entry) => eventOf(entry, 1));
-  const trialWork = Math.min(trial, search.events.at(-1)?.[0] ?? Infinity);
-  let seconds = machine.start + Math.max(0, along(search.costs, 0, trialWork) - machine.worker) / machine.first;
-  if (hidesStates === 0 && trialEvents.some((event) => isLast(event) && decides(event)))
-    return { seconds, winner: "explore" };
+  const events = search.events.filter(([at]) => at < tuning.check.trial).map((entry) => eventOf(entry, 1));
+  let seconds = machine.start + (events.some(isLast) ? 0 : machine.trial);
   const workers = new Set<Worker>();
   const stop = new AbortController();
   let isTickDue = false;
@@ -107,8 +102,7 @@ export async function replay(
     if (seconds > limit) stop.abort();
   };
   const executor: StrategyExecutor<EngineName> = ({ name, options }, listener) => {
-    if (name === "explore" && trialEvents.some(isLast))
-      return replayTrial({ events: trialEvents, isFinished: true, isShallow: false }, listener);
+    if (name === "explore" && events.some(isLast)) return replayTrial(events, listener);
     const recorded = streams[name] ?? search;
     const stream = { ...recorded, events: options.length === undefined ? eventsOf(recorded) : [] }; // a restart is not recorded
     const worker = { stream, listener, next: 0, processorSeconds: 0, threads: 0 };
@@ -124,7 +118,6 @@ export async function replay(
     requests: engineNames.filter((name) => streams[name] !== undefined).map((name) => requestOf(name, {})),
     goal: { ...goalOf({}), obligations: isTemporal === 1 ? [required("temporal", "P")] : [] },
     hidesStates: hidesStates === 1,
-    trialEvents: trialEvents.filter((event) => !isLast(event)),
     executor,
     workers: cores,
     run: {
@@ -138,14 +131,6 @@ export async function replay(
     seconds,
     winner: best?.answer != null && decides({ kind: "answer", answer: best.answer }) ? best.engine : undefined,
   };
-}
-
-/** Returns the work after which the trial of the explicit search is abandoned. */
-function trialOf({ events }: Stream): number {
-  for (let spent: number = tuning.check.trial; ; spent += tuning.check.trial) {
-    const forecasts = events.filter(([at]) => at < spent).flatMap((entry) => forecastOf(entry) ?? []);
-    if (!isNearEnd(forecasts.at(-1), spent)) return spent;
-  }
 }
 
 /** Gives a worker processor time, and emits the events that it reaches. Returns whether it has ended. */

@@ -118,10 +118,7 @@ export function afterEvent<Name extends string>(
     case "progress":
       return event.progress.hasRefutedCandidates === true ? attempt : afterProgress(attempt, event.progress, spent);
     case "outlook":
-      // a search repeats the depths of its trial run; until it is past them, the trial's outlook is better
-      return attempt.covers === "states" && (attempt.progress?.depth ?? 0) < attempt.depth
-        ? attempt
-        : { ...attempt, outlook: event.outlook, outlookAt: seconds };
+      return { ...attempt, outlook: event.outlook, outlookAt: seconds };
     case "bound":
       if (event.answer.details.hasKeptGoing === true) return afterFailure(attempt, event.answer, seconds);
       return afterPartialResult(withFound(attempt, event.answer), event.answer, seconds);
@@ -214,14 +211,7 @@ function afterProgress<Name extends string>(
   spent: number,
 ): Attempt<Name> {
   const { done, depth, unit, forecast = attempt.forecast, isErrorReachable = attempt.isErrorReachable } = progress;
-  // a search repeats the depths of its trial run; until it is past them, the trial's forecast is better
-  const updated = {
-    ...attempt,
-    progress,
-    forecast: depth > attempt.depth ? forecast : attempt.forecast,
-    isErrorReachable,
-    spent,
-  };
+  const updated = { ...attempt, progress, forecast, isErrorReachable, spent };
   if (done !== true || unit === "frame" || depth <= attempt.depth) return updated;
   return { ...updated, depth, lastStep: progress };
 }

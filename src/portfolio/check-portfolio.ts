@@ -1,17 +1,7 @@
 import { type EngineName, headline } from "../answer/index.ts";
 import { unknownIn, verdictOf } from "../eval/verdict/conclude.ts";
 import { tuning } from "../runtime/index.ts";
-import {
-  afterEvent,
-  type Attempt,
-  droppedBy,
-  isBounded,
-  isShortest,
-  lengthOf,
-  newAttempt,
-  ownVerdict,
-  violationsIn,
-} from "./attempt.ts";
+import { type Attempt, droppedBy, isShortest, lengthOf, newAttempt, ownVerdict, violationsIn } from "./attempt.ts";
 import type { Request, StrategyExecutor } from "./executors.ts";
 import { failedChecks } from "./further-errors.ts";
 import type { Seat } from "./policy.ts";
@@ -19,7 +9,7 @@ import { Portfolio, type Question } from "./portfolio.ts";
 import type { Run } from "./run/options.ts";
 import { findsMoreErrors, type Goal, standingOf } from "./standing.ts";
 import { strategies } from "./strategies.ts";
-import { isLast, type StrategyEvent } from "./strategy.ts";
+import { isLast } from "./strategy.ts";
 
 /** The input of `runCheckPortfolio`. */
 export interface CheckPortfolio {
@@ -28,8 +18,6 @@ export interface CheckPortfolio {
   readonly goal: Goal;
   /** Whether a VIEW or a hidden input may hide states from the explicit search. */
   readonly hidesStates: boolean;
-  /** The explicit search first gets a short trial in the calling thread. These are its events. */
-  readonly trialEvents?: readonly StrategyEvent[];
   readonly executor: StrategyExecutor<EngineName>;
   readonly workers: number;
   readonly run: Pick<Run, "budget" | "reporter">;
@@ -48,20 +36,20 @@ export function runCheckPortfolio(given: CheckPortfolio): Promise<readonly Attem
     isEager: requests.some(({ options }) => options.eagerThreads === true),
     standingOf: (attempts) => standingOf(attempts, goal),
     react: (attempt, event) => {
-      if ("answer" in event && portfolio.decision.endsAt > portfolio.seconds) given.onResult(portfolio.attempts);
+      if ("answer" in event && (portfolio.standing.endsAt ?? Infinity) > portfolio.seconds)
+        given.onResult(portfolio.attempts);
       if ("answer" in event) dropFailed(portfolio, given);
       if ("answer" in event || event.kind === "failure") shorten(attempt, event);
       report(attempt, event);
     },
   });
   const [shorten, report] = [traceShortener(portfolio, given), progressReporter(portfolio, given)];
-  for (const request of requests) portfolio.add(request, seatOf(request, goal), firstAttempt(request.name, given));
-  dropFailed(portfolio, given);
-  if (portfolio.attempts.some((a) => isBounded(a) || a.failures.length > 0)) given.onResult(portfolio.attempts);
+  for (const request of requests)
+    portfolio.add(request, seatOf(request, goal), newAttempt(request.name, given.hidesStates));
   return portfolio.run();
 }
 
-/** The diagrams decide many temporal properties and the provers few; the bounded search decides most queries up to a
+/** The provers decide few temporal properties, and the bounded search decides most queries up to a
  *  given length. The walks must look for the errors of all checks at once in a run that keeps going. */
 function seatOf({ name, options }: Request<EngineName>, { obligations = [], asksFor }: Goal): Seat {
   const { weights, temporalWeights, lengthWeights, keepGoingWeights, warmUp } = tuning.check;
@@ -71,13 +59,8 @@ function seatOf({ name, options }: Request<EngineName>, { obligations = [], asks
     ...(asksFor !== "all" && lengthWeights),
     ...(asksFor === "all" && options.keepGoing === true && keepGoingWeights),
   };
-  return { weight: all[name], hasWorker: true, warmUp };
-}
-
-/** Returns the initial attempt of a strategy, with the depth, outlook and partial result of its trial run. */
-function firstAttempt(engine: EngineName, { hidesStates, trialEvents = [] }: CheckPortfolio): Attempt {
-  const events = strategies[engine].covers === "states" ? trialEvents : [];
-  return events.reduce((attempt, event) => afterEvent(attempt, event, 0), newAttempt(engine, hidesStates));
+  // the explicit search starts first, since its trial may have settled the run
+  return { weight: all[name], hasWorker: true, warmUp: strategies[name].covers === "states" ? 0 : warmUp };
 }
 
 /**

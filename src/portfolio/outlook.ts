@@ -6,6 +6,8 @@ import { tuning } from "../runtime/index.ts";
 /** A strategy's view of its prospects. `policy.ts` says what it earns. */
 export interface Outlook {
   readonly trend: "stalled" | "open" | "promising" | "finishing" | "concluding";
+  /** The second of the schedule up to which the trend counts as "open"; default 0. */
+  readonly openUntil?: number;
   /** The second of the schedule up to which an undecided run should wait for it; default 0. */
   readonly until?: number;
   /** The threads that it can keep busy, if that number changes as it runs. */
@@ -24,18 +26,12 @@ export const outlookOfSearch: Judge = ({ forecast, depth }, spent) => {
   if (trend === "growing" && depth > tuning.forecast.steadyLevels) return { trend: "stalled", threads };
   const isInReach = seconds <= limits.inReach;
   const until = isInReach ? patience[trend === "converging" ? "converging" : "search"] : undefined;
-  if (trend !== "growing" && isInReach)
-    return { trend: seconds <= limits.soon * Math.max(1, spent) ? "finishing" : "promising", until, threads };
-  // The others decide most of their models in their first second. A guard may yet cut off steeply growing levels.
-  if (spent < limits.trusted.from) return { trend: "open", until, threads };
-  return { trend: isInReach || spent < limits.trusted.to ? "promising" : "stalled", until, threads };
+  const isSoon = trend !== "growing" && isInReach && seconds <= limits.soon * Math.max(1, spent);
+  if (isSoon) return { trend: "finishing", until, threads };
+  // A guard may yet cut off steeply growing levels. The others decide most of their models in the first seconds.
+  if (isInReach || spent < limits.trusted) return { trend: "promising", openUntil: limits.evenStart, until, threads };
+  return { trend: "stalled", threads };
 };
-
-/** Whether the explicit search will end so soon that its trial should go on: a worker would start again, with cold code. */
-export function isNearEnd(forecast: StepProgress["forecast"], spent: number): boolean {
-  const { trial, trialPeriods } = tuning.check;
-  return forecast != null && Math.max(spent, 2 * forecast.seconds) < trialPeriods * trial;
-}
 
 /** Guided search makes progress while it finds new kinds of states. */
 export const outlookOfWalks: Judge = ({ coverage }) =>

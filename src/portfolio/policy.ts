@@ -37,10 +37,8 @@ export interface Standing {
     | "errors that the VIEW hides"
     | "a shorter trace"
     | "a more general proof";
-  /** The run waits this long, from the second `since`. Absent: until its strategies or its limits end it. */
-  readonly grace?: { readonly since: number; readonly seconds: number };
-  /** The run also waits while one of these strategies makes progress. */
-  readonly patientWith?: readonly string[];
+  /** The second at which the run stops waiting. Absent: only its strategies or its limits end it. */
+  readonly endsAt?: number | undefined;
   /** The strategies that count as finishing, since the run is waiting for them. */
   readonly favoured?: readonly string[];
   /** The strategies that can no longer improve the answer. */
@@ -54,8 +52,6 @@ export interface Decision {
   readonly leader: string | undefined;
   /** The processors whose work the round waits for. The others may run ahead on the rest. */
   readonly processors: number;
-  /** The second at which the run ends: 0 for now, `Infinity` for not yet. */
-  readonly endsAt: number;
 }
 
 /** Decides the next round of a run on `threads` threads, at this second of its schedule. */
@@ -76,7 +72,6 @@ export function decide(runners: readonly Runner[], standing: Standing, seconds: 
     weights: new Map(runners.map(({ name }, i) => [name, weights[i]])),
     leader: leader?.name,
     processors: leader?.hasWorker === true && greatest > leader.weight ? processors : Infinity,
-    endsAt: endOf(runners, standing),
   };
 }
 
@@ -84,27 +79,18 @@ const sum = (numbers: readonly number[]): number => numbers.reduce((total, numbe
 
 /** Returns the weight of a runner's seat, scaled by its outlook. */
 function weightOf(runner: Runner, runners: readonly Runner[], standing: Standing, seconds: number): number {
-  const { factors, overdue } = tuning.policy;
+  const { factors } = tuning.policy;
   const { name, weight, outlook, yieldsTo, isRelative } = runner;
   const rivals = runners.filter((other) => other !== runner && other.hasWorker !== true);
   if (isRelative) return weight * Math.max(1, sum(rivals.map((rival) => weightOf(rival, runners, standing, seconds))));
   if (standing.favoured?.includes(name)) return weight * factors.finishing;
   if (runners.some((other) => other.name === yieldsTo)) return weight * factors.stalled;
-  if (outlook.trend === "open" || outlook.trend === "concluding") return weight;
-  // a forecast may be wrong forever, so the others get a floor
-  if (outlook.trend === "finishing" && seconds >= overdue) return weight * factors.overdue;
-  return weight * factors[outlook.trend];
+  const { trend, openUntil = 0 } = outlook;
+  return trend === "open" || trend === "concluding" || seconds < openUntil ? weight : weight * factors[trend];
 }
 
 /** While a prover certifies its invariant, the others pause. They resume at this second, since Z3 may never finish. */
 function endOfPause({ outlook, since }: Runner): number {
   const { min, factor } = tuning.policy.pause;
   return outlook.trend === "concluding" ? since + Math.max(min, factor * since) : 0;
-}
-
-function endOf(runners: readonly Runner[], { awaits, grace, patientWith = [] }: Standing): number {
-  if (awaits === "nothing") return 0;
-  if (grace === undefined) return Infinity;
-  const waits = runners.filter(({ name }) => patientWith.includes(name)).map(({ outlook }) => outlook.until ?? 0);
-  return Math.max(grace.since + grace.seconds, ...waits);
 }

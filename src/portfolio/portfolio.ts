@@ -91,7 +91,7 @@ export class Portfolio<Name extends string> {
   /** Returns the attempts after all strategies have stopped. Those that were cut off have `isRunning`. */
   async run(): Promise<readonly Attempt<Name>[]> {
     this.#cancelUseless();
-    await this.#scheduler.run(() => this.decision.endsAt);
+    await this.#scheduler.run(() => this.standing.endsAt ?? Infinity);
     return this.attempts;
   }
 

@@ -137,8 +137,8 @@ function standingOfProof(attempts: readonly Attempt<string>[], proverOf: ProverO
     const useless = namesOf(({ domains }) => lacksDomains && domains === "needs");
     // Houdini alone has a limit, since Z3 may never end on nonlinear arithmetic
     const isHoudiniLast = running.every((a) => a !== main && proverOf(a).candidates === "stated");
-    const grace = { since: Math.max(...attempts.map(({ seconds }) => seconds)), seconds: long.max };
-    return { awaits: "an answer", useless, ...(isHoudiniLast && { grace }) };
+    const endsAt = Math.max(...attempts.map(({ seconds }) => seconds)) + long.max;
+    return { awaits: "an answer", useless, ...(isHoudiniLast && { endsAt }) };
   }
   const isFinal = ({ answer }: Attempt<string>): boolean =>
     answer !== null &&
@@ -146,8 +146,8 @@ function standingOfProof(attempts: readonly Attempt<string>[], proverOf: ProverO
     setsNamedBy(answer, problem).length === 0;
   const useless = namesOf(({ generalizes }) => generalizes !== true);
   if (decided.some(isFinal) || useless.length === running.length) return settled;
-  const grace = graceAfter(Math.min(...decided.map(({ seconds }) => seconds)), generalizing);
-  return { awaits: "a more general proof", useless, grace };
+  const endsAt = graceAfter(Math.min(...decided.map(({ seconds }) => seconds)), generalizing);
+  return { awaits: "a more general proof", useless, endsAt };
 }
 
 /** Prefers the lemmas that include more of the given ones, and then the more numerous ones. `found` wins a tie. */

@@ -5,14 +5,13 @@ import { noSpan } from "../base/span.ts";
 import type { ModelCopy, Posed } from "../frontend/model/index.ts";
 import { stopwatch, tuning } from "../runtime/index.ts";
 import { defaultMegabytes, heapOfWorker } from "../runtime/memory.node.ts";
-import { replayTrial, type Trial, trial } from "../runtime/trial.ts";
+import { replayTrial, trial } from "../runtime/trial.ts";
 import { type Attempt, explicitIn, violationsIn } from "./attempt.ts";
 import { runCheckPortfolio } from "./check-portfolio.ts";
 import { mergeAttempts, hidesStates } from "./merge-attempts.ts";
 import { findsMoreErrors, overflowsWithinBound } from "./standing.ts";
 import { bodyOf, type Request, type StrategyExecutor, workerExecutor } from "./executors.ts";
 import type { Options } from "./options.ts";
-import { isNearEnd } from "./outlook.ts";
 import { boundOf, goalOf, requestOf, threadsOf } from "./plan-check.ts";
 import { isEndedBySpec, type Strength, strengthOf } from "./rank.ts";
 import { afterTurn, alsoRemote } from "./remote-executor.ts";
@@ -53,7 +52,7 @@ export async function runCheck(
   const local = turn === undefined ? inWorkers : afterTurn(inWorkers, turn);
   // a search that has finished in its trial only replays its events
   const executor: StrategyExecutor<EngineName> = (request, listener) =>
-    tried?.isFinished === true && request === tried.request ? replayTrial(tried, listener) : local(request, listener);
+    request === tried?.request ? replayTrial(tried.events, listener) : local(request, listener);
   const merged = (attempts: readonly Attempt[]): Checked =>
     mergeAttempts(model, posed, attempts, run, { bound: boundOf(options), keepGoing: options.keepGoing });
   // for each strength, a stopwatch that started with the first partial result of that strength
@@ -65,7 +64,6 @@ export async function runCheck(
     requests: tried !== null && hasOverflowed === true ? [tried.request] : requests,
     goal,
     hidesStates: hidesStates(problem),
-    trialEvents: tried?.isFinished === false ? tried.events : undefined,
     executor: elsewhere === undefined ? executor : alsoRemote(executor, elsewhere),
     workers,
     run,
@@ -95,30 +93,16 @@ export async function runCheck(
   };
 }
 
-/**
- * Runs the explicit search briefly in this thread; if that finishes it, it needs no worker. Returns null if there was
- * no trial.
- */
+/** Runs the explicit search briefly in this thread. Returns its events if that finishes it, so that it needs no worker. */
 async function tryExplicitSearch(
   subject: Subject,
   requests: readonly Request<EngineName>[],
-): Promise<(Trial<StrategyEvent> & { readonly request: Request<EngineName> }) | null> {
+): Promise<{ readonly request: Request<EngineName>; readonly events: readonly StrategyEvent[] } | null> {
   const request = requests.find(({ name }) => strategies[name].covers === "states");
   if (request === undefined) return null;
   const body = bodyOf(subject, { ...request, options: { ...request.options, workers: 1, diskMegabytes: 0 } });
-  const { budget } = subject.run;
-  const tried = await trial(tuning.check.trial, body, budget.signal, (events, spent) => {
-    const forecasts = events.map((event) => (event.kind === "progress" ? event.progress.forecast : undefined));
-    return (
-      budget.spent() === null &&
-      isNearEnd(
-        forecasts.findLast((forecast) => forecast !== undefined),
-        spent,
-      )
-    );
-  });
-  if (tried === null || (tried.isShallow && tried.isFinished && !isConclusive(tried.events.at(-1)))) return null;
-  return { ...tried, request };
+  const tried = await trial(tuning.check.trial, body, subject.run.budget.signal);
+  return tried === null || (tried.isShallow && !isConclusive(tried.events.at(-1))) ? null : { ...tried, request };
 }
 
 /** Whether the last event of a search shows that no limit, such as the depth of the stack, has ended it. */

@@ -50,15 +50,11 @@ export interface Goal {
   readonly obligations?: readonly Obligation[];
 }
 
-export const settled: Standing = { awaits: "nothing" };
+export const settled: Standing = { awaits: "nothing", endsAt: 0 };
 
-/** Returns a wait that is `factor` times as long as the run up to the second `since`, within limits. */
-export function graceAfter(
-  since: number,
-  { min, max, factor }: Readonly<Record<"min" | "max" | "factor", number>>,
-): Standing["grace"] {
-  return { since, seconds: Math.min(max, Math.max(min, factor * since)) };
-}
+/** Returns the end of a wait from the second `since`, which is `factor` times as long as the run up to then. */
+export const graceAfter = (since: number, { min, max, factor }: Record<"min" | "max" | "factor", number>): number =>
+  since + Math.min(max, Math.max(min, factor * since));
 
 /** A run that keeps going is about its open checks. Once they are settled, it waits a short while for shorter traces. */
 export function standingOf(attempts: readonly Attempt[], goal: Goal): Standing {
@@ -69,8 +65,8 @@ export function standingOf(attempts: readonly Attempt[], goal: Goal): Standing {
   const standing = isAnswered ? settled : standingOfOpen(completed(attempts, obligations), { ...goal, obligations });
   const shortest = failedChecks(failures.filter(({ details }) => details.isShortest));
   if (standing !== settled || shortest.length === failed.length) return standing;
-  const grace = graceAfter(Math.max(...attempts.map(({ failedAt }) => failedAt)), tuning.policy.grace.short);
-  return { awaits: "a shorter trace", grace, useless: attempts.filter(cannotShorten).map(({ engine }) => engine) };
+  const endsAt = graceAfter(Math.max(...attempts.map(({ failedAt }) => failedAt)), tuning.policy.grace.short);
+  return { awaits: "a shorter trace", endsAt, useless: attempts.filter(cannotShorten).map(({ engine }) => engine) };
 }
 
 const cannotShorten = (attempt: Attempt): boolean => attempt.covers === "everything" || isAuxiliary(attempt);
@@ -85,8 +81,8 @@ function standingOfOpen(attempts: readonly Attempt[], goal: Goal): Standing {
   if (complete.length === 0) return withoutViolation(attempts, goal);
   // a VIEW may hide an error from the explicit search, so the bounded search, which sees past it, gets a short turn
   if (!complete.every(isInexact) || boundedIn(attempts)?.isRunning !== true) return settled;
-  const grace = graceAfter(complete[0].seconds, tuning.policy.grace.view);
-  return { awaits: "errors that the VIEW hides", grace, favoured: boundedNames(attempts) };
+  const endsAt = graceAfter(complete[0].seconds, tuning.policy.grace.view);
+  return { awaits: "errors that the VIEW hides", endsAt, favoured: boundedNames(attempts) };
 }
 
 const boundedNames = (attempts: readonly Attempt[]): readonly string[] =>
@@ -112,7 +108,7 @@ function withoutViolation(attempts: readonly Attempt[], goal: Goal): Standing {
   const awaits = hasAnswer ? "a complete answer" : "an answer";
   // once the bound is covered, the bounded search could only repeat that answer
   const useless = attempts.some((a) => isBounded(a) && !isInexact(a)) ? boundedNames(attempts) : [];
-  if (goal.workSeconds !== undefined) return { awaits, useless, grace: { since: 0, seconds: goal.workSeconds } };
+  if (goal.workSeconds !== undefined) return { awaits, useless, endsAt: goal.workSeconds };
   const searches = attempts.filter((a) => !onlyFindsViolations(a));
   const finished = searches.filter((a) => !a.isRunning && isBounded(a));
   // more time cannot complete a search that has ended as a sample
@@ -120,15 +116,12 @@ function withoutViolation(attempts: readonly Attempt[], goal: Goal): Standing {
   const bounded = boundedIn(attempts);
   const covering = bounded === undefined ? (finished.length > 0 ? finished : searches) : [bounded];
   if (covering.length === 0 || covering.some(({ isRunning }) => isRunning)) return { awaits, useless };
-  const limits = goal.asksFor === "length" ? short : long;
-  const grace = graceAfter(
-    Math.max(...covering.map(({ seconds }) => seconds)),
-    hasAnswer ? limits : { ...long, min: long.max },
-  );
-  const awaited = attempts.filter(
-    ({ covers }) => goal.asksFor === "all" && (goal.waitsForSearch !== false || covers !== "states"),
-  );
-  return { awaits, useless, grace, patientWith: awaited.map(({ engine }) => engine) };
+  const limits = !hasAnswer ? { ...long, min: long.max } : goal.asksFor === "length" ? short : long;
+  const grace = graceAfter(Math.max(...covering.map(({ seconds }) => seconds)), limits);
+  const isAwaited = ({ isRunning, covers }: Attempt): boolean =>
+    isRunning && goal.asksFor === "all" && (goal.waitsForSearch !== false || covers !== "states");
+  const endsAt = Math.max(grace, ...attempts.filter(isAwaited).map(({ outlook }) => outlook.until ?? 0));
+  return { awaits, useless, endsAt };
 }
 
 /** A run with a counterexample waits a short while for a shorter one, or for as many as the user wants. */
@@ -142,13 +135,13 @@ function afterViolation(attempts: readonly Attempt[], goal: Goal): Standing {
   const isFull = wantsMore || isBoundRequested || violations.some(isMinimizing);
   const foundAt = Math.min(...violations.map(({ seconds }) => seconds));
   const max = Math.min(short.max, goal.shortening ?? Infinity);
-  const grace = graceAfter(foundAt, { ...short, min: isFull ? max : short.min, max });
+  const endsAt = graceAfter(foundAt, { ...short, min: isFull ? max : short.min, max });
   const useless = attempts.filter((a) => a !== violations[0] && cannotShorten(a)).map(({ engine }) => engine);
   // a trace is minimized first; then the bounded search may show that it is a shortest one
   const minimizing = violations.filter(isMinimizing).map(({ engine }) => engine);
   const favoured =
     minimizing.length === 0 && lengthOf(violations[0]) <= goal.length ? boundedNames(attempts) : minimizing;
-  return { awaits: "a shorter trace", useless, favoured, ...(!(wantsMore && isBoundOpen) && { grace }) };
+  return { awaits: "a shorter trace", useless, favoured, ...(!(wantsMore && isBoundOpen) && { endsAt }) };
 }
 
 /** Whether a strategy has yet to finish minimizing its first counterexample. */

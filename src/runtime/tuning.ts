@@ -245,8 +245,9 @@ export const tuning = {
     validation: 1,
     /** A symmetry that the model does not declare. */
     detected: {
-      /** A search restarts under it once it has spent this much, or is forecast to need as much more. */
+      /** A search restarts under it once it has spent this much, or `minWork` and is forecast to need as much more. */
       delay: 1,
+      minWork: 0.1,
       /** A reduced state costs 2 to 4 times as much, mostly for its fingerprint, so a smaller group gains too little. */
       minGroupSize: 6,
       /** The reduced search may take this many times the work of the first one, plus `delay`, to reach its depth. */
@@ -893,12 +894,11 @@ export const tuning = {
   /** The scheduling policy of all portfolios; `portfolio/policy.ts` applies it. */
   policy: {
     /** The factor by which the trend of its outlook scales a strategy's weight. */
-    factors: { stalled: 0.25, promising: 5, finishing: 48, overdue: 10 },
-    /** The second from which a finishing search counts as overdue. */
-    overdue: 15,
+    factors: { stalled: 0.25, promising: 5, finishing: 24 },
     /** An explicit search is in reach if it is forecast to need at most this much work, and finishing if that is `soon`
-     *  times its work so far. Between the two amounts of work in `trusted`, it is promising whatever its forecast. */
-    forecast: { inReach: 600, soon: 8, trusted: { from: 1.5, to: 10 } },
+     *  times its work so far. Until it has done `trusted` work, it is promising whatever its forecast. That earns it
+     *  nothing before the second `evenStart`. */
+    forecast: { inReach: 600, soon: 8, trusted: 10, evenStart: 2 },
     /** The second up to which an undecided run waits: for guided search or diagrams that grow, for IC3 or a search in
      *  reach, and for a search whose levels shrink. For Houdini, it is `renewal` times its work so far. */
     patience: { sample: 55, search: 90, converging: 1200, renewal: 4 },
@@ -907,7 +907,7 @@ export const tuning = {
     grace: {
       short: { factor: 0.25, min: 1, max: 10 },
       long: { factor: 1, min: 7.5, max: 60 },
-      view: { factor: 0.25, min: 3, max: 10 },
+      view: { factor: 1, min: 1, max: 3 },
       generalizing: { factor: 2, min: 1.5, max: 10 },
     },
     /** The other provers pause while one certifies its invariant: for `factor` times the run so far, and at least `min`. */
@@ -917,18 +917,16 @@ export const tuning = {
   /** The portfolio of `check`. */
   check: {
     /** The explicit search first runs this long without a worker: about the cost of starting one. */
-    trial: 0.1,
-    /** It goes on there for up to this many such periods, while it is forecast to end within half as many. */
-    trialPeriods: 10,
+    trial: 0.02,
     /** If the spec ends its own search at the end of a log of at most `maxLines`, the explicit search first tries each
      *  order for this long. */
     untilExit: { breadthFirst: 0.5, depthFirst: 12.5, maxLines: 1_000_000 },
     /** Its cost per state is sampled for this long before it takes further threads. */
     sample: 0.2,
     /** Each strategy's share of the threads, relative to the others. */
-    weights: { bounded: 1, explore: 2.5, walks: 2, proof: 1.2, chained: 0.15, diagrams: 1.5 },
+    weights: { bounded: 1, explore: 3, walks: 3, proof: 1.5, chained: 0.15, diagrams: 2 },
     /** These replace them if there is a temporal property, if the user gives a length, and if all errors are wanted. */
-    temporalWeights: { diagrams: 2, proof: 0.5 },
+    temporalWeights: { proof: 0.5 },
     lengthWeights: { bounded: 4 },
     keepGoingWeights: { walks: 12 },
     /** A strategy starts once its share amounts to this much work. */

@@ -26,14 +26,10 @@ test.each<[string, readonly Runner[], number, readonly number[]]>([
     "which takes longer beside a finishing one",
     [runner("a", { outlook: { trend: "finishing" } }), runner("b", worker)],
     12,
-    [48, 0],
+    [24, 0],
   ],
-  [
-    "an overdue search leaves the others more",
-    [runner("a", { outlook: { trend: "finishing" } }), runner("b")],
-    15,
-    [10, 1],
-  ],
+  ["a trend may count as open at first", [runner("a", { outlook: { trend: "promising", openUntil: 2 } })], 1, [1]],
+  ["but not later", [runner("a", { outlook: { trend: "promising", openUntil: 2 } })], 2, [5]],
   ["a strategy yields to one whose answer is preferred", [runner("a"), runner("b", { yieldsTo: "a" })], 0, [1, 0.25]],
   [
     "a relative weight is that of all others",
@@ -52,23 +48,11 @@ test.each<[string, readonly Runner[], number, readonly number[]]>([
   expect([...decide(runners, open, seconds, 2).weights.values()]).toEqual(weights);
 });
 
-test("a run ends after its grace, or later if it is patient with a strategy that asks for more", () => {
-  const runners = [runner("a", { outlook: { trend: "open", until: 50 } })];
-  const grace = { since: 2, seconds: 3 };
-  const standings: readonly Standing[] = [
-    { awaits: "nothing" },
-    open,
-    { ...open, grace },
-    { ...open, grace, patientWith: ["a"] },
-  ];
-  expect(standings.map((standing) => decide(runners, standing, 0, 2).endsAt)).toEqual([0, Infinity, 5, 50]);
-});
-
 test.each<[Trend, number, number, string]>([
   ["converging", 5, 0.1, "finishing"],
   ["slowing", 200, 5, "promising"],
   ["slowing", 200, 50, "finishing"],
-  ["growing", 5, 0.1, "open"],
+  ["growing", 5, 0.1, "promising"],
   ["growing", 1e6, 2, "promising"],
   ["growing", 1e6, 20, "stalled"],
 ])("levels that are %s with %d work seconds left, after %d: %s", (trend, seconds, spent, expected) => {

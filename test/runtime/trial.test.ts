@@ -3,23 +3,15 @@ import { spendSeconds } from "../../src/runtime/index.ts";
 import { trial } from "../../src/runtime/trial.ts";
 
 test.each([
-  // Columns: the work up to which a task of one work second counts as near its end, and its events within the trial.
-  [0, 2],
-  [0.5, 5],
-  [1, 10],
-])("a trial that is renewed until %d keeps %i events", async (until, count) => {
+  [0.25, undefined],
+  [1.5, [0, 1, 2, 3, 4, 5, 6, 7, 8, 9]],
+])("a trial of %d work seconds has the events of a task only if it has finished", async (seconds, events) => {
   const steps = async (emit: (step: number) => void): Promise<void> => {
     for (let step = 0; step < 10; step++) {
       spendSeconds(0.1);
       emit(step);
     }
   };
-  const { signal } = new AbortController();
-  const tried = await trial<number>(
-    0.25,
-    (emit) => steps(emit).catch(() => emit(-1)),
-    signal,
-    (_, spent) => spent < until,
-  );
-  expect(tried).toMatchObject({ events: [...Array(count).keys()], isFinished: count === 10 });
+  const tried = await trial<number>(seconds, (emit) => steps(emit).catch(() => emit(-1)), new AbortController().signal);
+  expect(tried?.events).toEqual(events);
 });

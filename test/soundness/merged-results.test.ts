@@ -11,7 +11,6 @@ import { checkAbilities, mergeAttempts } from "../../src/portfolio/merge-attempt
 import { pose } from "../../src/frontend/model/index.ts";
 import { begin } from "../../src/portfolio/run/options.ts";
 import { goalOf } from "../../src/portfolio/plan-check.ts";
-import { decide } from "../../src/portfolio/policy.ts";
 import { type Goal, standingOf } from "../../src/portfolio/standing.ts";
 import { counterModel, splitAndMerge } from "./counter-model.ts";
 import { earned, evidenceFor } from "../earned.ts";
@@ -77,17 +76,7 @@ test("merges and sweeps say when a proof rests on the first-order encoding", asy
     expect(toText(answer, { color: false, width: 120 })).toContain("rests on the first-order encoding");
 });
 
-function endOfRun(attempts: readonly Attempt[], goal: Goal) {
-  const running = attempts.filter(({ isRunning }) => isRunning);
-  const runners = running.map(({ engine, outlook }) => ({
-    name: engine,
-    weight: 1,
-    hasStarted: true,
-    outlook,
-    since: 0,
-  }));
-  return decide(runners, standingOf(attempts, goal), 0, 2).endsAt;
-}
+const endOfRun = (attempts: readonly Attempt[], goal: Goal) => standingOf(attempts, goal).endsAt ?? Infinity;
 
 test("walks get a finite budget once every other strategy has given up", () => {
   const proof = afterEvent(newAttempt("proof"), { kind: "answer", answer: evidenceFor(unknown("unsupported")) }, 1);

@@ -17,7 +17,7 @@ export async function withDetectedSymmetry(
   reporter: Reporter,
   search: Search,
 ): Promise<ExploreResult> {
-  const { delay, minGroupSize, maxSlowdown, retrySeconds } = tuning.symmetry.detected;
+  const { delay, minWork, minGroupSize, maxSlowdown, retrySeconds } = tuning.symmetry.detected;
   const isEager = options.detectsSymmetry === "eager";
   let groups: readonly Orbits[] | undefined;
   const candidates = (): readonly Orbits[] =>
@@ -25,7 +25,7 @@ export async function withDetectedSymmetry(
   const first = { depth: -1, seconds: 0 };
   const isLong = ({ depth, forecast }: StepProgress, seconds: number): boolean => {
     Object.assign(first, { depth, seconds });
-    const isDue = seconds > tuning.check.trial && (forecast?.seconds ?? seconds) > delay;
+    const isDue = seconds > minWork && (forecast?.seconds ?? seconds) > delay;
     return (isEager || (isDue && depth + 1 !== options.depth)) && candidates().length > 0;
   };
   const whole = await searchUntil(isLong, reporter, search);
