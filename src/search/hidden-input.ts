@@ -127,8 +127,10 @@ function limitsLevel(program: Program, { role, expr }: Check): boolean {
 
 /** Whether the behaviours or the checks may change with CHECK_DEADLOCK, which `TLCGet("config")` shows. */
 export function readsDeadlockFlag(problem: Problem): boolean {
-  const all = [...searchedExpressions(problem), ...problem.fairness, ...problem.liveness.map(({ expr }) => expr)];
-  return all.some((e) => mayReadDeadlockFlag(problem.program, e));
+  const { program, fairness, liveness, postcondition } = problem;
+  const named = [...liveness, ...program.assumptions, ...(postcondition === null ? [] : [postcondition])];
+  const all = [...searchedExpressions(problem), ...fairness, ...named.map(({ expr }) => expr)];
+  return all.some((e) => mayReadDeadlockFlag(program, e));
 }
 
 /** Whether an expression may read `TLCGet("config").deadlock`. */

@@ -165,6 +165,19 @@ test("a POSTCONDITION about the counterexample is not proved beside a violation"
   }
 });
 
+test.each([
+  ["a POSTCONDITION", "", "POSTCONDITION Checked"],
+  ["an ASSUME", "ASSUME Checked", ""],
+])("the deadlock check is not dropped if %s reads whether it is on", async (_, line, config) => {
+  const lines = ["VARIABLE x", "Init == x = 0", "Next == x < 2 /\\ x' = x + 1", "Small == x < 3"];
+  const model = modelOfLines(
+    [...lines, 'Checked == TLCGet("config").deadlock', line],
+    `INIT Init NEXT Next INVARIANT Small ${config}`,
+  );
+  const answer = await check(model, { keepGoing: true, ...only("explore") });
+  expect([exitCodeOf(answer), answer.findings.map(({ kind }) => kind)]).toEqual([11, ["deadlock"]]);
+});
+
 test("the evaluation error of a witness is about the witness, and not about its negation", async () => {
   const text = toText(await check(counter(stops), { witnesses: ["Broken"], ...only("explore") }), style);
   expect(text).toMatch(/^Witness Broken cannot be evaluated in the initial state/m);
