@@ -10,6 +10,8 @@ export interface Outlook {
   readonly openUntil?: number;
   /** The second of the schedule up to which an undecided run should wait for it; default 0. */
   readonly until?: number;
+  /** An undecided run should last `tuning.policy.patience.renewal` times as long as it has up to this report. */
+  readonly renewsWait?: true;
   /** The threads that it can keep busy, if that number changes as it runs. */
   readonly threads?: number;
 }
@@ -39,10 +41,9 @@ export const outlookOfWalks: Judge = ({ coverage }) =>
   (coverage.guided.isGrowing ? { trend: "open", until: tuning.policy.patience.sample } : { trend: "stalled" });
 
 /** Once IC3 has started, the system is finite and IC3 will end. A round of Houdini earns the time for another. */
-export const outlookOfProof: Judge = ({ unit, hasRefutedCandidates }, spent, { trend, until = 0 }) => {
-  const { search, renewal } = tuning.policy.patience;
-  if (unit === "frame") return { trend: "promising", until: search };
-  return hasRefutedCandidates && { trend, until: Math.max(until, Math.min(search, Math.ceil(renewal * spent))) };
+export const outlookOfProof: Judge = ({ unit, hasRefutedCandidates }, _, before) => {
+  if (unit === "frame") return { trend: "promising", until: tuning.policy.patience.search };
+  return hasRefutedCandidates && { ...before, renewsWait: true };
 };
 
 /** A diagram is promising while it is far smaller than its set of states. */

@@ -1,5 +1,5 @@
 // What a run of `check`, a mutant or a lemma test is still waiting for, given the evidence of its strategies.
-// docs/guide/which-command.md has the waits.
+// docs/internals/portfolio.md has the waits.
 import { unknownIn } from "../eval/verdict/conclude.ts";
 import type { Obligation } from "../eval/verdict/obligation.ts";
 import { tuning } from "../runtime/index.ts";
@@ -69,11 +69,13 @@ export function standingOf(attempts: readonly Attempt[], goal: Goal): Standing {
   return { awaits: "a shorter trace", endsAt, useless: attempts.filter(cannotShorten).map(({ engine }) => engine) };
 }
 
+const isWorthWaiting = (attempt: Attempt): boolean => !isAuxiliary(attempt) || attempt.outlook.until !== undefined;
+
 const cannotShorten = (attempt: Attempt): boolean => attempt.covers === "everything" || isAuxiliary(attempt);
 
 /** A run ends on a complete answer or a shortest counterexample, or when its strategies have ended. */
 function standingOfOpen(attempts: readonly Attempt[], goal: Goal): Standing {
-  const isAwaited = (a: Attempt): boolean => !isAuxiliary(a) || goal.hasListedEngines === true || isMinimizing(a);
+  const isAwaited = (a: Attempt): boolean => isWorthWaiting(a) || goal.hasListedEngines === true || isMinimizing(a);
   if (!attempts.some((a) => a.isRunning && isAwaited(a)) || refusalIn(attempts) !== undefined) return settled;
   if (violationsIn(attempts).length > 0) return afterViolation(attempts, goal);
   if (isSettled(attempts, goal)) return settled;
@@ -96,9 +98,9 @@ function isSettled(attempts: readonly Attempt[], goal: Goal): boolean {
   // with an error beyond the bound, no engine can say more than that the bound holds
   if (attempts.some((a) => a.beyond !== undefined) && attempts.some((a) => isBounded(a) && !isInexact(a))) return true;
   // all states are checked; the open property is not about single states, so random walks cannot decide it
-  const mayDecide = (a: Attempt): boolean =>
-    a.isRunning && !onlyFindsViolations(a) && (!isAuxiliary(a) || a.outlook.until !== undefined);
-  return attempts.some(hasSeenAll) && !attempts.some(mayDecide);
+  return (
+    attempts.some(hasSeenAll) && !attempts.some((a) => a.isRunning && !onlyFindsViolations(a) && isWorthWaiting(a))
+  );
 }
 
 /** An undecided run covers the bound first. Then it uses its time limit, or waits a while for a complete answer. */
@@ -120,8 +122,14 @@ function withoutViolation(attempts: readonly Attempt[], goal: Goal): Standing {
   const grace = graceAfter(Math.max(...covering.map(({ seconds }) => seconds)), limits);
   const isAwaited = ({ isRunning, covers }: Attempt): boolean =>
     isRunning && goal.asksFor === "all" && (goal.waitsForSearch !== false || covers !== "states");
-  const endsAt = Math.max(grace, ...attempts.filter(isAwaited).map(({ outlook }) => outlook.until ?? 0));
+  const endsAt = Math.max(grace, ...attempts.filter(isAwaited).map(patienceWith));
   return { awaits, useless, endsAt };
+}
+
+/** Returns the second up to which a strategy's outlook asks the run to wait. */
+function patienceWith({ outlook: { until = 0, renewsWait }, outlookAt }: Attempt): number {
+  const { search, renewal } = tuning.policy.patience;
+  return Math.max(until, renewsWait === true ? Math.min(search, renewal * outlookAt) : 0);
 }
 
 /** A run with a counterexample waits a short while for a shorter one, or for as many as the user wants. */

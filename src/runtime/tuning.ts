@@ -898,10 +898,10 @@ export const tuning = {
     /** An explicit search is in reach if it is forecast to need at most this much work, and finishing if that is `soon`
      *  times its work so far. Until it has done `trusted` work, it is promising whatever its forecast. That earns it
      *  nothing before the second `evenStart`. */
-    forecast: { inReach: 600, soon: 8, trusted: 10, evenStart: 2 },
+    forecast: { inReach: 600, soon: 8, trusted: 2, evenStart: 2 },
     /** The second up to which an undecided run waits: for guided search or diagrams that grow, for IC3 or a search in
-     *  reach, and for a search whose levels shrink. For Houdini, it is `renewal` times its work so far. */
-    patience: { sample: 55, search: 90, converging: 1200, renewal: 4 },
+     *  reach, and for a search whose levels shrink. For Houdini, it is `renewal` times the run so far. */
+    patience: { sample: 55, search: 90, converging: 1200, renewal: 2.5 },
     /** A run with an answer waits for a better one: `factor` times as long as it has taken, within limits. The wait is long
      *  for a complete answer, unless a length is given. */
     grace: {
@@ -924,7 +924,7 @@ export const tuning = {
     /** Its cost per state is sampled for this long before it takes further threads. */
     sample: 0.2,
     /** Each strategy's share of the threads, relative to the others. */
-    weights: { bounded: 1, explore: 3, walks: 3, proof: 1.5, chained: 0.15, diagrams: 2 },
+    weights: { bounded: 1, explore: 3, walks: 3.5, proof: 1.5, chained: 0.15, diagrams: 2.5 },
     /** These replace them if there is a temporal property, if the user gives a length, and if all errors are wanted. */
     temporalWeights: { proof: 0.5 },
     lengthWeights: { bounded: 4 },

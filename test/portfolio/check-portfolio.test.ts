@@ -206,6 +206,12 @@ test.each([
   });
 });
 
+test("a compact diagram keeps a run going after all other engines have ended", async () => {
+  const ended = { bounded: ["2s: holds 10"], explore: ["2s: unknown"], walks: ["2s: unknown"], proof: ["2s: unknown"] };
+  const diagrams = ["1s: diagram 1000", "30s: complete 0"];
+  expect(await run({ ...ended, diagrams })).toMatchObject({ verdict: "holds 0", seconds: 30 });
+});
+
 describe("growing coverage of the walks", () => {
   const growing: Script = { ...slow, bounded: ["1s: holds 10"], walks: ["1s: coverage-grows"], proof: ["1s: unknown"] };
 
@@ -383,10 +389,10 @@ test.each<Case>([
     seconds: 40,
   },
   {
-    what: "Houdini until four times its work at its last refutation",
+    what: "Houdini until 2.5 times the second of its last refutation",
     script: { proof: ["8s: candidates-refuted", "40s: proved"] },
     verdict: "holds 10",
-    seconds: 32,
+    seconds: 20,
   },
   {
     what: "no explicit search with hundreds of growing levels",

@@ -53,7 +53,7 @@ test.each<[Trend, number, number, string]>([
   ["slowing", 200, 5, "promising"],
   ["slowing", 200, 50, "finishing"],
   ["growing", 5, 0.1, "promising"],
-  ["growing", 1e6, 2, "promising"],
+  ["growing", 1e6, 1, "promising"],
   ["growing", 1e6, 20, "stalled"],
 ])("levels that are %s with %d work seconds left, after %d: %s", (trend, seconds, spent, expected) => {
   const progress = { depth: 5, seconds: 0, terms: 0, forecast: { states: 1, seconds, trend, threads: 2 } };
