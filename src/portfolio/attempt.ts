@@ -118,7 +118,10 @@ export function afterEvent<Name extends string>(
     case "progress":
       return event.progress.hasRefutedCandidates === true ? attempt : afterProgress(attempt, event.progress, spent);
     case "outlook":
-      return { ...attempt, outlook: event.outlook, outlookAt: seconds };
+      // a search that has started again, as under another symmetry, keeps its outlook until it is past its earlier depth
+      return attempt.covers === "states" && (attempt.progress?.depth ?? 0) < attempt.depth
+        ? attempt
+        : { ...attempt, outlook: event.outlook, outlookAt: seconds };
     case "bound":
       if (event.answer.details.hasKeptGoing === true) return afterFailure(attempt, event.answer, seconds);
       return afterPartialResult(withFound(attempt, event.answer), event.answer, seconds);
@@ -211,7 +214,14 @@ function afterProgress<Name extends string>(
   spent: number,
 ): Attempt<Name> {
   const { done, depth, unit, forecast = attempt.forecast, isErrorReachable = attempt.isErrorReachable } = progress;
-  const updated = { ...attempt, progress, forecast, isErrorReachable, spent };
+  // a search that has started again has no better forecast until it is past its earlier depth
+  const updated = {
+    ...attempt,
+    progress,
+    forecast: depth > attempt.depth ? forecast : attempt.forecast,
+    isErrorReachable,
+    spent,
+  };
   if (done !== true || unit === "frame" || depth <= attempt.depth) return updated;
   return { ...updated, depth, lastStep: progress };
 }

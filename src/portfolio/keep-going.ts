@@ -101,7 +101,7 @@ function failureOf(result: Result, { bound = Infinity, besideOthers }: Options):
   return ("diagnostic" in error ? traceLength(error) : boundFor(error)) <= bound ? failedCheck(error) : null;
 }
 
-/** The precondition for dropping a check: the spec cannot notice that, by a register, `TLCGet("config")` or CounterExample. */
+/** The precondition for dropping a check: no register, `TLCGet("config")` or CounterExample shows that to the spec. */
 function isUnnoticed(problem: Problem, name: string): boolean {
   if (readsCounterexample(problem)) return false;
   if (name === "no deadlock") return !readsDeadlockFlag(problem);

@@ -375,6 +375,12 @@ test.each<Case>([
     verdict: "holds 10",
     seconds: 20,
   },
+  {
+    what: "an explicit search that starts again",
+    script: { explore: ["1s: step 5", "2s: forecast 100 growing", "20s: restart", "60s: complete 40"] },
+    verdict: "holds 40",
+    seconds: 60,
+  },
   { what: "IC3 on a finite system", script: { proof: ["2s: frame 3", "50s: proved"] }, verdict: "proved", seconds: 50 },
   {
     what: "IC3, but only until second 90",

@@ -66,6 +66,8 @@ function progressOf(name: string, argument: number, trendText: string | undefine
       const forecast = trend === undefined ? null : { states: 1, seconds: argument, trend, threads: 64 };
       return { ...progress, depth: 1, forecast };
     }
+    case "restart": // the explicit search starts again, and has no forecast yet
+      return { ...progress, depth: -1, forecast: null };
     case "coverage-grows": // guided search still finds new kinds of states
     case "coverage-flat":
       return { ...progress, coverage: { ...noCoverage, guided: { cells: 1, isGrowing: name === "coverage-grows" } } };
@@ -189,7 +191,8 @@ export async function run(script: Script, options: RunOptions = {}): Promise<Out
       // the strategy runs two rounds ahead, so that the scheduler never waits for it
       while (running.has(work) && events.length > 0 && events[0].at <= seconds + 2 * round) {
         const [{ at, event }] = events.splice(0, 1);
-        depth = Math.max(depth, event.kind === "progress" ? event.progress.depth : 0);
+        const reported = event.kind === "progress" ? event.progress.depth : 0;
+        depth = reported < 0 ? 0 : Math.max(depth, reported);
         listener.emit(
           event.kind === "progress" ? { ...event, progress: { ...event.progress, depth } } : event,
           at - began,
