@@ -97,9 +97,9 @@ test.each([
   expect(maxBusy).toBe(workers);
 });
 
-test("at least 12 of 16 threads search, even if the explicit search has no end in sight", async () => {
+test("15 of 16 threads search, even if the explicit search has no end in sight", async () => {
   const { explicit, maxBusy } = await simulate(16, { seconds: 1000, trend: "growing", threads: 16 });
-  expect(Math.round(explicit) + threadsOf("walks", large, {}, 16)).toBeGreaterThanOrEqual(12);
+  expect(Math.round(explicit) + threadsOf("walks", large, {}, 16)).toBe(15);
   expect(maxBusy).toBe(16);
 });
 
