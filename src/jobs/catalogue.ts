@@ -15,37 +15,30 @@ export const jobCatalogue = {
     hint: "`talus split SPEC.tla DIR` creates jobs, and `talus run-job DIR/job-1.json` runs one",
   },
   W750: {
-    severity: "warning",
     text: (p: Jobs) => `${p.count} ${p.count === 1 ? "job has" : "jobs have"} no answer: ${listed(p)}`,
   },
   W751: {
-    severity: "warning",
     text: (p: { url: string; reason: string }) => `no other machine took part: ${p.url}: ${p.reason}`,
     hint: "the model was checked locally",
   },
   W752: {
-    severity: "warning",
     text: (p: Jobs) => `${p.count} ${p.count === 1 ? "job has" : "jobs have"} reached the time limit: ${listed(p)}`,
     hint: "`talus split --continue DIR` splits them into smaller jobs",
   },
   W753: {
-    severity: "warning",
     text: (p: { other: string; own: string }) =>
       `only counterexamples are accepted from another build: the jobs were run by ${p.other}, and this is ${p.own}`,
     hint: "run the jobs again with this build, or trust them with --accept-other-builds",
   },
   W754: {
-    severity: "warning",
     text: (p: { name: string; reason: string }) => `the counterexample of ${p.name} does not replay: ${p.reason}`,
     hint: "its answer is ignored; run the job again",
   },
   W755: {
-    severity: "warning",
     text: () => "these jobs and answers are in format 1, which does not record the build that ran them",
     hint: "their 'no error' is trusted; run the jobs again to replace it",
   },
   W756: {
-    severity: "warning",
     text: (p: { url: string; reason: string }) => `the queue became unavailable: ${p.url}: ${p.reason}`,
     hint: "the check was finished locally",
   },

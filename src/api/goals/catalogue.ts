@@ -3,7 +3,6 @@ import { type Catalogue, diagnosticsOf } from "../../core/diagnostic/diagnostic.
 /** The diagnostics about premises that a run has not made true. */
 export const premiseCatalogue = {
   W612: {
-    severity: "warning",
     text: (p: { name: string; isSet: boolean; isAboutAllStates: boolean }) =>
       p.isAboutAllStates
         ? `${p.name} holds vacuously: ${p.isSet ? "this set is always empty" : "its premise is never true"}`
@@ -11,13 +10,11 @@ export const premiseCatalogue = {
     hint: "is a guard or a constraint too strong, or a constant too small? To state that P never holds, write ~P",
   },
   W613: {
-    severity: "warning",
     text: (p: { names: readonly string[]; steps: number }) =>
       `never exercised within ${p.steps} ${p.steps === 1 ? "step" : "steps"}, since a premise stays false: ${p.names.join(", ")}`,
     hint: "the answer says little about such a property; search deeper, or list the premises with `talus check --coverage`",
   },
   N614: {
-    severity: "note",
     text: ({ names }: { names: readonly string[] }) =>
       `a limited search has neither reached nor excluded a premise of ${names.length > 6 ? `${names.slice(0, 5).join(", ")} and ${names.length - 5} more` : names.join(", ")}`,
     hint: "`talus check --coverage` lists the premises, and searches for them with half of --timeout",

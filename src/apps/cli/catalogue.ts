@@ -7,15 +7,12 @@ export const cliCatalogue = {
     hint: "give --out a writable directory",
   },
   W705: {
-    severity: "warning",
     text: (p: { cause: string }) => `${p.cause}; this is the last partial result`,
   },
   W708: {
-    severity: "warning",
     text: (p: { option: string; reason: string }) => `--${p.option} has no effect ${p.reason}`,
   },
   N719: {
-    severity: "note",
     text: (p: { path: string; backup: string }) => `kept the previous ${p.path} as ${p.backup}`,
   },
 } as const satisfies Catalogue;

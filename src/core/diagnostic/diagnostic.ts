@@ -22,7 +22,6 @@ export interface Diagnostic {
 
 /** An entry of a catalogue: the text as a function of its parameters, and a hint where one helps. */
 export interface CatalogueEntry {
-  readonly severity?: Severity;
   // The parameter type of each entry is fixed by the entry itself; a catalogue only has to be callable.
   readonly text: (parameters: never) => string;
   readonly hint?: string;
@@ -35,9 +34,13 @@ export type Catalogue = Readonly<Record<string, CatalogueEntry>>;
 
 type Parameters_<E extends CatalogueEntry> = E["text"] extends (parameters: infer P) => string ? P : never;
 
+/** Returns the severity that the letter of a code stands for. */
+export const severityOf = (code: string): Severity =>
+  code[0] === "W" ? "warning" : code[0] === "N" ? "note" : "error";
+
 /** Makes the function that builds diagnostics from one catalogue; the code fixes the type of the parameters.
  *  Code ranges: E1xx syntax, E2xx module and lower, E3xx config, E4xx levels, E5xx evaluation, E6xx limits and
- *  unsupported, E7xx command line and files; W for warnings. Codes are never reused. */
+ *  unsupported, E7xx command line and files; W for warnings, N for notes. Codes are never reused. */
 export function diagnosticsOf<C extends Catalogue>(catalogue: C) {
   return <Code extends keyof C & string>(
     code: Code,
@@ -51,7 +54,7 @@ export function diagnosticsOf<C extends Catalogue>(catalogue: C) {
     const repair = (entry.repair as ((parameters: unknown) => string | null) | undefined)?.(parameters) ?? null;
     return {
       code,
-      severity: entry.severity ?? "error",
+      severity: severityOf(code),
       message: text(parameters),
       ...(entry.hint === undefined ? {} : { hint: entry.hint }),
       ...(repair === null ? {} : { repair: { kind: "replace", text: repair } as const }),

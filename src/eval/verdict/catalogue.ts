@@ -3,69 +3,57 @@ import { type Catalogue, diagnosticsOf } from "../../core/diagnostic/diagnostic.
 /** What makes a check that found nothing worth less than it seems. */
 export const engineCatalogue = {
   W601: {
-    severity: "warning",
     text: () => "no state satisfies the initial predicate, so there is no behaviour to check",
     hint: "is a conjunct of Init, or the value of a constant, too strong?",
   },
   W602: {
-    severity: "warning",
     text: () => "no initial state satisfies the constraints, so no step was checked",
     hint: "states outside CONSTRAINT are checked, but not expanded",
   },
   W603: {
-    severity: "warning",
     text: (p: { names: readonly string[]; steps: number | null }) =>
       `${p.names.length === 1 ? "the action" : `${p.names.length} actions:`} ${p.names.join(", ")} cannot be taken ${p.steps === null ? "in any reachable state" : `within ${p.steps} ${p.steps === 1 ? "step" : "steps"}`}`,
     hint: "an action that is never taken is not checked; is a guard or a constraint too strong, or the bound too small?",
   },
   W608: {
-    severity: "warning",
     text: (p: { names: readonly string[] }) =>
       `${p.names.length === 1 ? "the action" : `${p.names.length} actions:`} ${p.names.join(", ")} ${p.names.length === 1 ? "was" : "were"} not taken on any random walk`,
     hint: "an action that is never taken is not checked; `talus explore` shows whether it is ever enabled",
   },
   N604: {
-    severity: "note",
     text: (p: { names: readonly string[]; steps: number | null }) =>
       `${p.names.join(", ")} could not have been violated${p.steps === null ? "" : ` within ${p.steps} ${p.steps === 1 ? "step" : "steps"}`}: true for every combination of the values that the variables take${p.steps === null ? "" : " up to that bound"}`,
     hint: "normal for a type invariant; otherwise try a larger bound or weaker constraints, or check whether it holds vacuously",
   },
   W606: {
-    severity: "warning",
     text: (p: { names: readonly string[]; within: string | null }) =>
       `${p.within === null ? "no behaviour is fair" : `no fair behaviour stays within ${p.within}`}: ${p.names.join(", ")} could not be violated`,
     hint: "fairness requires steps that Next or a constraint forbids; make each fair action a subaction of Next, and bound the spec with guards",
   },
   W607: {
-    severity: "warning",
     text: (p: { symmetry: string; construct: string }) =>
       `SYMMETRY ${p.symmetry} is not used: it permutes values that ${p.construct} distinguishes`,
     hint: "symmetry reduction would be unsound here; without it, the search explores more states",
   },
   W609: {
-    severity: "warning",
     text: (p: { message: string }) => `the search went on past an undefined value: ${p.message}`,
     hint: "steps that need it were skipped, so they may hide other errors; guard the expression",
   },
   W610: {
-    severity: "warning",
     text: (p: { message: string }) => `an undefined value was taken as a free choice: ${p.message}`,
     hint: "no choice violates the checks; guard the expression if it should never be undefined",
   },
   W611: {
-    severity: "warning",
     text: (p: { construct: string }) =>
       `${p.construct} depends on the order of strings, so TLC may check other behaviours`,
     hint: "Talus orders strings and record fields alphabetically, TLC by first occurrence; make the choice unique, or use \\E",
   },
   W615: {
-    severity: "warning",
     text: (p: { name: string; steps: number; constraint: string }) =>
       `${p.constraint} cuts off a behaviour that reaches ${p.name} in ${p.steps} ${p.steps === 1 ? "step" : "steps"}`,
     hint: "only states and steps within the constraints count; relax this one",
   },
   W605: {
-    severity: "warning",
     text: (p: { name: string; whole: boolean }) =>
       `${p.whole ? "the" : "a part of the"} property '${p.name}' is a tautology`,
     hint: "is it weaker than intended, or is a constant set empty? TLC rejects some tautologies",

@@ -3,12 +3,10 @@ import { type Catalogue, diagnosticsOf } from "../../core/diagnostic/diagnostic.
 /** Diagnostics of `Gen` and `Guess`. */
 export const generateCatalogue = {
   N341: {
-    severity: "note",
     text: (p: { set: string }) => `Gen ranges over ${p.set}, as inferred from its uses`,
     hint: "larger values and values of other types are not checked",
   },
   W349: {
-    severity: "warning",
     text: () => "Guess always returns the same element, as in TLC; the other elements are not checked",
     hint: "talus check and talus apalache try every element",
   },

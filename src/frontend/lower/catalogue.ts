@@ -19,7 +19,6 @@ export const lowerCatalogue = {
     hint: "rename one of them; TLA+ has no shadowing",
   },
   W225: {
-    severity: "warning",
     text: (p: { name: string }) => `'${p.name}' is imported from two modules; the first is used`,
   },
   E226: {
@@ -112,7 +111,6 @@ export const lowerCatalogue = {
   },
   E391: { text: (p: { name: string }) => `the config replaces '${p.name}', which the specification does not declare` },
   W391: {
-    severity: "warning",
     text: (p: { name: string }) => `the config gives a value to '${p.name}', which the specification does not declare`,
   },
   E392: {

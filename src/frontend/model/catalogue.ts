@@ -3,7 +3,6 @@ import { type Catalogue, diagnosticsOf } from "../../core/diagnostic/diagnostic.
 /** Diagnostics about the files of a model and the names in a request. */
 export const modelCatalogue = {
   N701: {
-    severity: "note",
     text: (p: { looked: readonly string[] }) => `no configuration found: looked for ${p.looked.join(" and ")}`,
   },
   E701: { text: (p: { path: string; reason: string }) => `cannot read the configuration '${p.path}': ${p.reason}` },
@@ -20,21 +19,17 @@ export const modelCatalogue = {
   },
   E796: { text: () => "--main selects a module of a Quint spec, and this spec is TLA+" },
   W711: {
-    severity: "warning",
     text: (p: { names: readonly string[] }) => `${p.names.join(", ")}: evaluated as TRUE; no file is written`,
     hint: "explore and simulate write text files with --allow-write DIR",
   },
   W760: {
-    severity: "warning",
     text: (p: { name: string; reason: string }) => `ITF traces omit the type of '${p.name}': ${p.reason}`,
   },
   W761: {
-    severity: "warning",
     text: (p: { name: string }) => `'${p.name}' is ignored, because Apalache ignores this section of a configuration`,
     hint: "talus check honours it",
   },
   W713: {
-    severity: "warning",
     text: (p: { names: readonly string[] }) =>
       `${p.names.join(", ")}: no program is started and no file is written; the exit value is assumed to be 0`,
     hint: "the result assumes that the programs succeed; a result that depends on their output is 'unknown'",

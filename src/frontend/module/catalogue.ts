@@ -30,79 +30,65 @@ export const moduleCatalogue = {
     hint: "rename this module and its file",
   },
   W206: {
-    severity: "warning",
     text: () => "this PlusCal algorithm is not checked, because the module declares variables outside of it",
     hint: "to check it, write the lines \\* BEGIN TRANSLATION and \\* END TRANSLATION after it",
   },
   W209: {
-    severity: "warning",
     text: () => "this PlusCal algorithm is not checked, because it is outside the module",
     hint: "move the comment between ---- MODULE Name ---- and ====",
   },
   W207: {
-    severity: "warning",
     text: (p: { name: string; checked: string }) =>
       `the PlusCal algorithm '${p.name}' has changed since it was translated; the ${p.checked === "algorithm" ? "current algorithm" : "stale translation"} is checked`,
     hint: "talus translate writes the new translation into the file",
   },
   W208: {
-    severity: "warning",
     text: (p: { name: string; checked: string }) =>
       `the translation of the PlusCal algorithm '${p.name}' was edited; the ${p.checked === "algorithm" ? "algorithm" : "edited translation"} is checked`,
     hint: "to discard the edits, run talus translate --force, which keeps a backup",
   },
   W210: {
-    severity: "warning",
     text: (p: { name: string; option: string; checked: string }) =>
       `the translation assumes the option ${p.option}, which the PlusCal algorithm '${p.name}' does not state; ${p.checked === "algorithm" ? "the algorithm is checked without it" : "the translation is checked, and the result may not hold for the algorithm"}`,
     hint: "if you removed 'fair' or an option, run talus translate; otherwise state the option: (* PlusCal options (...) *)",
   },
   W211: {
-    severity: "warning",
     text: (p: { reason: string }) =>
       `the PlusCal algorithm does not translate, so the translation in the file is checked instead: ${p.reason}`,
   },
   W212: {
-    severity: "warning",
     text: (p: { name: string; path: string; placeholder: boolean }) =>
       `Talus does not run the Java override of '${p.name}' in ${p.path}; ${p.placeholder ? "its TLA+ definition is a placeholder, so a result that needs it is 'unknown'" : "its TLA+ definition is used"}`,
     hint: "define the operator in TLA+ as the Java code does, or replace it in the configuration: Op <- MyOp",
   },
   W213: {
-    severity: "warning",
     text: (p: { file: string; path: string }) =>
       `'${p.path}' is used, but TLC would read the different '${p.file}' of the working directory`,
     hint: "rename one of the two, or run from the directory of the spec",
   },
   N214: {
-    severity: "note",
     text: (p: { names: readonly string[]; path: string }) =>
       `the built-in ${p.names.join(", ")} replace${p.names.length === 1 ? "s" : ""} the definition${p.names.length === 1 ? "" : "s"} in '${p.path}', which TLC or Apalache override too`,
     hint: "to use a definition of your own, replace the operator in the configuration: Op <- MyOp",
   },
   W215: {
-    severity: "warning",
     text: (p: { source: string }) =>
       `Talus does not run the Java overrides that ${p.source} may provide; the TLA+ definitions are used`,
     hint: "check that no definition only stands in for Java code, or replace it in the configuration: Op <- MyOp",
   },
   W216: {
-    severity: "warning",
     text: (p: { name: string; different: readonly string[]; checked: string | null }) =>
       `the PlusCal algorithm '${p.name}' and its translation differ in ${someOf(p.different)}, and the file does not show which is current; ${p.checked === null ? "a check succeeds only if both pass" : `the ${p.checked} is checked`}`,
     hint: "talus check --pluscal algorithm or --pluscal translation selects one; talus translate --force replaces the translation",
   },
   W217: {
-    severity: "warning",
     text: (p: { text: string; reason: string }) =>
       `the ${p.text} is not checked, because the model does not load with it: ${p.reason}`,
   },
   W218: {
-    severity: "warning",
     text: (p: { text: string; other: string }) => `this result is about the ${p.text}; ${p.other}`,
   },
   W219: {
-    severity: "warning",
     text: () => "this PlusCal algorithm is not checked: only the first one inside the module is",
     hint: "move it to a file of its own, or below the last line of the module",
   },

@@ -68,24 +68,20 @@ export const plusCalCatalogue = {
     hint: "pass a variable",
   },
   W140: {
-    severity: "warning",
     text: (p: { option: string }) => `'${p.option}' is not a PlusCal option`,
     hint: "the options are -wf, -sf, -wfNext, -nof, -termination, -noDoneDisjunct, -label, -labelRoot and -lineWidth",
   },
   W141: {
-    severity: "warning",
     text: (p: { name: string }) =>
       `this tail call does not restore the parameters of the recursive procedure '${p.name}': an outer call continues with the values of the inner one`,
     hint: "the standard PlusCal translator does the same; put a label before 'return'",
   },
   W142: {
-    severity: "warning",
     text: (p: { name: string; other: string }) =>
       `every process chooses '${p.name}' using the '${p.other}' of one fixed process, so initial states may be missing`,
     hint: "the standard PlusCal translator does the same; choose the value in a first step, using 'with'",
   },
   W143: {
-    severity: "warning",
     text: (p: { kind: string; from: string; to: string; owner: string }) =>
       `this does not refer to the ${p.kind} '${p.from}'${p.owner === "" ? "" : ` of ${p.owner}`}, which the translation renames to '${p.to}'`,
     hint: "the translation makes all names unique; give it a name of its own in the algorithm",

@@ -122,12 +122,10 @@ export const syntaxCatalogue = {
     repair: (p: { found: string }) => connectives.get(p.found) ?? null,
   },
   W102: {
-    severity: "warning",
     text: () => "this string has a character that is not valid UTF-8, so it is read as '\uFFFD'",
     hint: "save the file in UTF-8",
   },
   W101: {
-    severity: "warning",
     text: (p: { symbol: string }) =>
       `this '${p.symbol}' is not aligned with the bullets above it, so it belongs to the item before it`,
     hint: "align the bullets of a list in one column",

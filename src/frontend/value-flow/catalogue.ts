@@ -21,12 +21,10 @@ const missingString = ({ subject, tested, possible, near, property }: MissingStr
 /** Comparisons that can never be true, and checks that are true by accident. */
 export const valueFlowCatalogue = {
   W360: {
-    severity: "warning",
     text: missingString,
     hint: "one of the two strings is probably misspelled",
   },
   W361: {
-    severity: "warning",
     text: (p: { left: string; right: string; isMembership: boolean }) =>
       p.isMembership
         ? `${p.left} is never a member of this set, where each element is ${p.right}`
@@ -34,24 +32,20 @@ export const valueFlowCatalogue = {
     hint: "look for a missing or misspelled field, or for swapped arguments",
   },
   W362: {
-    severity: "warning",
     text: missingString,
     hint: "neither the initial predicate nor the next-state relation puts this string there",
   },
   W363: {
-    severity: "warning",
     text: (p: { variable: string }) =>
       `${p.variable}' = ${p.variable} /\\ ... leaves ${p.variable} unchanged, and the rest is a guard of the action`,
     hint: "= binds tighter than /\\: to assign the conjunction, put it in parentheses",
   },
   W364: {
-    severity: "warning",
     text: (p: { property: string }) =>
       `this formula of ${p.property} is satisfied by every initial state, so it checks no step`,
     hint: "<>P asks for P only once: write []<>P for again and again, or Q ~> P for after each Q",
   },
   W365: {
-    severity: "warning",
     text: (p: { isExists: boolean; names: string }) =>
       `this ${p.isExists ? "disjunct" : "conjunct"} is inside the quantifier over ${p.names}, so it is lost when the set is empty`,
     hint: "a quantifier extends as far as possible: put it in parentheses, or use a bulleted list",

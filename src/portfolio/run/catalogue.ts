@@ -59,46 +59,36 @@ export const runCatalogue = {
       `the clock ${p.clock} on line ${p.line} of '${p.path}' cannot be ordered: ${p.problem}`,
     hint: "all logs need clocks of one format that never decrease within a log; --field NAME=ignore leaves a field out",
   },
-  W770: {
-    severity: "warning",
-    text: (p: { path: string; what: string }) => `skipped ${p.what} of '${p.path}'`,
-  },
+  W770: { text: (p: { path: string; what: string }) => `skipped ${p.what} of '${p.path}'` },
   W771: {
-    severity: "warning",
     text: (p: { field: string; role: string; outcome: string }) =>
       `'${p.field}' is both a variable of the spec and a reserved log field. ${p.outcome}. Choose with --field ${p.field}=variable or --field ${p.field}=${p.role}`,
   },
   W772: {
-    severity: "warning",
     text: (p: { action: string; parameters: readonly string[] }) =>
       `the process of ${p.action} may be its argument ${p.parameters.join(" or ")}; any is accepted if it is the same on every line`,
     hint: "--actor ACTION=ARG names the argument that identifies the process",
   },
   W773: {
-    severity: "warning",
     text: (p: { action: string }) =>
       `no argument of ${p.action} is the line's process, so any process may take this step`,
     hint: "--actor ACTION=ARG names the argument or its field, such as m.dest; --actor ACTION=none confirms this",
   },
   W774: {
-    severity: "warning",
     text: (p: { path: string; line: number }) =>
       `the clock runs backwards on line ${p.line} of '${p.path}'; the lines were checked in the order of the file`,
     hint: "to order them by their clocks, sort the file or give each process its own",
   },
   W775: {
-    severity: "warning",
     text: (p: { field: string }) =>
       `the logs were merged by their field '${p.field}', which assumes synchronized clocks`,
     hint: "--field NAME=clock confirms this; --field NAME=ignore allows any interleaving",
   },
   W776: {
-    severity: "warning",
     text: (p: { field: string }) => `FromLog computes with '${p.field}', so it was truncated to an integer`,
     hint: "TLA+ has only integers: log the value in a smaller unit",
   },
   W777: {
-    severity: "warning",
     text: (p: { name: string }) =>
       `the assumption ${p.name} was not checked: it cannot be enumerated, and Z3 did not decide it`,
     hint: "the induction does not use it; check by hand that the configured constants satisfy it",
@@ -122,75 +112,61 @@ export const runCatalogue = {
     hint: "--lemma takes Boolean formulas without primes and temporal operators",
   },
   W738: {
-    severity: "warning",
     text: (p: { name: string; steps: number }) =>
       `the lemma '${p.name}' is not true in a state that is reachable in ${p.steps} ${p.steps === 1 ? "step" : "steps"}`,
     hint: "the proof does not assume it; `talus check` with --inv shows a trace",
   },
   W762: {
-    severity: "warning",
     text: (p: { name: string }) => `the initial condition of ${p.name} is not checked, as in TLC's simulation mode`,
     hint: "talus simulate checks it",
   },
   W764: {
-    severity: "warning",
     text: (p: { name: string }) => `the export omits the temporal part of the property '${p.name}'`,
     hint: "a checker's 'safe' says nothing about it; talus check and talus prove check it",
   },
   W731: {
-    severity: "warning",
     text: (p: { bound: number; error: string }) => `the spec has an error beyond --length ${p.bound}: ${p.error}`,
     hint: "--beyond-length makes it the verdict and shows the trace; --json has the trace under 'beyond'",
   },
   W732: {
-    severity: "warning",
     text: (p: { option: string }) => `--${p.option} selects the bounded search alone; the other engines did not run`,
     hint: "omit it to run all engines, or add --engine bounded to confirm the choice",
   },
   W733: {
-    severity: "warning",
     text: (p: { option: string; engines: string }) => `--${p.option} has no effect with --engine ${p.engines}`,
     hint: "--engine bounded supports it",
   },
   W735: {
-    severity: "warning",
     text: (p: { reason: string }) => `the search could not go on past the undefined value (${p.reason})`,
     hint: "only the bounded search skips undefined values; guard the expression",
   },
   W734: {
-    severity: "warning",
     text: () => "only one counterexample is shown: the bounded search, which looks for more, did not reach its length",
     hint: "talus simulate --max-error N and talus explore --continue find several deep errors",
   },
   W714: {
-    severity: "warning",
     text: (p: { names: readonly string[] }) => `cannot infer a sample value for ${p.names.join(", ")}`,
     hint: "complete the configuration before you use it",
   },
   W720: {
-    severity: "warning",
     text: () => "the sample values of the constants do not satisfy this ASSUME",
     hint: "change them in the configuration before you use it",
   },
   W710: {
-    severity: "warning",
     text: (p: { path: string; names: string }) =>
       `the trace '${p.path}' has values for ${p.names}, which the spec does not declare; they are ignored`,
   },
   W712: {
-    severity: "warning",
     text: (p: { engine: string; message: string }) =>
       `the engine '${p.engine}' stopped with an internal error: ${p.message}`,
     hint: "the verdict comes from the other engines; please report this with the spec",
   },
   W715: {
-    severity: "warning",
     text: (p: { engine: string; error: string }) =>
       `a bug in Talus: the engine '${p.engine}' found no error within the depth of this one: ${p.error}`,
     hint: "the counterexample was replayed and is valid; please report this with the spec",
   },
   W716: {
-    severity: "warning",
     text: (p: { isOff: boolean; isFirstOrder?: boolean }) =>
       p.isFirstOrder === true
         ? "the first-order encoding of this proof was not cross-checked: no concrete step could be tested"
@@ -198,33 +174,27 @@ export const runCatalogue = {
     hint: "it rests on the symbolic encoding alone",
   },
   E780: {
-    severity: "error",
     text: (p: { folder: string; reason: string }) => `cannot resume from ${p.folder}: ${p.reason}`,
     hint: "resume with the original model and options, or start a new search with an empty folder",
   },
   E781: {
-    severity: "error",
     text: (p: { reason: string }) => `cannot store states: ${p.reason}`,
     hint: "each search needs a writable folder of its own",
   },
   W781: {
-    severity: "warning",
     text: (p: { states: number }) => `the graph shows only the first ${p.states} states`,
     hint: "use smaller constants to draw all states",
   },
   W780: {
-    severity: "warning",
     text: (p: { reason: string }) => `no checkpoints are saved: ${p.reason}`,
     hint: "checkpoints cover safety checking; the liveness graph stays in memory",
   },
   W782: {
-    severity: "warning",
     text: (p: { folder: string }) =>
       `the checkpoint in ${p.folder} uses the fingerprints of format 1, which collide far more often than reported for large values that differ only in early elements, so states may be missed`,
     hint: "counterexamples are still valid; to rely on a result without an error, search again with an empty folder",
   },
   W783: {
-    severity: "warning",
     text: (p: { folder: string; others: string; own: string }) =>
       `the checkpoint in ${p.folder} contains states from Talus ${p.others}, and this is ${p.own}`,
     hint: "those states are not checked again; if the changelog corrects a verdict, search again with an empty folder",

@@ -1,4 +1,4 @@
-import type { Severity, Catalogue } from "../../../core/diagnostic/diagnostic.ts";
+import { type Catalogue, type Severity, severityOf } from "../../../core/diagnostic/diagnostic.ts";
 import { type CodeExample, codeExamples } from "./code-examples.ts";
 import { apiCatalogue } from "../../../api/catalogue.ts";
 import { cliCatalogue } from "../catalogue.ts";
@@ -31,7 +31,8 @@ export const codes: readonly string[] = ["E", "W", "N"].flatMap((kind) =>
 export function codePage(name: string): CodePage | null {
   const code = name.toUpperCase();
   if (!Object.hasOwn(codeEntries, code)) return null;
-  const { severity = "error", text, hint = null, limit = false } = codeEntries[code];
+  const { text, hint = null, limit = false } = codeEntries[code];
+  const severity = severityOf(code);
   return {
     code,
     severity,
