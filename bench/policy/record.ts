@@ -2,11 +2,13 @@
 import { type EngineName, engineNames } from "../../src/answer/index.ts";
 import { invariant } from "../../src/base/invariant.ts";
 import { verdictOf } from "../../src/eval/verdict/conclude.ts";
-import { copyOf, type Model, pose } from "../../src/frontend/model/index.ts";
-import { type StrategyExecutor, workerExecutor } from "../../src/portfolio/executors.ts";
+import { type Model, pose } from "../../src/frontend/model/index.ts";
+import { executorOf, type StrategyExecutor } from "../../src/portfolio/executors.ts";
 import { checkAbilities, hidesStates } from "../../src/portfolio/merge-attempts.ts";
-import { requestOf, threadsOf } from "../../src/portfolio/plan-check.ts";
+import { requestOf } from "../../src/portfolio/plan-check.ts";
 import { strengthOf } from "../../src/portfolio/rank.ts";
+import { begin } from "../../src/portfolio/run/options.ts";
+import { strategies } from "../../src/portfolio/strategies.ts";
 import { isLast, type StrategyEvent } from "../../src/portfolio/strategy.ts";
 import type { Running } from "../../src/runtime/executor.ts";
 import { tuning } from "../../src/runtime/index.ts";
@@ -80,11 +82,15 @@ class Recorder {
 }
 
 function recordersOf(model: Model, names: readonly EngineName[]): readonly { name: EngineName; recorder: Recorder }[] {
-  const [{ problem }, copy] = [pose(model, checkAbilities), copyOf(model)];
-  invariant(problem !== null && copy !== null, "a recorded model has no errors");
-  const executor = workerExecutor(copy, 3000);
+  const { problem } = pose(model, checkAbilities);
+  invariant(problem !== null, "a recorded model has no errors");
+  const executor = executorOf({ model, problem, run: begin({}) });
   return names.map((name) => {
-    const request = requestOf(name, { detectsSymmetry: true }, threadsOf(name, problem, {}, 2));
+    const request = requestOf(
+      name,
+      { options: { detectsSymmetry: true } },
+      strategies[name].threadsOf?.(2, problem, {}),
+    );
     return { name, recorder: new Recorder((listener) => executor(request, listener)) };
   });
 }

@@ -1,13 +1,15 @@
 // Runs the real scheduler and policy of `check` on a recording, with a model of a machine in place of the workers.
-import { type EngineName, engineNames } from "../../src/answer/index.ts";
+import { engineNames } from "../../src/answer/index.ts";
 import { verdictOf } from "../../src/eval/verdict/conclude.ts";
 import { silentReporter } from "../../src/eval/verdict/report.ts";
-import { hasResult, ranked } from "../../src/portfolio/attempt.ts";
+import { hasResult } from "../../src/portfolio/attempt.ts";
 import { runCheckPortfolio } from "../../src/portfolio/check-portfolio.ts";
 import type { StrategyExecutor } from "../../src/portfolio/executors.ts";
+import { ranked } from "../../src/portfolio/join-attempts.ts";
 import { required } from "../../src/portfolio/obligations/list-obligations.ts";
-import { goalOf, requestOf } from "../../src/portfolio/plan-check.ts";
+import { requestOf } from "../../src/portfolio/plan-check.ts";
 import { strengthOf } from "../../src/portfolio/rank.ts";
+import { isEngine } from "../../src/portfolio/strategies.ts";
 import { isLast, type StrategyEvent } from "../../src/portfolio/strategy.ts";
 import type { Listener } from "../../src/runtime/executor.ts";
 import { Budget, linkedSignal, tuning } from "../../src/runtime/index.ts";
@@ -101,9 +103,9 @@ export async function replay(
     }
     if (seconds > limit) stop.abort();
   };
-  const executor: StrategyExecutor<EngineName> = ({ name, options }, listener) => {
+  const executor: StrategyExecutor = ({ name, options }, listener) => {
     if (name === "explore" && events.some(isLast)) return replayTrial(events, listener);
-    const recorded = streams[name] ?? search;
+    const recorded = (isEngine(name) && streams[name]) || search;
     const stream = { ...recorded, events: options.length === undefined ? eventsOf(recorded) : [] }; // a restart is not recorded
     const worker = { stream, listener, next: 0, processorSeconds: 0, threads: 0 };
     workers.add(worker);
@@ -114,9 +116,10 @@ export async function replay(
     };
     return { isInline: false, allow, stop: async () => void workers.delete(worker) };
   };
+  const goal = { options: {}, obligations: isTemporal === 1 ? [required("temporal", "P")] : [] };
   const attempts = await runCheckPortfolio({
-    requests: engineNames.filter((name) => streams[name] !== undefined).map((name) => requestOf(name, {})),
-    goal: { ...goalOf({}), obligations: isTemporal === 1 ? [required("temporal", "P")] : [] },
+    requests: engineNames.filter((name) => streams[name] !== undefined).map((name) => requestOf(name, goal)),
+    goal,
     hidesStates: hidesStates === 1,
     executor,
     workers: cores,
@@ -124,7 +127,6 @@ export async function replay(
       budget: new Budget({ signal: linkedSignal(stop.signal, stop.signal, async () => {}) }),
       reporter: silentReporter,
     },
-    onResult: () => {},
   });
   const best = ranked(attempts).find(hasResult);
   return {

@@ -5,9 +5,7 @@ export const areas: Readonly<Record<string, readonly string[]>> = {
     "portfolio/obligations",
   ],
   merging: [
-    ...["best-of", "failures", "join-attempts", "merge-attempts", "rank", "veto-proofs"].map(
-      (name) => `portfolio/${name}.ts`,
-    ),
+    ...["best-of", "failures", "join-attempts", "merge-attempts", "rank"].map((name) => `portfolio/${name}.ts`),
     ...["admit-answer", "conclude-induction", "join-answers", "merge-run", "migrate-answer", "replay-answer"].map(
       (name) => `jobs/${name}.ts`,
     ),

@@ -7,7 +7,7 @@ export const engineNames = ["bounded", "explore", "walks", "proof", "chained", "
 
 export type EngineName = (typeof engineNames)[number];
 
-/** The strategies of `prove`; `portfolio/provers.ts` has a row for each. */
+/** The strategies of `prove`; `portfolio/strategies.ts` has a row for each. */
 export const proverNames = [
   "ic3",
   "guards",

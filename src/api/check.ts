@@ -4,12 +4,12 @@ import { strategies } from "../portfolio/strategies.ts";
 import { withinLimits } from "../portfolio/strategy.ts";
 import { runAlone, withExpressions } from "../portfolio/run-alone.ts";
 import { checkAbilities } from "../portfolio/merge-attempts.ts";
-import { boundOf, chooseEngines, givenOptions } from "../portfolio/plan-check.ts";
+import { chooseEngines, givenOptions } from "../portfolio/plan-check.ts";
 import { runCheck } from "../portfolio/run-check.ts";
 import { spillErrors } from "../portfolio/run/open-storage.node.ts";
 import { begin } from "../portfolio/run/options.ts";
 import { refused } from "../portfolio/run/refused.ts";
-import type { Options } from "../portfolio/options.ts";
+import { boundOf, type Options } from "../portfolio/options.ts";
 import type { OptionsOf, BoundedOptionName } from "./options.ts";
 import { pastUndefined } from "./past-undefined.ts";
 import { answerAll } from "./answer-all.ts";
@@ -82,7 +82,7 @@ async function checkWithTlcSemantics(given: Model, options: CheckOptions): Promi
 
 /** Whether an option is set that jobs do not support. */
 export const needsThisMachine = (options: Options): boolean =>
-  givenOptions(options).some((name) => name !== "encoding") ||
+  givenOptions(options).some(({ name }) => name !== "encoding") ||
   options.keepGoing === true ||
   options.witnesses !== undefined;
 

@@ -102,7 +102,11 @@ async function inductIn(
     budget: run.budget,
     workSoFar: run.measured({}).workSeconds,
     test: async (lemmas, search) =>
-      (await import("../portfolio/lemma-portfolio.ts")).testLemmas(model, explained.problem, lemmas, run, search),
+      (await import("../portfolio/lemma-portfolio.ts")).testLemmas(
+        { model, problem: explained.problem, run },
+        lemmas,
+        search,
+      ),
   };
   const advice = options.share === undefined ? await adviceFor(model, explained, obligations, run, cache, tester) : {};
   const unneeded = unneededIn(task, length, obligations);

@@ -3,7 +3,8 @@ import { noSpan } from "../base/span.ts";
 import type { Model } from "../frontend/model/index.ts";
 import type { Options } from "./options.ts";
 import { runDiagnostic } from "../portfolio/run/catalogue.ts";
-import { begin, defaultLength } from "../portfolio/run/options.ts";
+import { defaultLength } from "../portfolio/options.ts";
+import { begin } from "../portfolio/run/options.ts";
 import { errorsOf, withFailures } from "../portfolio/further-errors.ts";
 import { answerOf } from "../portfolio/obligations/answer-of.ts";
 import { strategies } from "../portfolio/strategies.ts";
@@ -24,7 +25,7 @@ export async function pastUndefined(
   options: Options,
   runWithTlcSemantics: (options: Options) => Promise<Checked>,
 ): Promise<Checked> {
-  const canSkip = options.engines?.some((name) => strategies[name].honours.includes("undefinedValues")) ?? true;
+  const canSkip = options.engines?.some((name) => strategies[name].honours?.includes("undefinedValues")) ?? true;
   if (options.undefinedValues !== "skip" || !canSkip) return runWithTlcSemantics(options);
   const { budget } = begin(options);
   const first = await runWithTlcSemantics({

@@ -7,7 +7,7 @@ import { memoryHost } from "../frontend/model/memory-host.ts";
 import { readModel } from "../frontend/model/read-model.ts";
 import { withoutNamed } from "../core/ir/checks-of.ts";
 import { errorsOf, failedChecks } from "../portfolio/further-errors.ts";
-import { withoutFailed } from "../portfolio/obligations/without-failed.ts";
+import { withoutFailed } from "../portfolio/obligations/list-obligations.ts";
 import { answerOf } from "../portfolio/obligations/answer-of.ts";
 import { deadlineIn } from "../runtime/clock.ts";
 import type { Options } from "./options.ts";

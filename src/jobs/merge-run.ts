@@ -2,7 +2,7 @@
 // give. The jobs form a forest, since a timed-out job may have been subdivided. Each tree is merged bottom-up, and then
 // the roots are merged for each combination of constants.
 import type { Problem } from "../core/ir/ir.ts";
-import { isEnumerating } from "../portfolio/run/cross-check-warnings.ts";
+import { isEnumerating } from "../portfolio/run/caveats.ts";
 import type { StoredEvidence } from "./answer-text.ts";
 import { type Checked, engineNames, type Details } from "../answer/index.ts";
 import type { Diagnostic } from "../core/diagnostic/index.ts";

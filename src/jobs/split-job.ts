@@ -22,7 +22,7 @@ export function splitterOf(model: Model): (job: Job) => readonly Job[] {
     if (job.engine === "induction") return halvesOf(job);
     if (problem === null) return [];
     const invariants = job.request.invariants ?? model.config?.invariants.map(({ text }) => text) ?? [];
-    const { splitsBy } = strategies[job.engine];
+    const { splitsBy = [] } = strategies[job.engine];
     if (splitsBy.includes("invariant") && invariants.length > 1 && keepsBehaviours(problem, diagnostics))
       return byInvariant(job, invariants);
     return splitsBy.includes("action") ? byAction(job, problem) : [];

@@ -78,7 +78,7 @@ function jobsOf(model: Model, bundle: Bundle, options: Options): readonly Job[] 
   return engines.flatMap((engine): readonly Job[] => {
     const jobOptions = { ...optionsFor(optionsOf(engine, { ...options, seed }, 1), timeoutSeconds), ...memory };
     const job = newJob({ bundle: bundle.hash, request, engine, options: jobOptions });
-    if (!strategies[engine].splitsBy.includes("seed")) return spread(job, split, parts);
+    if (!strategies[engine].splitsBy?.includes("seed")) return spread(job, split, parts);
     // Random walks are not split: each part has a seed of its own.
     const withSeed = (partSeed: number): Job => ({
       ...job,

@@ -61,7 +61,7 @@ export function jobStarter(model: Model, bundle: string, runner: Runner, left: T
       return answer;
     };
     const job = newJob({ bundle, request: model.request, engine, options: optionsFor(options, firstAttemptSeconds) });
-    const merged = strategies[engine].splitsBy.includes("seed")
+    const merged = strategies[engine].splitsBy?.includes("seed")
       ? runWalks(job, runner.places, runPart, signal)
       : runParts(spread(job, split, runner.places), (part) => runUntilDecided(part, runPart, split, signal, left));
     void merged.then(finish);

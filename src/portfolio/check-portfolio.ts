@@ -1,74 +1,52 @@
-import { type EngineName, headline } from "../answer/index.ts";
+import { headline } from "../answer/index.ts";
 import { unknownIn, verdictOf } from "../eval/verdict/conclude.ts";
 import { tuning } from "../runtime/index.ts";
-import { type Attempt, droppedBy, isShortest, lengthOf, newAttempt, ownVerdict, violationsIn } from "./attempt.ts";
+import { type Attempt, droppedBy, newAttempt, ownVerdict } from "./attempt.ts";
 import type { Request, StrategyExecutor } from "./executors.ts";
 import { failedChecks } from "./further-errors.ts";
-import type { Seat } from "./policy.ts";
-import { Portfolio, type Question } from "./portfolio.ts";
+import { isShortest, violationsIn } from "./join-attempts.ts";
+import { Portfolio, type Reaction } from "./portfolio.ts";
+import { lengthOf } from "./rank.ts";
 import type { Run } from "./run/options.ts";
-import { findsMoreErrors, type Goal, standingOf } from "./standing.ts";
-import { strategies } from "./strategies.ts";
-import { isLast } from "./strategy.ts";
+import { type Goal, standingOf } from "./standing.ts";
 
-/** The input of `runCheckPortfolio`. */
 export interface CheckPortfolio {
-  /** The strategies with their options, in the order of the table. */
-  readonly requests: readonly Request<EngineName>[];
+  /** The engines with their options, in the order of the table. */
+  readonly requests: readonly Request[];
   readonly goal: Goal;
   /** Whether a VIEW or a hidden input may hide states from the explicit search. */
   readonly hidesStates: boolean;
-  readonly executor: StrategyExecutor<EngineName>;
+  readonly executor: StrategyExecutor;
   readonly workers: number;
   readonly run: Pick<Run, "budget" | "reporter">;
   /** Called after each result that does not end the run. */
-  readonly onResult: (attempts: readonly Attempt[]) => void;
+  readonly onResult?: (attempts: readonly Attempt[]) => void;
 }
 
-type Reaction = NonNullable<Question<EngineName>["react"]>;
-
-/** Runs the strategies of `check` until the policy ends the run, and returns what each has found. */
+/** Runs engines of `check` until the policy ends the run, and returns what each has found. */
 export function runCheckPortfolio(given: CheckPortfolio): Promise<readonly Attempt[]> {
   const { requests, goal, run, workers } = given;
-  const portfolio: Portfolio<EngineName> = new Portfolio(given.executor, {
+  const portfolio: Portfolio = new Portfolio(given.executor, {
     workers,
     budget: run.budget,
-    isEager: requests.some(({ options }) => options.eagerThreads === true),
+    isEager: goal.options.eagerThreads,
     standingOf: (attempts) => standingOf(attempts, goal),
-    react: (attempt, event) => {
-      if ("answer" in event && (portfolio.standing.endsAt ?? Infinity) > portfolio.seconds)
-        given.onResult(portfolio.attempts);
-      if ("answer" in event) dropFailed(portfolio, given);
-      if ("answer" in event || event.kind === "failure") shorten(attempt, event);
-      report(attempt, event);
+    react: (attempt, event, index) => {
+      if ("answer" in event && !portfolio.isOver) given.onResult?.(portfolio.attempts);
+      if ("answer" in event) dropFailed(portfolio, requests);
+      if ("answer" in event || event.kind === "failure") shorten();
+      report(attempt, event, index);
     },
   });
   const [shorten, report] = [traceShortener(portfolio, given), progressReporter(portfolio, given)];
-  for (const request of requests)
-    portfolio.add(request, seatOf(request, goal), newAttempt(request.name, given.hidesStates));
+  for (const request of requests) portfolio.add(request, newAttempt(request.name, given.hidesStates));
   return portfolio.run();
 }
 
-/** The provers decide few temporal properties, and the bounded search decides most queries up to a
- *  given length. The walks must look for the errors of all checks at once in a run that keeps going. */
-function seatOf({ name, options }: Request<EngineName>, { obligations = [], asksFor }: Goal): Seat {
-  const { weights, temporalWeights, lengthWeights, keepGoingWeights, warmUp } = tuning.check;
-  const all = {
-    ...weights,
-    ...(obligations.some(({ kind }) => kind === "temporal") && temporalWeights),
-    ...(asksFor !== "all" && lengthWeights),
-    ...(asksFor === "all" && options.keepGoing === true && keepGoingWeights),
-  };
-  // the explicit search starts first, since its trial may have settled the run
-  return { weight: all[name], hasWorker: true, warmUp: strategies[name].covers === "states" ? 0 : warmUp };
-}
-
-/**
- * Forwards notes, and the progress of each strategy under its name and with the plan of the run. Each depth is reported
- * as `done` once, when the first exhaustive search finishes it.
- */
-function progressReporter(portfolio: Portfolio<EngineName>, { run: { reporter } }: CheckPortfolio): Reaction {
-  const displayed = new Set<EngineName>();
+/** Forwards notes, and the progress of each strategy under its name and with the plan of the run. Each depth is
+ *  reported as `done` once, when the first exhaustive search finishes it. */
+function progressReporter(portfolio: Portfolio, { run: { reporter } }: CheckPortfolio): Reaction {
+  const displayed = new Set<string>();
   let reportedDepth = -1;
   return (from, event) => {
     if (event.kind === "note") reporter.note(event.text);
@@ -80,60 +58,47 @@ function progressReporter(portfolio: Portfolio<EngineName>, { run: { reporter } 
       reporter.step({ ...event.progress, done, engine: from.engine, plan });
     }
     for (const { engine, isRunning, progress } of portfolio.attempts)
-      if (!isRunning && progress !== null && displayed.delete(engine))
+      if (!isRunning && progress && displayed.delete(engine))
         reporter.step({ ...progress, done: false, engine, ended: true });
   };
 }
 
 /** Restarts the provers, and the strategies that have given up, without the checks that others have found errors of.
  *  The delay collects further errors. */
-function dropFailed(portfolio: Portfolio<EngineName>, { requests, goal }: CheckPortfolio): void {
+function dropFailed(portfolio: Portfolio, requests: readonly Request[]): void {
   const failed = failedChecks(portfolio.attempts.flatMap(({ failures }) => failures));
   for (const [i, attempt] of portfolio.attempts.entries()) {
-    const { engine, isRunning, failure, answer } = attempt;
+    const { command, isRunning, failure, answer } = attempt;
     const news = failed.filter((name) => !droppedBy(attempt).includes(name));
-    const hasGivenUp =
-      !isRunning && (ownVerdict(attempt)?.kind === "error" || unknownIn(answer)?.reason === "incomplete");
-    const isUseful = hasGivenUp || strategies[engine].restartsFor === "the open checks";
-    if (news.length === 0 || failure !== null || !isUseful) continue;
-    portfolio.cancel(engine);
-    const request = { ...requests[i], options: { ...requests[i].options, failed } };
-    const seat = { ...seatOf(request, goal), delay: tuning.policy.grace.short.min };
+    const isStuck = ownVerdict(attempt)?.kind === "error" || unknownIn(answer)?.reason === "incomplete";
+    if (news.length === 0 || failure !== undefined || !(command === "prove" || (!isRunning && isStuck))) continue;
+    const options = { ...requests[i].options, failed };
     const fresh = { answer: null, isErrorReachable: false, outlook: { trend: "open" } } as const;
-    portfolio.add(request, seat, { ...attempt, ...fresh, startedWithout: [...attempt.startedWithout, ...news] });
+    const restarted = { ...attempt, ...fresh, startedWithout: [...attempt.startedWithout, ...news] };
+    portfolio.add({ ...requests[i], options, delay: tuning.policy.grace.short.min }, restarted, i);
   }
 }
 
-/**
- * Returns a handler that restarts idle strategies after a violation: with a smaller bound if the trace may not be a
- * shortest one, and with its length as the bound to find further counterexamples.
- */
-function traceShortener(portfolio: Portfolio<EngineName>, { requests, goal, run }: CheckPortfolio): Reaction {
-  const restartedForLength = new Map<EngineName, number>();
-  const hasWarmWorker = new Set<EngineName>();
+/** Returns a function that restarts the bounded search and the walks, once they are idle after a violation: with a
+ *  smaller bound if the trace may not be a shortest one, and with its length to find further counterexamples. */
+function traceShortener(portfolio: Portfolio, { requests, goal, run }: CheckPortfolio): () => void {
   let shortest = Infinity;
-  return (from, event) => {
-    if (isLast(event)) hasWarmWorker.add(from.engine);
+  return () => {
     const { attempts } = portfolio;
     const [found] = violationsIn(attempts);
     if (found?.answer == null) return;
-    const length = lengthOf(found);
-    const isSettled = isShortest(found, attempts);
+    const [length, isSettled] = [lengthOf(found), isShortest(found, attempts)];
     if (!isSettled && length < shortest)
       run.reporter.note(`${headline(verdictOf(found.answer))} Looking for a shorter trace.`);
     shortest = length;
     for (const [i, attempt] of attempts.entries()) {
-      const { engine, isRunning, failure, depth } = attempt;
-      const wantsMore = findsMoreErrors(attempt, goal) && attempt !== found;
-      const mayShorten = !isSettled && strategies[engine].restartsFor === "a shorter trace" && depth < length - 1;
-      const isUseful = wantsMore || mayShorten;
-      if (isRunning || failure !== null || !isUseful || restartedForLength.get(engine) === length) continue;
-      restartedForLength.set(engine, length);
+      const { covers, isAuxiliary, isRunning, failure, restartedFor, depth } = attempt;
+      const wantsMore = covers === "behaviours" && (goal.options.maxErrors ?? 1) > 1 && attempt !== found;
+      const mayShorten = !isSettled && (covers === "behaviours" || covers === "samples") && depth < length - 1;
+      if (isRunning || isAuxiliary || failure || restartedFor === length || !(wantsMore || mayShorten)) continue;
       const steps = wantsMore ? length : length - 1;
       const options = { ...requests[i].options, length: steps, walkLength: steps, seed: length };
-      const start = hasWarmWorker.delete(engine) ? "again" : "first";
-      const restarted: Attempt = { ...attempt, isRestarted: true, outlook: { trend: "open" } };
-      portfolio.add({ ...requests[i], options, start }, seatOf(requests[i], goal), restarted);
+      portfolio.add({ ...requests[i], options }, { ...attempt, restartedFor: length, outlook: { trend: "open" } }, i);
     }
   };
 }

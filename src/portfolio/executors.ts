@@ -1,81 +1,86 @@
 // An executor starts a strategy somewhere, in this thread or in a worker, and passes its events to a listener.
-import type { ModelCopy } from "../frontend/model/index.ts";
 import { withholdEnvironment } from "../core/outside/index.ts";
+import type { StepProgress } from "../eval/verdict/report.ts";
+import { copyOf, type ModelCopy } from "../frontend/model/index.ts";
 import type { Executor } from "../runtime/executor.ts";
-import { uncounted } from "../runtime/index.ts";
-import { TaskWorker } from "../runtime/run-in-worker.node.ts";
+import { uncounted, workwatch } from "../runtime/index.ts";
+import { isOutOfMemory } from "../runtime/is-out-of-memory.ts";
+import { runInWorker } from "../runtime/run-in-worker.node.ts";
 import { type Body, runInline } from "../runtime/run-inline.ts";
-import { revived } from "./revive-evidence.ts";
-import { runStrategy, type Strategy, type StrategyEvent, type Subject } from "./strategy.ts";
+import { runOnOpenChecks } from "./keep-going.ts";
+import { withoutFailed } from "./obligations/list-obligations.ts";
 import type { PlainOptions } from "./options.ts";
+import type { Outlook } from "./outlook.ts";
+import type { Seat } from "./policy.ts";
+import { revived } from "./revive-evidence.ts";
+import { begin } from "./run/options.ts";
+import type { Row, StrategyName } from "./strategies.ts";
+import { poseFor, type Result, rejection, type StrategyEvent, type Subject, withinLimits } from "./strategy.ts";
 
-/** A request to start a strategy once. */
-export interface Request<Name extends string = string> {
-  readonly name: Name;
-  /** Returns the strategy, if it runs in this thread. A worker finds it by its name. */
-  readonly load: () => Promise<Strategy>;
-  readonly options: PlainOptions;
-  /** The number of processors that it occupies; default 1. "elastic": those that its outlook asks for. */
-  readonly threads?: number | "elastic";
-  /** The limit of its worker's heap, if not the executor's. */
-  readonly megabytes?: number;
-  /**
-   * Absent if the worker ends with the strategy. "first" keeps the worker for a possible restart, and "again" reuses
-   * that worker. For "again", the previous start must have ended by itself, so that the worker is equally warm in every
-   * run and the counted work stays deterministic.
-   */
-  readonly start?: "first" | "again";
-}
-
-export type StrategyExecutor<Name extends string = string> = Executor<Request<Name>, StrategyEvent>;
-
-/** Returns the computation of a strategy in this thread. */
-export function bodyOf(subject: Subject, { load, options }: Request): Body<StrategyEvent> {
-  const { run } = subject;
-  return (emit, signal) =>
-    runStrategy(load, () => ({ ...subject, run: { ...run, budget: run.budget.child({ signal }) } }), options, emit);
-}
-
-/** Returns an executor that interleaves strategies in this thread. */
-export function inlineExecutor(subject: Subject): StrategyExecutor {
-  return (request, listener) => runInline(bodyOf(subject, request), listener, subject.run.budget.signal);
-}
-
-/** The input of a strategy's worker. */
-export interface WorkerRequest {
-  readonly name: string;
-  readonly model: ModelCopy;
+/** A request to start a row once, on `options.workers` threads. A worker finds the row by its name. */
+export interface Request extends Row, Seat {
+  readonly name: StrategyName;
   readonly options: PlainOptions;
 }
 
-/** Builds the final event for a worker that has died. */
-const deathEvent = (failure: "memory" | "bug", message: string): StrategyEvent => ({
-  kind: "failure",
-  failure,
-  message,
-});
+export type StrategyExecutor = Executor<Request, StrategyEvent>;
+type Given = Omit<Subject, "problem"> & Partial<Subject>;
 
-/**
- * Returns an executor that runs each strategy in a worker, with a copy of the model and a heap of `megabytes`. If a
- * request has a `start`, the caller must call `end` after the run.
- */
-export function workerExecutor(model: ModelCopy, megabytes: number): StrategyExecutor & { end(): Promise<void> } {
-  const warmWorkers = new Map<string, TaskWorker<StrategyEvent>>();
-  const execute: StrategyExecutor = ({ name, options, start, megabytes: heap }, listener) => {
-    const data: WorkerRequest = { name, model, options };
+const onDeath = (failure: "memory" | "bug", message: string): StrategyEvent => ({ kind: "failure", failure, message });
+
+/** Returns an executor for the strategies of one run. All stay in this thread if the model cannot be copied. */
+export function executorOf(subject: Subject, copy?: ModelCopy): StrategyExecutor {
+  return (request, listener) => {
+    const { name, options, heap: megabytes } = request;
+    const model = megabytes === undefined ? null : (copy ?? copyOf(subject.model));
+    const body = bodyOf(request, () => subject);
+    if (megabytes === undefined || model === null) return runInline(body, listener, subject.run.budget.signal);
     const emit = (event: StrategyEvent, at?: number): void => {
       if (!("answer" in event)) return listener.emit(event, at);
       if (model.environment !== undefined) withholdEnvironment(model.environment);
       // this work is not counted, since the load decides which inline task is running when a message arrives
       listener.emit({ kind: event.kind, answer: uncounted(() => revived(event.answer)) }, at);
     };
-    if (start !== "again") void warmWorkers.get(name)?.end();
-    const worker = (start === "again" ? warmWorkers.get(name) : undefined) ?? new TaskWorker<StrategyEvent>();
-    if (start !== undefined) warmWorkers.set(name, worker);
-    const task = { entry: "strategy-worker", data, megabytes: heap ?? megabytes, onDeath: deathEvent };
-    return worker.run({ ...task, staysWarm: start !== undefined }, { ...listener, emit });
+    const data = { name, model, options };
+    return runInWorker({ entry: "strategy-worker", data, megabytes, onDeath }, { ...listener, emit });
   };
-  return Object.assign(execute, {
-    end: async () => void (await Promise.all([...warmWorkers.values()].map((worker) => worker.end()))),
-  });
+}
+
+/** Returns the computation of a strategy, which turns everything that it reports, returns or throws into events. */
+export function bodyOf(row: Omit<Request, keyof Seat>, subjectOf: () => Given): Body<StrategyEvent> {
+  const { options } = row;
+  const isEngine = row.command !== undefined;
+  return async (emit, signal) => {
+    const spent = workwatch();
+    let outlook: Outlook = { trend: "open" };
+    try {
+      const { model, problem, run: outer } = subjectOf();
+      const strategy = await row.load();
+      const posed = poseFor(strategy, withoutFailed(model, options.failed), options, problem);
+      if (posed.problem === null) return emit({ kind: "answer", answer: rejection(posed.diagnostics) });
+      const step = (progress: StepProgress): void => {
+        emit({ kind: "progress", progress });
+        const changed = strategy.outlook?.(progress, spent(), outlook);
+        outlook = changed ?? outlook;
+        if (changed !== undefined) emit({ kind: "outlook", outlook });
+      };
+      const budget = outer.budget.child({ signal });
+      // an engine has its own clock and statistics, and only the portfolio's signal stops it
+      const own = isEngine ? begin({ ...options, signal: budget.signal }) : { ...outer, budget };
+      const run = { ...own, reporter: { step, note: (text: string) => emit({ kind: "note", text }) } };
+      const send = (kind: "bound" | "answer") => (result: Result) =>
+        emit({ kind, answer: isEngine ? { ...result, stats: run.measured(result.stats) } : result });
+      const task = { model, posed, problem: posed.problem, options, run, emit: send("bound"), reportsBound: true };
+      send("answer")(await (isEngine ? runOnOpenChecks(withinLimits(strategy), task) : strategy.run(task)));
+    } catch (thrown) {
+      emit(failureOf(thrown));
+    }
+  };
+}
+
+function failureOf(thrown: unknown): StrategyEvent {
+  const error = thrown instanceof Error ? thrown : new Error(String(thrown));
+  if (error instanceof RangeError && /call stack/.test(error.message))
+    return { kind: "failure", failure: "nesting", message: "an expression or value is nested too deeply", error };
+  return { kind: "failure", failure: isOutOfMemory(error) ? "memory" : "bug", message: error.message, error };
 }

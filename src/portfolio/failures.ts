@@ -1,55 +1,39 @@
-// Bugs of Talus that a portfolio detects. A strategy may crash, or fail its cross-check. The engines also check each
-// other: a replayed counterexample must not lie within what another strategy has cleared.
+// A success stays revocable. A strategy may crash or fail its cross-check, another may replay a counterexample within
+// what it has cleared, and IC3 can find that an error is reachable before any strategy has a trace to it.
+import { headline } from "../answer/index.ts";
 import { InternalError } from "../base/invariant.ts";
 import { noSpan } from "../base/span.ts";
 import type { Diagnostic } from "../core/diagnostic/index.ts";
-import { isDisagreement } from "../certificate/cross-check/disagreement.ts";
-import {
-  failedCheck,
-  isCounterexample,
-  type Verdict,
-  type Counterexample,
-  isSuccess,
-  type Success,
-  temporalOf,
-} from "../eval/verdict/verdict.ts";
-import { runDiagnostic } from "./run/catalogue.ts";
-import { type Attempt, droppedBy, ownVerdict } from "./attempt.ts";
-import { headline } from "../answer/index.ts";
-import { boundFor, reach, skipsStates, violatesLiveness } from "./rank.ts";
 import { verdictOf, verdictsOf } from "../eval/verdict/conclude.ts";
+import { errorIn, withdrawn, withOmissions } from "../eval/verdict/evidence.ts";
+import { isAboutBehaviours } from "../eval/verdict/obligation.ts";
+import type { Counterexample, Success, Verdict } from "../eval/verdict/verdict.ts";
+import { failedCheck, isComplete, isCounterexample, isSuccess, temporalOf } from "../eval/verdict/verdict.ts";
+import { type Attempt, droppedBy, isRefuted, ownVerdict } from "./attempt.ts";
+import { boundFor, reach, skipsStates, violatesLiveness } from "./rank.ts";
+import { runDiagnostic } from "./run/catalogue.ts";
+import type { Run } from "./run/options.ts";
+import type { Result } from "./strategy.ts";
 
-/** Whether the cross-check has refuted this strategy's result. */
-export const isRefuted = ({ failure }: Attempt<string>): boolean => failure !== null && isDisagreement(failure.message);
-
-/**
- * Returns the warning W712 for each strategy that crashed; the results of the others stand. If the cross-check has
- * refuted a result, code that all strategies share may be wrong. Then this throws `InternalError`, unless the verdict
- * has a replayed counterexample.
- */
-export function failureWarnings(attempts: readonly Attempt<string>[], verdict: Verdict): readonly Diagnostic[] {
-  return attempts.flatMap((attempt) => {
-    const { engine, failure } = attempt;
-    if (failure?.failure !== "bug") return [];
-    if (isRefuted(attempt) && !isCounterexample(verdict)) throw new InternalError(failure.message);
-    return [runDiagnostic("W712", { engine, message: failure.message }, noSpan)];
-  });
+/** Returns W712 for each strategy that crashed, and the `contradictions`. The results of the other strategies stand.
+ *  If the cross-check has refuted a result, code that all strategies share may be wrong. Then this throws
+ *  `InternalError`, unless the verdict has a replayed counterexample. */
+export function bugWarnings(attempts: readonly Attempt[], verdict: Verdict): readonly Diagnostic[] {
+  const refutation = attempts.find((attempt) => attempt.failure?.failure === "bug" && isRefuted(attempt))?.failure;
+  if (refutation !== undefined && !isCounterexample(verdict)) throw new InternalError(refutation.message);
+  const crashes = attempts.flatMap(({ engine, failure }) =>
+    failure?.failure === "bug" ? [runDiagnostic("W712", { engine, message: failure.message }, noSpan)] : [],
+  );
+  return [...crashes, ...contradictions(attempts)];
 }
 
-/**
- * Returns W715 for each strategy that has cleared the depth of a counterexample, which is a bug in Talus. Tests and
- * benchmarks set TALUS_FAIL_ON_CONTRADICTION, and get an `InternalError` instead.
- *
- * Precondition: all strategies checked the same problem.
- */
-export function contradictions(attempts: readonly Attempt<string>[]): readonly Diagnostic[] {
-  const found = attempts
-    .flatMap((attempt) => [ownVerdict(attempt), attempt.beyond, ...attempt.failures.map(verdictOf)])
-    .filter((verdict) => verdict !== undefined)
-    .filter(isComparable);
+/** Returns W715 for each strategy that has cleared the depth of a counterexample, which is a bug in Talus. Tests and
+ *  benchmarks set TALUS_FAIL_ON_CONTRADICTION, and get an `InternalError` instead.
+ *  Precondition: all strategies checked the same problem. */
+export function contradictions(attempts: readonly Attempt[]): readonly Diagnostic[] {
+  const found = attempts.flatMap((a) => [ownVerdict(a), a.beyond, ...a.failures.map(verdictOf)]).filter(isComparable);
   const warnings = attempts.flatMap((attempt) => {
-    const skipped = attempt.answer?.omissions.flatMap(({ checks = [] }) => checks) ?? [];
-    const dropped = [...droppedBy(attempt), ...skipped];
+    const dropped = [...droppedBy(attempt), ...(attempt.answer?.omissions.flatMap(({ checks = [] }) => checks) ?? [])];
     const checked = found.filter((error) => !dropped.some((name) => name === failedCheck(error)));
     const missed = checked.find((verdict) => clearedDepth(attempt, verdict) >= boundFor(verdict));
     if (missed === undefined) return [];
@@ -65,13 +49,11 @@ type Comparable = Exclude<Counterexample, { kind: "evaluation-error" }>;
 
 /** Whether every engine must find this error. An expression may fail in one evaluator only, such as a choice from Nat,
  *  and only the explicit search has a queue. */
-function isComparable(verdict: Verdict): verdict is Comparable {
-  if (verdict.kind === "violated") return verdict.queue === undefined;
-  return verdict.kind === "deadlock" || verdict.kind === "assert";
-}
+const isComparable = (one: Verdict | undefined): one is Comparable =>
+  one?.kind === "violated" ? one.queue === undefined : one?.kind === "deadlock" || one?.kind === "assert";
 
 /** Returns the depth up to which the strategy has excluded errors like this one, by its answer or its progress. */
-function clearedDepth({ answer, beyond, isThorough, depth }: Attempt<string>, error: Comparable): number {
+function clearedDepth({ answer, beyond, isThorough, depth }: Attempt, error: Comparable): number {
   const verdicts = answer === null ? [] : verdictsOf(answer);
   const exact = verdicts.filter(isSuccess).filter((claim) => !skipsStates(claim) && covers(claim, error));
   // a search for several errors goes on past its own
@@ -84,4 +66,32 @@ function covers(claim: Success, error: Comparable): boolean {
   if (error.kind === "violated" && error.of === "liveness") return temporalOf(claim).includes(error.property);
   if (claim.kind === "holds" || error.kind === "assert") return true;
   return claim.properties.includes(error.kind === "deadlock" ? "no deadlock" : error.property);
+}
+
+/** Whether a strategy knows that an error is reachable, with or without a trace. */
+export const knowsOfError = (attempts: readonly Attempt[]): boolean => attempts.some((a) => a.isErrorReachable);
+
+/** Returns the attempts with every unbounded success turned into `unknown`, if a strategy knows that an error is
+ *  reachable. Without the trace it is not known which obligation fails, so the veto covers all of them. */
+export const vetoProofs = (attempts: readonly Attempt[]): readonly Attempt[] =>
+  knowsOfError(attempts) ? attempts.map((a) => ({ ...a, proved: [], answer: a.answer && vetoed(a.answer) })) : attempts;
+
+/** Extends the veto to searches that follow one another, such as those for a more general proof or for a temporal
+ *  property. The returned run watches their progress reports, and `veto` goes by the latest one on the matter. */
+export function withVeto(run: Run): { readonly run: Run; readonly veto: (result: Result) => Result } {
+  let isErrorReachable = false;
+  const step: Run["reporter"]["step"] = (progress) => {
+    isErrorReachable = progress.isErrorReachable ?? isErrorReachable;
+    run.reporter.step(progress);
+  };
+  const veto = (result: Result): Result =>
+    isErrorReachable && isComplete(verdictOf(result)) ? vetoed(result) : result;
+  return { run: { ...run, reporter: { ...run.reporter, step } }, veto };
+}
+
+function vetoed(result: Result): Result {
+  const isUnbounded = result.covered.some((one) => one.extent === "all" && one.obligations.some(isAboutBehaviours));
+  if (!isUnbounded || errorIn(result) !== undefined) return result;
+  const detail = "one strategy found that an error is reachable, but has no trace for it; another found no error";
+  return withOmissions({ ...withdrawn(result, detail), details: {} }, [{ reason: "unconfirmed", detail, depth: -1 }]);
 }

@@ -26,12 +26,9 @@ const subjectOf = (error: Counterexample): string =>
 /** Adds the best of these errors for each check that the evidence has no error of, as `details.furtherErrors`. */
 export function withFurtherErrors<E extends Result>(evidence: E, errors: readonly Counterexample[]): E {
   const known = evidence.findings.filter(isCounterexample).map(subjectOf);
-  const furtherErrors = [...(evidence.details.furtherErrors ?? []), ...errors]
-    .sort((a, b) => compareResults(evidenceOf([a]), evidenceOf([b])))
-    .filter(
-      (error, i, all) =>
-        !known.includes(subjectOf(error)) && all.findIndex((one) => subjectOf(one) === subjectOf(error)) === i,
-    );
+  const all = [...(evidence.details.furtherErrors ?? []), ...errors].filter((one) => !known.includes(subjectOf(one)));
+  all.sort((a, b) => compareResults(evidenceOf([a]), evidenceOf([b])));
+  const furtherErrors = all.filter((error, i) => all.findIndex((one) => subjectOf(one) === subjectOf(error)) === i);
   if (furtherErrors.length === 0) return evidence;
   const refuted = distinctIds([...refutedIn(evidence), ...refutedIn(evidenceOf(furtherErrors))]);
   return { ...evidence, refuted, details: { ...evidence.details, furtherErrors } };
@@ -54,25 +51,14 @@ export function withFailures<E extends Result>(open: E, failures: readonly Resul
   const covered = [...open.covered, ...finishedChecks(failures.flatMap((failure) => failure.covered))];
   const { search, walks, coverage, untaken, engines, beyond } = open.details;
   const { isShortest, fair, starvation, end } = leading;
+  const ofRun = { search, walks, coverage, untaken, engines, beyond, hasKeptGoing: true };
   const joined: E = {
     ...open,
     ...{ depth, engine, solver },
     findings: [findings.filter(isCounterexample)[0], ...open.findings.filter((one) => !isCounterexample(one))],
     refuted: distinctIds([open, ...failures].flatMap(refutedIn)),
     covered: narrowed(covered, ({ name }) => !faulty.includes(name)),
-    details: {
-      search,
-      walks,
-      coverage,
-      untaken,
-      engines,
-      beyond,
-      isShortest,
-      fair,
-      starvation,
-      end,
-      hasKeptGoing: true,
-    },
+    details: { ...ofRun, isShortest, fair, starvation, end },
   };
   return withFurtherErrors(joined, errors);
 }

@@ -16,8 +16,7 @@ import { failedCheck, isCounterexample } from "../eval/verdict/verdict.ts";
 import { readsCounterexample } from "../search/after-search.ts";
 import { searchedExpressions } from "../search/aspect.ts";
 import { hiddenInput, readsDeadlockFlag } from "../search/hidden-input.ts";
-import { listObligations, requestedChecks } from "./obligations/list-obligations.ts";
-import { withoutFailed } from "./obligations/without-failed.ts";
+import { listObligations, requestedChecks, withoutFailed } from "./obligations/list-obligations.ts";
 import type { Options } from "./options.ts";
 import { boundFor, traceLength } from "./rank.ts";
 import { poseFor, rejection, type Result, type Strategy, type Task } from "./strategy.ts";
@@ -88,10 +87,7 @@ function checkAt(problem: Problem, { file, start }: Span): string | null {
   return propertiesOf(problem).find((check) => isHere(check) || evaluates(check.expr))?.name ?? null;
 }
 
-const propertiesOf = (problem: Problem): readonly NamedExpr[] => [
-  ...checksOf(problem, "required"),
-  ...problem.liveness,
-];
+const propertiesOf = (problem: Problem): NamedExpr[] => [...checksOf(problem, "required"), ...problem.liveness];
 
 /** Returns the check that this result has an error of, if that error would be the verdict of a run. */
 function failureOf(result: Result, { bound = Infinity, besideOthers }: Options): string | null {

@@ -1,5 +1,5 @@
 // When an induction fails, its lemmas are either false or too weak. Searching the reachable states tells which.
-import type { Checked, EngineName, LemmaTest } from "../answer/index.ts";
+import type { Checked, LemmaTest } from "../answer/index.ts";
 import { checksOf } from "../core/ir/checks-of.ts";
 import type { Check, NamedExpr, Problem } from "../core/ir/ir.ts";
 import { createLevelled } from "../eval/explicit/index.ts";
@@ -7,15 +7,13 @@ import { wrongWith } from "../eval/verdict/check-assumptions.ts";
 import { constraintsOf } from "../eval/verdict/restriction.ts";
 import { isCounterexample, type Restriction, isComplete } from "../eval/verdict/verdict.ts";
 import { type Model, pose } from "../frontend/model/index.ts";
-import type { LemmaSearch } from "../proof/workbench/test-failing-lemmas.ts";
+import type { LemmaSearch as Plan } from "../proof/workbench/test-failing-lemmas.ts";
 import { tuning, withWorkLimit } from "../runtime/index.ts";
 import { inlineOptions, type Run } from "./run/options.ts";
-import { checkInline } from "./check-inline.ts";
-import type { Request } from "./executors.ts";
-import { requestOf } from "./plan-check.ts";
-import type { Strategy } from "./strategy.ts";
+import { checkInline } from "./run-check.ts";
+import { seated } from "./plan-check.ts";
+import type { Strategy, Subject } from "./strategy.ts";
 import { unanswered } from "../eval/verdict/evidence.ts";
-import { silentReporter } from "../eval/verdict/report.ts";
 
 /**
  * Tests state predicates on the reachable states of the problem, with the searches of `check` in this thread. After
@@ -23,16 +21,11 @@ import { silentReporter } from "../eval/verdict/report.ts";
  *
  * Preconditions: the names of the lemmas are distinct, and no ASSUME is false.
  */
-export async function testLemmas(
-  model: Model,
-  problem: Problem,
-  lemmas: readonly NamedExpr[],
-  run: Run,
-  plan: LemmaSearch,
-): Promise<readonly LemmaTest[]> {
-  const { isWithin } = plan;
+export async function testLemmas(given: Subject, lemmas: readonly NamedExpr[], plan: Plan): Promise<LemmaTest[]> {
+  const [{ model, problem, run }, { isWithin }] = [given, plan];
   const searched = withEvaluableAssumptions(isWithin ? withinActionConstraints(problem) : problem);
   const mayLeaveConstraint = !isWithin && checksOf(problem, "restriction", "step").length > 0;
+  const within = isWithin ? constraintsOf(problem) : null;
   const tests: LemmaTest[] = [];
   let open = lemmas.map((lemma): Check => ({ ...lemma, role: "required", about: "state" }));
   while (open.length > 0 && run.budget.spent() === null) {
@@ -40,10 +33,7 @@ export async function testLemmas(
     const { verdict } = answer;
     const lemma = "property" in verdict ? open.find(({ name }) => name === verdict.property) : undefined;
     if (lemma === undefined || !isCounterexample(verdict))
-      return [
-        ...tests,
-        ...open.map((survivor) => unrefuted(survivor, answer, isWithin ? constraintsOf(problem) : null)),
-      ];
+      return [...tests, ...open.map((survivor) => unrefuted(survivor, answer, within))];
     tests.push({ lemma, status: "false", counterexample: verdict, mayLeaveConstraint });
     open = open.filter((other) => other !== lemma);
   }
@@ -62,9 +52,8 @@ function withEvaluableAssumptions(problem: Problem): Problem {
   const { program, checkDeadlock } = problem;
   const { evaluator } = createLevelled(program, { deadlock: checkDeadlock });
   const assumptions = program.assumptions.filter((assumption) => wrongWith(assumption, evaluator) === null);
-  return assumptions.length === program.assumptions.length
-    ? problem
-    : { ...problem, program: { ...program, assumptions } };
+  if (assumptions.length === program.assumptions.length) return problem;
+  return { ...problem, program: { ...program, assumptions } };
 }
 
 /** Returns the problem with the lemmas as its only invariants. A lemma need not be symmetric or determined by the VIEW,
@@ -76,47 +65,31 @@ function withLemmasAsInvariants(problem: Problem, lemmas: readonly Check[]): Pro
 }
 
 /** Runs the searches of `check`, without the provers, until an invariant is violated or the work is spent. */
-async function search(
-  given: Model,
-  problem: Problem,
-  outer: Run,
-  { workSeconds, only }: LemmaSearch,
-): Promise<Checked> {
+async function search(given: Model, problem: Problem, run: Run, { workSeconds, only }: Plan): Promise<Checked> {
   const invariants = checksOf(problem, "required").map(({ name }) => name);
   const model: Model = { ...given, request: { ...given.request, invariants, properties: [] }, problem };
-  const run: Run = { ...outer, reporter: silentReporter };
   const { length, headStart, weights, overrun } = tuning.counterexamplesToInduction.test;
   const options = { ...inlineOptions, length, beyondLength: true, crossCheck: run.crossCheck };
   const names = (["bounded", "explore", "walks"] as const).filter((name) => (only?.engine ?? name) === name);
-  const rows = names.map((name) => {
-    const request = requestOf(name, options);
-    return name === "bounded"
-      ? { request, seat: { weight: weights[name], delay: headStart } }
-      : { request: abandonedAfter(request, overrun * workSeconds), seat: { weight: weights[name] } };
+  const requests = names.map((name) => {
+    const request = seated(name, options, { weight: weights[name] });
+    if (name === "bounded") return { ...request, delay: headStart };
+    return { ...request, load: async () => abandonedAfter(await request.load(), overrun * workSeconds) };
   });
-  const limits = { length, workSeconds, shortening: workSeconds / 2, depth: only?.depth };
-  return checkInline({ model, problem, run }, pose(model), rows, limits);
+  const goal = { options: {}, workSeconds, shortening: workSeconds / 2, depth: only?.depth };
+  return checkInline({ model, posed: pose(model), problem, run }, requests, goal);
 }
 
 /** Imposes a hard work limit on a strategy. An explicit search yields only between states or walks, and a lemma over
  *  the subsets of a growing set can take minutes in one of them. */
-function abandonedAfter(request: Request<EngineName>, seconds: number): Request<EngineName> {
+function abandonedAfter(strategy: Strategy, seconds: number): Strategy {
   const abandoned = unanswered("interrupted", "out of work");
-  const limited = (strategy: Strategy): Strategy => ({
-    ...strategy,
-    run: async (task) => (await withWorkLimit(seconds, () => strategy.run(task))) ?? abandoned,
-  });
-  return { ...request, load: () => request.load().then(limited) };
+  return { ...strategy, run: async (task) => (await withWorkLimit(seconds, () => strategy.run(task))) ?? abandoned };
 }
 
-/**
- * Returns the result for a lemma that the search has not refuted. It is "untested" if another error ended the search.
- */
-function unrefuted(
-  lemma: NamedExpr,
-  { verdict, depth, details }: Checked,
-  within: readonly Restriction[] | null,
-): LemmaTest {
+/** Returns the result for a lemma that the search has not refuted. It is "untested" if another error ended the search. */
+function unrefuted(lemma: NamedExpr, answer: Checked, within: readonly Restriction[] | null): LemmaTest {
+  const { verdict, depth, details } = answer;
   if (isCounterexample(verdict)) return { lemma, status: "untested", error: verdict };
   return {
     lemma,

@@ -1,16 +1,15 @@
 import type { Checked } from "../answer/index.ts";
 import { InternalError } from "../base/invariant.ts";
-import type { Diagnostic } from "../core/diagnostic/index.ts";
 import type { Abilities, Model, Posed } from "../frontend/model/index.ts";
 import type { Run } from "./run/options.ts";
 import { checked } from "./run/checked.ts";
 import { refused } from "./run/refused.ts";
 import { bestOf } from "./best-of.ts";
-import { afterEvent, type Attempt, failuresIn, hasResult } from "./attempt.ts";
+import { afterEvent, type Attempt, hasResult } from "./attempt.ts";
 import { hiddenInput } from "../search/hidden-input.ts";
 import type { Problem } from "../core/ir/ir.ts";
 import { listObligations } from "./obligations/list-obligations.ts";
-import { failureWarnings, contradictions } from "./failures.ts";
+import { bugWarnings } from "./failures.ts";
 import { verdictOf } from "../eval/verdict/conclude.ts";
 import { evidenceOf } from "../eval/verdict/evidence.ts";
 import { abandonAfter, tuning } from "../runtime/index.ts";
@@ -18,7 +17,7 @@ import { symmetryError } from "../transforms/symmetry/symmetry.ts";
 import { withoutNamed } from "../core/ir/checks-of.ts";
 import { failedChecks } from "./further-errors.ts";
 import type { Options } from "./options.ts";
-import { joinedCoverage } from "./join-attempts.ts";
+import { failuresIn, joinedCoverage } from "./join-attempts.ts";
 
 /** The features that `check` supports when it runs all engines. */
 export const checkAbilities: Abilities = {
@@ -43,26 +42,22 @@ export function mergeAttempts(
   const obligations = listObligations("check", model, problem).filter(({ name }) => !failed.includes(name));
   const best = bestOf(attempts, run.budget.spent() ?? "budget", obligations);
   const bug = attempts.find(({ failure }) => failure?.failure === "bug")?.failure;
-  if (best.engine === null && bug != null && failures.length === 0) throw new InternalError(bug.message);
-  const evidence = { ...best, covered: joinedCoverage(best, attempts, withoutNamed(problem, failed)) };
-  const warnings = [
-    // W340 reports an unused replacement, but an engine that ignores --view cannot tell that it is unused
-    ...best.warnings.filter(({ code }) => code !== "W340"),
-    ...failureWarnings(attempts, verdictOf(evidence)),
-    ...contradictions(attempts),
-  ];
+  if (best.engine === null && bug !== undefined && failures.length === 0) throw new InternalError(bug.message);
+  const covered = joinedCoverage(best, attempts, withoutNamed(problem, failed));
+  // W340 reports an unused replacement, but an engine that ignores --view cannot tell that it is unused
+  const own = best.warnings.filter(({ code }) => code !== "W340");
+  const evidence = { ...best, covered, warnings: [...own, ...bugWarnings(attempts, verdictOf({ ...best, covered }))] };
   const whole = { ...run, isPartial: false, profile: () => undefined };
-  const answer = checked("check", model, problem, { ...evidence, warnings }, posed.diagnostics, whole, best.details, {
-    bound,
-    failures: keepGoing === true ? failures : undefined,
-  });
-  return { ...answer, warnings: withoutDuplicates(answer.warnings) };
+  const question = { bound, failures: keepGoing === true ? failures : undefined };
+  const answer = checked("check", model, problem, evidence, posed.diagnostics, whole, best.details, question);
+  // all engines read the same model, so they repeat each other
+  return { ...answer, warnings: [...new Map(answer.warnings.map((one) => [JSON.stringify(one), one])).values()] };
 }
 
 /** The explicit search begins by evaluating SYMMETRY, which most engines ignore. If one of them has answered before the
  *  search got that far, this gives the search the error that it would have reported. */
 function withSymmetryError(attempt: Attempt, problem: Problem): Attempt {
-  if (attempt.covers !== "states" || attempt.lastStep !== null || hasResult(attempt)) return attempt;
+  if (attempt.covers !== "states" || attempt.lastStep !== undefined || hasResult(attempt)) return attempt;
   const error = abandonAfter(tuning.symmetry.validation, () => symmetryError(problem));
   if (error?.kind !== "error") return attempt;
   const answer = { ...evidenceOf([error]), engine: "explicit" };
@@ -70,11 +65,4 @@ function withSymmetryError(attempt: Attempt, problem: Problem): Attempt {
 }
 
 /** Whether the explicit search may skip states of this problem. */
-export function hidesStates(problem: Problem): boolean {
-  return problem.view !== null || hiddenInput(problem) !== null;
-}
-
-/** Removes duplicate diagnostics, which arise because all engines read the same model. */
-function withoutDuplicates(all: readonly Diagnostic[]): readonly Diagnostic[] {
-  return [...new Map(all.map((found) => [JSON.stringify(found), found])).values()];
-}
+export const hidesStates = (problem: Problem): boolean => problem.view !== null || hiddenInput(problem) !== null;

@@ -3,13 +3,13 @@
 import type { Checked, EngineName } from "../answer/index.ts";
 import { type Model, pose } from "../frontend/model/index.ts";
 import { tuning, workwatch } from "../runtime/index.ts";
-import { checkInline } from "./check-inline.ts";
+import { checkInline } from "./run-check.ts";
 import { checkAbilities } from "./merge-attempts.ts";
 import { listObligations } from "./obligations/list-obligations.ts";
 import type { Options } from "./options.ts";
-import { requestOf } from "./plan-check.ts";
+import { seated } from "./plan-check.ts";
 import { skipsStates, strengthOf } from "./rank.ts";
-import { begin, defaultLength, inlineOptions } from "./run/options.ts";
+import { begin, inlineOptions } from "./run/options.ts";
 import { refused } from "./run/refused.ts";
 
 export interface MutantOptions extends Options {
@@ -19,10 +19,8 @@ export interface MutantOptions extends Options {
   readonly workSeconds: number;
 }
 
-/**
- * Runs the strategies of `check` on a mutant in this thread, until the first counterexample or the end of the work
- * budget. If the mutant survives, its steps are compared with the original's, for `details.isEquivalent`.
- */
+/** Runs the strategies of `check` on a mutant in this thread, until the first counterexample or the end of the work
+ *  budget. If the mutant survives, its steps are compared with the original's, for `details.isEquivalent`. */
 export async function checkMutant(model: Model, options: MutantOptions): Promise<Checked> {
   const workSpent = workwatch();
   const answer = await runPortfolio(model, options);
@@ -44,20 +42,11 @@ async function runPortfolio(model: Model, options: MutantOptions): Promise<Check
   const { problem } = posed;
   if (problem === null) return refused("check", model, posed.diagnostics, run);
   const names = ["bounded", "explore", "walks", "proof"] as const;
-  const megabytes = memoryMegabytes && memoryMegabytes / names.length;
-  const delays: Partial<Record<EngineName, number>> = {
-    proof: headStart,
-    bounded: lead === "bounded" ? headStart : workSeconds / 2,
-  };
-  const rows = names.map((name) => ({
-    request: requestOf(name, { ...options, ...inlineOptions, memoryMegabytes: megabytes }),
-    seat: { weight: name === lead ? 1 : otherWeights[name], delay: delays[name] },
-  }));
-  const obligations = listObligations("check", model, problem);
-  return checkInline({ model, problem, run }, posed, rows, {
-    length: defaultLength,
-    obligations,
-    workSeconds,
-    shortening: 0,
-  });
+  const own = { ...options, ...inlineOptions, memoryMegabytes: memoryMegabytes && memoryMegabytes / names.length };
+  const delays = { bounded: lead === "bounded" ? headStart : workSeconds / 2, explore: 0, walks: 0, proof: headStart };
+  const requests = names.map((name) =>
+    seated(name, own, { weight: name === lead ? 1 : otherWeights[name], delay: delays[name] }),
+  );
+  const goal = { options: {}, obligations: listObligations("check", model, problem), workSeconds, shortening: 0 };
+  return checkInline({ model, posed, problem, run }, requests, goal);
 }

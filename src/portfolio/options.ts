@@ -6,15 +6,13 @@ import type { EngineName, ProverName } from "../answer/engine-names.ts";
 import type { Checked } from "../answer/index.ts";
 import type { KeptResults } from "../certificate/induction/result-cache.ts";
 import type { FieldRole } from "../core/log/index.ts";
-import type { CheckpointEvent } from "../engines/bfs/disk/storage.ts";
+import type { StorageOptions } from "../engines/bfs/disk/storage.ts";
 import type { StepProgress } from "../eval/verdict/report.ts";
 import type { StartEngine } from "./remote-executor.ts";
 
-/**
- * The options of all commands. They are passed whole from the client to the code that honours an option, which also
- * applies its default. A command ignores the options of other commands.
- */
-export interface Options extends PlainOptions {
+/** The options of all commands. They are passed whole from the client to the code that honours an option, which also
+ *  applies its default. A command ignores the options of other commands. */
+export interface Options extends PlainOptions, StorageOptions {
   /** Cancels the run, which then returns its partial result. */
   readonly signal?: AbortSignal;
   /** Called during long synchronous computations, as a chance to abort `signal`. */
@@ -25,21 +23,16 @@ export interface Options extends PlainOptions {
   readonly onNote?: (text: string) => void;
   /** With `profile`: called with the measurements so far, about once a second. */
   readonly onProfile?: (profile: Profile) => void;
-  /**
-   * Called with the partial result, in case the run is stopped, and with the milliseconds that the run may still take.
-   */
+  /** Called with the partial result, in case the run is stopped, and with the milliseconds that the run may still
+   *  take. */
   readonly onDraft?: (answer: Checked, milliseconds: number) => void;
-  /**
-   * Called once there is no error within `length` steps; the search continues. `explore` does not call it with a VIEW
-   * or temporal properties.
-   */
+  /** Called once there is no error within `length` steps; the search continues. `explore` does not call it with a VIEW
+   *  or temporal properties. */
   readonly onBound?: (answer: Checked) => void;
   /** Called by `simulate` with the counterexamples so far: before each is minimized, and before the walks continue. */
   readonly onFound?: (answer: Checked) => void;
   /** Called by `explore` with the number of distinct initial states, once all are known. */
   readonly onInitialStates?: (count: number) => void;
-  /** Called after a checkpoint is saved or restored. Default: a sentence for `onNote`. */
-  readonly onCheckpoint?: (event: CheckpointEvent) => void;
   /** Also starts each engine of `check` elsewhere, such as on other machines; the stronger result counts. */
   readonly elsewhere?: StartEngine;
   /** Lets `induct` reuse the results of earlier runs. */
@@ -49,7 +42,7 @@ export interface Options extends PlainOptions {
 }
 
 /** The options that are plain data, and so can be sent to a worker or stored in a job. */
-export interface PlainOptions {
+export interface PlainOptions extends Omit<StorageOptions, "onCheckpoint"> {
   // Resources
 
   /** The time limit; undecided checks are `unknown`. Default: no limit. */
@@ -60,17 +53,6 @@ export interface PlainOptions {
   readonly eagerThreads?: boolean;
   /** Memory for states and formulas, shared by all threads. Default: 60 % of the machine's. */
   readonly memoryMegabytes?: number;
-  /** Disk limit for spilled states and checkpoints; 0 disables spilling. Default: half of the free space. */
-  readonly diskMegabytes?: number;
-  /** Parent of the temporary folder for spilled states. Default: the system's. Unused with `checkpointFolder`. */
-  readonly spillFolder?: string;
-  /** Save the search here periodically, and when the signal, the time limit or `depth` ends it. Spilled states go here
-   *  too. A search that finishes removes its files. */
-  readonly checkpointFolder?: string;
-  /** Time between checkpoints. Default 600. */
-  readonly checkpointSeconds?: number;
-  /** True: a checkpoint must exist. False: discard it. Default: resume if there is one. */
-  readonly resume?: boolean;
 
   // Searches and proofs
 
@@ -84,10 +66,8 @@ export interface PlainOptions {
   readonly looksBeyond?: boolean;
   /** False: `check` does not extend its budget for an explicit search that is forecast to end. Default true. */
   readonly waitsForSearch?: boolean;
-  /**
-   * The maximum number of steps of `explore` and `tests`: states at that depth are checked but not expanded. Default:
-   * no limit.
-   */
+  /** The maximum number of steps of `explore` and `tests`: states at that depth are checked but not expanded. Default:
+   *  no limit. */
   readonly depth?: number;
   /** Engines that `check` runs in parallel. Default: all. A single engine answers as its own command does. */
   readonly engines?: readonly EngineName[];
@@ -98,10 +78,8 @@ export interface PlainOptions {
   /** Distinct counterexamples to look for; for `simulate`, errors of different causes. Default 1. For `explore` with
    *  `continue`, the number of traces; default 100, and the first violation of each property always gets one. */
   readonly maxErrors?: number;
-  /**
-   * The name or expression that distinguishes counterexamples. Default: the VIEW of the configuration, or else the
-   * whole state.
-   */
+  /** The name or expression that distinguishes counterexamples. Default: the VIEW of the configuration, or else the
+   *  whole state. */
   readonly view?: string;
   /** Continue after violated invariants and action properties, like TLC's -continue: `others` has the later ones. A
    *  deadlock or an evaluation error still ends the search. Default false. */
@@ -124,11 +102,9 @@ export interface PlainOptions {
   readonly crossCheck?: boolean;
   /** Warn if the check is vacuous. Default true. */
   readonly findVacuous?: boolean;
-  /**
-   * The treatment of undefined values such as `f[x]` outside the domain. "error": the run ends, as in TLC. "skip": an
-   * operand that cannot affect the result may be undefined, and the bounded search skips steps that need such a value;
-   * it then reports a counterexample or the undefined value, never a success. Default "error".
-   */
+  /** The treatment of undefined values such as `f[x]` outside the domain. "error": the run ends, as in TLC. "skip": an
+   *  operand that cannot affect the result may be undefined, and the bounded search skips steps that need such a value;
+   *  it then reports a counterexample or the undefined value, never a success. Default "error". */
   readonly undefinedValues?: "error" | "skip";
   /** Also explain the first counterexample. Default false. */
   readonly explain?: boolean;
@@ -139,15 +115,11 @@ export interface PlainOptions {
 
   // Random walks
 
-  /**
-   * Walks to take, in all threads together. Default: 1000 uniform walks; guided ones while coverage grows, up to the
-   * time limit or else about a minute's work.
-   */
+  /** Walks to take, in all threads together. Default: 1000 uniform walks; guided ones while coverage grows, up to the
+   *  time limit or else about a minute's work. */
   readonly walks?: number;
-  /**
-   * Uniform random walks instead of guided search. Specs that use registers, statistics or random values always get
-   * them. Default false.
-   */
+  /** Uniform random walks instead of guided search. Specs that use registers, statistics or random values always get
+   *  them. Default false. */
   readonly uniform?: boolean;
   /** "quick" cuts the loops and needless steps of a walk's counterexample; "full", the default, also searches for a
    *  shorter one. */
@@ -163,10 +135,8 @@ export interface PlainOptions {
   readonly maxSize?: number;
   /** Path of a trace to replay or explain, in the Informal Trace Format or in TLC's JSON. */
   readonly trace?: string;
-  /**
-   * Paths of the logs to validate: JSON lines, a JSON array, or a trace in the Informal Trace Format. The disk host
-   * also reads gzip, and standard input for "-".
-   */
+  /** Paths of the logs to validate: JSON lines, a JSON array, or a trace in the Informal Trace Format. The disk host
+   *  also reads gzip, and standard input for "-". */
   readonly logs?: readonly string[];
   /** Steps that a log may leave out before each line. Default 0. */
   readonly unlogged?: number;
@@ -209,10 +179,8 @@ export interface PlainOptions {
   readonly failed?: readonly string[];
   /** Set by a portfolio: the maximum number of steps of a walk. Default 100. */
   readonly walkLength?: number;
-  /**
-   * Set by a portfolio: other engines run in parallel, so this one may leave checks such as the POSTCONDITION to them.
-   * Default false.
-   */
+  /** Set by a portfolio: other engines run in parallel, so this one may leave checks such as the POSTCONDITION to them.
+   *  Default false. */
   readonly besideOthers?: boolean;
   /** `explore` expands the newest state first, in one thread, as TLC does with the queue StateDeque. Traces are then not
    *  the shortest. It has no effect with `depth`, `onBound` or checkpoints. Default false. */
@@ -226,29 +194,24 @@ export interface PlainOptions {
   readonly isChosen?: boolean;
 }
 
-/** The options that are not plain data. The type forces an entry for each of them. */
-const liveOptions: Readonly<Record<Exclude<keyof Options, keyof PlainOptions>, true>> = {
-  signal: true,
-  poll: true,
-  onProgress: true,
-  onNote: true,
-  onProfile: true,
-  onDraft: true,
-  onBound: true,
-  onFound: true,
-  onInitialStates: true,
-  onCheckpoint: true,
-  elsewhere: true,
-  keptResults: true,
-  turn: true,
-};
+type LiveOption = Exclude<keyof Options, keyof PlainOptions | `on${Capitalize<string>}` | "poll" | "elsewhere">;
 
-/** Returns the options without callbacks, signals and undefined values. Any function is dropped, since a caller in
+/** The options that are neither plain data nor functions. The type forces an entry for each of them. */
+const liveOptions: Readonly<Record<LiveOption, true>> = { signal: true, keptResults: true, turn: true };
+
+/** Returns the options without callbacks, signals and absent values. Any function is dropped, since a caller in
  *  JavaScript may pass an object with further members. */
 export function plainOptions(options: Options): PlainOptions {
-  return Object.fromEntries(
-    Object.entries(options).filter(
-      ([name, value]) => !Object.hasOwn(liveOptions, name) && value !== undefined && typeof value !== "function",
-    ),
-  );
+  const given = Object.entries(options).filter(([, value]) => value != null && typeof value !== "function");
+  return Object.fromEntries(given.filter(([name]) => !Object.hasOwn(liveOptions, name)));
 }
+
+/** The default bound of `check`, in steps. */
+export const defaultLength = 10;
+
+/** Returns the length beyond which an error is only a warning, or undefined if errors at any depth count. */
+export const boundOf = ({ length, beyondLength }: Options): number | undefined => (beyondLength ? undefined : length);
+
+/** Whether the user has given no length that matters, so that a complete answer is worth waiting for. */
+export const asksForAll = (options: Options): boolean =>
+  boundOf(options) === undefined && (options.length ?? defaultLength) === defaultLength;

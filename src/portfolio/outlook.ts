@@ -54,5 +54,5 @@ export const outlookOfDiagrams: Judge = ({ diagram }) => {
 };
 
 /** One prover of several is concluding while it prints and validates its invariant. */
-export const outlookOfProver: Judge = ({ isCertifying }) =>
-  isCertifying === undefined ? undefined : { trend: isCertifying ? "concluding" : "open" };
+export const outlookOfProver: Judge = ({ isCertifying }, _, { trend }) =>
+  isCertifying === (trend !== "concluding") ? { trend: isCertifying ? "concluding" : "open" } : undefined;

@@ -1,31 +1,29 @@
-// Turns the user's options into a plan for `check`: which engines run, with which options and how many threads.
+// Turns the user's options into a plan for `check`: which engines run, with which options, threads and weights.
 import { type EngineName, engineNames } from "../answer/index.ts";
 import { noSpan } from "../base/span.ts";
 import type { Diagnostic } from "../core/diagnostic/index.ts";
-import type { Problem } from "../core/ir/ir.ts";
 import { tuning } from "../runtime/index.ts";
-import { findsMoreErrors, type Goal } from "./standing.ts";
+import { heapOfWorker } from "../runtime/memory.node.ts";
 import type { Request } from "./executors.ts";
-import { type Options, type PlainOptions, plainOptions } from "./options.ts";
+import { asksForAll, boundOf, type Options, type PlainOptions, plainOptions } from "./options.ts";
+import type { Seat } from "./policy.ts";
 import { runDiagnostic } from "./run/catalogue.ts";
-import { defaultLength } from "./run/options.ts";
-import { inPortfolio, mainEngines, onlyFindsViolations, type SpecialOption, strategies } from "./strategies.ts";
+import type { Goal } from "./standing.ts";
+import { mainEngines, type SpecialOption, strategies } from "./strategies.ts";
 
-/** The command-line flag and the default of each option that only some engines honour. */
-const special: Readonly<Record<SpecialOption, { readonly flag: string; readonly default?: unknown }>> = {
-  maxErrors: { flag: "max-error", default: 1 },
-  view: { flag: "view" },
-  solver: { flag: "solver", default: "auto" },
-  encoding: { flag: "encoding", default: "auto" },
-  profile: { flag: "profile", default: false },
-  undefinedValues: { flag: "undefined", default: "error" },
-};
-
-const specialNames = Object.keys(special) as SpecialOption[]; // the keys of a literal table
+/** Each option that only some engines honour, with its command-line flag and its default. */
+const special: readonly { readonly name: SpecialOption; readonly flag: string; readonly default?: unknown }[] = [
+  { name: "maxErrors", flag: "max-error", default: 1 },
+  { name: "view", flag: "view" },
+  { name: "solver", flag: "solver", default: "auto" },
+  { name: "encoding", flag: "encoding", default: "auto" },
+  { name: "profile", flag: "profile", default: false },
+  { name: "undefinedValues", flag: "undefined", default: "error" },
+];
 
 /** Returns the special options that differ from their defaults. */
-export const givenOptions = (options: Options): readonly SpecialOption[] =>
-  specialNames.filter((name) => options[name] !== undefined && options[name] !== special[name].default);
+export const givenOptions = (options: Options): typeof special =>
+  special.filter((one) => options[one.name] !== undefined && options[one.name] !== one.default);
 
 /**
  * Returns the engines that `check` runs, in table order unless the user lists them.
@@ -34,94 +32,55 @@ export const givenOptions = (options: Options): readonly SpecialOption[] =>
  * - An option that none of the engines honours gets the warning W733.
  * - Auxiliary engines are left out if a cluster takes part, or if memory is short.
  */
-export function chooseEngines(options: Options): {
-  readonly names: readonly EngineName[];
-  readonly warnings: readonly Diagnostic[];
-} {
+export function chooseEngines(options: Options): { names: readonly EngineName[]; warnings: readonly Diagnostic[] } {
+  const { engines, memoryMegabytes = Infinity, elsewhere } = options;
   const given = givenOptions(options);
-  const exclusive =
-    options.engines === undefined ? given.find((name) => name === "solver" || name === "profile") : undefined;
-  const { memoryMegabytes = Infinity, elsewhere } = options;
+  const exclusive = given.find(({ name }) => engines === undefined && (name === "solver" || name === "profile"));
   const hasRoom = elsewhere === undefined && memoryMegabytes >= tuning.check.auxiliaryMegabytes;
-  const defaultEngines = hasRoom ? engineNames : mainEngines;
-  const names = options.engines ?? defaultEngines.filter((engine) => exclusive === undefined || engine === "bounded");
-  const ignored = given.filter((option) => !names.some((engine) => honours(engine, option, names.length > 1)));
-  return {
-    names,
-    warnings: [
-      ...(exclusive === undefined ? [] : [runDiagnostic("W732", { option: special[exclusive].flag }, noSpan)]),
-      ...ignored.map((option) =>
-        runDiagnostic("W733", { option: special[option].flag, engines: names.join(",") }, noSpan),
-      ),
-    ],
-  };
+  const names = engines ?? (exclusive ? ["bounded"] : hasRoom ? engineNames : mainEngines);
+  const ignored = given
+    .filter(({ name }) => !names.some((engine) => honours(engine, name, names.length > 1)))
+    .map(({ flag }) => runDiagnostic("W733", { option: flag, engines: names.join(",") }, noSpan));
+  const alone = exclusive ? [runDiagnostic("W732", { option: exclusive.flag }, noSpan)] : [];
+  return { names, warnings: [...alone, ...ignored] };
 }
 
-/**
- * Whether an engine honours an option. In a portfolio none honours `profile`, which measures a single engine, and only
- * one honours `maxErrors`, since all counterexamples of an answer come from the same engine.
- */
+/** Whether an engine honours an option. In a portfolio none honours `profile`, which measures a single engine, and only
+ *  the bounded search `maxErrors`, since all counterexamples of an answer come from the same engine. */
 function honours(engine: EngineName, option: SpecialOption, isInPortfolio: boolean): boolean {
-  if (isInPortfolio && option === "profile") return false;
-  if (isInPortfolio && option === "maxErrors") return findsMoreErrors({ engine }, { maxErrors: Infinity });
-  return strategies[engine].honours.includes(option);
+  const { honours: options = [], covers } = strategies[engine];
+  if (isInPortfolio && (option === "profile" || (option === "maxErrors" && covers !== "behaviours"))) return false;
+  return options.includes(option);
 }
 
-/** Returns the length beyond which an error is only a warning, or undefined if errors at any depth count. */
-export const boundOf = ({ length, beyondLength = false }: Options): number | undefined =>
-  beyondLength ? undefined : length;
-
-/** Collects the options that determine when `check` ends. */
-export function goalOf(options: Options): Goal {
-  const { length = defaultLength, maxErrors = 1, timeoutSeconds, waitsForSearch } = options;
-  const withoutBound = length === defaultLength ? "all" : "beyond";
-  return {
-    length,
-    asksFor: boundOf(options) === undefined ? withoutBound : "length",
-    hasTimeLimit: timeoutSeconds !== undefined,
-    maxErrors,
-    waitsForSearch,
-    hasListedEngines: options.engines !== undefined,
-  };
-}
-
-/** Returns how many of the `workers` threads a strategy starts with. */
-export function threadsOf(engine: EngineName, problem: Problem, options: Options, workers: number): number {
-  const { threads, maxThreads } = strategies[engine];
-  if (threads === "elastic") return workers;
-  const share = Math.floor(threads * workers);
-  if (share <= 1 || (onlyFindsViolations({ engine }) && boundOf(options) !== undefined)) return 1;
-  return Math.min(share, maxThreads?.(problem) ?? share);
-}
-
-/**
- * Returns the options of a strategy in a portfolio: those of the run, without the ones that it does not honour or that
- * the portfolio applies itself. Random walks continue until the run ends.
- */
-export function optionsOf(engine: EngineName, options: Options, threads: number): PlainOptions {
-  const ignored = specialNames.filter((option) => !honours(engine, option, true));
+/** Returns the options of an engine in a portfolio: those of the run, without the ones that it does not honour or that
+ *  the portfolio applies itself. Random walks continue until the run ends. */
+export function optionsOf(engine: EngineName, options: Options, workers: number): PlainOptions {
+  const ignored = special.flatMap(({ name }) => (honours(engine, name, true) ? [] : [name]));
+  const removed = Object.fromEntries([...ignored, "timeoutSeconds", "explain"].map((name) => [name, undefined]));
   // without the bounded search, nothing else would end the run at the bound
   const { looksBeyond = options.engines?.includes("bounded") ?? true } = options;
-  return plainOptions({
-    ...options,
-    ...Object.fromEntries([...ignored, "timeoutSeconds", "explain"].map((name) => [name, undefined])),
-    bound: boundOf(options),
-    looksBeyond,
-    workers: threads,
-    walks: Infinity,
-    besideOthers: true,
-    besideSearch: true,
-  });
+  const beside = { bound: boundOf(options), looksBeyond, walks: Infinity, besideOthers: true, besideSearch: true };
+  return plainOptions({ ...options, ...removed, ...beside, workers });
 }
 
-/** Returns the request that starts a row in a portfolio, with `threads` threads at first. */
-export function requestOf(name: EngineName, options: Options, threads = 1): Request<EngineName> {
-  const row = strategies[name];
-  const isElastic = row.threads === "elastic";
-  return {
-    name,
-    load: () => inPortfolio(row),
-    options: optionsOf(name, options, threads),
-    threads: isElastic ? "elastic" : threads,
+/** Returns the request for an engine with this seat. */
+export function seated(name: EngineName, options: Options, seat: Seat, threads = 1): Request {
+  return { ...strategies[name], ...seat, name, options: optionsOf(name, options, threads) };
+}
+
+/** Returns the request for an engine of `check`, in a worker. The provers decide few temporal properties, the bounded
+ *  search decides most queries up to a given length, and walks that keep going must look for all errors at once. */
+export function requestOf(name: EngineName, { options, obligations = [] }: Goal, threads = 1): Request {
+  const { weights, temporalWeights, lengthWeights, keepGoingWeights, warmUp } = tuning.check;
+  const temporal = obligations.some(({ kind }) => kind === "temporal") && temporalWeights;
+  const all = {
+    ...weights,
+    ...temporal,
+    ...(asksForAll(options) ? options.keepGoing && keepGoingWeights : lengthWeights),
   };
+  // the explicit search starts first, since its trial may have settled the run
+  const isSearch = strategies[name].covers === "states";
+  const heap = heapOfWorker(options.memoryMegabytes, isSearch ? 2 : 4);
+  return seated(name, options, { weight: all[name], heap, warmUp: isSearch ? 0 : warmUp }, threads);
 }

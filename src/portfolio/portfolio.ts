@@ -1,123 +1,107 @@
-import { invariant } from "../base/invariant.ts";
 import { Scheduler, type SchedulerOptions } from "../runtime/scheduler.ts";
-import { afterEvent, type Attempt, bareAttempt } from "./attempt.ts";
+import { afterEvent, type Attempt, newAttempt } from "./attempt.ts";
 import type { Request, StrategyExecutor } from "./executors.ts";
-import { type Decision, decide, type Seat, type Standing } from "./policy.ts";
+import { vetoProofs } from "./failures.ts";
+import { type Decision, decide } from "./policy.ts";
+import type { Standing } from "./standing.ts";
 import { isLast, type StrategyEvent } from "./strategy.ts";
-import { vetoProofs } from "./veto-proofs.ts";
+
+/** Called after each event of the strategy at `index`; may start and cancel strategies. */
+export type Reaction = (attempt: Attempt, event: StrategyEvent, index: number) => void;
 
 /** The question of a run. It may read the attempts, but never a clock. */
-export interface Question<Name extends string> extends Omit<SchedulerOptions, "processors"> {
-  readonly standingOf: (attempts: readonly Attempt<Name>[]) => Standing;
-  /** Called after each event; may start strategies. */
-  readonly react?: (attempt: Attempt<Name>, event: StrategyEvent) => void;
+export interface Question extends Omit<SchedulerOptions, "processors"> {
+  readonly standingOf: (attempts: readonly Attempt[]) => Standing;
+  readonly react: Reaction;
 }
 
-/**
- * Runs strategies concurrently under one scheduler, and records what each has found so far as its `Attempt`. The policy
- * makes all decisions, and the executor determines where a strategy runs.
- */
-export class Portfolio<Name extends string> {
+/** Runs strategies concurrently under one scheduler, and records what each has found so far as its `Attempt`. The policy
+ *  makes all decisions, and the executor determines where a strategy runs. */
+export class Portfolio {
   readonly #scheduler: Scheduler<StrategyEvent>;
-  readonly #executor: StrategyExecutor<Name>;
-  readonly #question: Question<Name>;
-  readonly #attempts = new Map<Name, Attempt<Name>>();
-  readonly #seats = new Map<Name, { readonly seat: Seat; readonly cancel: () => void; hasStarted: boolean }>();
+  readonly #executor: StrategyExecutor;
+  readonly #question: Question;
+  readonly #slots: { readonly request: Request; attempt: Attempt; hasStarted: boolean; cancel: () => void }[] = [];
   /** The standing after the last event, and the decision that follows from it at a second of the schedule. */
-  #standing: Standing | undefined;
-  #decided: { readonly seconds: number; readonly decision: Decision } | undefined;
+  #known: { readonly standing: Standing; readonly seconds?: number; readonly decision?: Decision } | undefined;
 
-  constructor(executor: StrategyExecutor<Name>, question: Question<Name>) {
+  constructor(executor: StrategyExecutor, question: Question) {
     this.#scheduler = new Scheduler({ ...question, processors: () => this.decision.processors });
     this.#executor = executor;
     this.#question = question;
   }
 
   /** The attempts in the order in which their strategies were added, with `vetoProofs` applied. */
-  get attempts(): readonly Attempt<Name>[] {
-    return vetoProofs([...this.#attempts.values()]);
-  }
-
-  /** The time of the schedule. It advances with counted work, so it does not depend on the load of the machine. */
-  get seconds(): number {
-    return this.#scheduler.seconds;
+  get attempts(): readonly Attempt[] {
+    return vetoProofs(this.#slots.map(({ attempt }) => attempt));
   }
 
   get standing(): Standing {
-    this.#standing ??= this.#question.standingOf(this.attempts);
-    return this.#standing;
+    this.#known ??= { standing: this.#question.standingOf(this.attempts) };
+    return this.#known.standing;
+  }
+
+  get isOver(): boolean {
+    return this.standing.endsAt <= this.#scheduler.seconds;
   }
 
   get decision(): Decision {
-    const { seconds } = this;
-    if (this.#decided?.seconds === seconds) return this.#decided.decision;
-    const runners = [...this.#seats].map(([name, { seat, hasStarted }]) => {
-      const { outlook, outlookAt } = this.#attemptOf(name);
-      return { ...seat, name, hasStarted, outlook, since: outlookAt };
-    });
+    const { seconds } = this.#scheduler;
+    if (this.#known?.seconds === seconds && this.#known.decision !== undefined) return this.#known.decision;
+    const { standing } = this;
+    const runners = this.#slots.flatMap(({ request, attempt, hasStarted }, id) =>
+      attempt.isRunning ? { ...request, ...attempt, id, hasStarted, isFavoured: standing.isFavoured?.(attempt) } : [],
+    );
     // one worker follows the schedule for two
-    this.#decided = { seconds, decision: decide(runners, this.standing, seconds, Math.max(2, this.#question.workers)) };
-    return this.#decided.decision;
+    const decision = decide(runners, seconds, Math.max(2, this.#question.workers));
+    this.#known = { standing, seconds, decision };
+    return decision;
   }
 
-  /** Adds a strategy, whose delay counts from now. `attempt` is its initial state, such as that of an earlier start. */
-  add(request: Request<Name>, seat: Seat, attempt = bareAttempt(request.name)): void {
-    const { name, threads = 1 } = request;
-    this.#update({ ...attempt, isRunning: true });
+  /** Adds a strategy, whose delay counts from now, or replaces the one at `index`. `attempt` is its initial state. */
+  add(request: Request, attempt = newAttempt(request.name), index = this.#slots.length): void {
+    this.cancel(index);
+    const isElastic = attempt.covers === "states";
     const cancel = this.#scheduler.add({
-      delay: 0,
       start: (listener) => {
-        seated.hasStarted = true;
+        slot.hasStarted = true;
         return this.#executor(request, listener);
       },
-      weight: () => this.decision.weights.get(name) ?? 0,
-      threads: () => (threads === "elastic" ? (this.#attemptOf(name).outlook.threads ?? 1) : threads),
-      isElastic: threads === "elastic",
-      onEvent: (event, at) => this.#receive(name, event, at),
+      weight: () => this.decision.weights.get(index) ?? 0,
+      threads: () => (isElastic ? slot.attempt.outlook.threads : request.options.workers) ?? 1,
+      isElastic,
+      onEvent: (event, at) => this.#receive(index, event, at),
     });
-    const seated = { seat: { ...seat, delay: this.seconds + (seat.delay ?? 0) }, cancel, hasStarted: false };
-    this.#seats.set(name, seated);
+    const delayed = { ...request, delay: this.#scheduler.seconds + (request.delay ?? 0) };
+    const slot = { request: delayed, attempt: { ...attempt, isRunning: true }, hasStarted: false, cancel };
+    this.#slots[index] = slot;
+    this.#known = undefined;
   }
 
-  /** Ends a strategy that can add nothing, if it is running. Its attempt keeps what it has found. */
-  cancel(name: Name): void {
-    const attempt = this.#attempts.get(name);
-    if (attempt === undefined || !this.#seats.has(name)) return;
-    this.#seats.get(name)?.cancel();
-    this.#seats.delete(name);
-    this.#update(attempt.isRunning ? { ...attempt, isRunning: false, seconds: this.seconds } : attempt);
+  /** Ends a strategy that can add nothing. Its attempt keeps what it has found. */
+  cancel(index: number): void {
+    const slot = this.#slots.at(index);
+    slot?.cancel();
+    if (slot?.attempt.isRunning !== true) return;
+    slot.attempt = { ...slot.attempt, isRunning: false, seconds: this.#scheduler.seconds };
+    this.#known = undefined;
   }
 
   /** Returns the attempts after all strategies have stopped. Those that were cut off have `isRunning`. */
-  async run(): Promise<readonly Attempt<Name>[]> {
-    this.#cancelUseless();
-    await this.#scheduler.run(() => this.standing.endsAt ?? Infinity);
+  async run(): Promise<readonly Attempt[]> {
+    await this.#scheduler.run(() => this.standing.endsAt);
     return this.attempts;
   }
 
-  #receive(name: Name, event: StrategyEvent, at: number): void {
-    const attempt = afterEvent(this.#attemptOf(name), event, this.seconds, at);
-    this.#update(attempt);
-    if (isLast(event)) this.cancel(name);
+  #receive(index: number, event: StrategyEvent, at: number): void {
+    const attempt = afterEvent(this.#slots[index].attempt, event, this.#scheduler.seconds, at);
+    this.#slots[index].attempt = attempt;
+    this.#known = undefined;
+    if (isLast(event)) this.cancel(index);
     // once the budget is spent, all remaining events arrive, and one of them may be an answer
-    if (this.#question.budget.spent() === null) this.#cancelUseless();
-    this.#question.react?.(attempt, event);
-  }
-
-  #cancelUseless(): void {
-    const { useless = [] } = this.standing;
-    for (const name of [...this.#seats.keys()]) if (useless.includes(name)) this.cancel(name);
-  }
-
-  #update(attempt: Attempt<Name>): void {
-    this.#attempts.set(attempt.engine, attempt);
-    this.#standing = undefined;
-    this.#decided = undefined;
-  }
-
-  #attemptOf(name: Name): Attempt<Name> {
-    const attempt = this.#attempts.get(name);
-    invariant(attempt !== undefined, "a strategy that runs was added");
-    return attempt;
+    const { isUseless } = this.#question.budget.spent() === null ? this.standing : {};
+    for (const [i, slot] of this.#slots.entries()) if (isUseless?.(slot.attempt)) this.cancel(i);
+    this.#question.react(attempt, event, index);
+    this.#known = undefined;
   }
 }

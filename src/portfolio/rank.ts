@@ -1,8 +1,8 @@
 import { type Verdict, type Counterexample, isComplete, isCounterexample, isSuccess } from "../eval/verdict/verdict.ts";
-import type { Details } from "../answer/index.ts";
 import type { Evidence } from "../eval/verdict/evidence.ts";
 import { verdictOf } from "../eval/verdict/conclude.ts";
 import { obligationsIn } from "../eval/verdict/coverage.ts";
+import type { Result } from "./strategy.ts";
 
 const strengths = ["violated", "complete", "bounded", "unknown"] as const;
 
@@ -27,11 +27,12 @@ export function traceLength(verdict: Verdict): number {
   return Math.max(0, loop === undefined ? states.length - 1 : states.length);
 }
 
-/**
- * Returns the smallest bound with which the bounded search is sure to find this error. It does not expand the states at
- * the bound, so a deadlock or a failure in Next needs one step more than its trace, as does the step that closes a
- * loop.
- */
+/** Returns the `traceLength` of a strategy's answer. */
+export const lengthOf = ({ answer }: { readonly answer: Result | null }): number =>
+  answer ? traceLength(verdictOf(answer)) : 0;
+
+/** Returns the smallest bound with which the bounded search is sure to find this error. It does not expand the states at
+ *  the bound, so a deadlock, a failure in Next and the step that closes a loop need one step more than their trace. */
 export function boundFor(verdict: Counterexample): number {
   const steps = verdict.trace.states.length - 1;
   if (verdict.kind !== "violated") return steps + 1;
@@ -39,7 +40,7 @@ export function boundFor(verdict: Counterexample): number {
 }
 
 /** Sets the depth of a result whose engine does not search depth by depth to that of its counterexample, if it has one. */
-export function withTraceDepth(result: Evidence<Details>): Evidence<Details> {
+export function withTraceDepth(result: Result): Result {
   const depth = (result.findings.find(isCounterexample)?.trace.states.length ?? 0) - 1;
   return depth < 0 ? result : { ...result, depth, details: { ...result.details, isShortest: depth === 0 } };
 }
@@ -62,23 +63,16 @@ export function skipsStates(verdict: Verdict): boolean {
   return verdict.sampled !== undefined || verdict.within?.some(({ kind }) => kind === "VIEW") === true;
 }
 
-/**
- * Compares results about the same model; the better one comes first. Sorting is stable, so ties go to the earlier row
- * of the strategy table.
- */
-export function compareResults(a: Evidence<Details>, b: Evidence<Details>): number {
-  const left = keyOf(a);
-  const right = keyOf(b);
-  const firstDifference = left.findIndex((key, i) => key !== right[i]);
-  if (firstDifference < 0) return 0;
-  return left[firstDifference] < right[firstDifference] ? -1 : 1;
+/** Compares results about the same model; the better one comes first. A stable sort keeps the order of the table. */
+export function compareResults(a: Result, b: Result): number {
+  const [left, right] = [keyOf(a), keyOf(b)];
+  const first = left.findIndex((key, i) => key !== right[i]);
+  return first < 0 ? 0 : Math.sign(left[first] - right[first]);
 }
 
-/**
- * Returns the sort key; smaller is better. In order: the stronger verdict, safety before liveness, the shorter trace,
- * the exact search, the greater depth, more obligations, more sets of any size, the shorter invariant.
- */
-function keyOf(evidence: Evidence<Details>): readonly number[] {
+/** Returns the sort key; smaller is better. In order: the stronger verdict, safety before liveness, the shorter trace,
+ *  the exact search, the greater depth, more obligations, more sets of any size, the shorter invariant. */
+function keyOf(evidence: Result): readonly number[] {
   const verdict = verdictOf(evidence);
   return [
     strengths.indexOf(strengthOf(verdict)),

@@ -1,39 +1,22 @@
-import type { Details, Induction } from "../answer/index.ts";
-import type { Verdict } from "../eval/verdict/verdict.ts";
-import { type Evidence, mapFindings } from "../eval/verdict/evidence.ts";
 import { reviveTrace } from "../core/trace/index.ts";
 import { modelValue } from "../core/value/index.ts";
+import { mapFindings } from "../eval/verdict/evidence.ts";
+import type { Verdict } from "../eval/verdict/verdict.ts";
+import type { Result } from "./strategy.ts";
 
 /** Rebuilds the values in evidence that another thread has sent as a structured clone. */
-export function revived<R extends Evidence<Details>>(answer: R): R {
+export function revived<R extends Result>(answer: R): R {
   const { certificate, induction, beyond, furtherErrors } = answer.details;
-  return {
-    ...mapFindings(answer, reviveVerdict),
-    details: {
-      ...answer.details,
-      ...(certificate === undefined
-        ? {}
-        : {
-            certificate: {
-              ...certificate,
-              constants: certificate.constants.map((c) => ({ ...c, value: modelValue(c.value.name) })),
-            },
-          }),
-      ...(beyond === undefined ? {} : { beyond: { ...beyond, trace: reviveTrace(beyond.trace) } }),
-      ...(furtherErrors && { furtherErrors: furtherErrors.map((one) => ({ ...one, trace: reviveTrace(one.trace) })) }),
-      ...(induction === undefined ? {} : { induction: reviveInduction(induction) }),
-    },
+  const constants = certificate?.constants.map((c) => ({ ...c, value: modelValue(c.value.name) }));
+  const obligations = induction?.obligations.map((o) => ({ ...o, counterexamples: o.counterexamples.map(withValues) }));
+  const details = {
+    ...answer.details,
+    ...(certificate && { certificate: { ...certificate, constants } }),
+    ...(beyond && { beyond: withValues(beyond) }),
+    ...(furtherErrors && { furtherErrors: furtherErrors.map(withValues) }),
+    ...(induction && { induction: { ...induction, obligations } }),
   };
+  return { ...mapFindings(answer, withValues), details };
 }
 
-function reviveInduction(induction: Induction): Induction {
-  const obligations = induction.obligations.map((o) => ({
-    ...o,
-    counterexamples: o.counterexamples.map(reviveVerdict),
-  }));
-  return { ...induction, obligations };
-}
-
-function reviveVerdict(verdict: Verdict): Verdict {
-  return "trace" in verdict ? { ...verdict, trace: reviveTrace(verdict.trace) } : verdict;
-}
+const withValues = <V extends Verdict>(one: V): V => ("trace" in one ? { ...one, trace: reviveTrace(one.trace) } : one);

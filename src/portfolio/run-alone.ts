@@ -1,5 +1,5 @@
 // Runs one strategy as a command. This is where its evidence becomes answers, and reaches the released callbacks.
-import type { Checked, CommandName } from "../answer/index.ts";
+import type { Checked, CommandName, EngineName } from "../answer/index.ts";
 import type { Model } from "../frontend/model/index.ts";
 import { runOnOpenChecks } from "./keep-going.ts";
 import type { Options } from "./options.ts";
@@ -7,7 +7,7 @@ import { checked } from "./run/checked.ts";
 import { begin, type Run } from "./run/options.ts";
 import { refused } from "./run/refused.ts";
 import { isAtBound } from "./strategies/length-bound.ts";
-import type { Row } from "./strategies.ts";
+import type { strategies } from "./strategies.ts";
 import { poseFor, type Result, type Strategy } from "./strategy.ts";
 
 /** Runs a strategy in this thread, and returns its answer. `bound` is the length that the user has given to `check`. */
@@ -42,11 +42,9 @@ export async function runAlone(
 }
 
 /** Runs one row of the table of `check` alone, and answers as its own command does. */
-export const runRow = async (
-  { command, load }: Pick<Row, "command" | "load">,
-  model: Model,
-  options: Options,
-): Promise<Checked> => runAlone(command, await load(), model, options);
+export async function runRow(row: (typeof strategies)[EngineName], model: Model, options: Options): Promise<Checked> {
+  return runAlone(row.command, await row.load(), model, options);
+}
 
 /** Returns the model with the `view` and the `lemmas` of the options in scope. Only those load the parser. */
 export async function withExpressions(model: Model, { view, lemmas = [] }: Options): Promise<Model> {

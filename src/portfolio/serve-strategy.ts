@@ -1,23 +1,19 @@
 import { withNewTables } from "../core/value/model-value-table.ts";
+import type { ModelCopy } from "../frontend/model/index.ts";
 import { reviveModel } from "../frontend/model/revive-model.ts";
 import type { FileHost } from "../frontend/module/loaded.ts";
 import { serveTask } from "../runtime/run-in-worker.node.ts";
-import type { WorkerRequest } from "./executors.ts";
+import { bodyOf, type Request } from "./executors.ts";
 import { begin } from "./run/options.ts";
-import { inPortfolio, strategies } from "./strategies.ts";
-import { runStrategy, type Strategy, type StrategyEvent } from "./strategy.ts";
+import { strategies } from "./strategies.ts";
+import type { StrategyEvent } from "./strategy.ts";
 
-/** Runs the strategy that `workerExecutor` gives this worker. `disk` is null in a browser. */
+/** Runs the strategy that `executorOf` gives this worker. `disk` is null in a browser. */
 export function serveStrategy(disk: FileHost | null): void {
-  serveTask<WorkerRequest, StrategyEvent>(
-    withNewTables(({ name, model, options }, emit, signal) => {
-      const subjectOf = () => ({ model: reviveModel(model, disk), run: begin({ ...options, signal }) });
-      return runStrategy(() => strategyNamed(name), subjectOf, options, emit);
+  serveTask<Pick<Request, "name" | "options"> & { readonly model: ModelCopy }, StrategyEvent>(
+    withNewTables(({ name, model, options }, emit, signal = new AbortController().signal) => {
+      const subjectOf = () => ({ model: reviveModel(model, disk), run: begin(options) });
+      return bodyOf({ ...strategies[name], name, options }, subjectOf)(emit, signal);
     }),
   );
-}
-
-async function strategyNamed(wanted: string): Promise<Strategy> {
-  const row = Object.entries(strategies).find(([name]) => name === wanted)?.[1];
-  return row === undefined ? (await import("./provers.ts")).proverNamed(wanted) : inPortfolio(row);
 }

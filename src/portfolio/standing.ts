@@ -1,179 +1,158 @@
-// What a run of `check`, a mutant or a lemma test is still waiting for, given the evidence of its strategies.
-// docs/internals/portfolio.md has the waits.
+// What a run is still waiting for, given the evidence of its strategies. docs/internals/portfolio.md has the waits.
 import { unknownIn } from "../eval/verdict/conclude.ts";
 import type { Obligation } from "../eval/verdict/obligation.ts";
 import { tuning } from "../runtime/index.ts";
-import {
-  type Attempt,
-  boundedIn,
-  depthOf,
-  explicitIn,
-  failuresIn,
-  hasResult,
-  isBounded,
-  isInexact,
-  isShortest,
-  lengthOf,
-  ownVerdict,
-  ranked,
-  refusalIn,
-  violationsIn,
-} from "./attempt.ts";
-import { isRefuted } from "./failures.ts";
+import { type Attempt, hasResult, hasSeenAll, isBounded, isInexact, isRefuted, ownVerdict } from "./attempt.ts";
 import { failedChecks } from "./further-errors.ts";
-import { completed } from "./join-attempts.ts";
-import type { Standing } from "./policy.ts";
-import { hasViolation, isEndedBySpec } from "./rank.ts";
-import { isAuxiliary, onlyFindsViolations, strategies } from "./strategies.ts";
+import { completed, depthOf, failuresIn, isShortest, ranked, refusalIn, violationsIn } from "./join-attempts.ts";
+import { asksForAll, boundOf, defaultLength, type Options } from "./options.ts";
+import { hasViolation, isEndedBySpec, lengthOf } from "./rank.ts";
 
-/** The user's options that determine how long a run lasts. */
+export interface Standing {
+  /** What the run is waiting for, as the status line says it. */
+  readonly awaits: string;
+  /** The second at which it stops waiting; Infinity if only its strategies or its limits end it. */
+  readonly endsAt: number;
+  /** The strategies that it is waiting for, and those that can no longer improve its answer. */
+  readonly isFavoured?: (attempt: Attempt) => boolean;
+  readonly isUseless?: (attempt: Attempt) => boolean;
+}
+
+/** The question of a run of `check`, a mutant or a lemma test. */
 export interface Goal {
-  /** The bound: all behaviours of up to this many steps must be covered. */
-  readonly length: number;
-  /**
-   * The kind of answer that the user wants:
-   * - "all": no length was given, so a complete answer is worth waiting for.
-   * - "length": only behaviours up to the given length matter.
-   * - "beyond": a length was given, but longer behaviours count too.
-   */
-  readonly asksFor: "all" | "length" | "beyond";
-  readonly hasTimeLimit: boolean;
-  readonly maxErrors: number;
-  /** A work budget in place of a time limit, and the most that a shorter trace is then worth. */
+  readonly options: Options;
+  /** The obligations of the model. Without them, each strategy's answer counts on its own. */
+  readonly obligations?: readonly Obligation[] | undefined;
+  /** A work budget in place of a time limit, the most that a shorter trace is then worth, and a depth that suffices. */
   readonly workSeconds?: number;
   readonly shortening?: number;
-  /** False: the forecast of the explicit search does not keep the run going. */
-  readonly waitsForSearch?: boolean;
-  /** The user has listed the engines, so an auxiliary one is waited for like any other. */
-  readonly hasListedEngines?: boolean;
-  /** The obligations of the model. Without them, each strategy's answer counts on its own. */
-  readonly obligations?: readonly Obligation[];
+  readonly depth?: number | undefined;
 }
 
 export const settled: Standing = { awaits: "nothing", endsAt: 0 };
 
 /** Returns the end of a wait from the second `since`, which is `factor` times as long as the run up to then. */
-export const graceAfter = (since: number, { min, max, factor }: Record<"min" | "max" | "factor", number>): number =>
+const graceAfter = (since: number, { min, max, factor }: Record<"min" | "max" | "factor", number>): number =>
   since + Math.min(max, Math.max(min, factor * since));
+
+const secondsOf = (attempts: readonly Attempt[]): readonly number[] => attempts.map(({ seconds }) => seconds);
+const isBoundedSearch = ({ covers }: Attempt): boolean => covers === "behaviours";
+const isWorthWaiting = (a: Attempt): boolean => a.isAuxiliary !== true || a.outlook.until !== undefined;
+const cannotShorten = (a: Attempt): boolean => a.covers === undefined || a.isAuxiliary === true;
+const isMinimizing = (a: Attempt): boolean => a.isRunning && a.restartedFor === undefined && hasViolation(a.answer);
 
 /** A run that keeps going is about its open checks. Once they are settled, it waits a short while for shorter traces. */
 export function standingOf(attempts: readonly Attempt[], goal: Goal): Standing {
   const failures = failuresIn(attempts);
   const failed = failedChecks(failures);
   const obligations = goal.obligations?.filter(({ kind, name }) => kind !== "assumption" && !failed.includes(name));
-  const isAnswered = failures.length > 0 && obligations?.length === 0;
+  const isAnswered = (failed.length > 0 && obligations?.length === 0) || depthOf(attempts) >= (goal.depth ?? Infinity);
   const standing = isAnswered ? settled : standingOfOpen(completed(attempts, obligations), { ...goal, obligations });
   const shortest = failedChecks(failures.filter(({ details }) => details.isShortest));
   if (standing !== settled || shortest.length === failed.length) return standing;
   const endsAt = graceAfter(Math.max(...attempts.map(({ failedAt }) => failedAt)), tuning.policy.grace.short);
-  return { awaits: "a shorter trace", endsAt, useless: attempts.filter(cannotShorten).map(({ engine }) => engine) };
+  return { awaits: "a shorter trace", endsAt, isUseless: cannotShorten };
 }
-
-const isWorthWaiting = (attempt: Attempt): boolean => !isAuxiliary(attempt) || attempt.outlook.until !== undefined;
-
-const cannotShorten = (attempt: Attempt): boolean => attempt.covers === "everything" || isAuxiliary(attempt);
 
 /** A run ends on a complete answer or a shortest counterexample, or when its strategies have ended. */
 function standingOfOpen(attempts: readonly Attempt[], goal: Goal): Standing {
-  const isAwaited = (a: Attempt): boolean => isWorthWaiting(a) || goal.hasListedEngines === true || isMinimizing(a);
+  const isAwaited = (a: Attempt): boolean => isWorthWaiting(a) || goal.options.engines !== undefined || isMinimizing(a);
   if (!attempts.some((a) => a.isRunning && isAwaited(a)) || refusalIn(attempts) !== undefined) return settled;
   if (violationsIn(attempts).length > 0) return afterViolation(attempts, goal);
-  if (isSettled(attempts, goal)) return settled;
-  const complete = awaitsPostcondition(attempts, goal, true) ? [] : ranked(attempts, "complete");
-  if (complete.length === 0) return withoutViolation(attempts, goal);
+  if (isSettled(attempts, goal.options)) return settled;
+  // Only the explicit search can decide a POSTCONDITION. Its depth-first turn counts only if all else is proved.
+  const hasPostcondition = goal.obligations?.some(({ kind }) => kind === "postcondition");
+  const deciding = attempts.find((a) => hasPostcondition && a.covers === "states" && a.isRunning);
+  const mustWait = deciding !== undefined && !deciding.proved.some(({ isDepthFirst }) => isDepthFirst);
+  const complete = mustWait ? [] : ranked(attempts, "complete");
+  if (complete.length === 0) return withoutViolation(attempts, goal, !deciding && attempts.some(isBounded));
   // a VIEW may hide an error from the explicit search, so the bounded search, which sees past it, gets a short turn
-  if (!complete.every(isInexact) || boundedIn(attempts)?.isRunning !== true) return settled;
+  if (!complete.every(isInexact) || attempts.find(isBoundedSearch)?.isRunning !== true) return settled;
   const endsAt = graceAfter(complete[0].seconds, tuning.policy.grace.view);
-  return { awaits: "errors that the VIEW hides", endsAt, favoured: boundedNames(attempts) };
+  return { awaits: "errors that the VIEW hides", endsAt, isFavoured: isBoundedSearch };
 }
 
-const boundedNames = (attempts: readonly Attempt[]): readonly string[] =>
-  attempts.filter(({ covers }) => covers === "behaviours").map(({ engine }) => engine);
-
 /** Whether more work cannot improve the answer of a run without a counterexample. */
-function isSettled(attempts: readonly Attempt[], goal: Goal): boolean {
+function isSettled(attempts: readonly Attempt[], { length = defaultLength }: Options): boolean {
   // a success that was reported as a partial result must not outlive its refutation by the cross-check
   if (attempts.some(isRefuted) && attempts.some(hasResult)) return true;
-  if (attempts.some((a) => isEndedBySpec(ownVerdict(a)) || overflowsWithinBound(a, goal))) return true;
+  if (attempts.some((a) => isEndedBySpec(ownVerdict(a)))) return true;
+  // If the call stack overflows within the bound, no engine can cover it, since the symbolic ones follow fewer calls.
+  const limit = unknownIn(attempts.find(({ covers }) => covers === "states")?.answer);
+  if (limit?.cause === "recursion" && limit.depth + 1 < length) return true;
   // with an error beyond the bound, no engine can say more than that the bound holds
   if (attempts.some((a) => a.beyond !== undefined) && attempts.some((a) => isBounded(a) && !isInexact(a))) return true;
   // all states are checked; the open property is not about single states, so random walks cannot decide it
-  return (
-    attempts.some(hasSeenAll) && !attempts.some((a) => a.isRunning && !onlyFindsViolations(a) && isWorthWaiting(a))
-  );
+  return attempts.some(hasSeenAll) && !attempts.some((a) => a.isRunning && a.covers !== "samples" && isWorthWaiting(a));
 }
 
 /** An undecided run covers the bound first. Then it uses its time limit, or waits a while for a complete answer. */
-function withoutViolation(attempts: readonly Attempt[], goal: Goal): Standing {
-  const { short, long } = tuning.policy.grace;
-  const hasAnswer = attempts.some(isBounded) && !awaitsPostcondition(attempts, goal, false);
-  const awaits = hasAnswer ? "a complete answer" : "an answer";
+function withoutViolation(attempts: readonly Attempt[], { options, workSeconds }: Goal, hasAnswer: boolean): Standing {
+  const { grace, patience } = tuning.policy;
   // once the bound is covered, the bounded search could only repeat that answer
-  const useless = attempts.some((a) => isBounded(a) && !isInexact(a)) ? boundedNames(attempts) : [];
-  if (goal.workSeconds !== undefined) return { awaits, useless, endsAt: goal.workSeconds };
-  const searches = attempts.filter((a) => !onlyFindsViolations(a));
+  const isUseless = (a: Attempt): boolean => isBoundedSearch(a) && attempts.some((b) => isBounded(b) && !isInexact(b));
+  const standing = {
+    awaits: hasAnswer ? "a complete answer" : "an answer",
+    isUseless,
+    endsAt: workSeconds ?? Infinity,
+  };
+  const searches = attempts.filter(({ covers }) => covers !== "samples");
   const finished = searches.filter((a) => !a.isRunning && isBounded(a));
   // more time cannot complete a search that has ended as a sample
-  if (goal.hasTimeLimit && !finished.some(isInexact)) return { awaits, useless };
-  const bounded = boundedIn(attempts);
-  const covering = bounded === undefined ? (finished.length > 0 ? finished : searches) : [bounded];
-  if (covering.length === 0 || covering.some(({ isRunning }) => isRunning)) return { awaits, useless };
-  const limits = !hasAnswer ? { ...long, min: long.max } : goal.asksFor === "length" ? short : long;
-  const grace = graceAfter(Math.max(...covering.map(({ seconds }) => seconds)), limits);
-  const isAwaited = ({ isRunning, covers }: Attempt): boolean =>
-    isRunning && goal.asksFor === "all" && (goal.waitsForSearch !== false || covers !== "states");
-  const endsAt = Math.max(grace, ...attempts.filter(isAwaited).map(patienceWith));
-  return { awaits, useless, endsAt };
-}
-
-/** Returns the second up to which a strategy's outlook asks the run to wait. */
-function patienceWith({ outlook: { until = 0, renewsWait }, outlookAt }: Attempt): number {
-  const { search, renewal } = tuning.policy.patience;
-  return Math.max(until, renewsWait === true ? Math.min(search, renewal * outlookAt) : 0);
+  if (workSeconds !== undefined || (options.timeoutSeconds !== undefined && !finished.some(isInexact))) return standing;
+  const covering = [attempts.filter(isBoundedSearch), finished, searches].find((some) => some.length > 0);
+  if (covering === undefined || covering.some(({ isRunning }) => isRunning)) return standing;
+  const { short, long } = grace;
+  const limits = !hasAnswer ? { ...long, min: long.max } : boundOf(options) === undefined ? long : short;
+  const asked = attempts
+    .filter((a) => a.isRunning && asksForAll(options) && (options.waitsForSearch !== false || a.covers !== "states"))
+    .flatMap(({ outlook: { until = 0, renewsWait }, outlookAt }) => [
+      until,
+      renewsWait ? Math.min(patience.search, patience.renewal * outlookAt) : 0,
+    ]);
+  return { ...standing, endsAt: Math.max(graceAfter(Math.max(...secondsOf(covering)), limits), ...asked) };
 }
 
 /** A run with a counterexample waits a short while for a shorter one, or for as many as the user wants. */
-function afterViolation(attempts: readonly Attempt[], goal: Goal): Standing {
+function afterViolation(attempts: readonly Attempt[], { options, shortening = Infinity }: Goal): Standing {
   const { short } = tuning.policy.grace;
+  const { length = defaultLength, maxErrors = 1 } = options;
   const violations = violationsIn(attempts);
-  const isBoundOpen = depthOf(attempts) < goal.length;
-  const wantsMore = attempts.some((a) => a.isRunning && findsMoreErrors(a, goal));
+  const wantsMore = maxErrors > 1 && attempts.some((a) => a.isRunning && isBoundedSearch(a));
   if (!wantsMore && isShortest(violations[0], attempts)) return settled;
-  const isBoundRequested = goal.asksFor !== "all" && isBoundOpen && attempts.some((a) => a.isThorough && a.isRunning);
-  const isFull = wantsMore || isBoundRequested || violations.some(isMinimizing);
-  const foundAt = Math.min(...violations.map(({ seconds }) => seconds));
-  const max = Math.min(short.max, goal.shortening ?? Infinity);
-  const endsAt = graceAfter(foundAt, { ...short, min: isFull ? max : short.min, max });
-  const useless = attempts.filter((a) => a !== violations[0] && cannotShorten(a)).map(({ engine }) => engine);
-  // a trace is minimized first; then the bounded search may show that it is a shortest one
+  const isBoundOpen = depthOf(attempts) < length;
+  const isBoundRequested = !asksForAll(options) && isBoundOpen && attempts.some((a) => a.isThorough && a.isRunning);
   const minimizing = violations.filter(isMinimizing).map(({ engine }) => engine);
-  const favoured =
-    minimizing.length === 0 && lengthOf(violations[0]) <= goal.length ? boundedNames(attempts) : minimizing;
-  return { awaits: "a shorter trace", useless, favoured, ...(!(wantsMore && isBoundOpen) && { endsAt }) };
+  const max = Math.min(short.max, shortening);
+  const min = wantsMore || isBoundRequested || minimizing.length > 0 ? max : short.min;
+  const grace = graceAfter(Math.min(...secondsOf(violations)), { ...short, min, max });
+  // a trace is minimized first; then the bounded search may show that it is a shortest one
+  const isFavoured = (a: Attempt): boolean =>
+    minimizing.length > 0 ? minimizing.includes(a.engine) : isBoundedSearch(a) && lengthOf(violations[0]) <= length;
+  const isUseless = (a: Attempt): boolean => a.engine !== violations[0].engine && cannotShorten(a);
+  return { awaits: "a shorter trace", endsAt: wantsMore && isBoundOpen ? Infinity : grace, isFavoured, isUseless };
 }
 
-/** Whether a strategy has yet to finish minimizing its first counterexample. */
-const isMinimizing = (attempt: Attempt): boolean =>
-  attempt.isRunning && attempt.isRestarted !== true && hasViolation(attempt.answer);
-
-/** Whether several counterexamples are wanted, and this strategy is the one to find them. */
-export const findsMoreErrors = (attempt: Pick<Attempt, "engine">, { maxErrors }: Pick<Goal, "maxErrors">): boolean =>
-  maxErrors > 1 && strategies[attempt.engine].honours.includes("maxErrors") && !onlyFindsViolations(attempt);
-
-/** Whether the explicit search, which alone can decide a POSTCONDITION, is still at work on one. Its depth-first turn
- *  counts only if the other obligations are proved. */
-function awaitsPostcondition(attempts: readonly Attempt[], { obligations = [] }: Goal, isProved: boolean): boolean {
-  const search = explicitIn(attempts);
-  if (search?.isRunning !== true || !obligations.some(({ kind }) => kind === "postcondition")) return false;
-  return !(isProved && search.proved.some(({ isDepthFirst }) => isDepthFirst));
+/** A run of the provers, of which the first is the main one, ends on an error or a proof. For a proof that is not
+ *  `isFinal`, it waits a while for one from a smaller model. A complete search does not count: it has no invariant. */
+export function standingOfProof(attempts: readonly Attempt[], isFinal: (attempt: Attempt) => boolean): Standing {
+  const { long, generalizing } = tuning.policy.grace;
+  if (attempts[0].failure !== undefined || attempts.some(isRefuted)) return settled;
+  const running = attempts.filter(({ isRunning }) => isRunning);
+  const decided = attempts.filter(
+    (a) => !a.isRunning && !["unknown", "holds", undefined].includes(ownVerdict(a)?.kind),
+  );
+  if (decided.some(isFinal) || (decided.length > 0 && !running.some(({ generalizes }) => generalizes))) return settled;
+  const endsAt = graceAfter(Math.min(...secondsOf(decided)), generalizing);
+  if (decided.length > 0) return { awaits: "a more general proof", endsAt, isUseless: (a) => !a.generalizes };
+  const lacksDomains = attempts.some((a) => !a.isRunning && a.domains === "infers");
+  const isUseless = (a: Attempt): boolean =>
+    (lacksDomains && a.domains === "needs") || (a.covers === "samples" && !attempts.some((b) => b.isErrorReachable));
+  // Houdini alone has a limit, since Z3 may never end on nonlinear arithmetic
+  const isHoudiniLast = running.every((a) => a !== attempts[0] && a.candidates === "stated");
+  return {
+    awaits: "an answer",
+    endsAt: isHoudiniLast ? Math.max(...secondsOf(attempts)) + long.max : Infinity,
+    isUseless,
+  };
 }
-
-/** Whether a behaviour within the bound overflows the call stack of the explicit search. No engine can cover the bound
- *  then, since the symbolic ones follow fewer calls, and each further overflow would take seconds. */
-export function overflowsWithinBound({ covers, answer }: Pick<Attempt, "covers" | "answer">, goal: Goal): boolean {
-  const unknown = covers === "states" ? unknownIn(answer) : undefined;
-  return unknown?.cause === "recursion" && unknown.depth + 1 < goal.length;
-}
-
-/** Whether the engine found no error in any reachable state, but cannot decide some other property. */
-export const hasSeenAll = ({ answer }: Attempt): boolean => unknownIn(answer)?.otherwise === "no error";

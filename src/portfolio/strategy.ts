@@ -5,11 +5,8 @@ import type { Diagnostic } from "../core/diagnostic/index.ts";
 import type { Problem } from "../core/ir/ir.ts";
 import { type Evidence, evidenceOf } from "../eval/verdict/evidence.ts";
 import { infinityAsLimit } from "../eval/verdict/limit-verdict.ts";
-import type { GoesOn, Reporter, StepProgress } from "../eval/verdict/report.ts";
+import type { GoesOn, StepProgress } from "../eval/verdict/report.ts";
 import { type Model, type Posed, pose } from "../frontend/model/index.ts";
-import { workwatch } from "../runtime/index.ts";
-import { isOutOfMemory } from "../runtime/is-out-of-memory.ts";
-import { withoutFailed } from "./obligations/without-failed.ts";
 import type { Options } from "./options.ts";
 import type { Judge, Outlook } from "./outlook.ts";
 import type { Run } from "./run/options.ts";
@@ -49,10 +46,9 @@ export const poseFor = (strategy: Strategy, model: Model, options: Options, prob
   strategy.pose?.(model, options) ?? pose({ ...model, problem });
 
 /** Returns the result of a strategy that cannot check its model at all. */
-export const rejection = (diagnostics: readonly Diagnostic[]): Result => ({
-  ...evidenceOf([{ kind: "error", diagnostics }]),
-  warnings: diagnostics,
-});
+export function rejection(diagnostics: readonly Diagnostic[]): Result {
+  return { ...evidenceOf([{ kind: "error", diagnostics }]), warnings: diagnostics };
+}
 
 /** Returns a strategy for which an infinite set is a limit, and not an error of the spec. */
 export const withinLimits = (strategy: Strategy): Strategy => ({
@@ -67,60 +63,15 @@ export interface Failure {
   readonly error?: Error;
 }
 
-/** An event of a strategy. "bound" carries a partial result; "answer" and "failure" are final. */
+/** An event after which the strategy emits no other. */
+export type LastEvent = { readonly kind: "answer"; readonly answer: Result } | ({ readonly kind: "failure" } & Failure);
+
+/** An event of a strategy. "bound" carries a partial result. */
 export type StrategyEvent =
   | { readonly kind: "progress"; readonly progress: StepProgress }
   | { readonly kind: "note"; readonly text: string }
   | { readonly kind: "outlook"; readonly outlook: Outlook }
   | { readonly kind: "bound"; readonly answer: Result }
-  | { readonly kind: "answer"; readonly answer: Result }
-  | ({ readonly kind: "failure" } & Failure);
-
-/** An event after which the strategy emits no other. */
-export type LastEvent = Extract<StrategyEvent, { readonly kind: "answer" | "failure" }>;
+  | LastEvent;
 
 export const isLast = (event: StrategyEvent): event is LastEvent => event.kind === "answer" || event.kind === "failure";
-
-/** Turns everything that a computation reports, returns or throws into events. Never rejects. */
-export async function emitEvents(
-  emit: (event: StrategyEvent) => void,
-  compute: (reporter: Reporter, emitPartial: Task["emit"]) => Promise<Result>,
-): Promise<void> {
-  const reporter: Reporter = {
-    step: (progress) => emit({ kind: "progress", progress }),
-    note: (text) => emit({ kind: "note", text }),
-  };
-  try {
-    emit({ kind: "answer", answer: await compute(reporter, (answer) => emit({ kind: "bound", answer })) });
-  } catch (thrown) {
-    const error = thrown instanceof Error ? thrown : new Error(String(thrown));
-    if (error instanceof RangeError && /call stack/.test(error.message))
-      emit({ kind: "failure", failure: "nesting", message: "an expression or value is nested too deeply", error });
-    else emit({ kind: "failure", failure: isOutOfMemory(error) ? "memory" : "bug", message: error.message, error });
-  }
-}
-
-/** Loads and runs a strategy of a portfolio, in the calling thread. Never rejects. */
-export function runStrategy(
-  load: () => Promise<Strategy>,
-  subjectOf: () => Omit<Subject, "problem"> & Partial<Subject>,
-  options: Options,
-  emit: (event: StrategyEvent) => void,
-): Promise<void> {
-  const spent = workwatch();
-  return emitEvents(emit, async (reporter, emitPartial) => {
-    const { model, problem, run } = subjectOf();
-    const strategy = await load();
-    const posed = poseFor(strategy, withoutFailed(model, options.failed), options, problem);
-    if (posed.problem === null) return rejection(posed.diagnostics);
-    let outlook: Outlook = { trend: "open" };
-    const step = (progress: StepProgress): void => {
-      reporter.step(progress);
-      const changed = strategy.outlook?.(progress, spent(), outlook);
-      outlook = changed ?? outlook;
-      if (changed !== undefined) emit({ kind: "outlook", outlook });
-    };
-    const own = { ...run, reporter: { ...reporter, step } };
-    return strategy.run({ model, posed, problem: posed.problem, options, run: own, emit: emitPartial });
-  });
-}

@@ -4,7 +4,7 @@
 //   generalization  the same proof for constant sets of any size
 //   liveness        temporal properties, as safety properties of a monitor
 //   workbench       checks the user's own invariant
-// `portfolio/provers.ts` schedules the provers.
+// `portfolio/prove-model.ts` schedules the provers.
 import type { Problem, NamedExpr } from "../core/ir/ir.ts";
 import type { Profiler } from "../core/profile/index.ts";
 import { recheckInModel } from "../certificate/validate/recheck-in-model.ts";

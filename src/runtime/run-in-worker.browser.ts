@@ -11,32 +11,27 @@ const workerName = "talus-task";
  * current one, which must call `serveTask`. A page without cross-origin isolation has no shared memory, so the worker
  * cannot be paused. It runs ahead of the schedule, which changes no outcome.
  */
-export class TaskWorker<Event> {
-  run(task: WorkerTask<Event>, listener: Listener<Event>): Running {
-    const inbox = new WorkerInbox(task, listener);
-    let worker: Port | undefined;
-    const stop = async (): Promise<void> => {
-      inbox.close();
-      worker?.terminate();
+export function runInWorker<Event>(task: WorkerTask<Event>, listener: Listener<Event>): Running {
+  const inbox = new WorkerInbox(task, listener);
+  let worker: Port | undefined;
+  const stop = async (): Promise<void> => {
+    inbox.close();
+    worker?.terminate();
+  };
+  const allow = (seconds: number): void => {
+    if (seconds === 0 || worker !== undefined || inbox.isClosed) return;
+    worker = startWebWorker(self.location.href, workerName);
+    worker.onmessage = ({ data }: { readonly data: WorkerMessage<Event> }) => {
+      inbox.receive(data);
+      if (inbox.isClosed) void stop();
     };
-    const allow = (seconds: number): void => {
-      if (seconds === 0 || worker !== undefined || inbox.isClosed) return;
-      worker = startWebWorker(self.location.href, workerName);
-      worker.onmessage = ({ data }: { readonly data: WorkerMessage<Event> }) => {
-        inbox.receive(data);
-        if (inbox.isClosed) void stop();
-      };
-      worker.onerror = ({ message = "a web worker did not start" }) => inbox.died("bug", message);
-      worker.postMessage(task.data);
-    };
-    return { isInline: false, allow, stop };
-  }
-
-  /** Does nothing, since no web worker outlives its task. */
-  async end(): Promise<void> {}
+    worker.onerror = ({ message = "a web worker did not start" }) => inbox.died("bug", message);
+    worker.postMessage(task.data);
+  };
+  return { isInline: false, allow, stop };
 }
 
-/** Runs the task if a `TaskWorker` has started this web worker; does nothing in any other. */
+/** Runs the task if `runInWorker` has started this web worker; does nothing in any other. */
 export function serveTask<Data, Event>(body: WorkerBody<Data, Event>): void {
   if (self.name !== workerName) return;
   self.onmessage = ({ data }) =>

@@ -13,73 +13,46 @@ interface Start<Data> {
   readonly grant: Int32Array;
 }
 
-/** A worker thread that runs tasks one after the other. Its code and its solvers stay warm between them. */
-export class TaskWorker<Event> {
-  readonly #leftovers = new Leftovers();
-  #lease: Lease | undefined;
-  /** The task that was started last. */
-  #task: { readonly inbox: WorkerInbox<Event>; readonly grant: ThreadGrant } | undefined;
-  #isIdle = true;
-  /** Settles when the thread that was given up last has stopped working. */
-  #released: Promise<unknown> = Promise.resolve();
-
-  /**
-   * Runs a task, starting at its first `allow`. Stopping an unfinished task gives up the thread, and the next task gets
-   * another one. Precondition: the previous task was stopped or has ended.
-   */
-  run(task: WorkerTask<Event>, listener: Listener<Event>): Running {
-    const inbox = new WorkerInbox(task, listener);
-    const grant = new ThreadGrant();
-    const allow = (seconds: number, threads = 1): void => {
-      if (inbox.isClosed) return;
-      grant.set(seconds > 0 ? threads : 0);
-      if (seconds === 0 || this.#task?.inbox === inbox) return;
-      this.#task = { inbox, grant };
-      this.#isIdle = false;
-      this.#lease ??= this.#leaseFor(task);
-      this.#lease.send({ data: task.data, grant: grant.memory } satisfies Start<unknown>);
-    };
-    const stop = async (): Promise<void> => {
-      inbox.close();
-      if (this.#task?.inbox === inbox && !this.#isIdle) await this.end();
-    };
-    return { isInline: false, allow, stop };
-  }
-
-  /** Gives up the thread, and removes the processes and files that it has left. */
-  async end(): Promise<void> {
-    const lease = this.#lease;
-    this.#lease = undefined;
-    this.#task?.inbox.close();
-    if (keepsWorkers()) this.#task?.grant.cancel();
-    if (lease !== undefined) this.#released = lease.release();
-    await this.#released;
-    this.#leftovers.remove();
-  }
-
-  #leaseFor(task: WorkerTask<Event>): Lease {
-    const lease = leaseWorker(task.entry, task.megabytes);
-    const died = (cause: "memory" | "bug", message: string): void => {
-      if (this.#lease !== lease) return; // it was given up, or its death is already reported
-      this.#lease = undefined;
-      this.#task?.inbox.died(cause, message);
-    };
+/** Runs a task in a worker thread, starting at its first `allow`. When it ends or is stopped, it gives up the thread,
+ *  and the processes and files that it has left are removed. */
+export function runInWorker<Event>(task: WorkerTask<Event>, listener: Listener<Event>): Running {
+  const [inbox, grant, leftovers] = [new WorkerInbox(task, listener), new ThreadGrant(), new Leftovers()];
+  let lease: Lease | undefined;
+  let released: Promise<unknown> | undefined;
+  const end = async (): Promise<void> => {
+    inbox.close();
+    if (keepsWorkers()) grant.cancel();
+    released ??= lease?.release();
+    await released;
+    leftovers.remove();
+  };
+  const died = (cause: "memory" | "bug", message: string): void => {
+    if (released !== undefined) return; // it was given up, or its death is already reported
+    released = Promise.resolve();
+    inbox.died(cause, message);
+  };
+  const receive = (message: WorkerMessage<Event> | { readonly kind: "idle" }): void => {
+    if (message.kind === "leftover") leftovers.note(message);
+    if (released !== undefined) return;
+    if (message.kind !== "idle") return inbox.receive(message);
+    inbox.receive({ kind: "ended" });
+    void end();
+  };
+  const allow = (seconds: number, threads = 1): void => {
+    if (inbox.isClosed) return;
+    grant.set(seconds > 0 ? threads : 0);
+    if (seconds === 0 || lease !== undefined) return;
+    lease = leaseWorker(task.entry, task.megabytes);
     lease.events
-      .on("message", (message: WorkerMessage<Event> | { readonly kind: "idle" }) => {
-        if (message.kind === "leftover") this.#leftovers.note(message);
-        if (this.#lease !== lease) return;
-        if (message.kind !== "idle") return this.#task?.inbox.receive(message);
-        this.#isIdle = true;
-        this.#task?.inbox.receive({ kind: "ended" });
-        if (task.staysWarm !== true) void this.end();
-      })
+      .on("message", receive)
       .on("error", (error: Error) => died(isOutOfMemory(error) ? "memory" : "bug", error.message))
       .on("exit", (code) => died("bug", `a worker ended with code ${code} and no result`));
-    return lease;
-  }
+    lease.send({ data: task.data, grant: grant.memory } satisfies Start<unknown>);
+  };
+  return { isInline: false, allow, stop: end };
 }
 
-/** The entry point of the thread of a `TaskWorker`: runs `body` for each task. */
+/** The entry point of the thread of `runInWorker`: runs `body` for each task. */
 export function serveTask<Data, Event>(body: WorkerBody<Data, Event>): void {
   serveTasks<Start<Data>>(({ data, grant: memory }) => {
     const grant = new ThreadGrant(memory);

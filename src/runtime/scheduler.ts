@@ -7,8 +7,6 @@ import { tuning } from "./tuning.ts";
 /** A task for the scheduler. */
 export interface Entry<Event> {
   readonly start: (listener: Listener<Event>) => Running;
-  /** Seconds of the schedule before it starts; it starts sooner if nothing else runs. */
-  readonly delay: number;
   /** Returns its share of the processors, relative to the other tasks; 0 defers its start, and pauses an inline task. */
   readonly weight: () => number;
   /** Returns the threads that it can use; default 1. */
@@ -34,8 +32,6 @@ export interface SchedulerOptions {
 
 interface Task<Event> {
   readonly entry: Entry<Event>;
-  /** In seconds of the schedule. */
-  readonly startsAt: number;
   /** Null until it has started. */
   running: Running | null;
   /** The work seconds that it has reported. Infinity if it has ended, or if its work is not counted. */
@@ -78,9 +74,8 @@ export class Scheduler<Event> {
 
   /** Adds a task, also during a run; returns a function that cancels it. */
   add(entry: Entry<Event>): () => void {
-    const startsAt = this.seconds + entry.delay;
     const unstarted = { running: null, worked: 0, owed: 0, share: 1, hasEnded: false };
-    const task: Task<Event> = { entry, startsAt, ...unstarted, pending: [] };
+    const task: Task<Event> = { entry, ...unstarted, pending: [] };
     this.#tasks.add(task);
     return () => {
       if (this.#tasks.delete(task) && task.running !== null) this.#cancelled.push(task.running);
@@ -128,12 +123,7 @@ export class Scheduler<Event> {
 
   /** Starts the tasks that are due, and assigns the work of the round. */
   #beginRound(): void {
-    const all = [...this.#tasks];
-    // if nothing runs, skip ahead to the earliest start
-    const earliestStart = Math.min(...all.map((task) => task.startsAt));
-    const now = this.#started.length > 0 ? this.seconds : Math.max(this.seconds, earliestStart);
-    for (const task of all)
-      if (task.running === null && task.startsAt <= now && task.entry.weight() > 0) this.#start(task);
+    for (const task of this.#tasks) if (task.running === null && task.entry.weight() > 0) this.#start(task);
     const inline = this.#started.filter((task) => task.running?.isInline);
     const inWorkers = this.#started.filter((task) => !task.running?.isInline);
     assignWork(inline, 1);

@@ -1032,7 +1032,7 @@ export const tuning = {
   },
   prove: {
     /** The second at which each prover starts, and its share of the thread. `wideDelay` applies instead to a model with
-     *  large or unbounded integers. `portfolio/provers.ts` has the reasons. */
+     *  large or unbounded integers. `portfolio/strategies.ts` has the reasons. */
     strategies: {
       ic3: { delay: 0, weight: 1 },
       guards: { delay: 20, weight: 0.33 },
@@ -1043,7 +1043,7 @@ export const tuning = {
       inductive: { delay: 0.5, wideDelay: 0, weight: 30 },
       lemmas: { delay: 30, wideDelay: 6, weight: 1 },
       samples: { delay: 3, wideDelay: 10, weight: 2 },
-      walks: { delay: 5, weight: 1 },
+      trace: { delay: 5, weight: 1 },
     },
     /** SAT conflicts for each query of the k-induction that precedes IC3. */
     inductionConflicts: 2000,

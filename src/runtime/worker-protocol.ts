@@ -20,8 +20,6 @@ export interface WorkerTask<Event> {
   /** Plain data for it. */
   readonly data: unknown;
   readonly megabytes: number;
-  /** Keep the thread after the task, for another one. Its owner must end it. */
-  readonly staysWarm?: boolean;
   /** Returns the last event of a worker that has died. */
   readonly onDeath: (cause: "memory" | "bug", message: string) => Event;
 }

@@ -1,6 +1,6 @@
 import { afterEach, expect, test, vi } from "vitest";
 import type { Verdict } from "../../src/eval/verdict/verdict.ts";
-import { type Attempt, bareAttempt } from "../../src/portfolio/attempt.ts";
+import { type Attempt, newAttempt } from "../../src/portfolio/attempt.ts";
 import { contradictions } from "../../src/portfolio/failures.ts";
 import { earned, evidenceFor } from "../earned.ts";
 
@@ -11,12 +11,12 @@ const violation = { kind: "violated", of: "invariant", property: "Inv", conjunct
 const lasso = { ...violation, of: "liveness", property: "Live" } as const;
 const deadlock = { kind: "deadlock", trace } as const;
 
-const answering = (verdict: Verdict): Attempt<string> => ({ ...bareAttempt("other"), answer: evidenceFor(verdict) });
+const answering = (verdict: Verdict): Attempt => ({ ...newAttempt("proof"), answer: evidenceFor(verdict) });
 const holds = (depth: number, more = {}) => answering(earned({ kind: "holds", depth, complete: false, ...more }));
 const proves = (...properties: string[]) => answering(earned({ kind: "proved", invariant: "", properties }));
-const reached = (depth: number, isThorough = true) => ({ ...bareAttempt("other"), depth, isThorough });
+const reached = (depth: number, isThorough = true) => ({ ...newAttempt("proof"), depth, isThorough });
 
-test.each<[string, Verdict, Attempt<string>, boolean]>([
+test.each<[string, Verdict, Attempt, boolean]>([
   ["a bounded success at its depth", violation, holds(3), true],
   ["a shallower success", violation, holds(2), false],
   ["a complete search", violation, holds(1, { complete: true }), true],
@@ -33,13 +33,13 @@ test.each<[string, Verdict, Attempt<string>, boolean]>([
   ["progress, which says nothing of lassos", lasso, reached(9), false],
   ["a search with lassos", lasso, holds(9, { temporal: ["Live"] }), true],
 ])("a counterexample of 3 steps beside %s", (_, error, other, isContradicted) => {
-  const attempts = [{ ...answering(error), engine: "finder" }, other];
-  if (isContradicted) expect(() => contradictions(attempts)).toThrow("the engine 'other' found no error");
+  const attempts = [{ ...answering(error), engine: "walks" as const }, other];
+  if (isContradicted) expect(() => contradictions(attempts)).toThrow("the engine 'proof' found no error");
   vi.stubEnv("TALUS_FAIL_ON_CONTRADICTION", undefined);
   expect(contradictions(attempts).map(({ code }) => code)).toEqual(isContradicted ? ["W715"] : []);
 });
 
 test("a counterexample beyond the bound contradicts a proof", () => {
-  const attempts = [{ ...bareAttempt("finder"), beyond: violation }, proves("Inv")];
+  const attempts = [{ ...newAttempt("walks"), beyond: violation }, proves("Inv")];
   expect(() => contradictions(attempts)).toThrow("Invariant Inv is violated after 3 steps");
 });

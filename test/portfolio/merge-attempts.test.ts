@@ -11,13 +11,12 @@ import {
 import type { Verdict } from "../../src/eval/verdict/verdict.ts";
 import { pose } from "../../src/frontend/model/index.ts";
 import { afterEvent, type Attempt, newAttempt } from "../../src/portfolio/attempt.ts";
-import { contradictions } from "../../src/portfolio/failures.ts";
+import { contradictions, vetoProofs, withVeto } from "../../src/portfolio/failures.ts";
 import { checkAbilities, hidesStates, mergeAttempts } from "../../src/portfolio/merge-attempts.ts";
 import { forInduction, listObligations } from "../../src/portfolio/obligations/list-obligations.ts";
 import { boundFor, compareResults } from "../../src/portfolio/rank.ts";
 import { bestVerdict } from "./scripted-check.ts";
 import { begin } from "../../src/portfolio/run/options.ts";
-import { vetoProofs, withVeto } from "../../src/portfolio/veto-proofs.ts";
 import { counterModel } from "../soundness/counter-model.ts";
 import {
   assertion,

@@ -2,19 +2,19 @@
 import { expect, test } from "vitest";
 import type { Trend } from "../../src/eval/verdict/report.ts";
 import { outlookOfSearch } from "../../src/portfolio/outlook.ts";
-import { decide, type Runner, type Standing } from "../../src/portfolio/policy.ts";
+import { decide, type Runner } from "../../src/portfolio/policy.ts";
 
 const runner = (name: string, more: Partial<Runner> = {}): Runner => ({
+  id: name.charCodeAt(0),
   name,
   weight: 1,
   hasStarted: true,
   outlook: { trend: "open" },
-  since: 0,
+  outlookAt: 0,
   ...more,
 });
 
-const open: Standing = { awaits: "an answer" };
-const worker = { hasStarted: false, hasWorker: true, warmUp: 1 };
+const worker = { hasStarted: false, heap: 512, warmUp: 1 };
 
 test.each<[string, readonly Runner[], number, readonly number[]]>([
   // Columns: the rule, the runners on two threads, the second, and their weights.
@@ -45,7 +45,7 @@ test.each<[string, readonly Runner[], number, readonly number[]]>([
   ],
   ["but not forever", [runner("a", { outlook: { trend: "concluding" } }), runner("b")], 10, [1, 1]],
 ])("%s", (_, runners, seconds, weights) => {
-  expect([...decide(runners, open, seconds, 2).weights.values()]).toEqual(weights);
+  expect([...decide(runners, seconds, 2).weights.values()]).toEqual(weights);
 });
 
 test.each<[Trend, number, number, string]>([

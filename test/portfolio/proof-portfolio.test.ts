@@ -1,14 +1,15 @@
 // The scheduling policy of `prove`, on scripted strategies.
 import { expect, onTestFinished, test, vi } from "vitest";
 import type { ProofResult } from "../../src/proof/task.ts";
-import type { ProverName } from "../../src/answer/engine-names.ts";
+import { type ProverName, proverNames } from "../../src/answer/engine-names.ts";
 import { pose } from "../../src/frontend/model/index.ts";
 import { memoryHost } from "../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
-import { type ProofRequest as Request, runProofPortfolio, walks } from "../../src/portfolio/proof-portfolio.ts";
+import { bodyOf, type Request } from "../../src/portfolio/executors.ts";
+import { proverRequest, runProofPortfolio } from "../../src/portfolio/proof-portfolio.ts";
 import { prove } from "./alone.ts";
-import { type Prover, proverNamed, provers } from "../../src/portfolio/provers.ts";
-import { runStrategy } from "../../src/portfolio/strategy.ts";
+import { type Prover, strategyOf } from "../../src/portfolio/strategies/prover.ts";
+import { strategies } from "../../src/portfolio/strategies.ts";
 import { begin } from "../../src/portfolio/run/options.ts";
 import { checkpoint, spendSeconds, workwatch } from "../../src/runtime/index.ts";
 import { modelOfLines } from "../soundness/model-of-lines.ts";
@@ -26,15 +27,25 @@ interface Script {
   readonly certifies?: readonly [from: number, to: number];
 }
 
-const requestFor = (name: ProverName, run: Prover["run"]): Request => ({
-  name,
-  prover: { ...provers[name], run },
-  seat: { weight: 1 },
-  options: {},
+const requestFor = (name: ProverName, run: Prover): Request => ({
+  ...proverRequest(name),
+  load: async () => strategyOf(run),
+  weight: 1,
+  delay: 0,
 });
 
-function requestOf({ name, seconds, clauses, text = "", certifies: [from, to] = [0, 0] }: Script): Request {
-  const run: Prover["run"] = async ({ run: { budget }, listeners }) => {
+const requestOf = (script: Script): Request => requestFor(script.name, proverOf(script));
+
+/** Replaces the prover of a row of the table for the rest of a test. */
+function replace(name: ProverName | "trace", run: Prover) {
+  onTestFinished(() => void vi.restoreAllMocks());
+  const spy = vi.fn(run);
+  vi.spyOn(strategies[name], "load").mockResolvedValue(strategyOf(spy));
+  return spy;
+}
+
+function proverOf({ name, seconds, clauses, text = "", certifies: [from, to] = [0, 0] }: Script): Prover {
+  return async ({ run: { budget }, listeners }) => {
     for (let spent = 0; spent < seconds; spent += 0.05) {
       if (budget.signal.aborted) return evidenceFor({ kind: "unknown", depth: 0, reason: "interrupted", detail: "" });
       listeners?.onCertifying?.(from <= spent && spent < to);
@@ -47,7 +58,6 @@ function requestOf({ name, seconds, clauses, text = "", certifies: [from, to] = 
     const proof = evidenceFor(earned({ kind: "proved", invariant: "", properties: [], anySize }));
     return { ...proof, engine: name, details: { certificate } };
   };
-  return requestFor(name, run);
 }
 
 async function reportOf(
@@ -59,7 +69,7 @@ async function reportOf(
   const model = readModel({ spec: "Spec.tla", invariants }, memoryHost({ "Spec.tla": text }));
   const { problem } = pose(model);
   if (problem === null) return expect.unreachable();
-  return runProofPortfolio({ model, problem, run: begin({ signal }) }, { requests }).then(withVerdict);
+  return runProofPortfolio({ model, problem, run: begin({ signal }) }, requests).then(withVerdict);
 }
 
 /** Returns the name of the strategy whose proof is reported. The first script is that of the main strategy. */
@@ -72,7 +82,7 @@ test.each([
   [[true], "unknown"],
   [[true, false], "proved"],
 ])("a proof after the claims %j that an error is reachable is %s", async (claims, expected) => {
-  const run: Prover["run"] = async ({ run: { reporter } }) => {
+  const run: Prover = async ({ run: { reporter } }) => {
     for (const isErrorReachable of claims) reporter.step({ depth: 0, seconds: 0, terms: 0, isErrorReachable });
     reporter.step({ depth: 1, seconds: 0, terms: 0 });
     return evidenceFor({ kind: "unknown", depth: 0, reason: "memory", detail: "" });
@@ -83,13 +93,11 @@ test.each([
 });
 
 test("an error that the search for a more general proof finds reachable vetoes the first proof", async () => {
-  const ic3 = vi.spyOn(provers.ic3, "run").mockResolvedValueOnce(null);
-  vi.spyOn(walks, "run").mockResolvedValue(null);
-  onTestFinished(() => void vi.restoreAllMocks());
-  ic3.mockImplementation(async ({ run }) => {
+  replace("trace", async () => null);
+  const ic3 = replace("ic3", async ({ run }) => {
     run.reporter.step({ depth: 0, seconds: 0, terms: 0, isErrorReachable: true });
     return null;
-  });
+  }).mockResolvedValueOnce(null);
   const lines = [
     "CONSTANT Node VARIABLE s",
     "Init == s = {}",
@@ -103,10 +111,10 @@ test("an error that the search for a more general proof finds reachable vetoes t
 });
 
 test("guided search finds the trace of a reachable error if the prover takes too long", async () => {
-  const { prover } = requestOf({ name: "ic3", seconds: 100, clauses: 1 });
-  const run: Prover["run"] = (task) => {
+  const prover = proverOf({ name: "ic3", seconds: 100, clauses: 1 });
+  const run: Prover = (task) => {
     task.run.reporter.step({ depth: 0, seconds: 0, terms: 0, isErrorReachable: true });
-    return prover.run(task);
+    return prover(task);
   };
   const { verdict } = await reportOf([requestFor("ic3", run)], ["x # 0"]);
   expect(verdict.kind).toBe("violated");
@@ -114,8 +122,8 @@ test("guided search finds the trace of a reachable error if the prover takes too
 
 test("a proof that still waits for its round counts when the run is cut off", async () => {
   const limit = new AbortController();
-  const ahead: Prover["run"] = async (task) => {
-    const proof = await requestOf({ name: "samples", seconds: 0, clauses: 1 }).prover.run(task);
+  const ahead: Prover = async (task) => {
+    const proof = await proverOf({ name: "samples", seconds: 0, clauses: 1 })(task);
     spendSeconds(50);
     setImmediate(() => limit.abort());
     return proof;
@@ -126,17 +134,11 @@ test("a proof that still waits for its round counts when the run is cut off", as
 });
 
 test("a prover in a worker announces its certification by events, once for each change", async () => {
-  onTestFinished(() => void vi.restoreAllMocks());
-  const script = requestOf({ name: "samples", seconds: 1, clauses: 1, certifies: [0.3, 0.6] });
-  vi.spyOn(provers.samples, "run").mockImplementation(script.prover.run);
+  const request = requestOf({ name: "samples", seconds: 1, clauses: 1, certifies: [0.3, 0.6] });
   const seen: string[] = [];
   const model = modelOfLines(["VARIABLE x", "Init == x = 0", "Next == x' = x"], "INIT Init NEXT Next");
-  await runStrategy(
-    async () => proverNamed("samples"),
-    () => ({ model, run: begin({}) }),
-    {},
-    (event) => event.kind === "outlook" && seen.push(event.outlook.trend),
-  );
+  const body = bodyOf(request, () => ({ model, run: begin({}) }));
+  await body((event) => event.kind === "outlook" && seen.push(event.outlook.trend), new AbortController().signal);
   expect(seen).toEqual(["concluding", "open"]);
 });
 
@@ -173,14 +175,9 @@ test.each<[string, Script, string, number]>([
 });
 
 test("every prover but guards, which only generalizes, takes part in check", async () => {
-  onTestFinished(() => void vi.restoreAllMocks());
-  const spies = Object.values(provers).map((prover) =>
-    vi.spyOn(prover, "run").mockImplementation(requestOf({ name: "ic3", seconds: 200, clauses: 1 }).prover.run),
-  );
+  const spies = proverNames.map((name) => replace(name, proverOf({ name: "ic3", seconds: 200, clauses: 1 })));
   const lines = ["CONSTANT Node VARIABLE s", "Init == s = {}", "Next == \\E n \\in Node : s' = s \\union {n}"];
   const model = modelOfLines(lines, "INIT Init NEXT Next CONSTANT Node = {a, b, c, d, e, f}");
   await prove(model, { workers: 1, besideOthers: true, crossCheck: false });
-  expect(spies.map(({ mock }) => mock.calls.length)).toEqual(
-    Object.keys(provers).map((name) => (name === "guards" ? 0 : 1)),
-  );
+  expect(spies.map(({ mock }) => mock.calls.length)).toEqual(proverNames.map((name) => (name === "guards" ? 0 : 1)));
 });

@@ -21,7 +21,7 @@ import {
 import { isLast, type Strategy, type StrategyEvent } from "../../src/portfolio/strategy.ts";
 import { runCheckPortfolio } from "../../src/portfolio/check-portfolio.ts";
 import type { StrategyExecutor } from "../../src/portfolio/executors.ts";
-import { goalOf, requestOf } from "../../src/portfolio/plan-check.ts";
+import { requestOf } from "../../src/portfolio/plan-check.ts";
 import { mainEngines } from "../../src/portfolio/strategies.ts";
 import { Budget, linkedSignal, tuning } from "../../src/runtime/index.ts";
 import { earned, evidenceFor } from "../earned.ts";
@@ -216,15 +216,16 @@ export async function run(script: Script, options: RunOptions = {}): Promise<Out
     if (seconds >= interruptAt) abort.abort();
     for (const work of running) work();
   };
+  const goal = {
+    options: { length: bound, timeoutSeconds, maxErrors },
+    obligations: options.hasPostcondition ? [required("postcondition", "P")] : [],
+  };
   const attempts = await runCheckPortfolio({
     requests: engineNames.map((name) => ({
-      ...requestOf(name, {}),
+      ...requestOf(name, goal),
       options: name === "bounded" ? { length: 10, bound } : {},
     })),
-    goal: {
-      ...goalOf({ length: bound, timeoutSeconds, maxErrors }),
-      obligations: options.hasPostcondition ? [required("postcondition", "P")] : [],
-    },
+    goal,
     hidesStates: hasView,
     executor,
     workers: 64,
@@ -232,7 +233,6 @@ export async function run(script: Script, options: RunOptions = {}): Promise<Out
       budget: new Budget({ signal: linkedSignal(abort.signal, abort.signal, afterRound), timeoutSeconds }),
       reporter: silentReporter,
     },
-    onResult: () => {},
   });
   return {
     verdict: verdictText(bestVerdict(attempts, abort.signal.aborted ? "interrupted" : "timeout")),

@@ -6,8 +6,9 @@ import type { Problem } from "../../src/core/ir/ir.ts";
 import { type Forecast, silentReporter } from "../../src/eval/verdict/report.ts";
 import { runCheckPortfolio } from "../../src/portfolio/check-portfolio.ts";
 import type { StrategyExecutor } from "../../src/portfolio/executors.ts";
-import { goalOf, requestOf, threadsOf } from "../../src/portfolio/plan-check.ts";
+import { requestOf } from "../../src/portfolio/plan-check.ts";
 import { outlookOfSearch } from "../../src/portfolio/outlook.ts";
+import { strategies } from "../../src/portfolio/strategies.ts";
 import { evidenceFor } from "../earned.ts";
 import { problemOf } from "../fuzz/problem-of.ts";
 import { nodes } from "../soundness/model-of-lines.ts";
@@ -19,6 +20,9 @@ const withNodes = (size: number): Problem =>
     `INIT Init NEXT Next CONSTANT ${nodes(size)}`,
   );
 const [small, large] = [withNodes(3), withNodes(7)];
+
+const threadsOf = (name: EngineName, problem: Problem, workers: number) =>
+  strategies[name].threadsOf?.(workers, problem, {}) ?? 1;
 
 interface Threads {
   /** The mean number of threads of the explicit search in the last five seconds. */
@@ -38,7 +42,7 @@ async function simulate(
 ): Promise<Threads> {
   const tick = 0.01; // seconds
   const tasks: { name: string; threads: number; work: (threads: number) => void }[] = [];
-  const executor: StrategyExecutor<EngineName> = ({ name }, listener) => {
+  const executor: StrategyExecutor = ({ name }, listener) => {
     let worked = 0;
     const work = (threads: number) => {
       worked += tick * (name === "explore" ? threads : 1);
@@ -48,7 +52,7 @@ async function simulate(
     const progress = { depth: 0, seconds: 0, terms: 0, forecast: { states: 1, ...forecast } };
     const outlook = outlookOfSearch(progress, forecast.seconds > 1e6 ? 20 : 0, { trend: "open" });
     if (name === "explore" && outlook !== undefined) listener.emit({ kind: "outlook", outlook }, 0);
-    if (ending.includes(name)) {
+    if (ending.some((one) => one === name)) {
       listener.emit(
         { kind: "answer", answer: evidenceFor({ kind: "unknown", depth: -1, reason: "memory", detail: "" }) },
         0,
@@ -62,13 +66,12 @@ async function simulate(
   };
   const abort = new AbortController();
   const done = runCheckPortfolio({
-    requests: engineNames.map((name) => requestOf(name, {}, threadsOf(name, large, {}, workers))),
-    goal: goalOf({ timeoutSeconds: 1000 }),
+    requests: engineNames.map((name) => requestOf(name, { options: {} }, threadsOf(name, large, workers))),
+    goal: { options: { timeoutSeconds: 1000 } },
     hidesStates: false,
     executor,
     workers,
     run: { budget: new Budget({ signal: abort.signal }), reporter: silentReporter },
-    onResult: () => {},
   });
   let explicit = 0;
   let maxBusy = 0;
@@ -99,17 +102,17 @@ test.each([
 
 test("15 of 16 threads search, even if the explicit search has no end in sight", async () => {
   const { explicit, maxBusy } = await simulate(16, { seconds: 1000, trend: "growing", threads: 16 });
-  expect(Math.round(explicit) + threadsOf("walks", large, {}, 16)).toBe(15);
+  expect(Math.round(explicit) + threadsOf("walks", large, 16)).toBe(15);
   expect(maxBusy).toBe(16);
 });
 
 test("the proof holds at most the two threads that it can use", () => {
   const counts = [1, 2, 5, 6, 16, 64];
-  expect(counts.map((workers) => threadsOf("proof", large, {}, workers))).toEqual([1, 1, 1, 2, 2, 2]);
+  expect(counts.map((workers) => threadsOf("proof", large, workers))).toEqual([1, 1, 1, 2, 2, 2]);
 });
 
 test("the bounded search holds one thread, and so does a proof without a smaller model", () => {
-  expect([threadsOf("bounded", large, {}, 64), threadsOf("proof", small, {}, 64)]).toEqual([1, 1]);
+  expect([threadsOf("bounded", large, 64), threadsOf("proof", small, 64)]).toEqual([1, 1]);
 });
 
 test("a hopeless explicit search yields, until the others end", async () => {

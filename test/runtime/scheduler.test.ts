@@ -49,8 +49,7 @@ test("events and the end of a run do not depend on the speed of the workers", as
           const scheduler = new Scheduler<number>({ workers, budget: new Budget() });
           for (const [i, { events, weight, delay, speeds }] of tasks.entries())
             scheduler.add({
-              delay,
-              weight: () => weight,
+              weight: () => (i === 0 || scheduler.seconds >= delay ? weight : 0),
               start: (listener) => worker(events, speeds[speedIndex], listener),
               onEvent: (event) => log.push(`${scheduler.seconds}: ${event} of ${i}`),
             });
@@ -69,7 +68,7 @@ test("Ctrl-C delivers the events of a worker that ran ahead of a stalled one", a
   const abort = new AbortController();
   const scheduler = new Scheduler<number>({ workers: 2, budget: new Budget({ signal: abort.signal }) });
   const seen: number[] = [];
-  const common = { delay: 0, weight: () => 1, onEvent: (event: number) => seen.push(event) };
+  const common = { weight: () => 1, onEvent: (event: number) => seen.push(event) };
   // the first worker has speed 0, so the round of the second one's event is never reached
   scheduler.add({ ...common, start: (listener) => worker([1], 0, listener) });
   scheduler.add({ ...common, start: (listener) => worker([9], 1, { ...listener, ended: () => abort.abort() }) });
@@ -91,7 +90,6 @@ test("inline tasks share the thread by weight, and a budget counts only the work
   };
   for (const weight of [1, 3])
     scheduler.add({
-      delay: 0,
       weight: () => weight,
       start: (listener) => runInline(body, listener, never),
       onEvent: (worked) => log.push(`weight ${weight}: ${worked} after ${Math.round(scheduler.seconds)}`),
@@ -117,7 +115,7 @@ test.each([1, 2, 3, 4, 5, 6, 7, 8])(
       setImmediate(() => rounds < round && own.emit("error")); // the schedule is already waiting
       return { isInline: false, allow: () => {}, stop: async () => {} };
     };
-    scheduler.add({ start, delay: 0, weight: () => 1, onEvent: (event) => events.push(event) });
+    scheduler.add({ start, weight: () => 1, onEvent: (event) => events.push(event) });
     await scheduler.run(() => (events.length > 0 ? 0 : Infinity));
     expect(events).toEqual(["error"]);
   },

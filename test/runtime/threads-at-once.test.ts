@@ -33,7 +33,6 @@ async function maxRunning(isEager: boolean): Promise<number> {
   let max = 0;
   for (let task = 0; task < 8; task++)
     scheduler.add({
-      delay: 0,
       weight: () => 1,
       onEvent: () => {},
       start: (listener) => ({

@@ -6,11 +6,11 @@ import { toText } from "../../src/index.ts";
 import { fileOfAnswer, readJob } from "../../src/jobs/index.ts";
 import { prove } from "../../src/api/prove.ts";
 import { jobStarter } from "../../src/jobs/start-jobs.ts";
-import { afterEvent, type Attempt, isShortest, newAttempt } from "../../src/portfolio/attempt.ts";
+import { afterEvent, type Attempt, newAttempt } from "../../src/portfolio/attempt.ts";
+import { isShortest } from "../../src/portfolio/join-attempts.ts";
 import { checkAbilities, mergeAttempts } from "../../src/portfolio/merge-attempts.ts";
 import { pose } from "../../src/frontend/model/index.ts";
 import { begin } from "../../src/portfolio/run/options.ts";
-import { goalOf } from "../../src/portfolio/plan-check.ts";
 import { type Goal, standingOf } from "../../src/portfolio/standing.ts";
 import { counterModel, splitAndMerge } from "./counter-model.ts";
 import { earned, evidenceFor } from "../earned.ts";
@@ -76,11 +76,11 @@ test("merges and sweeps say when a proof rests on the first-order encoding", asy
     expect(toText(answer, { color: false, width: 120 })).toContain("rests on the first-order encoding");
 });
 
-const endOfRun = (attempts: readonly Attempt[], goal: Goal) => standingOf(attempts, goal).endsAt ?? Infinity;
+const endOfRun = (attempts: readonly Attempt[], goal: Goal) => standingOf(attempts, goal).endsAt;
 
 test("walks get a finite budget once every other strategy has given up", () => {
   const proof = afterEvent(newAttempt("proof"), { kind: "answer", answer: evidenceFor(unknown("unsupported")) }, 1);
-  const goal = goalOf({});
+  const goal = { options: {} };
   expect(endOfRun([newAttempt("walks"), newAttempt("proof")], goal)).toBe(Infinity);
   expect(endOfRun([newAttempt("walks"), proof], goal)).toBeLessThan(Infinity);
 });
@@ -103,8 +103,8 @@ test("the original of `mutate` does not wait for a converging search", () => {
     { ...newAttempt("explore"), outlook: { trend: "finishing" as const, until: 1200 } },
   ];
   // the explicit search is forecast to end, and `mutate` turns `waitsForSearch` off
-  expect(endOfRun(attempts, goalOf({}))).toBeGreaterThan(500);
-  expect(endOfRun(attempts, goalOf({ waitsForSearch: false }))).toBeLessThan(60);
+  expect(endOfRun(attempts, { options: {} })).toBeGreaterThan(500);
+  expect(endOfRun(attempts, { options: { waitsForSearch: false } })).toBeLessThan(60);
 });
 
 test("an invariant stays proved when `prove` finds a lasso", async () => {

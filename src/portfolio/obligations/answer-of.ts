@@ -2,36 +2,28 @@ import type { Checked } from "../../answer/index.ts";
 import { coveredByAll } from "../../eval/verdict/covered-by-all.ts";
 import { conclude, verdictOf } from "../../eval/verdict/conclude.ts";
 import { type Coverage, narrowed, strongest } from "../../eval/verdict/coverage.ts";
-import { proofIn, type Evidence } from "../../eval/verdict/evidence.ts";
-import {
-  distinctObligations,
-  evaluation,
-  isSame,
-  type ObligationId,
-  type Obligation,
-} from "../../eval/verdict/obligation.ts";
+import { proofIn } from "../../eval/verdict/evidence.ts";
+import type { Obligation, ObligationId } from "../../eval/verdict/obligation.ts";
+import { distinctObligations, evaluation, isSame } from "../../eval/verdict/obligation.ts";
 import { required } from "./list-obligations.ts";
 import { limitTexts } from "../../answer/headline.ts";
+import type { Result } from "../strategy.ts";
 import { errorsOf } from "../further-errors.ts";
 import { failedCheck, isError } from "../../eval/verdict/verdict.ts";
 
 /** The evidence about a model, with the obligations that it is to meet. Every `Checked` is one. */
 export type Unconcluded = Omit<Checked, "verdict" | "others">;
 
-/**
- * Returns the answer for this evidence; every command's verdict comes from here. It ignores an earlier verdict, and the
- * earlier results of the obligations. `isPartial`: other engines work on the same problem.
- */
+/** Returns the answer for this evidence; every command's verdict comes from here. It ignores an earlier verdict, and
+ *  the earlier results of the obligations. `isPartial`: other engines work on the same problem. */
 export function answerOf(given: Unconcluded, isPartial = false): Checked {
   const { model, obligations: listed, bound } = given;
   const { omissions: untranslated = [], uncheckedAssumptions = [] } = listed === undefined ? {} : (model.quint ?? {});
   const unseen = isPartial ? [] : uncheckedAssumptions;
   const isUnseen = ({ kind, name }: ObligationId): boolean => kind === "assumption" && unseen.includes(name);
   const obligations = distinctObligations([...(listed ?? []), ...unseen.map((name) => required("assumption", name))]);
-  const answer = conclude(
-    { obligations, bound, untranslated, isPartial },
-    { ...given, covered: narrowed(given.covered, (id) => !isUnseen(id)) },
-  );
+  const seen = { ...given, covered: narrowed(given.covered, (id) => !isUnseen(id)) };
+  const answer = conclude({ obligations, bound, untranslated, isPartial }, seen);
   // unless the translation has withdrawn it, the engine's own evidence tells why a check is open
   const cause = answer.omissions.some(({ reason }) => reason === "translation") ? answer : given;
   const result = { status: "unchecked", reason: "it needs a constant without a value" } as const;
@@ -39,10 +31,8 @@ export function answerOf(given: Unconcluded, isPartial = false): Checked {
   return { ...answer, obligations: listed && explained };
 }
 
-/**
- * Returns the answer for several models that must all pass. `worst` is one of them, and gives the answer its findings
- * and details; each obligation has the weakest coverage of any.
- */
+/** Returns the answer for several models that must all pass. `worst` is one of them, and gives the answer its findings
+ *  and details; each obligation has the weakest coverage of any. */
 export function answerForAll(worst: Checked, all: readonly Checked[]): Checked {
   const joined = coveredByAll(all.map((one) => ({ ...one, asked: one.obligations })));
   const covered = joined.covered.map((one) => withSharedBasis(worst, all, one));
@@ -50,10 +40,8 @@ export function answerForAll(worst: Checked, all: readonly Checked[]): Checked {
   return answerOf({ ...worst, ...joined, covered, obligations });
 }
 
-/**
- * Gives a complete verdict its form. It shows the certificate of one model, but claims other sizes only if every model's
- * proof does, and a diameter only if every model was searched.
- */
+/** Gives a complete verdict its form. It shows the certificate of one model, but claims other sizes only if every
+ *  model's proof does, and a diameter only if every model was searched. */
 function withSharedBasis(shown: Checked, all: readonly Checked[], joint: Coverage): Coverage {
   if (joint.extent !== "all" || !joint.obligations.some((id) => isSame(id, evaluation))) return joint;
   const proof = proofIn(shown);
@@ -68,18 +56,14 @@ function withSharedBasis(shown: Checked, all: readonly Checked[], joint: Coverag
 }
 
 /** Gives each required obligation that is unchecked the reason why this evidence leaves it so. */
-export function withReasons(
-  obligations: readonly Obligation[],
-  evidence: Evidence<Checked["details"]>,
-): readonly Obligation[] {
-  return obligations.map((one) =>
-    one.required && one.result.status === "unchecked"
-      ? { ...one, result: { status: "unchecked", reason: whyUnchecked(one, evidence) } }
-      : one,
-  );
+export function withReasons(obligations: readonly Obligation[], evidence: Result): readonly Obligation[] {
+  return obligations.map((one) => {
+    if (!one.required || one.result.status !== "unchecked") return one;
+    return { ...one, result: { status: "unchecked", reason: whyUnchecked(one, evidence) } };
+  });
 }
 
-function whyUnchecked({ kind, name }: Obligation, evidence: Evidence<Checked["details"]>): string {
+function whyUnchecked({ kind, name }: Obligation, evidence: Result): string {
   const { induction, search, walks, hasKeptGoing } = evidence.details;
   const failures = hasKeptGoing === true ? errorsOf(evidence) : [];
   const own = failures.find((error) => failedCheck(error) === name);

@@ -1,8 +1,8 @@
 import type { CommandName } from "../../answer/index.ts";
 import { distinctObligations, type Obligation, type ObligationKind } from "../../eval/verdict/obligation.ts";
-import { checksOf } from "../../core/ir/checks-of.ts";
+import { checksOf, withoutNamed } from "../../core/ir/checks-of.ts";
 import type { Problem } from "../../core/ir/ir.ts";
-import type { Model } from "../../frontend/model/index.ts";
+import { type Model, pose } from "../../frontend/model/index.ts";
 
 /** The names that `induct` is given: its candidate, and the invariants that the candidate has to imply. */
 export interface InductionGoals {
@@ -13,13 +13,26 @@ export interface InductionGoals {
 }
 
 /** Returns the names that the request gives, or else the configuration. */
-export const requestedChecks = ({
-  request,
-  config,
-}: Model): Record<"invariants" | "properties", readonly string[]> => ({
-  invariants: request.invariants ?? config?.invariants.map(({ text }) => text) ?? [],
-  properties: request.properties ?? config?.properties.map(({ text }) => text) ?? [],
-});
+export function requestedChecks({ request, config }: Model): Record<"invariants" | "properties", readonly string[]> {
+  const { invariants = config?.invariants.map(({ text }) => text) ?? [] } = request;
+  return { invariants, properties: request.properties ?? config?.properties.map(({ text }) => text) ?? [] };
+}
+
+/** Returns a model with the same behaviours, and without the checks of these names. */
+export function withoutFailed(model: Model, failed: readonly string[] = []): Model {
+  if (failed.length === 0) return model;
+  const { invariants, properties } = requestedChecks(model);
+  // if the configuration names no behaviour spec, the temporal properties decide between Spec (N303) and Next
+  const prefersSpec = pose(model, { traceInvariants: true }).diagnostics.some(({ code }) => code === "N303");
+  const request = {
+    ...model.request,
+    invariants: invariants.filter((name) => !failed.includes(name)),
+    properties: properties.filter((name) => !failed.includes(name)),
+    ...(failed.includes("no deadlock") && { deadlock: false }),
+    ...(prefersSpec && { prefersSpec }),
+  };
+  return { ...model, request, problem: model.problem && withoutNamed(model.problem, failed) };
+}
 
 /**
  * Returns everything that a command is asked to check, all of it still unchecked.
@@ -38,7 +51,7 @@ export function listObligations(command: CommandName, model: Model, problem: Pro
   const missing = requested.filter((name) => ![...checks, ...liveness].some((check) => check.name === name));
   const skipsLiveness = command === "prove" && request.invariants !== undefined && request.properties === undefined;
   const temporal = liveness.map(({ name }) => required("temporal", name));
-  const all = [
+  return distinctObligations([
     ...checks.map(({ name, about }) => required(about === "state" ? "invariant" : "property", name)),
     ...(skipsLiveness ? temporal.map((obligation) => notRequired(obligation, "only --inv was requested")) : temporal),
     ...missing.map((name) => required("temporal", name)),
@@ -47,21 +60,17 @@ export function listObligations(command: CommandName, model: Model, problem: Pro
     ...checksOf(problem, "possible").map(({ name }) => required("possible", name)),
     ...(periodic === null ? [] : [required("periodic", periodic)]),
     ...program.assumptions.map(({ name }) => required("assumption", name)),
-  ];
-  return distinctObligations(all);
+  ]);
 }
 
-/**
- * Returns the obligations of an induction: its goals and the assumptions. The model's other obligations stay listed,
- * but are not required.
- */
+/** Returns the obligations of an induction: its goals and the assumptions. The model's other obligations stay listed,
+ *  but are not required. */
 export function forInduction(modelObligations: readonly Obligation[], goals: InductionGoals): readonly Obligation[] {
   const own = [required("inductive", goals.candidate), ...goals.safety.map((name) => required("invariant", name))];
   const others = modelObligations.map((obligation) => {
     if (obligation.kind !== "assumption") return notRequired(obligation, "not part of the induction");
-    return goals.unchecked?.includes(obligation.name) === true
-      ? notRequired(obligation, "undecided, and not used by the induction")
-      : obligation;
+    const isUnused = goals.unchecked?.includes(obligation.name) === true;
+    return isUnused ? notRequired(obligation, "undecided, and not used by the induction") : obligation;
   });
   return distinctObligations([...own, ...others]);
 }

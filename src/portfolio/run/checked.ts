@@ -10,22 +10,19 @@ import type { Result } from "../strategy.ts";
 import { aliasOf } from "./apply-alias.ts";
 import { runDiagnostic } from "./catalogue.ts";
 import type { Run } from "./options.ts";
-import { unchecked } from "./unchecked.ts";
 import type { Obligation } from "../../eval/verdict/obligation.ts";
 import { type Evidence, isPastAssumptions } from "../../eval/verdict/evidence.ts";
 import { forInduction, listObligations } from "../obligations/list-obligations.ts";
-import { crossCheckWarnings } from "./cross-check-warnings.ts";
+import { caveats, crossCheckWarnings } from "./caveats.ts";
 import { trivialEventualities } from "./trivial-eventualities.ts";
 import { withQuintAdvice, withQuintErrors } from "./quint-wording.ts";
 import { verdictOf } from "../../eval/verdict/conclude.ts";
 import { assumptionsOf, onlyAssumptions } from "../../eval/verdict/coverage.ts";
 import { answerOf, type Unconcluded } from "../obligations/answer-of.ts";
 
-/**
- * Builds the answer of a command from an engine's evidence, and from the model and its `diagnostics`. Only `untaken` is
- * copied from the engine's details; the command passes all others in `details`. `bound` is the length that the user has
- * given to `check`. If the run has kept going after its `failures`, the evidence is about the other checks.
- */
+/** Builds the answer of a command from an engine's evidence, and from the model and its `diagnostics`. Only `untaken`
+ *  is copied from the engine's details; the command passes all others in `details`. `bound` is the length that the user
+ *  has given to `check`. If the run has kept going after its `failures`, the evidence is about the other checks. */
 export function checked(
   command: CommandName,
   model: Model,
@@ -38,25 +35,16 @@ export function checked(
 ): Checked {
   const { covered, findings, omissions, refuted, depth, engine, solver, warnings, stats } = evidence;
   const { untaken } = evidence.details;
-  const claimed = verdictOf(evidence);
   const errors = [...findings, ...(failures ?? []).flatMap(errorsOf)];
   const hasStarted = errors.some(isPastAssumptions) || (details.walks?.generated ?? 0) > 0;
   const known: Unconcluded = {
     kind: "checked",
-    command,
-    model,
-    problem,
+    ...{ command, model, problem, findings, omissions, refuted, depth, engine, solver },
     covered: hasStarted && command !== "induct" ? [...covered, onlyAssumptions(assumptionsOf(problem))] : covered,
-    findings,
-    omissions,
-    refuted,
-    depth,
-    engine,
-    solver,
-    warnings: [...diagnostics, ...unchecked(command, model, problem, claimed), ...warnings],
+    warnings: [...diagnostics, ...caveats(command, model, problem, verdictOf(evidence)), ...warnings],
     stats: run.measured(stats),
     shown: aliasOf(problem),
-    details: { ...details, ...(untaken === undefined ? {} : { untaken }) },
+    details: { ...details, ...(untaken && { untaken }) },
   };
   if (command === "export") return answerOf(known);
   const worded = (result: Result): Unconcluded => withQuintAdvice(withQuintErrors({ ...known, ...result }));
@@ -81,30 +69,18 @@ function withBound(evidence: Unconcluded, bound: number | undefined): Unconclude
   return { ...evidence, bound, warnings: [...evidence.warnings, warning] };
 }
 
-function obligationsOf(
-  { command, model, details: { induction } }: Unconcluded,
-  problem: Problem,
-): readonly Obligation[] {
+function obligationsOf({ command, model, details }: Unconcluded, problem: Problem): readonly Obligation[] {
   // `prove --inv` has removed the temporal properties from its problem
-  const posed = command === "prove" ? (pose(model).problem ?? problem) : problem;
-  const listed = listObligations(command, model, posed);
-  if (induction === undefined) return listed;
-  return forInduction(listed, {
-    candidate: induction.candidate.name,
-    safety: induction.safety.map(({ name }) => name),
-    unchecked: induction.uncheckedAssumptions,
-  });
+  const listed = listObligations(command, model, command === "prove" ? (pose(model).problem ?? problem) : problem);
+  if (details.induction === undefined) return listed;
+  const { candidate, safety, uncheckedAssumptions: unchecked } = details.induction;
+  return forInduction(listed, { candidate: candidate.name, safety: safety.map(({ name }) => name), unchecked });
 }
 
 /** For a liveness violation, explains why the spec and its fairness allow the behaviour. */
-function explainLiveness(
-  verdict: Verdict,
-  problem: Problem,
-  { sources }: Model,
-): Pick<Details, "fair" | "starvation" | "end"> {
+function explainLiveness(verdict: Verdict, problem: Problem, { sources }: Model): Details {
   if (verdict.kind !== "violated" || verdict.of !== "liveness") return {};
   const { property, trace, queue } = verdict;
-  return queue === undefined
-    ? whyLasso(problem, trace, property, sources, false)
-    : { end: searchEnd(problem, property, trace, queue, sources) };
+  if (queue === undefined) return whyLasso(problem, trace, property, sources, false);
+  return { end: searchEnd(problem, property, trace, queue, sources) };
 }

@@ -13,13 +13,8 @@ import { canSpill, DiskFolder } from "../../engines/bfs/disk/disk-folder.node.ts
 import { DiskFailure } from "../../engines/bfs/disk/disk.ts";
 import { withDiskErrors } from "../../engines/bfs/disk/file-access.node.ts";
 import { lockFolder } from "../../engines/bfs/disk/lock-folder.node.ts";
-import {
-  CannotResume,
-  filesOf,
-  type Manifest,
-  manifestText,
-  readManifest,
-} from "../../engines/bfs/disk/manifest.node.ts";
+import type { Manifest } from "../../engines/bfs/disk/manifest.node.ts";
+import { CannotResume, filesOf, manifestText, readManifest } from "../../engines/bfs/disk/manifest.node.ts";
 import {
   changesSince,
   guessesFreely,
@@ -29,6 +24,9 @@ import {
 } from "../../engines/bfs/disk/model-identity.node.ts";
 import type { CheckpointEvent, Storage, StorageOptions, StorageRequest } from "../../engines/bfs/disk/storage.ts";
 
+/** A search that saves checkpoints in a folder. */
+type Search = Readonly<{ model: Model; problem: Problem; request: StorageRequest; folder: string; disk: DiskFolder }>;
+
 /** Prepares the files of a search; touches none unless a folder is named. Diagnostics: E780, E781, W780, W782, W783. */
 export function openStorage(model: Model, problem: Problem, request: StorageRequest): Storage {
   const { checkpointFolder: folder, spillFolder: parent, diskMegabytes } = request;
@@ -36,60 +34,65 @@ export function openStorage(model: Model, problem: Problem, request: StorageRequ
   try {
     if (folder !== undefined && problem.liveness.length === 0) {
       if (maxBytes === 0) throw new DiskFailure("checkpoints need a disk limit above 0");
-      return withDiskErrors(folder, () =>
-        openFolder(model, problem, request, folder, new DiskFolder({ folder }, maxBytes)),
-      );
+      const open = () => openFolder({ model, problem, request, folder, disk: new DiskFolder({ folder }, maxBytes) });
+      return withDiskErrors(folder, open);
     }
     const reason = folder === undefined ? "no checkpoint folder is given" : "the model has temporal properties";
     if (request.resume === true) throw new CannotResume(reason);
     const diagnostics = folder === undefined ? [] : [runDiagnostic("W780", { reason }, noSpan)];
     const lacksDisk = request.besideOthers === true && parent === undefined && !canSpill();
     if (maxBytes === 0 || lacksDisk) return { problem, diagnostics };
-    if (parent !== undefined) withDiskErrors(parent, () => requireWritable(parent));
+    if (parent !== undefined) requireWritable(parent);
     const disk = new DiskFolder({ parent }, maxBytes);
     return { problem, diagnostics, disk, close: () => cleanUp(disk, request, () => disk.close()) };
   } catch (error) {
-    if (error instanceof DiskFailure)
-      return { problem, diagnostics: [runDiagnostic("E781", { reason: error.message }, noSpan)] };
-    if (!(error instanceof CannotResume)) throw error;
-    const parameters = { folder: folder ?? "a checkpoint", reason: error.message };
-    return { problem, diagnostics: [runDiagnostic("E780", parameters, noSpan)] };
+    return { problem, diagnostics: [diagnosticOf(error, folder)] };
   }
 }
 
 /** Returns E781 if a search could not spill to the folder that the options name. */
 export function spillErrors({ spillFolder, diskMegabytes }: StorageOptions): readonly Diagnostic[] {
   try {
-    if (spillFolder !== undefined && diskMegabytes !== 0)
-      withDiskErrors(spillFolder, () => requireWritable(spillFolder));
+    if (spillFolder !== undefined && diskMegabytes !== 0) requireWritable(spillFolder);
     return [];
   } catch (error) {
-    if (!(error instanceof DiskFailure)) throw error;
-    return [runDiagnostic("E781", { reason: error.message }, noSpan)];
+    return [diagnosticOf(error)];
   }
 }
 
-/** Throws if the folder is not writable, so that the run fails at once instead of hours later at the first spill. */
-function requireWritable(folder: string): void {
-  fs.mkdirSync(folder, { recursive: true });
-  fs.accessSync(folder, fs.constants.W_OK);
+function diagnosticOf(error: unknown, folder = "a checkpoint"): Diagnostic {
+  if (error instanceof DiskFailure) return runDiagnostic("E781", { reason: error.message }, noSpan);
+  if (error instanceof CannotResume) return runDiagnostic("E780", { folder, reason: error.message }, noSpan);
+  throw error;
 }
 
-/** Locks the checkpoint folder, and reads its checkpoint if there is one. `close` releases the lock. */
-function openFolder(
-  model: Model,
-  problem: Problem,
-  request: StorageRequest,
-  folder: string,
-  disk: DiskFolder,
-): Storage {
-  if (request.resume === true && !fs.existsSync(folder)) throw new CannotResume("there is no such folder");
+/** Throws if the folder is not writable, so that the run fails at once instead of hours later at the first spill. */
+const requireWritable = (folder: string): void =>
+  withDiskErrors(folder, () => {
+    fs.mkdirSync(folder, { recursive: true });
+    fs.accessSync(folder, fs.constants.W_OK);
+  });
+
+/** Locks the checkpoint folder, and reads its checkpoint if there is one. `close` releases the lock. Throws
+ *  `CannotResume` if that search belongs to another model, or is already deeper than the requested bound. */
+function openFolder(search: Search): Storage {
+  const { model, problem, request, folder, disk } = search;
+  const { resume, depth = Infinity } = request;
+  if (resume === true && !fs.existsSync(folder)) throw new CannotResume("there is no such folder");
   requireWritable(folder);
   const unlock = lockFolder(folder);
   try {
-    if (request.resume === false) disk.clear();
+    if (resume === false) disk.clear();
     const manifest = readManifest(folder, model);
-    const checkpoints = checkpointsIn(model, problem, request, folder, disk, manifest);
+    if (manifest === null && resume === true) throw new CannotResume("it holds no checkpoint");
+    // Format 1 treated `Guess` as CHOOSE. The states of such a checkpoint are reachable, but others are missing.
+    const lacksGuesses = manifest?.search.fingerprints === "legacy" && guessesFreely(model.request, problem);
+    const all = manifest === null ? [] : changesSince(manifest.model, model, problem, request);
+    const changes = all.filter((name) => name !== meaningOfGuess || !lacksGuesses);
+    if (changes.length > 0) throw new CannotResume(`${changes.join(", ")} changed since the checkpoint`);
+    const reached = (manifest?.search.diameter ?? 0) - 1;
+    if (reached > depth) throw new CannotResume(`the checkpoint is at depth ${reached}, beyond the bound of ${depth}`);
+    const checkpoints = checkpointsIn(search, manifest);
     const diagnostics = manifest === null ? [] : warningsAbout(manifest, folder);
     const close = (isFinished: boolean): boolean =>
       cleanUp(disk, request, () => {
@@ -97,7 +100,7 @@ function openFolder(
         disk.close();
         withDiskErrors(folder, unlock);
       });
-    const gap = manifest !== null && lacksGuesses(manifest, model, problem) ? missingGuessesReason : undefined;
+    const gap = lacksGuesses ? missingGuessesReason : undefined;
     return { problem: recordingDataFiles(problem, checkpoints.dataFiles), diagnostics, disk, checkpoints, close, gap };
   } catch (error) {
     unlock();
@@ -105,28 +108,11 @@ function openFolder(
   }
 }
 
-/**
- * Returns the means to save checkpoints, and the saved search. Throws `CannotResume` if that search belongs to another
- * model, or is already deeper than the requested bound.
- */
-function checkpointsIn(
-  model: Model,
-  problem: Problem,
-  request: StorageRequest,
-  folder: string,
-  disk: DiskFolder,
-  manifest: Manifest | null,
-): Checkpoints {
-  const { resume, depth = Infinity, checkpointSeconds = tuning.disk.checkpointSeconds } = request;
-  if (manifest === null && resume === true) throw new CannotResume("it holds no checkpoint");
-  if (manifest !== null) {
-    const changes = changesSince(manifest.model, model, problem, request).filter(
-      (name) => name !== meaningOfGuess || !lacksGuesses(manifest, model, problem),
-    );
-    if (changes.length > 0) throw new CannotResume(`${changes.join(", ")} changed since the checkpoint`);
-    const reached = manifest.search.diameter - 1;
-    if (reached > depth) throw new CannotResume(`the checkpoint is at depth ${reached}, beyond the bound of ${depth}`);
-  }
+const missingGuessesReason = "the checkpoint has only one choice of each Guess; search again with an empty folder";
+
+/** Returns the means to save checkpoints, and the saved search. */
+function checkpointsIn({ model, problem, request, folder, disk }: Search, manifest: Manifest | null): Checkpoints {
+  const { checkpointSeconds = tuning.disk.checkpointSeconds } = request;
   disk.adopt(manifest === null ? [] : filesOf(manifest.search));
   const dataFiles = new Map(manifest?.model.dataFiles);
   const builds = [...new Set([...(manifest?.builds ?? []), buildId])];
@@ -136,30 +122,14 @@ function checkpointsIn(
     emit({ kind, folder, distinct: counts.distinct, queue });
     nextSave = deadlineIn(checkpointSeconds);
   };
-  return {
-    disk,
-    dataFiles,
-    saved: manifest?.search ?? null,
-    isDue: () => nextSave.expired(),
-    resumed: (search) => report("resumed", search),
-    save: (search) => {
-      disk.commit(
-        manifestText({ builds, model: identify(model, problem, request, dataFiles), search }, model),
-        filesOf(search),
-      );
-      report("saved", search);
-    },
+  const save = (search: Checkpoint): void => {
+    const text = manifestText({ builds, model: identify(model, problem, request, dataFiles), search }, model);
+    disk.commit(text, filesOf(search));
+    report("saved", search);
   };
+  const resumed = (search: Checkpoint): void => report("resumed", search);
+  return { disk, dataFiles, saved: manifest?.search ?? null, isDue: () => nextSave.expired(), resumed, save };
 }
-
-/**
- * Whether the checkpoint began in format 1, which treated `Guess` as CHOOSE. Its states are reachable, but others are
- * missing.
- */
-const lacksGuesses = ({ search }: Manifest, { request }: Model, problem: Problem): boolean =>
-  search.fingerprints === "legacy" && guessesFreely(request, problem);
-
-const missingGuessesReason = "the checkpoint has only one choice of each Guess; search again with an empty folder";
 
 function warningsAbout({ builds, search }: Manifest, folder: string): readonly Diagnostic[] {
   const others = builds.filter((build) => build !== buildId).join(", ");

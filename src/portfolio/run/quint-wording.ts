@@ -117,9 +117,6 @@ function ofCall(diagnostic: Diagnostic, calls: readonly PartialCall[]): Diagnost
     ({ operator }) => `'${operator === "idiv" ? "/" : operator}' fails: ${failures[operator]?.[1](value, argument)}`,
   );
   if (fitting.length === 0) return diagnostic;
-  return {
-    ...diagnostic,
-    message: [...new Set(reasons)].join(", or "),
-    span: fitting.length === 1 ? fitting[0].span : span,
-  };
+  const reason = [...new Set(reasons)].join(", or ");
+  return { ...diagnostic, message: reason, span: fitting.length === 1 ? fitting[0].span : span };
 }

@@ -1,4 +1,3 @@
-import type { Span } from "../../base/span.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
 import type { Problem } from "../../core/ir/ir.ts";
@@ -25,11 +24,9 @@ export function beyondSafety(problem: Problem): readonly string[] {
  *  without those that the engine does run. */
 export function skipChecks<E extends Evidence<unknown>>(evidence: E, skipped: Problem): E {
   const unsupported = (name: string): Diagnostic => {
-    const [span, ...parts]: readonly Span[] = skipped.liveness
-      .filter((one) => one.name === name)
-      .map((one) => one.span);
-    const others = parts.map((part) => ({ message: "and so is this part", span: part }));
-    return runDiagnostic("E601", { name, whole: !hasSafetyPart(skipped, name) }, span, others);
+    const [first, ...parts] = skipped.liveness.filter((one) => one.name === name);
+    const others = parts.map(({ span }) => ({ message: "and so is this part", span }));
+    return runDiagnostic("E601", { name, whole: !hasSafetyPart(skipped, name) }, first.span, others);
   };
   const warnings = [...evidence.warnings, ...[...new Set(skipped.liveness.map(({ name }) => name))].map(unsupported)];
   return withOmissions({ ...evidence, warnings }, notChecked(beyondSafety(skipped)));

@@ -7,7 +7,7 @@ import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import type { Argument, Problem } from "../../core/ir/ir.ts";
 import { evaluatedParts, reachable } from "../../core/ir/reachable.ts";
 import { reaches } from "../../core/ir/reaches.ts";
-import { domainList, isFunction, rangeList } from "../../core/value/apply.ts";
+import { domainList, rangeList, somePart } from "../../core/value/apply.ts";
 import { compareValues } from "../../core/value/compare.ts";
 import { makeFunction, makeSet } from "../../core/value/construct.ts";
 import { Unlisted } from "../../core/value/unlisted.ts";
@@ -20,10 +20,8 @@ import { engineDiagnostic } from "../../eval/verdict/catalogue.ts";
 import { formulasOf } from "../../frontend/config/assemble.ts";
 import { tuning } from "../../runtime/index.ts";
 
-/**
- * Warns if an evaluation on random walks of up to `length` steps has another result when the order of strings is
- * reversed. It is a test: it misses a choice that has several candidates only in states that no walk visits.
- */
+/** Warns if an evaluation on random walks of up to `length` steps has another result when the order of strings is
+ *  reversed. It is a test: it misses a choice that has several candidates only in states that no walk visits. */
 export function stringOrderWarnings(problem: Problem, length: number): readonly Diagnostic[] {
   const parts = formulasOf(problem).flatMap((e) => [...reachable(e, (part) => evaluatedParts(part, problem.program))]);
   if (!parts.some(usesOrder) || (mentionedStrings(problem).size === 0 && !parts.some(makesString))) return [];
@@ -100,7 +98,5 @@ function mirrored(value: Value): Value {
 function hasString(value: Value): boolean {
   if (typeof value !== "object" || value.kind === "model" || value instanceof Unlisted)
     return typeof value === "string";
-  return isFunction(value)
-    ? domainList(value).some(hasString) || rangeList(value).some(hasString)
-    : value.elements.some(hasString);
+  return value.kind === "record" || somePart(value, hasString);
 }

@@ -1,6 +1,6 @@
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import { children } from "../../core/ir/children.ts";
-import type { Expr, Problem, Program } from "../../core/ir/ir.ts";
+import type { NamedExpr, Problem, Program } from "../../core/ir/ir.ts";
 import { mentionedVariables } from "../../core/ir/mentioned-variables.ts";
 import { isPrimed } from "../../core/ir/mentions-prime.ts";
 import { reachable } from "../../core/ir/reachable.ts";
@@ -10,10 +10,8 @@ import type { Model } from "../../frontend/model/index.ts";
 import { valueFlowDiagnostic } from "../../frontend/value-flow/catalogue.ts";
 import { metered, ticksPerSecond, tuning } from "../../runtime/index.ts";
 
-/**
- * Warns of each conjunct `<>P` of a property, also under `\A`, whose P holds in every initial state (W364). It reports
- * nothing if the initial states cannot be enumerated within `tuning.budgets.eventualities`.
- */
+/** Warns of each conjunct `<>P` of a property, also under `\A`, whose P holds in every initial state (W364). It reports
+ *  nothing if the initial states cannot be enumerated within `tuning.budgets.eventualities`. */
 export function trivialEventualities({ request }: Model, { program, init, liveness }: Problem): readonly Diagnostic[] {
   if (request.mutation !== undefined) return []; // the original has reported them
   const goals = liveness.flatMap(({ name, expr }) =>
@@ -23,9 +21,9 @@ export function trivialEventualities({ request }: Model, { program, init, livene
   const evaluator = createEvaluator(program, { writesFiles: () => false });
   const holdingGoals = (): typeof goals => {
     const states = evaluator.initialStates(init);
-    return states.length === 0
-      ? []
-      : goals.filter(({ predicate }) => states.every(({ values }) => evaluator.state(predicate, values) === true));
+    return goals.filter(
+      ({ expr }) => states.length > 0 && states.every(({ values }) => evaluator.state(expr, values) === true),
+    );
   };
   try {
     const { result = [] } = metered(tuning.budgets.eventualities * ticksPerSecond, holdingGoals);
@@ -36,13 +34,8 @@ export function trivialEventualities({ request }: Model, { program, init, livene
   }
 }
 
-/** The P of a `<>P`, under its quantifiers, and the location of the whole formula. */
-interface Goal {
-  readonly predicate: Expr;
-  readonly span: Expr["span"];
-}
-
-function goalsOf(program: Program, { expr, frames }: Part): readonly Goal[] {
+/** Returns the P of each `<>P`, under its quantifiers, and the location of the whole formula. */
+function goalsOf(program: Program, { expr, frames }: Part): readonly Omit<NamedExpr, "name">[] {
   if (expr.kind === "and") return expr.items.flatMap((item) => goalsOf(program, { expr: item, frames }));
   if (expr.kind === "forall")
     return goalsOf(program, { expr: expr.body, frames: [...frames, { kind: "forall", bindings: expr.bindings }] });
@@ -56,5 +49,5 @@ function goalsOf(program: Program, { expr, frames }: Part): readonly Goal[] {
     (e) => e.kind !== "temporal" && !isPrimed(e) && (e.kind !== "apply" || program.definitions[e.definition].level < 2),
   );
   // A constant formula such as <>TRUE is trivial on purpose.
-  return isStateLevel && mentionedVariables(program, predicate).size > 0 ? [{ predicate, span: expr.span }] : [];
+  return isStateLevel && mentionedVariables(program, predicate).size > 0 ? [{ expr: predicate, span: expr.span }] : [];
 }

@@ -1,6 +1,6 @@
 import { historyVariable } from "../../frontend/config/trace-invariants.ts";
 import { checkBounded } from "../../engines/bmc/check-bounded.ts";
-import { type CheckOptions, type Lemmas, neverDone } from "../../eval/verdict/report.ts";
+import { type Lemmas, neverDone } from "../../eval/verdict/report.ts";
 import { infinityAsLimit } from "../../eval/verdict/limit-verdict.ts";
 import { mapFindings, type Evidence } from "../../eval/verdict/evidence.ts";
 import { withoutChecks } from "../../core/ir/checks-of.ts";
@@ -11,32 +11,30 @@ import { tuning } from "../../runtime/index.ts";
 import { type SideTask, sideTask } from "../../runtime/side-task.ts";
 import { unusableSolver } from "../run/catalogue.ts";
 import { confirmGenerated } from "./confirm-generated.ts";
-import { defaultLength, type Run } from "../run/options.ts";
+import type { Run } from "../run/options.ts";
 import { withinRanges } from "./within-ranges.ts";
-import type { Options } from "../options.ts";
+import { defaultLength, type Options, plainOptions } from "../options.ts";
 import { rejection, type Result, type Strategy, type Task } from "../strategy.ts";
 import { cover, safetyOf } from "../../eval/verdict/coverage.ts";
 import { constraintsOf } from "../../eval/verdict/restriction.ts";
 import { skipChecks } from "../run/skip-checks.ts";
 
-/**
- * Bounded model checking: looks for a violated invariant or property, a deadlock, a failed Assert or an evaluation error
- * in all behaviours of up to `length` steps. A counterexample is a shortest one unless `details` says otherwise. It
- * rejects an invalid `view` (E702, E703), and a solver that is not installed (E705).
- */
+/** Bounded model checking: looks for a violated invariant or property, a deadlock, a failed Assert or an evaluation
+ *  error in all behaviours of up to `length` steps. A counterexample is a shortest one unless `details` says otherwise.
+ *  It rejects an invalid `view` (E702, E703), and a solver that is not installed (E705). */
 export const bounded: Strategy = {
-  pose: (model, { undefinedValues, view }) =>
-    pose(
-      model,
-      { traceInvariants: true, generators: true, checks: ["_POSSIBLE"], undefinedValues },
-      view === undefined ? [] : [view],
-    ),
+  pose: (model, { undefinedValues, view }) => {
+    const can = { traceInvariants: true, generators: true, checks: ["_POSSIBLE"], undefinedValues } as const;
+    return pose(model, can, view === undefined ? [] : [view]);
+  },
   run: search,
 };
 
 /** Runs the engine, and qualifies its result by the checks that it does not support. */
 async function search({ model, posed, problem, options, run, emit, goesOn }: Task): Promise<Result> {
-  const { solver = "auto", view } = options;
+  const { length = defaultLength, maxErrors = 1, seed = 1, solver = "auto", encoding = "auto" } = plainOptions(options);
+  const { view, findVacuous = true, choosesUndefined, symbolicRuns: runs, stutters } = plainOptions(options);
+  const settings = { length, maxErrors, seed, solver, encoding, findVacuous, choosesUndefined, runs, stutters };
   const resolvedView = model.lowered === null ? null : resolve(model.lowered, "view", view ?? null);
   if (resolvedView !== null && resolvedView.diagnostics.length > 0)
     return rejection([...posed.diagnostics, resolvedView.diagnostics[0]]);
@@ -47,12 +45,8 @@ async function search({ model, posed, problem, options, run, emit, goesOn }: Tas
   const lemmas = hasNoLemmas ? null : lemmaTask(model, problem, options, run);
   try {
     const report = await run.engine(problem.program, async (common) => {
-      const checkOptions: CheckOptions = {
-        ...common,
-        ...searchOptions(options, run),
-        view: resolvedView?.expr ?? problem.view,
-        findLemmas: lemmas?.advance,
-      };
+      const own = { crossCheck: run.crossCheck, view: resolvedView?.expr ?? problem.view, findLemmas: lemmas?.advance };
+      const checkOptions = { ...common, ...settings, ...own };
       const ranged = await withinRanges(problem, posed, checkOptions, run.reporter);
       const confirmed = (found: Evidence): Evidence => confirmGenerated(found, posed.strict);
       if ("found" in ranged) return confirmed(ranged.found);
@@ -61,7 +55,7 @@ async function search({ model, posed, problem, options, run, emit, goesOn }: Tas
         hasHistory ? { ...ranged.problem, liveness: [] } : ranged.problem,
         {
           ...checkOptions,
-          ...(checkOptions.maxErrors > 1 ? { onFound } : {}),
+          ...(maxErrors > 1 && { onFound }),
           // without its trace invariants, a new search has no history, and finds lassos
           goesOn: goesOn && !hasHistory ? (found) => goesOn(confirmed(found)) : undefined,
         },
@@ -70,11 +64,9 @@ async function search({ model, posed, problem, options, run, emit, goesOn }: Tas
       );
       return confirmed(found);
     });
-    const skipped = {
-      ...withoutChecks(problem, "possible"),
-      ...(hasHistory ? {} : { liveness: [] }),
-      ...(options.besideOthers === true ? { postcondition: null } : {}),
-    };
+    const liveness = hasHistory ? problem.liveness : [];
+    const postcondition = options.besideOthers === true ? null : problem.postcondition;
+    const skipped = { ...withoutChecks(problem, "possible"), liveness, postcondition };
     const before = cover(safetyOf(problem), { extent: "stopped", depth: report.depth, within: constraintsOf(problem) });
     return skipChecks(withoutHistory(infinityAsLimit(report, before)), skipped);
   } catch (error) {
@@ -84,30 +76,13 @@ async function search({ model, posed, problem, options, run, emit, goesOn }: Tas
   }
 }
 
-/** Returns the engine's options that follow from the user's, with their defaults. */
-function searchOptions(options: Options, run: Run): Omit<CheckOptions, "budget" | "view"> {
-  return {
-    length: options.length ?? defaultLength,
-    maxErrors: options.maxErrors ?? 1,
-    seed: options.seed ?? 1,
-    crossCheck: run.crossCheck,
-    findVacuous: options.findVacuous ?? true,
-    solver: options.solver ?? "auto",
-    encoding: options.encoding ?? "auto",
-    choosesUndefined: options.choosesUndefined,
-    runs: options.symbolicRuns,
-    stutters: options.stutters,
-  };
-}
-
 /** Starts Houdini and Spacer as a side task that finds lemmas, on a share of the bounded search's work. */
 function lemmaTask(model: Model, problem: Problem, options: Options, run: Run): SideTask<Lemmas | null> | null {
   if (options.profile === true || (model.request.first ?? []).length > 0) return null;
-  const find = async (signal: AbortSignal): Promise<Lemmas | null> =>
-    (await import("../../proof/search-lemmas.ts")).searchLemmas(model, problem, {
-      ...run,
-      budget: run.budget.child({ signal }),
-    });
+  const find = async (signal: AbortSignal): Promise<Lemmas | null> => {
+    const { searchLemmas } = await import("../../proof/search-lemmas.ts");
+    return searchLemmas(model, problem, { ...run, budget: run.budget.child({ signal }) });
+  };
   return sideTask(find, tuning.integerProofs.lemmas, run.budget.signal);
 }
 

@@ -7,10 +7,9 @@ import { withTraceDepth } from "../rank.ts";
 import type { Result, Strategy, Task } from "../strategy.ts";
 import { withinBound } from "./length-bound.ts";
 
-/**
- * Searches for a violation, and minimizes its trace. The search is symbolic and unrolls chained layers, in each of which
- * every action has one optional turn (docs/internals/chained-layers.md). It emits a counterexample before minimizing it.
- */
+/** Searches for a violation, and minimizes its trace. The search is symbolic and unrolls chained layers, in each of
+ *  which every action has one optional turn (docs/internals/chained-layers.md). It emits a counterexample before
+ *  minimizing it. */
 export const chained: Strategy = {
   run: (task) => withinBound(task, search, (own) => search(own, own.options.bound)),
 };
@@ -21,11 +20,8 @@ async function search({ problem, options, run, emit }: Task, maxSteps = Infinity
   const { encoding = "auto", minimize = "full", seed = 1, timeoutSeconds } = options;
   const workSeconds = timeoutSeconds === undefined ? tuning.chained.maxWork : Infinity;
   const onFound = (found: Result): void => emit(withTraceDepth(found));
-  const result = await searchChained(
-    problem,
-    { maxSteps, encoding, workSeconds, onFound, budget: run.budget },
-    run.reporter,
-  );
+  const settings = { maxSteps, encoding, workSeconds, onFound, budget: run.budget };
+  const result = await searchChained(problem, settings, run.reporter);
   if (minimize === "none") return withTraceDepth(result);
   return withTraceDepth(await minimizeReport(problem, result, run.budget.child(), { mode: "bfs", seed }, minimize));
 }

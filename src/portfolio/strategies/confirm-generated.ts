@@ -11,21 +11,15 @@ import { partsUnderEnabled } from "../../frontend/generate/index.ts";
 import { metered, ticksPerSecond, tuning } from "../../runtime/index.ts";
 
 const caveat = "unless Gen makes values that were not tried";
+const omitted = "Gen may make values that were not tried (annotate its variable, or its LET definition, with @type)";
 
-const omittedValues: Omission = {
-  reason: "values",
-  detail: "Gen may make values that were not tried (annotate its variable, or its LET definition, with @type)",
-};
-
-/**
- * Adds the values that `Gen` omits, and the counterexamples that may depend on them, as
- * omissions. `strict` is the problem in which every `Gen` that omits values is an error; null if there is no such `Gen`.
- */
+/** Adds the values that `Gen` omits, and the counterexamples that may depend on them, as omissions. `strict` is the
+ *  problem in which every `Gen` that omits values is an error; null if there is no such `Gen`. */
 export function confirmGenerated(result: Evidence, strict: Problem | null): Evidence {
   if (strict === null) return result;
   // random runs are a sample anyway, so a choice from only some values belongs to their scope
   const isSample = result.findings.some((finding) => finding.kind === "unknown" && finding.cause === "walks");
-  const omissions = isSample ? [] : [omittedValues];
+  const omissions: Omission[] = isSample ? [] : [{ reason: "values", detail: omitted }];
   const confirmed = mapFindings(result, (verdict): Verdict => {
     const detail = isCounterexample(verdict) ? doubtAbout(verdict, strict) : null;
     if (detail === null) return verdict;
@@ -49,7 +43,7 @@ function doubtAbout(verdict: Counterexample, strict: Problem): string | null {
 export function confirmReplay(replay: TraceReplay, strict: Problem | null): TraceReplay {
   if (strict === null) return replay;
   const violations = replay.violations.filter(
-    ({ property, of }) => !hasGenUnderEnabled(strict, property, of === "liveness"),
+    (one) => !hasGenUnderEnabled(strict, one.property, one.of === "liveness"),
   );
   const doubtful = replay.violations.find((violation) => !violations.includes(violation));
   if (doubtful === undefined || replay.kind !== "accepted") return { ...replay, violations };
@@ -61,21 +55,18 @@ export function confirmReplay(replay: TraceReplay, strict: Problem | null): Trac
   };
 }
 
-/**
- * Whether a formula that a violation of `property` depends on has a value-omitting `Gen` under ENABLED or fairness. In
- * the strict problem, such a `Gen` is the operator `NotSupported`.
- */
+/** Whether a formula that a violation of `property` depends on has a value-omitting `Gen` under ENABLED or fairness. In
+ *  the strict problem, such a `Gen` is the operator `NotSupported`. */
 function hasGenUnderEnabled(problem: Problem, property: string | null, isLasso: boolean): boolean {
   const { program, init, next, checks, liveness, fairness } = problem;
-  const relevantChecks = [
+  const relevant = [
     ...checks.filter(({ role }) => role !== "required"),
     ...[...checks, ...liveness].filter(({ name }) => name === property),
   ];
-  const formulas = [init, next, ...relevantChecks.map(({ expr }) => expr), ...(isLasso ? fairness : [])];
-  const parts = partsUnderEnabled(
-    program,
-    formulas.filter((e) => e !== null),
+  const formulas = [init, next, ...relevant.map(({ expr }) => expr), ...(isLasso ? fairness : [])].filter(
+    (e) => e !== null,
   );
+  const parts = partsUnderEnabled(program, formulas);
   return [...parts].some((e) => e.kind === "builtin" && e.operator === "NotSupported");
 }
 

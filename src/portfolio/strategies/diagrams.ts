@@ -19,10 +19,9 @@ export const diagrams: Strategy = { run: (task) => completeOrBounded(task, searc
 
 async function search({ problem, options, run, emit }: Task): Promise<Result> {
   const { minimize = "full", seed = 1, memoryMegabytes = defaultMegabytes(), besideOthers = false } = options;
-  const share = besideOthers ? tuning.diagrams.memoryShare.inPortfolio : tuning.diagrams.memoryShare.alone;
-  const budget = run.budget.child({
-    memoryBytes: Math.min(share * memoryMegabytes, tuning.diagrams.maxMegabytes) * 2 ** 20,
-  });
+  const { memoryShare, maxMegabytes } = tuning.diagrams;
+  const megabytes = Math.min(memoryShare[besideOthers ? "inPortfolio" : "alone"] * memoryMegabytes, maxMegabytes);
+  const budget = run.budget.child({ memoryBytes: megabytes * 2 ** 20 });
   const searched = { ...withoutChecks(problem, "possible"), postcondition: null };
   const whole = { ...searched, symmetry: null, view: null };
   const reported = (result: Evidence): Result =>

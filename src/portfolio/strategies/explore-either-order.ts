@@ -19,10 +19,9 @@ export const exploreEitherOrder: Strategy = {
   run: (task) => withinBound(task, search, (own) => explore.run(withOptions(own, { depth: own.options.bound }))),
 };
 
-/**
- * Searches breadth first. If that takes long and `asksIfLogMatches` holds, a depth-first search gets a turn. It skips
- * states, so it decides only the POSTCONDITION. If anything else is to be checked, the breadth-first search starts again.
- */
+/** Searches breadth first. If that takes long and `asksIfLogMatches` holds, a depth-first search gets a turn. It skips
+ *  states, so it decides only the POSTCONDITION. If anything else is to be checked, the breadth-first search starts
+ *  again. */
 async function search(task: Task): Promise<Result> {
   const { problem, options, emit } = task;
   if (options.profile === true || !asksIfLogMatches(problem)) return explore.run(task);
@@ -30,12 +29,8 @@ async function search(task: Task): Promise<Result> {
   const first = await limited(task, breadthFirst);
   const isCut = first.result.findings.some((one) => one.kind === "unknown" && one.reason === "interrupted");
   if (!isCut || task.run.budget.spent() !== null) return first.kept();
-  const checks = checksOf(problem, "restriction");
-  const unchecked = {
-    ...task,
-    problem: { ...problem, checks, liveness: [], checkDeadlock: false },
-    reportsBound: false,
-  };
+  const restricted = { ...problem, checks: checksOf(problem, "restriction"), liveness: [], checkDeadlock: false };
+  const unchecked = { ...task, problem: restricted, reportsBound: false };
   const { result, kept } = await limited(withOptions(unchecked, { depthFirst: true }), depthFirst);
   if (result.findings.some(isCounterexample)) return { ...kept(), details: { ...result.details, isShortest: false } };
   const covered = result.covered.map((coverage) => ({ ...coverage, isDepthFirst: true as const }));

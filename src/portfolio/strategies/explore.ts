@@ -5,7 +5,7 @@ import type { Details } from "../../answer/index.ts";
 import { explore as exploreProblem } from "../../engines/bfs/explore.ts";
 import { openStorage } from "../run/open-storage.node.ts";
 import type { Storage } from "../../engines/bfs/disk/storage.ts";
-import type { ExploreResult } from "../../engines/bfs/explore-options.ts";
+import type { ExploreOptions, ExploreResult } from "../../engines/bfs/explore-options.ts";
 import { hasErrors } from "../../core/diagnostic/index.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
 import { type Evidence, mapFindings, withOmissions } from "../../eval/verdict/evidence.ts";
@@ -14,11 +14,12 @@ import { pose } from "../../frontend/model/index.ts";
 import { noSpan } from "../../base/span.ts";
 import { runDiagnostic } from "../run/catalogue.ts";
 import { defaultMegabytes, startExploreHelper } from "../run/machine.node.ts";
-import { defaultLength, type Run } from "../run/options.ts";
+import type { Run } from "../run/options.ts";
 import { maxSearchThreads, workersFor } from "../run/workers.ts";
-import type { Options } from "../options.ts";
+import { defaultLength, type Options, plainOptions } from "../options.ts";
 import { verdictOf, verdictsOf } from "../../eval/verdict/conclude.ts";
 import { outlookOfSearch } from "../outlook.ts";
+import { violatesLiveness } from "../rank.ts";
 import { rejection, type Result, type Strategy, type Task } from "../strategy.ts";
 import { skipChecks } from "../run/skip-checks.ts";
 
@@ -46,17 +47,17 @@ async function searchStates(task: Task): Promise<Result> {
 
 /** Whether resuming could add nothing: no state is left, or a counterexample has ended the search. */
 function isFinished({ findings, details: { search } }: Result): boolean {
-  const endsSearch = (v: Verdict): boolean =>
-    "trace" in v && (v.kind !== "violated" || search?.violations === undefined);
+  const endsSearch = (v: Verdict) => "trace" in v && (v.kind !== "violated" || search?.violations === undefined);
   return (search?.whole === true && search.distinct > 0) || findings.some(endsSearch);
 }
 
 /** Runs the search on opened storage. `gap` is the reason why a resumed checkpoint lacks some states, if it does. */
 async function searchWithStorage(
   { problem, diagnostics, disk, checkpoints, gap }: Storage,
-  { model, options, run, emit, goesOn, reportsBound = false }: Task,
+  task: Task,
 ): Promise<Result> {
-  const { memoryMegabytes = defaultMegabytes() } = options;
+  const { model, options, run, emit, goesOn, reportsBound = false } = task;
+  const { memoryMegabytes = defaultMegabytes(), length: steps = defaultLength, seed = 1 } = plainOptions(options);
   const workers = searchThreads(options, memoryMegabytes, run);
   const bytes = (share: number): number => Math.floor(share * memoryMegabytes * 2 ** 20);
   const { growing, converging } = tuning.check.statesShare;
@@ -67,44 +68,31 @@ async function searchWithStorage(
       ? { grant, secondsAlone: tuning.check.sample, bytesWhileGrowing: bytes(growing) }
       : { secondsAlone: options.workers === undefined ? tuning.secondsAlone : 0 };
   const startHelper = startExploreHelper(model, Math.max(tuning.memory.minHeap, memoryMegabytes / workers));
-  const { length: steps = defaultLength } = options;
   // the checks that this search does not perform, and that thus keep its verdict from being a success
-  const skipped = {
-    ...withoutChecks(problem, "possible"),
-    liveness: [],
-    postcondition: problem.init === null ? problem.postcondition : null,
-  };
+  const postcondition = problem.init === null ? problem.postcondition : null;
+  const skipped = { ...withoutChecks(problem, "possible"), liveness: [], postcondition };
   const reported = (result: Evidence, details: Details = {}): Result => ({
     ...result,
     warnings: [...diagnostics, ...result.warnings],
     details: { ...details, untaken: result.details.untaken },
   });
-  const report = await run.engine(problem.program, (common) =>
-    exploreProblem(
-      problem,
-      {
-        ...common,
-        depth: options.depth ?? null,
-        workers: common.profiler === undefined && startHelper !== undefined ? workers : 1,
-        depthFirst: options.depthFirst,
-        ...resources,
-        budget: run.budget.child({ memoryBytes: bytes(grant === undefined ? 1 : converging) }),
-        eagerThreads: options.eagerThreads,
-        detectsSymmetry: options.detectsSymmetry === true ? "late" : undefined,
-        startHelper,
-        disk,
-        checkpoints,
-        onInitialStates: options.onInitialStates,
-        maxViolations: options.continue === true ? (options.maxErrors ?? tuning.bfs.maxViolations) : undefined,
-        onViolations: (partial) => emit(reported(partial)),
-        goesOn,
-        seed: options.seed ?? 1,
-        ...(reportsBound && { bound: { steps, tell: (seen) => emit(reported(skipChecks(seen, skipped))) } }),
-      },
-      run.reporter,
-    ),
-  );
-  const qualified = skipChecks(withMissedStates(await withShorterLasso(problem, report, options, run), gap), skipped);
+  const { depth = null, depthFirst, eagerThreads, onInitialStates } = options;
+  const settings = { depth, depthFirst, eagerThreads, onInitialStates, seed, startHelper, disk, checkpoints, goesOn };
+  const report = await run.engine(problem.program, (common) => {
+    const all: ExploreOptions = {
+      ...common,
+      ...settings,
+      ...resources,
+      workers: common.profiler === undefined && startHelper !== undefined ? workers : 1,
+      budget: run.budget.child({ memoryBytes: bytes(grant === undefined ? 1 : converging) }),
+      detectsSymmetry: options.detectsSymmetry === true ? "late" : undefined,
+      maxViolations: options.continue === true ? (options.maxErrors ?? tuning.bfs.maxViolations) : undefined,
+      onViolations: (partial) => emit(reported(partial)),
+      ...(reportsBound && { bound: { steps, tell: (seen) => emit(reported(skipChecks(seen, skipped))) } }),
+    };
+    return exploreProblem(problem, all, run.reporter);
+  });
+  const qualified = skipChecks(withMissedStates(await withShorterLasso(problem, report, seed, run), gap), skipped);
   const search = { ...report.details.search, whole: isExhaustive(report, verdictsOf(qualified)) };
   if (options.graph !== true) return reported(qualified, { search });
   const graph = await (await import("./state-graph.ts")).drawnGraph(problem, verdictOf(qualified));
@@ -127,23 +115,14 @@ function withMissedStates(report: Evidence, detail: string | undefined): Evidenc
   return withOmissions({ ...report, warnings }, [{ reason: "states", detail, depth: -1 }]);
 }
 
-/**
- * Minimizes a lasso: the search reaches its cycle by a shortest path, but builds the cycle greedily. This is skipped if
- * a POSTCONDITION has already seen the trace.
- */
-async function withShorterLasso(
-  problem: Problem,
-  report: Evidence,
-  { seed = 1 }: Options,
-  run: Run,
-): Promise<Evidence> {
-  const verdicts: readonly Verdict[] = report.findings;
-  const lassoIndex = verdicts.findIndex((v) => v.kind === "violated" && v.of === "liveness");
-  if (lassoIndex < 0 || problem.postcondition !== null) return report;
+/** Minimizes a lasso: the search reaches its cycle by a shortest path, but builds the cycle greedily. This is skipped
+ *  if a POSTCONDITION has already seen the trace. */
+async function withShorterLasso(problem: Problem, report: Evidence, seed: number, { budget }: Run): Promise<Evidence> {
+  const lasso = report.findings.find(violatesLiveness);
+  if (lasso === undefined || problem.postcondition !== null) return report;
   const { minimizeVerdict } = await import("../../engines/simulation/minimize-verdict.ts");
-  const budget = run.budget.child();
-  const shorter = await minimizeVerdict(problem, verdicts[lassoIndex], budget, { mode: "bfs", seed });
-  return mapFindings(report, (finding) => (finding === verdicts[lassoIndex] ? shorter : finding));
+  const shorter = await minimizeVerdict(problem, lasso, budget.child(), { mode: "bfs", seed });
+  return mapFindings(report, (finding) => (finding === lasso ? shorter : finding));
 }
 
 /** Whether the search has expanded every state: its queue is empty, and no verdict has ended it early. */

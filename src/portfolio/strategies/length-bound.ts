@@ -8,10 +8,9 @@ import { boundFor } from "../rank.ts";
 import type { Result, Strategy, Task } from "../strategy.ts";
 
 /** Returns the task with these options changed. */
-export const withOptions = (task: Task, changes: Options): Task => ({
-  ...task,
-  options: { ...task.options, ...changes },
-});
+export function withOptions(task: Task, changes: Options): Task {
+  return { ...task, options: { ...task.options, ...changes } };
+}
 
 /** Whether a partial result of the explicit search says that it has covered the bound. */
 export const isAtBound = ({ covered }: Result): boolean => covered.some(({ extent }) => extent === "bound");

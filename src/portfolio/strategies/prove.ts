@@ -11,9 +11,9 @@ import { afterCompleteSearch, withBehaviours, type WithBehaviours } from "../../
 import { lemmaErrors, refutedLemmas } from "../../proof/candidates/given-lemmas.ts";
 import { monitorPortfolio, proveModel } from "../prove-model.ts";
 import { workersFor } from "../run/workers.ts";
-import { withVeto } from "../veto-proofs.ts";
+import { withVeto } from "../failures.ts";
 import type { Options } from "../options.ts";
-import { type Evidence, proofIn, withOmissions } from "../../eval/verdict/evidence.ts";
+import { proofIn, withOmissions } from "../../eval/verdict/evidence.ts";
 import { infinityAsLimit } from "../../eval/verdict/limit-verdict.ts";
 import { verdictOf } from "../../eval/verdict/conclude.ts";
 import { notChecked } from "../../eval/verdict/omission.ts";
@@ -76,19 +76,17 @@ function skippedChecks(problem: Problem, report: ProofResult, options: Options):
   return beyondSafety({ ...problem, liveness, postcondition });
 }
 
-/** Drops the configuration's temporal properties if the request names invariants and no properties. */
-function requestedProblem({ request }: Model, problem: Problem): Problem {
-  return request.invariants === undefined || request.properties !== undefined ? problem : { ...problem, liveness: [] };
-}
-
-/** Returns the problem to prove, or null after an error in the model or in a lemma. */
+/** Returns the problem to prove, or null after an error in the model or in a lemma. Alone, it lacks the configuration's
+ *  temporal properties if the request names invariants and no properties. */
 function problemToProve(model: Model, options: Options): Posed {
   const posed = pose(model, {}, options.lemmas);
   if (posed.problem === null || model.lowered === null) return { ...posed, problem: null };
   const errors = lemmaErrors(model, options.lemmas);
   if (errors.length > 0) return { ...posed, problem: null, diagnostics: [...posed.diagnostics, ...errors] };
-  const problem = options.besideOthers === true ? posed.problem : requestedProblem(model, posed.problem);
+  const { invariants, properties } = model.request;
+  const isSafetyOnly = options.besideOthers !== true && invariants !== undefined && properties === undefined;
+  const problem = isSafetyOnly ? { ...posed.problem, liveness: [] } : posed.problem;
   return { ...posed, problem, diagnostics: [...posed.diagnostics, ...refutedLemmas(model, problem, options.lemmas)] };
 }
 
-const learnedIn = ({ details: { learned } }: Evidence<Details>): Details => (learned === undefined ? {} : { learned });
+const learnedIn = ({ details: { learned } }: Result): Details => (learned === undefined ? {} : { learned });

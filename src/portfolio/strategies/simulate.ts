@@ -1,6 +1,5 @@
 import type { SimulateResult } from "../../engines/simulation/report.ts";
 import { simulate as simulateProblem } from "../../engines/simulation/simulate.ts";
-import { copyOf } from "../../frontend/model/index.ts";
 import { tuning } from "../../runtime/index.ts";
 import { asSample } from "../../search/as-sample.ts";
 import { needsOneThread } from "../../search/needs-one-thread.ts";
@@ -11,10 +10,8 @@ import { workersFor } from "../run/workers.ts";
 import type { Result, Strategy, Task } from "../strategy.ts";
 import { withinBound, withOptions } from "./length-bound.ts";
 
-/**
- * Searches for a violation with guided random walks, and minimizes its trace. Walks cover no obligation, and
- * `details.coverage` says how much they have seen. It emits the counterexamples so far before minimizing each.
- */
+/** Searches for a violation with guided random walks, and minimizes its trace. Walks cover no obligation, and
+ *  `details.coverage` says how much they have seen. It emits the counterexamples so far before minimizing each. */
 export const simulate: Strategy = { run: (task) => walk(task, false) };
 
 /** Returns the walks of `check`, whose `length` is the bound of the searches. If they stand in for a search, they report
@@ -22,18 +19,16 @@ export const simulate: Strategy = { run: (task) => walk(task, false) };
 export function walks(replacesSearch: boolean): Strategy {
   const upTo = (task: Task, length: number | undefined): Promise<Result> =>
     walk(withOptions(task, { length }), replacesSearch);
-  const run = (task: Task): Promise<Result> => {
-    const { walkLength, bound = Infinity } = task.options;
-    return withinBound(
-      task,
-      (own) => upTo(own, walkLength),
-      (own) => upTo(own, Math.min(bound, walkLength ?? bound)),
-    );
+  const limited = (task: Task): Promise<Result> => {
+    const { bound = Infinity, walkLength = bound } = task.options;
+    return upTo(task, Math.min(bound, walkLength));
   };
+  const run = (task: Task): Promise<Result> => withinBound(task, (own) => upTo(own, own.options.walkLength), limited);
   return { run, outlook: outlookOfWalks };
 }
 
-async function walk({ model, problem, options, run, emit, goesOn }: Task, replacesSearch: boolean): Promise<Result> {
+async function walk(task: Task, replacesSearch: boolean): Promise<Result> {
+  const { model, problem, options, run, emit, goesOn } = task;
   const { walks, length = tuning.simulate.length, seed = 1, uniform, minimize, besideSearch = false } = options;
   const maxErrors = Math.max(1, options.maxErrors ?? 1);
   const reported = (report: SimulateResult): Result => {
@@ -45,29 +40,14 @@ async function walk({ model, problem, options, run, emit, goesOn }: Task, replac
   const mode = besideSearch ? "bfs" : "generate";
   const onFound = (report: SimulateResult): void => emit(reported(report));
   // walks use neither the VIEW nor the POSTCONDITION
-  const threads = needsOneThread({ ...problem, view: null, postcondition: null }) ? 1 : threadsFor(options);
-  const copy = threads > 1 ? copyOf(model) : null;
-  const report = await run.engine(problem.program, async (common) => {
-    const walkOptions = {
-      ...common,
-      walks,
-      length,
-      seed,
-      mode,
-      uniform,
-      minimize,
-      maxErrors,
-      onFound,
-      goesOn,
-    } as const;
-    if (copy === null) return simulateProblem(problem, { ...walkOptions, replacesSearch }, run.reporter);
-    const { simulateInParallel } = await import("./simulate-in-parallel.ts");
-    return simulateInParallel(problem, walkOptions, run.reporter, {
-      copy,
-      threads,
-      megabytes: options.memoryMegabytes,
-    });
-  });
+  const isSerial = needsOneThread({ ...problem, view: null, postcondition: null }) || model.host.shared === undefined;
+  const threads = isSerial ? 1 : threadsFor(options);
+  const own = { walks, length, seed, mode, uniform, minimize, maxErrors, onFound, goesOn } as const;
+  const report = await run.engine(problem.program, async (common) =>
+    threads > 1
+      ? (await import("./simulate-in-parallel.ts")).walkInParallel(task, { ...common, ...own }, threads)
+      : simulateProblem(problem, { ...common, ...own, replacesSearch }, run.reporter),
+  );
   return reported(report);
 }
 

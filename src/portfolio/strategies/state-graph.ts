@@ -15,10 +15,8 @@ export async function drawnGraph(problem: Problem, verdict: Verdict): Promise<St
   return places === undefined ? graph : { ...graph, places };
 }
 
-/**
- * Returns the first states within the constraints in breadth-first order and the steps between them, with the trace of
- * `verdict` marked. A state whose steps cannot be evaluated has no outgoing edges.
- */
+/** Returns the first states within the constraints in breadth-first order and the steps between them, with the trace of
+ *  `verdict` marked. A state whose steps cannot be evaluated has no outgoing edges. */
 export function stateGraph(problem: Problem, verdict: Verdict): StateGraph {
   const states: TraceState[] = [];
   const edges = new Map<string, GraphEdge>(); // the evaluator may repeat a step
@@ -37,13 +35,9 @@ export function stateGraph(problem: Problem, verdict: Verdict): StateGraph {
       if (!(error instanceof EvaluationError)) throw error;
     }
   }
-  return {
-    states: { variables: problem.program.variables.map((v) => v.name), states },
-    initial: initialCount,
-    edges: [...edges.values()],
-    path: isCounterexample(verdict) ? indicesOf(verdict.trace, states) : [],
-    isWhole: states.length < maxStates,
-  };
+  const path = isCounterexample(verdict) ? indicesOf(verdict.trace, states) : [];
+  const nodes = { variables: problem.program.variables.map((v) => v.name), states };
+  return { states: nodes, initial: initialCount, edges: [...edges.values()], path, isWhole: states.length < maxStates };
 }
 
 /** Returns the graph nodes that the trace visits, in order. A lasso ends with the state that it returns to. */
@@ -64,9 +58,8 @@ const maxCharacters = 34;
 const stateText = { characterWidth: 7.3, lineHeight: 16, horizontalPadding: 16, verticalPadding: 12 };
 const labelText = { characterWidth: 6.6, height: 14 };
 
-/**
- * Computes a layered layout of a small graph, in pixels for a font size of 12; undefined if it is too large to read.
- */
+/** Computes a layered layout of a small graph, in pixels for a font size of 12; undefined if it is too large to
+ *  read. */
 async function placeStates({ states, edges }: StateGraph): Promise<GraphPlaces | undefined> {
   if (states.states.length > maxDrawnStates || edges.length > maxDrawnEdges) return undefined;
   const { graphlib, layout } = await import("@dagrejs/dagre");
@@ -83,44 +76,30 @@ async function placeStates({ states, edges }: StateGraph): Promise<GraphPlaces |
     const width = horizontalPadding + characterWidth * Math.max(...lines.map((line) => line.length));
     graph.setNode(String(i), { width, height: verticalPadding + lineHeight * lines.length });
   });
-  const merged = mergeParallelEdges(edges);
+  // one edge stands for all steps from one state to another
+  const byEndpoints = new Map<string, GraphEdge>();
+  for (const edge of edges) {
+    const known = byEndpoints.get(`${edge.from} ${edge.to}`);
+    byEndpoints.set(`${edge.from} ${edge.to}`, known ? { ...edge, label: `${known.label}, ${edge.label}` } : edge);
+  }
+  const merged = [...byEndpoints.values()].map((edge) => ({ ...edge, label: truncated(edge.label) }));
   for (const { from, to, label } of merged) {
     const width = labelText.characterWidth * label.length;
     graph.setEdge(String(from), String(to), { width, height: labelText.height, labelpos: "c" });
   }
   layout(graph);
   const { width = 0, height = 0 } = graph.graph();
-  return {
-    width,
-    height,
-    states: texts.map((lines, i) => ({ ...rectangle(graph.node(String(i))), lines })),
-    edges: merged.map((edge) => {
-      const { points, x = 0, y = 0 } = graph.edge(String(edge.from), String(edge.to));
-      return {
-        ...edge,
-        x,
-        y,
-        points: points.map((p: { x: number; y: number }) => [Math.round(p.x), Math.round(p.y)] as const),
-      };
-    }),
-  };
+  const boxes = texts.map((lines, i) => {
+    const { x, y, width, height } = graph.node(String(i));
+    return { x: Math.round(x), y: Math.round(y), width: Math.round(width), height: Math.round(height), lines };
+  });
+  const arrows = merged.map((edge) => {
+    const { points, x = 0, y = 0 } = graph.edge(String(edge.from), String(edge.to));
+    const rounded = points.map((p: { x: number; y: number }) => [Math.round(p.x), Math.round(p.y)] as const);
+    return { ...edge, x, y, points: rounded };
+  });
+  return { width, height, states: boxes, edges: arrows };
 }
 
-/** Merges all steps from one state to another into one edge. */
-function mergeParallelEdges(edges: readonly GraphEdge[]): readonly GraphEdge[] {
-  const byEndpoints = new Map<string, GraphEdge>();
-  for (const edge of edges) {
-    const key = `${edge.from} ${edge.to}`;
-    const known = byEndpoints.get(key);
-    byEndpoints.set(key, known === undefined ? edge : { ...edge, label: `${known.label}, ${edge.label}` });
-  }
-  return [...byEndpoints.values()].map((edge) => ({ ...edge, label: truncateLabel(edge.label) }));
-}
-
-const truncateLabel = (label: string): string =>
-  label.length <= maxCharacters ? label : `${label.slice(0, maxCharacters)}…`;
-
-/** Rounds the center and the size of a node. */
-function rectangle({ x, y, width, height }: { x: number; y: number; width: number; height: number }) {
-  return { x: Math.round(x), y: Math.round(y), width: Math.round(width), height: Math.round(height) };
-}
+const truncated = (label: string): string =>
+  label.length > maxCharacters ? `${label.slice(0, maxCharacters)}…` : label;

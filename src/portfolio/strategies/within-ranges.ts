@@ -8,22 +8,19 @@ import type { Posed } from "../../frontend/model/index.ts";
 import { tuning } from "../../runtime/index.ts";
 import { verdictOf } from "../../eval/verdict/conclude.ts";
 
-/** The problem to search, or a violation that makes the search needless. */
-export type Ranged = { readonly problem: Problem } | { readonly found: Evidence };
-
 /**
  * Restricts the strings, keys and integers that Apalache's `Gen` chooses to the ranges that the spec states. The formula
  * is then much smaller, and often needs only the SAT solver. The problem stays as it is if no range applies.
  *
  * Precondition: a range holds in all initial states of `problem`. That is checked first, and a counterexample removes
- * the ranges that it violates. If that check is undecided, only a violation within the ranges counts.
+ * the ranges that it violates. If that check is undecided, only a violation within the ranges is `found`.
  */
 export async function withinRanges(
   problem: Problem,
   { near }: Posed,
   options: CheckOptions,
   reporter: Reporter,
-): Promise<Ranged> {
+): Promise<{ readonly problem: Problem } | { readonly found: Evidence }> {
   if (near === null) return { problem };
   const { evaluator } = createLevelled(problem.program);
   const budget = options.budget.child({ timeShare: 1 / 2, workSeconds: tuning.budgets.withinRanges });
