@@ -5,7 +5,7 @@ import { parseArgs } from "node:util";
 import { type EngineName, engineNames } from "../../src/answer/index.ts";
 import { withValueOrderOf } from "../../src/frontend/model/value-order.ts";
 import { readModel } from "../../src/index.ts";
-import { printMeasured } from "./measure.ts";
+import { printMeasured, printUndecided } from "./measure.ts";
 import { type PolicyModel, policyModels } from "./models.ts";
 import { record, recordAgain } from "./record.ts";
 import { type Recording, readRecordings, recordingsFile } from "./recording.ts";
@@ -16,6 +16,7 @@ const usage = `usage: npm run bench -- policy [replay] [--held-out] [--only REGE
        npm run bench -- policy record --checkouts DIR [--held-out] [--only REGEX] [--engine NAME]
        npm run bench -- policy measure --checkouts DIR [--held-out] [--only REGEX] [--rounds 1] [--build OTHER/bin/talus.js]
          [--tlc COMMAND]
+       npm run bench -- policy undecided --checkouts DIR [--held-out] [--only REGEX] [--build OTHER/bin/talus.js]
   Repositories are cloned as OWNER+NAME. Set TALUS_TUNING to replay other constants.`;
 
 /** The command line. Returns the exit code: 0, or 64 for wrong usage. */
@@ -46,9 +47,10 @@ export async function main(args: readonly string[], root: string): Promise<numbe
   if (action === "replay") await printReplay(recorded, Number(cores));
   else if (action === "record" && checkouts !== undefined && engine === values.engine)
     await recordAll(models, recordings, checkouts, root, engine);
-  else if (action === "measure" && checkouts !== undefined) {
+  else if ((action === "measure" || action === "undecided") && checkouts !== undefined) {
     const builds = [join(root, "bin/talus.js"), ...(build === undefined ? [] : [resolve(build)])];
-    await printMeasured(recorded, { checkouts, builds, tlc: values.tlc?.split(" "), rounds: Number(rounds) });
+    const print = action === "measure" ? printMeasured : printUndecided;
+    await print(recorded, { checkouts, builds, tlc: values.tlc?.split(" "), rounds: Number(rounds) });
   } else {
     console.error(usage);
     return 64;

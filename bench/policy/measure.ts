@@ -46,9 +46,22 @@ export async function printMeasured(recorded: Recorded, { checkouts, builds, tlc
     );
 }
 
-async function timed(line: readonly string[]): Promise<Replayed> {
+/** Runs `explore` for a minute, and then plain `check` of each build, on the models that no recording decides. */
+export async function printUndecided(recorded: Recorded, { checkouts, builds }: Settings): Promise<void> {
+  console.log(`| model | explore | ${builds.join(" | ")} |\n|---|---|${"---|".repeat(builds.length)}`);
+  for (const { model, recording } of recorded) {
+    if (bestAlone(recording, 2).winner !== undefined) continue;
+    const { spec, config } = model.filesIn(checkouts);
+    const words = [spec, "--config", config, "--workers=2", "--json"];
+    const runs = [await timed([builds[0], "explore", ...words], 60)];
+    for (const talus of builds) runs.push(await timed([talus, "check", ...words]));
+    console.log(`| ${[model.name, ...runs.map(cell)].join(" | ")} |`);
+  }
+}
+
+async function timed(line: readonly string[], limit = maxSeconds): Promise<Replayed> {
   const { stdout, seconds } = await runProcess([process.execPath, ...line], {
-    isOver: (used) => used.seconds > maxSeconds,
+    isOver: (used) => used.seconds > limit,
   });
   const { complete, trace, engine } = stdout.startsWith("{")
     ? JSON.parse(stdout)
