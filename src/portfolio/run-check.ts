@@ -6,8 +6,8 @@ import type { ModelCopy, Posed } from "../frontend/model/index.ts";
 import { stopwatch, tuning } from "../runtime/index.ts";
 import { replayTrial, trial } from "../runtime/trial.ts";
 import type { Attempt } from "./attempt.ts";
-import { runCheckPortfolio } from "./check-portfolio.ts";
-import { bodyOf, executorOf, type Request, type StrategyExecutor } from "./executors.ts";
+import { type CheckPortfolio, runCheckPortfolio } from "./check-portfolio.ts";
+import { bodyOf, executorOf, type Request } from "./executors.ts";
 import { violationsIn } from "./join-attempts.ts";
 import { hidesStates, mergeAttempts } from "./merge-attempts.ts";
 import { listObligations } from "./obligations/list-obligations.ts";
@@ -17,10 +17,11 @@ import { isEndedBySpec, type Strength, strengthOf } from "./rank.ts";
 import { onCluster } from "./remote-executor.ts";
 import { runDiagnostic } from "./run/catalogue.ts";
 import { workersFor } from "./run/workers.ts";
-import type { Goal } from "./standing.ts";
+import { type Goal, overflowsWithinBound } from "./standing.ts";
 import { strategies } from "./strategies.ts";
 import type { Subject } from "./strategy.ts";
 
+type Plan = Pick<CheckPortfolio, "requests" | "executor">;
 type Input = Subject & { readonly posed: Posed; readonly copy?: ModelCopy };
 
 /** Runs these engines as a portfolio of workers, and merges their results. */
@@ -33,9 +34,9 @@ export async function runCheck(subject: Input, names: readonly EngineName[], opt
   const requests = engineNames
     .filter((name) => names.includes(name) && (options.engines !== undefined || applies(name)))
     .map((name) => requestOf(name, goal, strategies[name].threadsOf?.(workers, problem, options)));
-  const local = executorOf(subject, subject.copy);
+  const local = { requests, executor: onCluster(executorOf(subject, subject.copy), options) };
   const isLocal = options.elsewhere === undefined && options.turn === undefined;
-  const executor = isLocal ? await afterTrial(local, subject, requests) : onCluster(local, options);
+  const plan = isLocal ? await afterTrial(subject, local, options) : local;
   const merged = (attempts: readonly Attempt[]): Checked =>
     mergeAttempts(model, posed, attempts, run, { bound: boundOf(options), keepGoing: options.keepGoing });
   // for each strength, a stopwatch that started with the first partial result of that strength
@@ -49,8 +50,14 @@ export async function runCheck(subject: Input, names: readonly EngineName[], opt
     if (!knownSince.has(strength)) knownSince.set(strength, stopwatch());
     options.onDraft?.(partial, run.budget.millisecondsLeft());
   };
-  const portfolio = { requests, goal, hidesStates: hidesStates(problem), executor, workers, run, onResult };
-  const attempts = await runCheckPortfolio(portfolio);
+  const attempts = await runCheckPortfolio({
+    ...plan,
+    goal,
+    hidesStates: hidesStates(problem),
+    workers,
+    run,
+    onResult,
+  });
   const answer = merged(attempts);
   const [found] = violationsIn(attempts);
   // several counterexamples were requested, but the answer comes from an engine that finds only one
@@ -73,17 +80,19 @@ export async function checkInline(subject: Input, requests: readonly Request[], 
   return mergeAttempts(model, posed, attempts, run);
 }
 
-/** Runs the explicit search briefly in this thread. If that finishes it, the result only replays its events. */
-async function afterTrial(start: StrategyExecutor, subject: Input, all: readonly Request[]): Promise<typeof start> {
-  const search = all.find(({ covers }) => covers === "states");
-  if (search === undefined) return start;
+/** Runs the explicit search briefly in this thread. If that finishes it, its executor only replays its events. */
+async function afterTrial(subject: Input, plan: Plan, options: Options): Promise<Plan> {
+  const search = plan.requests.find(({ covers }) => covers === "states");
+  if (search === undefined) return plan;
   const body = bodyOf({ ...search, options: { ...search.options, workers: 1, diskMegabytes: 0 } }, () => subject);
   const tried = await trial(tuning.check.trial, body, subject.run.budget.signal);
-  const last = tried?.events.at(-1);
+  const answer = tried?.events.findLast((event) => event.kind === "answer")?.answer ?? null;
   // the limit that has ended it may be the depth of the stack, which is greater in a worker
-  const isConclusive = last?.kind === "answer" && last.answer.findings.every(({ kind }) => kind !== "unknown");
-  if (tried === null || (tried.isShallow && !isConclusive)) return start;
-  return (request, listener) => (request === search ? replayTrial(tried.events, listener) : start(request, listener));
+  const isConclusive = answer?.findings.every(({ kind }) => kind !== "unknown");
+  if (tried === null || (tried.isShallow && !isConclusive)) return plan;
+  const executor: Plan["executor"] = (request, listener) =>
+    request === search ? replayTrial(tried.events, listener) : plan.executor(request, listener);
+  return { executor, requests: overflowsWithinBound(answer, options) ? [search] : plan.requests };
 }
 
 /** Returns the command that is most likely to complete an answer that is neither complete nor an error. If the levels of

@@ -73,17 +73,21 @@ function standingOfOpen(attempts: readonly Attempt[], goal: Goal): Standing {
 }
 
 /** Whether more work cannot improve the answer of a run without a counterexample. */
-function isSettled(attempts: readonly Attempt[], { length = defaultLength }: Options): boolean {
+function isSettled(attempts: readonly Attempt[], options: Options): boolean {
   // a success that was reported as a partial result must not outlive its refutation by the cross-check
   if (attempts.some(isRefuted) && attempts.some(hasResult)) return true;
   if (attempts.some((a) => isEndedBySpec(ownVerdict(a)))) return true;
-  // If the call stack overflows within the bound, no engine can cover it, since the symbolic ones follow fewer calls.
-  const limit = unknownIn(attempts.find(({ covers }) => covers === "states")?.answer);
-  if (limit?.cause === "recursion" && limit.depth + 1 < length) return true;
+  if (attempts.some(({ covers, answer }) => covers === "states" && overflowsWithinBound(answer, options))) return true;
   // with an error beyond the bound, no engine can say more than that the bound holds
   if (attempts.some((a) => a.beyond !== undefined) && attempts.some((a) => isBounded(a) && !isInexact(a))) return true;
   // all states are checked; the open property is not about single states, so random walks cannot decide it
   return attempts.some(hasSeenAll) && !attempts.some((a) => a.isRunning && a.covers !== "samples" && isWorthWaiting(a));
+}
+
+/** Whether the explicit search has overflowed its stack within the bound. The symbolic engines follow fewer calls. */
+export function overflowsWithinBound(answer: Attempt["answer"], { length = defaultLength }: Options): boolean {
+  const limit = unknownIn(answer);
+  return limit?.cause === "recursion" && limit.depth + 1 < length;
 }
 
 /** An undecided run covers the bound first. Then it uses its time limit, or waits a while for a complete answer. */
