@@ -95,11 +95,8 @@ function withoutViolation(attempts: readonly Attempt[], { options, workSeconds }
   const { grace, patience } = tuning.policy;
   // once the bound is covered, the bounded search could only repeat that answer
   const isUseless = (a: Attempt): boolean => isBoundedSearch(a) && attempts.some((b) => isBounded(b) && !isInexact(b));
-  const standing = {
-    awaits: hasAnswer ? "a complete answer" : "an answer",
-    isUseless,
-    endsAt: workSeconds ?? Infinity,
-  };
+  const awaits = hasAnswer ? "a complete answer" : "an answer";
+  const standing = { awaits, isUseless, endsAt: workSeconds ?? Infinity };
   const searches = attempts.filter(({ covers }) => covers !== "samples");
   const finished = searches.filter((a) => !a.isRunning && isBounded(a));
   // more time cannot complete a search that has ended as a sample
@@ -154,9 +151,6 @@ export function standingOfProof(attempts: readonly Attempt[], isFinal: (attempt:
     (lacksDomains && a.domains === "needs") || (a.covers === "samples" && !attempts.some((b) => b.isErrorReachable));
   // Houdini alone has a limit, since Z3 may never end on nonlinear arithmetic
   const isHoudiniLast = running.every((a) => a !== attempts[0] && a.candidates === "stated");
-  return {
-    awaits: "an answer",
-    endsAt: isHoudiniLast ? Math.max(...secondsOf(attempts)) + long.max : Infinity,
-    isUseless,
-  };
+  const limit = isHoudiniLast ? long.max : Infinity;
+  return { awaits: "an answer", endsAt: Math.max(...secondsOf(attempts)) + limit, isUseless };
 }
