@@ -49,7 +49,7 @@ export function executorOf(subject: Subject, copy?: ModelCopy): StrategyExecutor
 /** Returns the computation of a strategy, which turns everything that it reports, returns or throws into events. */
 export function bodyOf(row: Omit<Request, keyof Seat>, subjectOf: () => Given): Body<StrategyEvent> {
   const { options } = row;
-  const isEngine = row.command !== undefined;
+  const hasOwnRun = row.command !== undefined;
   return async (emit, signal) => {
     const spent = workwatch();
     let outlook: Outlook = { trend: "open" };
@@ -66,12 +66,12 @@ export function bodyOf(row: Omit<Request, keyof Seat>, subjectOf: () => Given): 
       };
       const budget = outer.budget.child({ signal });
       // an engine has its own clock and statistics, and only the portfolio's signal stops it
-      const own = isEngine ? begin({ ...options, signal: budget.signal }) : { ...outer, budget };
+      const own = hasOwnRun ? begin({ ...options, signal: budget.signal }) : { ...outer, budget };
       const run = { ...own, reporter: { step, note: (text: string) => emit({ kind: "note", text }) } };
       const send = (kind: "bound" | "answer") => (result: Result) =>
-        emit({ kind, answer: isEngine ? { ...result, stats: run.measured(result.stats) } : result });
+        emit({ kind, answer: hasOwnRun ? { ...result, stats: run.measured(result.stats) } : result });
       const task = { model, posed, problem: posed.problem, options, run, emit: send("bound"), reportsBound: true };
-      send("answer")(await (isEngine ? runOnOpenChecks(withinLimits(strategy), task) : strategy.run(task)));
+      send("answer")(await (hasOwnRun ? runOnOpenChecks(withinLimits(strategy), task) : strategy.run(task)));
     } catch (thrown) {
       emit(failureOf(thrown));
     }

@@ -1,4 +1,4 @@
-// What the strategies of one portfolio know together. Precondition: all have checked the same problem.
+// Joins the evidence of the strategies of one portfolio. Precondition: all have checked the same problem.
 import type { Problem } from "../core/ir/ir.ts";
 import { verdictOf } from "../eval/verdict/conclude.ts";
 import type { Coverage } from "../eval/verdict/coverage.ts";

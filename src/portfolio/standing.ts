@@ -1,15 +1,16 @@
-// What a run is still waiting for, given the evidence of its strategies. docs/internals/portfolio.md has the waits.
+// The termination condition of a run, given the evidence of its strategies. docs/internals/portfolio.md has the waits.
 import { unknownIn } from "../eval/verdict/conclude.ts";
 import type { Obligation } from "../eval/verdict/obligation.ts";
 import { tuning } from "../runtime/index.ts";
 import { type Attempt, hasResult, hasSeenAll, isBounded, isInexact, isRefuted, ownVerdict } from "./attempt.ts";
+import { knowsOfError } from "./failures.ts";
 import { failedChecks } from "./further-errors.ts";
 import { completed, depthOf, failuresIn, isShortest, ranked, refusalIn, violationsIn } from "./join-attempts.ts";
 import { asksForAll, boundOf, defaultLength, type Options } from "./options.ts";
 import { hasViolation, isEndedBySpec, lengthOf } from "./rank.ts";
 
 export interface Standing {
-  /** What the run is waiting for, as the status line says it. */
+  /** The termination condition, as the status line shows it. */
   readonly awaits: string;
   /** The second at which it stops waiting; Infinity if only its strategies or its limits end it. */
   readonly endsAt: number;
@@ -148,7 +149,7 @@ export function standingOfProof(attempts: readonly Attempt[], isFinal: (attempt:
   if (decided.length > 0) return { awaits: "a more general proof", endsAt, isUseless: (a) => !a.generalizes };
   const lacksDomains = attempts.some((a) => !a.isRunning && a.domains === "infers");
   const isUseless = (a: Attempt): boolean =>
-    (lacksDomains && a.domains === "needs") || (a.covers === "samples" && !attempts.some((b) => b.isErrorReachable));
+    (lacksDomains && a.domains === "needs") || (a.covers === "samples" && !knowsOfError(attempts));
   // Houdini alone has a limit, since Z3 may never end on nonlinear arithmetic
   const isHoudiniLast = running.every((a) => a !== attempts[0] && a.candidates === "stated");
   const limit = isHoudiniLast ? long.max : Infinity;

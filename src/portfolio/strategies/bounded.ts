@@ -32,8 +32,9 @@ export const bounded: Strategy = {
 
 /** Runs the engine, and qualifies its result by the checks that it does not support. */
 async function search({ model, posed, problem, options, run, emit, goesOn }: Task): Promise<Result> {
-  const { length = defaultLength, maxErrors = 1, seed = 1, solver = "auto", encoding = "auto" } = plainOptions(options);
-  const { view, findVacuous = true, choosesUndefined, symbolicRuns: runs, stutters } = plainOptions(options);
+  const given = plainOptions(options);
+  const { length = defaultLength, maxErrors = 1, seed = 1, solver = "auto", encoding = "auto" } = given;
+  const { view, findVacuous = true, choosesUndefined, symbolicRuns: runs, stutters } = given;
   const settings = { length, maxErrors, seed, solver, encoding, findVacuous, choosesUndefined, runs, stutters };
   const resolvedView = model.lowered === null ? null : resolve(model.lowered, "view", view ?? null);
   if (resolvedView !== null && resolvedView.diagnostics.length > 0)

@@ -5,6 +5,7 @@ import { errorsReport, missReport, type SimulateResult } from "../../engines/sim
 import { type SimulateOptions, simulate, walksProgress } from "../../engines/simulation/simulate.ts";
 import { isCounterexample, type Verdict } from "../../eval/verdict/verdict.ts";
 import { joinCoverage, noCoverage, type WalkCoverage } from "../../eval/verdict/walk-coverage.ts";
+import { copyOf } from "../../frontend/model/index.ts";
 import { stopwatch, tuning } from "../../runtime/index.ts";
 import { heapOfWorker } from "../../runtime/memory.node.ts";
 import type { Attempt } from "../attempt.ts";
@@ -48,7 +49,7 @@ export async function walkInParallel(task: Task, options: SimulateOptions, worke
     isOver ||= isMainDone && errors.minimizing.size === 0;
   };
   const standingOf = () => (isOver ? settled : { awaits: "an answer", endsAt: Infinity });
-  const executor = executorOf({ ...task, run: { ...task.run, budget } });
+  const executor = executorOf({ ...task, run: { ...task.run, budget } }, copyOf(task.model) ?? undefined);
   const portfolio = new Portfolio(executor, { workers, budget, standingOf, react });
   const shareOf = (thread: number): number | undefined => walks && Math.ceil((walks - thread) / workers);
   const run: Strategy["run"] = async ({ run: { budget, reporter }, emit }) =>
