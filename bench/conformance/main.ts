@@ -8,6 +8,7 @@ import { readSample } from "./read-sample.ts";
 import { cached, hasVerdict, isAccepted, type Run, runLimited } from "./run-limited.ts";
 
 interface Row {
+  readonly name: string;
   readonly tlc: Run;
   readonly talus: Run;
 }
@@ -15,7 +16,14 @@ interface Row {
 const usage = `usage: node bench/run.js conformance --checkouts DIR --tlc COMMAND [--talus FILE] [--label NAME] [--seconds N] [--only REGEX]
 DIR holds each repository as OWNER+NAME.`;
 
-/** The command line. Returns the exit code: 0, or 1 if the checkers differ on a model that TLC accepts; 64 for wrong usage. */
+/** The differences that docs/conformance.md explains, with Talus's result. They still count as differences. */
+const explained: Readonly<Record<string, string>> = {
+  "dfinity/formal-models/tla/blog/Ck_BTC.cfg": "20",
+  "kevburnsjr/tla-plus/practical-tla-plus/message_queue.cfg": "11: 1356 / 495",
+};
+
+/** The command line. Returns the exit code: 0, or 1 for an unexplained difference on a model that TLC accepts; 64 for
+ *  wrong usage. */
 export async function main(args: readonly string[], root: string): Promise<number> {
   const text = { type: "string" } as const;
   const options = { checkouts: text, tlc: text, talus: text, label: text, seconds: text, only: text };
@@ -36,6 +44,7 @@ export async function main(args: readonly string[], root: string): Promise<numbe
     const tlcOptions = ["-workers", "1", "-metadir", scratch, "-teSpecOutDir", scratch, "-config", config];
     const talusOptions = ["--workers", "1", "--config", config];
     const row = {
+      name,
       tlc: await run("tlc", [...tlc.split(" "), ...tlcOptions, spec]),
       talus: await run(label, [process.execPath, resolve(talus), "explore", ...talusOptions, spec]),
     };
@@ -44,7 +53,7 @@ export async function main(args: readonly string[], root: string): Promise<numbe
     console.log(`| ${name} | ${describe(row.tlc)} | ${describe(row.talus)} | ${differs(row) ? "DIFFERS" : ""} |`);
   }
   summarize(rows);
-  return rows.some(differs) ? 1 : 0;
+  return rows.some((row) => differs(row) && explained[row.name] !== describe(row.talus)) ? 1 : 0;
 }
 
 const bothEnd = ({ tlc, talus }: Row): boolean => hasVerdict(tlc) && hasVerdict(talus);

@@ -9,7 +9,7 @@ import { partsOf } from "./parts.ts";
 import { type PlannedRun, planParts, type Resources } from "./plan-parts.ts";
 
 const usage = `usage: npm run bench -- manual [--checkouts DIR]... [--tlc CLASSPATH] [--apalache FILE]
-         [--minutes N (60)] [--only REGEX] [--dry-run]`;
+         [--build OTHER/bin/talus.js] [--minutes N (60)] [--only REGEX] [--dry-run]`;
 
 /** The command line. Returns the exit code: 0, or 1 if a part failed or none could run; 64 for wrong usage. */
 export async function main(args: readonly string[], root: string): Promise<number> {
@@ -17,13 +17,13 @@ export async function main(args: readonly string[], root: string): Promise<numbe
   const options = { checkouts: { ...text, multiple: true }, tlc: text, apalache: text, minutes: text } as const;
   const { values } = parseArgs({
     args: [...args],
-    options: { ...options, only: text, "dry-run": { type: "boolean" } },
+    options: { ...options, build: text, only: text, "dry-run": { type: "boolean" } },
   });
-  const { checkouts = [], tlc = tlcJar, apalache, only = "" } = values;
-  const resources = { checkouts, tlc, apalache, minutes: Number(values.minutes ?? 60) };
+  const { checkouts = [], tlc = tlcJar, apalache, build, only = "" } = values;
+  const resources = { checkouts, tlc, apalache, build, minutes: Number(values.minutes ?? 60) };
   const parts = partsOf(root).filter(({ name }) => new RegExp(only).test(name));
   const classPath = tlc?.split(delimiter).map((path) => resolve(path.replace(/\*$/, ""))) ?? [];
-  const missing = [...checkouts, ...classPath, apalache].find((path) => path !== undefined && !existsSync(path));
+  const missing = [...checkouts, ...classPath, apalache, build].find((path) => path !== undefined && !existsSync(path));
   if (missing !== undefined || !(resources.minutes > 0) || parts.length === 0) {
     console.error(missing === undefined ? usage : `${missing} does not exist`);
     return 64;
@@ -48,7 +48,11 @@ function printList(title: string, items: readonly string[]): void {
 }
 
 /** Runs one part on a folder of links to its checkouts, and prints its output. Returns whether it succeeded. */
-async function measure(run: PlannedRun, { tlc = "", apalache = "" }: Resources, root: string): Promise<boolean> {
+async function measure(
+  run: PlannedRun,
+  { tlc = "", apalache = "", build = "" }: Resources,
+  root: string,
+): Promise<boolean> {
   const folder = mkdtempSync(join(tmpdir(), "talus-bench-"));
   try {
     for (const [name, path] of run.checkouts) symlinkSync(path, join(folder, name), "junction");
@@ -57,9 +61,11 @@ async function measure(run: PlannedRun, { tlc = "", apalache = "" }: Resources, 
     const inputs: Readonly<Record<string, string>> = {
       $DIR: folder,
       $APALACHE: resolve(apalache),
+      $BUILD: resolve(build),
       $TLC_CLASSPATH: classPath,
-      $TLC_SERIAL: writeTlcScript(folder, classPath, "Serial"),
-      $TLC_PARALLEL: writeTlcScript(folder, classPath, "Parallel"),
+      $TLC_SERIAL: writeTlcScript(join(folder, "tlc-serial"), classPath, "-XX:+UseSerialGC"),
+      $TLC_PARALLEL: writeTlcScript(join(folder, "tlc-parallel"), classPath, "-XX:+UseParallelGC"),
+      $TLC_QUICK: writeTlcScript(join(folder, "tlc-quick"), classPath, "-XX:+UseSerialGC -XX:TieredStopAtLevel=1"),
     };
     const args = run.line.split(" ").map((word) => word.replace(/^\$[A-Z_]+/, (name) => inputs[name]));
     console.log(`\n## ${run.name}\n\n    npm run bench -- ${run.line}\n`);
@@ -72,9 +78,8 @@ async function measure(run: PlannedRun, { tlc = "", apalache = "" }: Resources, 
 }
 
 /** Returns the path of a script that starts TLC with action composition, which some of the Examples use. */
-function writeTlcScript(folder: string, classPath: string, collector: "Serial" | "Parallel"): string {
-  const path = join(folder, `tlc-${collector}`);
-  const options = `-XX:+Use${collector}GC -Dtlc2.tool.impl.Tool.cdot=true -cp '${classPath.replaceAll("'", "'\\''")}'`;
+function writeTlcScript(path: string, classPath: string, javaOptions: string): string {
+  const options = `${javaOptions} -Dtlc2.tool.impl.Tool.cdot=true -cp '${classPath.replaceAll("'", "'\\''")}'`;
   writeFileSync(path, `#!/bin/sh\nexec java ${options} tlc2.TLC "$@"\n`, { mode: 0o755 });
   return path;
 }

@@ -14,7 +14,7 @@ export interface Part {
   /** Estimated wall time on two fast cores, without Apalache. */
   readonly minutes: number;
   /** Arguments of `run.js`, separated by spaces. `$DIR` stands for the checkouts, `$APALACHE` for Apalache's launcher,
-   *  and `$TLC_CLASSPATH`, `$TLC_SERIAL` and `$TLC_PARALLEL` for TLC: its class path, and a script for each collector. */
+   *  and `$TLC_CLASSPATH`, `$TLC_SERIAL`, `$TLC_PARALLEL` and `$TLC_QUICK` for TLC: its class path, and scripts that start it. */
   readonly line: string;
   /** The folders or files that it reads below `$DIR`. */
   readonly folders: readonly string[];
@@ -46,12 +46,11 @@ export function partsOf(root: string): readonly Part[] {
     const folders = models.map(({ folder }) => folder);
     return part(name, minutes, `deep --checkouts $DIR --only ^${set}$ ${searches}`, folders);
   };
-  const reach = (name: string, minutes: number, set: string): Part => {
-    const rows = readTable(join(root, "bench/survey/models.tsv"));
-    // `reach` verifies the revisions of both sets
-    const folders = rows.map(({ repository }) => repository.replace("/", "+"));
-    return part(name, minutes, `reach --checkouts $DIR --tlc $TLC_SERIAL --part ${set}`, folders);
-  };
+  const repositoriesOf = (benchmark: string): readonly string[] =>
+    readTable(join(root, "bench", benchmark, "models.tsv")).map(({ repository }) => repository.replace("/", "+"));
+  // `reach` verifies the revisions of both sets
+  const reach = (name: string, minutes: number, set: string): Part =>
+    part(name, minutes, `reach --checkouts $DIR --tlc $TLC_SERIAL --part ${set}`, repositoriesOf("survey"));
   const consensus = (name: string, minutes: number, table: string, ...options: readonly string[]): Part => {
     const rows = readTable(join(root, "bench/consensus", table));
     const folders = rows.map(({ repository, folder }) => join(repository.replace("/", "+"), folder));
@@ -61,6 +60,9 @@ export function partsOf(root: string): readonly Part[] {
     const specs = lines.map((line) => line.split(" ")[0]);
     return part(name, minutes, `large --checkouts $DIR ${options}`, specs);
   };
+  const policyRepositories = readTable(join(root, "bench/policy/models.tsv"))
+    .filter((row) => row.part === "held-out")
+    .map(({ repository }) => repository.replace("/", "+"));
   const scaling = "scaling --checkouts $DIR --tlc $TLC_CLASSPATH --workers 1,2,16";
   const scalingSpecs = scalingModels.map(({ spec }) => spec);
   const integers = integerModels.flatMap(({ folder }) => folder ?? []);
@@ -69,14 +71,15 @@ export function partsOf(root: string): readonly Part[] {
   const quintSpecs = protocols.map(({ args }) => join(quint, args[0]));
   return [
     // TLC is too fast or too slow for these three models to count
-    speed("tlc", 10, "tlc --peer $TLC_PARALLEL --only ^(?!.*(Slush|MCBoulanger))"),
-    withApalache(speed("apalache", 5, "apalache"), 15, "--peer"),
-    withApalache(speed("users", 4, "users"), 3, "--peer-below 40 --peer"),
+    speed("tlc", 13, "tlc --chart --peer $TLC_PARALLEL --only ^(?!.*(Slush|MCBoulanger))"),
+    withApalache(speed("users", 4, "users"), 5, "--chart --peer-below 40 --peer"),
+    part("conformance", 5, "conformance --checkouts $DIR --tlc $TLC_QUICK", repositoriesOf("conformance")),
     deep("deep", 17, "development", "--tlc $TLC_SERIAL guided check tlc"),
+    consensus("consensus", 14, "models.tsv"),
+    withApalache(speed("apalache", 5, "apalache"), 15, "--peer"),
     inCheckout("endive", 3, "protocols --checkout", "will62794+endive"),
     speed("industry", 3, "bounded"),
     part("policy", 1, "policy --held-out"),
-    consensus("consensus", 14, "models.tsv"),
     inCheckout("examples", 12, "prove --examples", "tlaplus+Examples"),
     reach("reach-held-out", 5, "reserved"),
     withApalache(part("quint", 1, `quint speed $DIR/${quint} --limit 40`, quintSpecs), 3, "--apalache"),
@@ -91,6 +94,8 @@ export function partsOf(root: string): readonly Part[] {
     part("invariants", 8, "invariants --checkouts $DIR", invariants),
     part("logs", 5, "logs --checkouts $DIR --tlc $TLC_CLASSPATH", ["specula-org+specula-case-studies"]),
     deep("deep-held-out", 11, "held-out", "guided check"),
+    deep("deep-hard", 12, "hard-blind", "guided"),
+    part("best-engine", 8, "policy measure --checkouts $DIR --held-out", policyRepositories),
     reach("reach", 12, "development"),
     part("large", 2, "large --checkouts $DIR", ["tlaplus+Examples"]),
     large("liveness-held-out", 12, "--liveness --seconds 45", heldOutLiveness),

@@ -8,6 +8,8 @@ export interface Resources {
   readonly checkouts: readonly string[];
   readonly tlc?: string;
   readonly apalache?: string;
+  /** `bin/talus.js` of another build. */
+  readonly build?: string;
   readonly minutes: number;
 }
 
@@ -41,7 +43,8 @@ export function planParts(
     else if (minutes > left) skipped.push(`${name}: its ${minutes} min do not fit --minutes`);
     else {
       left -= minutes;
-      runs.push({ name, minutes, checkouts, line: peer === undefined ? line : `${line} ${peer.line}` });
+      const build = resources.build !== undefined && /^(speed|policy measure)\b/.test(line) ? "--build $BUILD" : [];
+      runs.push({ name, minutes, checkouts, line: [line, peer?.line ?? [], build].flat().join(" ") });
       if (peer !== apalache) skipped.push(`${name}, Apalache's times: needs --apalache`);
     }
   }

@@ -1,3 +1,4 @@
+import { geometricMean } from "../geometric-mean.ts";
 import type { Measurement } from "./measure-talus.ts";
 import type { Point } from "./replay.ts";
 
@@ -70,7 +71,7 @@ export function comparisons(runs: readonly Figures[]): readonly string[] {
     const own = pairs.filter(({ tlc }) => tlc.workers === workers);
     const lead = (time: (run: Figures) => number): string => {
       const ratios = own.map(({ tlc, talus }) => time(tlc) / time(talus));
-      const mean = ratios.reduce((product, ratio) => product * ratio) ** (1 / ratios.length);
+      const mean = geometricMean(ratios);
       return `${mean.toFixed(2)} (at least ${Math.min(...ratios).toFixed(2)})`;
     };
     const [whole, last] = [lead((run) => run.measured ?? run.predicted), lead((run) => run.lastLevels)];

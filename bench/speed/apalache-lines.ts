@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import type { Run } from "../case.ts";
 import type { Pair } from "./suites.ts";
 
 /** Returns one suite of apalache-lines.tsv: command lines from the scripts, workflows and texts of Apalache's users, without
@@ -16,7 +17,20 @@ export function apalacheLines(suite: string, root: string): readonly Pair[] {
       folder: join(repository.replace("/", "+"), folder),
       args: (out) => ["apalache", ...peerArgs(out)],
       peerArgs,
+      checkArgs: (theirs) => forCheck(rest, theirs),
       recorded: { exit: exit === "-" ? null : Number(exit), cpuSeconds: cpu === "-" ? null : Number(cpu) },
     };
   });
 }
+
+/** Apalache reports a deadlock only if all behaviours end, so `check` looks for one only where Apalache has found it.
+ *  `--features` affects nothing but types. */
+function forCheck(options: readonly string[], theirs: Run): readonly string[] {
+  return [
+    ...options.filter((option) => !option.startsWith("--features=")),
+    ...(options.some((option) => option.startsWith("--length=")) ? [] : ["--length=10"]),
+    ...(isApalacheDeadlock(theirs) ? [] : ["--no-deadlock"]),
+  ];
+}
+
+export const isApalacheDeadlock = ({ stdout }: Run): boolean => /^The outcome is: Deadlock/m.test(stdout);

@@ -1,4 +1,5 @@
 import type { Run } from "../case.ts";
+import { geometricMean } from "../geometric-mean.ts";
 import { median } from "../median.ts";
 
 /** A run of another program, or what is recorded of one. */
@@ -55,9 +56,8 @@ export function summaryOf(name: string, rows: readonly Comparison[]): string {
   const ratios = (figure: Figure, title: string): readonly string[] => {
     const all = same.flatMap((row) => ratioOf(row, figure) ?? []);
     if (all.length === 0) return [];
-    const mean = all.reduce((product, ratio) => product * ratio) ** (1 / all.length);
-    const [middle, least] = [median(all), Math.min(...all)].map((ratio) => ratio.toFixed(2));
-    return [`${title}, ${all.length} models: median ${middle}, geometric mean ${mean.toFixed(2)}, least ${least}`];
+    const [middle, mean, least] = [median(all), geometricMean(all), Math.min(...all)].map((ratio) => ratio.toFixed(2));
+    return [`${title}, ${all.length} models: median ${middle}, geometric mean ${mean}, least ${least}`];
   };
   return [
     `\nTalus has a verdict on ${rows.filter(({ ours }) => hasVerdict(ours)).length} of ${rows.length} models,`,

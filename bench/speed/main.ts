@@ -6,14 +6,17 @@ import { parseArgs } from "node:util";
 import type { Run } from "../case.ts";
 import { runCommand } from "../run-case.ts";
 import { type Comparison, cellOf, hasVerdict, medianRun, type OtherRun, speedUpOf, summaryOf } from "./comparison.ts";
+import { type Figure, figureOf, type Peer } from "./chart-figures.ts";
+import { renewChart } from "./renew-chart.ts";
 import { type Pair, type Suite, suites } from "./suites.ts";
 
 const usage = [
   "usage: npm run bench -- speed SUITE --checkouts DIR [--peer PROGRAM] [--peer-below SECONDS]",
-  "         [--build 'bin/talus.js OPTIONS']... [--rounds N] [--only REGEX]",
+  "         [--build 'bin/talus.js OPTIONS']... [--rounds N] [--only REGEX] [--chart]",
   ...Object.entries(suites).map(([name, { about }]) => `  ${name.padEnd(10)}${about}`),
   "The peer's recorded answer stands in without --peer, and where its recorded processor time exceeds --peer-below.",
   "--build names another build of Talus, or this one with further options. Figures are medians over the rounds.",
+  "--chart, for tlc and users with --peer, also runs plain check. On two cores it redraws the README's chart.",
 ].join("\n");
 
 interface Settings {
@@ -25,35 +28,49 @@ interface Settings {
   /** Each is a path to `bin/talus.js`, and options. */
   readonly builds: readonly (readonly string[])[];
   readonly rounds: number;
+  /** Set with `--chart`. */
+  readonly charted: Peer | undefined;
+}
+
+interface Row {
+  /** With the peer, and then with each other build. */
+  readonly comparisons: readonly Comparison[];
+  /** Null without `--chart`, and unless the peer has run and counts. */
+  readonly check: { readonly figure: Figure; readonly differs: boolean } | null;
 }
 
 /** The command line. Returns the exit code: 0, or 1 if an answer differs from another; 64 for wrong usage. */
 export async function main(args: readonly string[], root: string): Promise<number> {
   const text = { type: "string" } as const;
   const build = { type: "string", multiple: true } as const;
-  const options = { checkouts: text, peer: text, "peer-below": text, only: text, rounds: text, build };
+  const chart = { type: "boolean" } as const;
+  const options = { checkouts: text, peer: text, "peer-below": text, only: text, rounds: text, build, chart };
   const { values, positionals } = parseArgs({ args: [...args], options, allowPositionals: true });
   const { checkouts, peer, only = "" } = values;
   const [peerBelow, rounds] = [Number(values["peer-below"] ?? Infinity), Number(values.rounds ?? 1)];
   if (checkouts === undefined || Number.isNaN(peerBelow) || !(rounds >= 1) || !Object.hasOwn(suites, positionals[0]))
     return reject(usage);
   const suite = suites[positionals[0]];
+  const charted = values.chart === true ? suite.charted : undefined;
+  if (values.chart === true && (charted === undefined || peer === undefined)) return reject(usage);
   const builds = (values.build ?? []).map((line) => line.split(" "));
   const pairs = suite.pairs(root).filter(({ name }) => new RegExp(only).test(name));
   const paths = [peer, ...builds.map(([path]) => path), ...pairs.map(({ folder }) => resolve(checkouts, folder))];
   const missing = paths.find((path) => path !== undefined && !existsSync(path));
   if (missing !== undefined) return reject(`${missing} does not exist`);
 
-  const settings = { suite, checkouts, talus: join(root, "bin/talus.js"), peer, peerBelow, builds, rounds };
+  const settings = { suite, checkouts, talus: join(root, "bin/talus.js"), peer, peerBelow, builds, rounds, charted };
   const names = ["the peer", ...(values.build ?? [])];
   const hasPeer = peer !== undefined || pairs.some(({ recorded }) => recorded !== undefined);
   const columns = [...names.keys()].slice(hasPeer ? 0 : 1);
   console.log(`| model | Talus |${columns.map((i) => ` ${names[i]} | speed-up |`).join("")}`);
   console.log(`|---|---|${"---|---:|".repeat(columns.length)}`);
   const rows: (readonly Comparison[])[] = [];
+  const checks: NonNullable<Row["check"]>[] = [];
   for (const pair of pairs) {
-    const row = await compare(pair, settings);
+    const { comparisons: row, check } = await compare(pair, settings);
     rows.push(row);
+    if (check !== null) checks.push(check);
     const cells = columns.map((i) => ` ${cellOf(row[i].theirs)} | ${speedUpOf(row[i])} |`);
     console.log(`| ${pair.name} | ${cellOf(row[0].ours)} |${cells.join("")}`);
   }
@@ -64,31 +81,47 @@ export async function main(args: readonly string[], root: string): Promise<numbe
         rows.map((row) => row[i]),
       ),
     );
+  if (charted !== undefined)
+    renewChart(
+      root,
+      charted,
+      checks.map(({ figure }) => figure),
+    );
+  if (checks.some(({ differs }) => differs)) return 1;
   return rows.flat().every(({ isCounted, isSame }) => isSame || !isCounted) ? 0 : 1;
 }
 
-/** Runs all programs in turn, and compares Talus with the peer and then with each other build. */
-async function compare(pair: Pair, settings: Settings): Promise<readonly Comparison[]> {
-  const { suite, peer, builds } = settings;
+/** Runs all programs in turn. */
+async function compare(pair: Pair, settings: Settings): Promise<Row> {
+  const { suite, peer, builds, charted } = settings;
   const cwd = resolve(settings.checkouts, pair.folder);
   const { recorded = null } = pair;
   const runsPeer = peer !== undefined && (recorded === null || (recorded.cpuSeconds ?? Infinity) <= settings.peerBelow);
-  const talus = ([path, ...options]: readonly string[]): Promise<Run> =>
-    run((out) => [resolve(path), ...pair.args(out), ...options], cwd, suite.ownSeconds ?? 2 * suite.maxSeconds);
+  const talus = ([path, ...options]: readonly string[], args = pair.args): Promise<Run> =>
+    run((out) => [resolve(path), ...args(out), ...options], cwd, suite.ownSeconds ?? 2 * suite.maxSeconds);
+  const check = (): readonly string[] => ["check", ...(pair.checkArgs?.(ofPeer[0]) ?? []), "--json"];
   const commands = [[settings.talus], ...builds];
   const ofPeer: Run[] = [];
+  const ofCheck: Run[] = [];
   const ofBuilds = commands.map((): Run[] => []);
   for (let round = 0; round < settings.rounds; round++) {
     if (runsPeer && ofPeer.every(hasVerdict))
       ofPeer.push(await run(pair.peerArgs, cwd, suite.maxSeconds, resolve(peer)));
     for (const [i, command] of commands.entries()) ofBuilds[i].push(await talus(command));
+    if (charted !== undefined && runsPeer && ofPeer.every(hasVerdict))
+      ofCheck.push(await talus([settings.talus], check));
   }
   const [ours, ...others] = ofBuilds.map(medianRun);
   const against = (theirs: OtherRun | null, minSeconds: number): Comparison => {
     const isCounted = theirs !== null && hasVerdict(theirs) && (theirs.seconds ?? Infinity) >= minSeconds;
     return { theirs, ours, isCounted, isSame: isCounted && agrees(ours, theirs, suite) };
   };
-  return [against(runsPeer ? medianRun(ofPeer) : recorded, suite.minSeconds), ...others.map((one) => against(one, 0))];
+  const withPeer = against(runsPeer ? medianRun(ofPeer) : recorded, suite.minSeconds);
+  const comparisons = [withPeer, ...others.map((one) => against(one, 0))];
+  if (charted === undefined || !runsPeer || !withPeer.isCounted) return { comparisons, check: null };
+  const plain = medianRun(ofCheck);
+  const figure = figureOf(pair.name, charted, medianRun(ofPeer), plain);
+  return { comparisons, check: { figure, differs: figure.checkSeconds === null && hasVerdict(plain) } };
 }
 
 function reject(message: string): number {

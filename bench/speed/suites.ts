@@ -1,6 +1,7 @@
 import { basename, dirname, join } from "node:path";
 import type { Run } from "../case.ts";
 import { heldOut, type IndustryModel, messages, models } from "./industry-models.ts";
+import type { Peer } from "./chart-figures.ts";
 import { apalacheLines } from "./apalache-lines.ts";
 import { apalacheBenchmarks, exampleModels, symmetricModels } from "./models.ts";
 
@@ -11,6 +12,8 @@ export interface Pair {
   readonly folder: string;
   readonly args: (scratchFolder: string) => readonly string[];
   readonly peerArgs: (scratchFolder: string) => readonly string[];
+  /** The same question for plain `check`, without the command's name, given the peer's run. */
+  readonly checkArgs?: (theirs: Run) => readonly string[];
   /** An earlier run of the peer. Talus runs on such a pair even if the peer has no answer. */
   readonly recorded?: Pick<Run, "exit" | "cpuSeconds">;
 }
@@ -23,6 +26,8 @@ export interface Suite {
   readonly maxSeconds: number;
   /** Talus's limit; by default twice `maxSeconds`. */
   readonly ownSeconds?: number;
+  /** The peer in the README's chart, if this suite is a part of it. Its pairs then have `checkArgs`. */
+  readonly charted?: Peer;
   /** The part of an answer that must agree, besides the exit code. */
   readonly resultOf: (stdout: string) => string | undefined;
 }
@@ -89,7 +94,7 @@ export const suites: Readonly<Record<string, Suite>> = {
     maxSeconds: 100,
     resultOf: () => undefined,
   },
-  users: ofApalacheUsers("25 command lines of Apalache's users", "users"),
+  users: { ...ofApalacheUsers("25 command lines of Apalache's users", "users"), charted: "Apalache" },
   hard: ofApalacheUsers("13 harder ones", "hard"),
   tlc: {
     about: "the checkout Examples; the peer is a script that starts TLC",
@@ -99,7 +104,9 @@ export const suites: Readonly<Record<string, Suite>> = {
         folder: join("Examples/specifications", dirname(spec)),
         args: () => ["explore", basename(spec), `--config=${config}`, "--workers=2"],
         peerArgs: (out) => ["-workers", "2", "-noGenerateSpecTE", "-metadir", out, "-config", config, basename(spec)],
+        checkArgs: () => [basename(spec), `--config=${config}`],
       })),
+    charted: "TLC",
     minSeconds: 10,
     maxSeconds: 120,
     resultOf: distinctStates,

@@ -24,6 +24,16 @@ test.each([
   expect([plan.runs.map(({ line }) => line), plan.skipped]).toEqual([lines, skipped]);
 });
 
+test("another build joins the parts that can alternate with it", () => {
+  const some = ["speed tlc", "policy measure", "policy --held-out"].map((line) => ({ ...parts[0], line }));
+  const { runs } = planParts(some, { checkouts: [], minutes: 60, build: "old" });
+  expect(runs.map(({ line }) => line)).toEqual([
+    "speed tlc --build $BUILD",
+    "policy measure --build $BUILD",
+    "policy --held-out",
+  ]);
+});
+
 test("an incomplete checkout does not hide a complete one", () => {
   const checkouts = [temporaryFolder({ "r/x/A": "" }), temporaryFolder({ "r/x/A": "", "r/y/A": "" })];
   const { runs } = planParts([{ ...parts[1], folders: ["r/x", "r/y"] }], { checkouts, minutes: 2 });
@@ -31,13 +41,15 @@ test("an incomplete checkout does not hide a complete one", () => {
 });
 
 test("the parts run the benchmarks whose commands the page shows", () => {
-  const shown = read("docs/benchmarks.md").match(/(?<=^ {4}npm run bench -- )\S+/gm);
-  expect(new Set(shown)).toEqual(new Set(["manual", ...partsOf(root).map(({ line }) => line.split(" ")[0])]));
+  const shown = read("docs/benchmarks.md").match(/(?<=^ {4}npm run bench -- )\S+/gm) ?? [];
+  expect(new Set([...shown, "conformance"])).toEqual(
+    new Set(["manual", ...partsOf(root).map(({ line }) => line.split(" ")[0])]),
+  );
 });
 
 test("a run continues after a failure, lists its omissions, and keeps the checkouts", async () => {
   const names = ["deep/models", "survey/models", "speed/apalache-lines", "consensus/models", "consensus/held-out"];
-  const tables = names.map((name) => `bench/${name}.tsv`);
+  const tables = [...names, "conformance/models", "policy/models"].map((name) => `bench/${name}.tsv`);
   const copy = temporaryFolder({
     ...Object.fromEntries(tables.map((path) => [path, read(path)])),
     "bench/run.js": 'console.log(require("node:fs").readFileSync(process.argv.at(-1) + "/result", "utf8"));',
