@@ -1,2 +1,2 @@
 export const geometricMean = (numbers: readonly number[]): number =>
-  numbers.reduce((product, number) => product * number) ** (1 / numbers.length);
+  Math.exp(numbers.reduce((sum, number) => sum + Math.log(number), 0) / numbers.length);

@@ -14,6 +14,7 @@ import { isLast, type StrategyEvent } from "../../src/portfolio/strategy.ts";
 import type { Listener } from "../../src/runtime/executor.ts";
 import { Budget, linkedSignal, tuning } from "../../src/runtime/index.ts";
 import { replayTrial } from "../../src/runtime/trial.ts";
+import { geometricMean } from "../geometric-mean.ts";
 import { eventOf, eventsOf, type Recording, type Stream } from "./recording.ts";
 
 /** The model of a machine. Its figures are from `bench scaling` and `bench speed` on two cores. */
@@ -167,9 +168,7 @@ export function scoreOf(runs: readonly { readonly check: Replayed; readonly best
   const decided = runs.filter(({ best }) => best.winner !== undefined);
   const ratiosOf = (some: typeof runs): readonly number[] =>
     some.map(({ check, best }) => check.seconds / best.seconds);
-  const meanOf = (ratios: readonly number[]): number =>
-    Math.exp(ratios.reduce((sum, ratio) => sum + Math.log(ratio), 0) / ratios.length);
   const ratios = ratiosOf(decided.filter(({ best }) => best.seconds > 3));
   const lost = decided.filter(({ check }) => check.winner === undefined).length;
-  return { mean: meanOf(ratios), worst: Math.max(...ratios), meanOfAll: meanOf(ratiosOf(decided)), lost };
+  return { mean: geometricMean(ratios), worst: Math.max(...ratios), meanOfAll: geometricMean(ratiosOf(decided)), lost };
 }
