@@ -3,6 +3,7 @@ import { toText } from "../../../src/report/index.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
 import { explore } from "../../portfolio/alone.ts";
+import { withEnoughTime } from "../../with-enough-time.ts";
 import { check, module, type Run, type Settings, talus } from "./talus.ts";
 
 const counter = [
@@ -209,12 +210,10 @@ test.each<Case>([
   await check(name, ["explore", "Spec.tla", ...(args ?? [])], { "Spec.tla": text, "Spec.cfg": config }, code);
 });
 
-const unknown = async (args: readonly string[], settings: Settings = {}): Promise<Run> => {
-  const run = await talus.run(
-    ["explore", "Spec.tla", ...args],
-    { "Spec.tla": endless, "Spec.cfg": model("INVARIANT Inv") },
-    settings,
-  );
+const exploreEndless = (args: readonly string[], settings: Settings = {}): Promise<Run> =>
+  talus.run(["explore", "Spec.tla", ...args], { "Spec.tla": endless, "Spec.cfg": model("INVARIANT Inv") }, settings);
+
+const unknown = (run: Run): Run => {
   expect([run.code, run.stderr.includes("    at ")]).toEqual([20, false]);
   expect(run.stdout).toMatch(
     /^\d+ states generated, \d+ distinct states found, [1-9]\d* states left on queue\.\nThe depth of the search so far is \d+\.$/m,
@@ -224,8 +223,12 @@ const unknown = async (args: readonly string[], settings: Settings = {}): Promis
 };
 
 test("time that runs out is unknown, with what was counted", async () => {
-  const run = await unknown(["--timeout", "3"]);
-  expect(run.stdout).toMatch(/^Unknown: the time limit was reached\. There is no error up to \d+ steps/m);
+  const run = await withEnoughTime(
+    3,
+    (seconds) => exploreEndless([`--timeout=${seconds}`], { ownProcess: true }),
+    ({ stdout }) => stdout.includes("There is no error up to"),
+  );
+  expect(unknown(run).stdout).toMatch(/^Unknown: the time limit was reached\. There is no error up to \d+ steps/m);
 });
 
 test("a search that had no time to begin is not complete", async () => {
@@ -237,12 +240,12 @@ test("a search that had no time to begin is not complete", async () => {
 });
 
 test("memory that runs out is unknown, with what was counted", async () => {
-  const run = await unknown(["--memory", "64", "--disk", "0"]);
+  const run = unknown(await exploreEndless(["--memory", "64", "--disk", "0"]));
   expect(run.stdout).toMatch(/^Unknown: memory ran out\. There is no error up to \d+ steps/m);
 });
 
 test("Ctrl-C is unknown, and a long search tells how it goes", async () => {
-  const run = await unknown([], { interruptAt: "step 20" });
+  const run = unknown(await exploreEndless([], { interruptAt: "step 20" }));
   expect(run.stdout).toMatch(/^Unknown: interrupted\. There is no error up to \d+ steps/m);
   expect(run.stderr).toMatch(
     /^step 20 · [\d,]+ states generated · [\d,]+ distinct \([\d,]+\/s\) · [\d,]+ queued · [\d.]+ s$/m,

@@ -2,6 +2,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
 import { basename, isAbsolute, join } from "node:path";
 import Ajv2020 from "ajv/dist/2020.js";
 import { expect, test } from "vitest";
+import { withEnoughTime } from "../../with-enough-time.ts";
 import { module, talus } from "./talus.ts";
 
 const counter = module(
@@ -175,9 +176,11 @@ test("a second Ctrl-C takes what is known without waiting", async () => {
 });
 
 test("--timeout ends with what is known so far", async () => {
-  const run = await talus.run(
-    ["check", "Spec.tla", "--engine", "bounded", "--length", "1000000", "--inv", "Fine", "--timeout", "4", "--json"],
-    files,
+  const line = ["check", "Spec.tla", "--engine", "bounded", "--length", "1000000", "--inv", "Fine", "--json"];
+  const run = await withEnoughTime(
+    4,
+    (seconds) => talus.run([...line, `--timeout=${seconds}`], files, { ownProcess: true }),
+    ({ stdout }) => JSON.parse(stdout).depth > 0,
   );
   expect(run.code).toBe(20);
   const json = JSON.parse(run.stdout);

@@ -1,5 +1,6 @@
 // `--profile` still reports its measurements when a limit kills the run. Exit code 20 is the verdict `unknown`.
 import { expect, test } from "vitest";
+import { withEnoughTime } from "../../with-enough-time.ts";
 import { module, talus } from "./talus.ts";
 
 const spec = module(
@@ -17,10 +18,14 @@ const files = { "Spec.tla": spec, "Spec.cfg": "INIT Init\nNEXT Next\n" };
 test.each(["check", "prove", "induct", "explore", "simulate"])(
   "%s --profile reports the costs after a timeout",
   async (command) => {
-    const run = await talus.run([command, "Spec.tla", "--inv", "Wide", "--profile", "--json", "--timeout", "5"], files);
+    const line = [command, "Spec.tla", "--inv", "Wide", "--profile", "--json"];
+    const run = await withEnoughTime(
+      5,
+      (seconds) => talus.run([...line, `--timeout=${seconds}`], files, { ownProcess: true }),
+      ({ stdout }) => JSON.parse(stdout).profile?.length > 0,
+    );
     expect([run.code, JSON.parse(run.stdout).profile.length > 0]).toEqual([20, true]);
   },
-  60_000,
 );
 
 test("--profile also prints its tables when the heap is full", async () => {

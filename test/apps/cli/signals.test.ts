@@ -3,6 +3,7 @@ import { chmodSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, 
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { withEnoughTime } from "../../with-enough-time.ts";
 import { module, talus } from "./talus.ts";
 
 /** The log nests its earlier values, so the trace is large and writing its files takes a while. */
@@ -74,41 +75,41 @@ const stuckSolver = [
   "",
 ].join("\n");
 
-test
-  .skipIf(process.platform === "win32")
-  .each<[cause: string, args: readonly string[], signals: readonly NodeJS.Signals[]]>([
-    ["Ctrl-C", [], ["SIGINT"]],
-    ["three signals", [], ["SIGINT", "SIGTERM", "SIGINT"]],
-    ["a closed terminal", [], ["SIGHUP"]],
-    ["the time limit", ["--timeout", "8"], []],
-  ])(
-  "%s ends an external solver and its children",
-  async (_, args, signals) => {
-    const programs = mkdtempSync(join(tmpdir(), "talus-programs-"));
-    const pidFile = join(programs, "note");
-    writeFileSync(join(programs, "cadical"), stuckSolver);
-    chmodSync(join(programs, "cadical"), 0o755);
-    const spec = module(
-      "Spec",
-      "EXTENDS Naturals",
-      "VARIABLES x, y",
-      "Init == x = 0 /\\ y \\in 0..5",
-      "Next == \\E d \\in 1..3 : x' = (x + d) % 9 /\\ y' \\in 0..5",
-      "Inv == x < 8 \\/ y # 3",
-    );
-    const environment = { PATH: `${programs}:${process.env.PATH ?? ""}`, STUCK: pidFile };
-    const run = await talus.run(
-      ["check", "Spec.tla", "--engine", "bounded", "--solver", "cadical", ...args],
-      { ...files, "Spec.tla": spec },
-      { environment, interruptOnFile: pidFile, signals },
-    );
-    expect([run.code, run.stdout.split(":")[0]]).toEqual([20, "Unknown"]);
-    const started = readFileSync(pidFile, "utf8").trim().split(" ").map(Number);
-    rmSync(programs, { recursive: true });
-    expect([started.length, started.filter(isRunning)]).toEqual([2, []]);
-  },
-  60_000,
-);
+test.skipIf(process.platform === "win32").each<[cause: string, signals: readonly NodeJS.Signals[]]>([
+  ["Ctrl-C", ["SIGINT"]],
+  ["three signals", ["SIGINT", "SIGTERM", "SIGINT"]],
+  ["a closed terminal", ["SIGHUP"]],
+  ["the time limit", []],
+])("%s ends an external solver and its children", async (_, signals) => {
+  const programs = mkdtempSync(join(tmpdir(), "talus-programs-"));
+  const pidFile = join(programs, "note");
+  writeFileSync(join(programs, "cadical"), stuckSolver);
+  chmodSync(join(programs, "cadical"), 0o755);
+  const spec = module(
+    "Spec",
+    "EXTENDS Naturals",
+    "VARIABLES x, y",
+    "Init == x = 0 /\\ y \\in 0..5",
+    "Next == \\E d \\in 1..3 : x' = (x + d) % 9 /\\ y' \\in 0..5",
+    "Inv == x < 8 \\/ y # 3",
+  );
+  const environment = { PATH: `${programs}:${process.env.PATH ?? ""}`, STUCK: pidFile };
+  const line = ["check", "Spec.tla", "--engine", "bounded", "--solver", "cadical"];
+  const run = await withEnoughTime(
+    8,
+    (seconds) =>
+      talus.run(
+        signals.length > 0 ? line : [...line, `--timeout=${seconds}`],
+        { ...files, "Spec.tla": spec },
+        { environment, interruptOnFile: pidFile, signals },
+      ),
+    () => existsSync(pidFile),
+  );
+  expect([run.code, run.stdout.split(":")[0]]).toEqual([20, "Unknown"]);
+  const started = readFileSync(pidFile, "utf8").trim().split(" ").map(Number);
+  rmSync(programs, { recursive: true });
+  expect([started.length, started.filter(isRunning)]).toEqual([2, []]);
+});
 
 /** Whether the process exists and is not a zombie. */
 function isRunning(id: number): boolean {

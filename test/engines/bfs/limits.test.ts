@@ -4,6 +4,7 @@ import { explore, simulate, type WithVerdict } from "../../with-verdict.ts";
 import type { ExploreOptions, ExploreResult } from "../../../src/engines/bfs/explore-options.ts";
 import { type Reporter, silentReporter, type StepProgress } from "../../../src/eval/verdict/report.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
+import { withEnoughTime } from "../../with-enough-time.ts";
 import { told } from "./told.ts";
 import { plainOptions } from "./plain-options.ts";
 
@@ -37,7 +38,11 @@ test.each([
 });
 
 test("time that runs out ends as unknown", async () => {
-  const report = await search({ budget: new Budget({ timeoutSeconds: 0.3 }) });
+  const report = await withEnoughTime(
+    0.3,
+    (timeoutSeconds) => search({ budget: new Budget({ timeoutSeconds }) }),
+    ({ details }) => details.search.distinct > 10,
+  );
   expect(report.verdict).toMatchObject({ kind: "unknown", reason: "timeout", depth: report.details.search.depth - 2 });
   expect(report.details.search.distinct).toBeGreaterThan(10);
 });

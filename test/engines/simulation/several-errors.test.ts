@@ -8,6 +8,7 @@ import { isCounterexample, type Verdict } from "../../../src/eval/verdict/verdic
 import { simulate } from "../../portfolio/alone.ts";
 import { modelOfLines } from "../../soundness/model-of-lines.ts";
 import type { SimulateOptions } from "../../../src/api/simulate.ts";
+import { withEnoughTime } from "../../with-enough-time.ts";
 
 /** Simulates a model in which `Up` counts x from 0 to 9. The invariant Deep is violated after 6 steps. Shallow is
  *  violated at x = -1, where `Up` is disabled. */
@@ -83,7 +84,12 @@ describe.each([
     const onFound = ({ others }: Checked): void => (others.length > 0 ? abort.abort() : undefined);
     const endless = { ...mode, maxErrors: 3, walks: 1e9 };
     expect(errorsOf(await search(fork, both, { ...endless, signal: abort.signal, onFound }))).toBe("Deep 6, Shallow 1");
-    expect((await search(fork, both, { ...endless, timeoutSeconds: 1 })).verdict.kind).toBe("violated");
+    const late = await withEnoughTime(
+      1,
+      (timeoutSeconds) => search(fork, both, { ...endless, timeoutSeconds }),
+      ({ verdict }) => verdict.kind !== "unknown",
+    );
+    expect(late.verdict.kind).toBe("violated");
   });
 });
 

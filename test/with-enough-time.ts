@@ -1,0 +1,12 @@
+/** For a test that needs some progress before a time limit. A busy machine may spend the whole limit on starting, so
+ *  the run is repeated with twice the limit until `hasProgressed`, at most four times. Returns the last result. */
+export async function withEnoughTime<Result>(
+  seconds: number,
+  run: (seconds: number) => Promise<Result>,
+  hasProgressed: (result: Result) => boolean,
+): Promise<Result> {
+  for (let factor = 1; ; factor *= 2) {
+    const result = await run(seconds * factor);
+    if (hasProgressed(result) || factor === 16) return result;
+  }
+}
