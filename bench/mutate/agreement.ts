@@ -1,7 +1,7 @@
 import { headline } from "../../src/answer/index.ts";
 import type { Verdict } from "../../src/eval/verdict/verdict.ts";
 import type { Model } from "../../src/frontend/model/index.ts";
-import { runRow } from "../../src/portfolio/run-alone.ts";
+import { runRow } from "../../src/run/run-alone.ts";
 import { strategies } from "../../src/portfolio/strategies.ts";
 import { reach, strengthOf, traceLength, violatesLiveness } from "../../src/portfolio/rank.ts";
 import { Budget } from "../../src/runtime/index.ts";

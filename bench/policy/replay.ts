@@ -6,7 +6,7 @@ import { hasResult } from "../../src/portfolio/attempt.ts";
 import { runCheckPortfolio } from "../../src/portfolio/check-portfolio.ts";
 import type { StrategyExecutor } from "../../src/portfolio/executors.ts";
 import { ranked } from "../../src/portfolio/join-attempts.ts";
-import { required } from "../../src/portfolio/obligations/list-obligations.ts";
+import { required } from "../../src/task/list-obligations.ts";
 import { requestOf } from "../../src/portfolio/plan-check.ts";
 import { strengthOf } from "../../src/portfolio/rank.ts";
 import { isEngine } from "../../src/portfolio/strategies.ts";

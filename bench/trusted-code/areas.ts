@@ -2,10 +2,12 @@
 export const areas: Readonly<Record<string, readonly string[]>> = {
   conclusion: [
     ...["conclude", "coverage", "covered-by-all", "evidence", "obligation"].map((name) => `eval/verdict/${name}.ts`),
-    "portfolio/obligations",
+    "run/answer/answer-of.ts",
+    "task/list-obligations.ts",
   ],
   merging: [
-    ...["best-of", "failures", "join-attempts", "merge-attempts", "rank"].map((name) => `portfolio/${name}.ts`),
+    ...["best-of", "failures", "join-attempts", "rank"].map((name) => `portfolio/${name}.ts`),
+    "run/answer/merge-attempts.ts",
     ...["admit-answer", "conclude-induction", "join-answers", "merge-run", "migrate-answer", "replay-answer"].map(
       (name) => `jobs/${name}.ts`,
     ),

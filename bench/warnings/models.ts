@@ -6,7 +6,7 @@ import { type Model, pose } from "../../src/frontend/model/index.ts";
 import { memoryHost } from "../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
 import { valueFlowCatalogue } from "../../src/frontend/value-flow/catalogue.ts";
-import { trivialEventualities } from "../../src/portfolio/run/trivial-eventualities.ts";
+import { trivialEventualities } from "../../src/run/answer/trivial-eventualities.ts";
 import { outputOf } from "../run-process.ts";
 
 /** A row of models.tsv. The rules were made with the `known` models, and without the `held-out` ones. */

@@ -1,7 +1,7 @@
 import type { Checked } from "../answer/index.ts";
 import type { Model } from "../frontend/model/index.ts";
-import { begin } from "../portfolio/run/options.ts";
-import { runAlone } from "../portfolio/run-alone.ts";
+import { begin } from "../task/run.ts";
+import { runAlone } from "../run/run-alone.ts";
 import { bounded as boundedStrategy } from "../portfolio/strategies/bounded.ts";
 import type { Options } from "./options.ts";
 import { withGoals } from "./goals/with-goals.ts";

@@ -10,7 +10,7 @@ import { modelCatalogue } from "../frontend/model/catalogue.ts";
 import { moduleCatalogue } from "../frontend/module/catalogue.ts";
 import { plusCalCatalogue } from "../frontend/pluscal/catalogue.ts";
 import { quintCatalogue } from "../frontend/quint/catalogue.ts";
-import { runCatalogue } from "../portfolio/run/catalogue.ts";
+import { runCatalogue } from "../task/catalogue.ts";
 import { syntaxCatalogue } from "../frontend/syntax/catalogue.ts";
 import { valueFlowCatalogue } from "../frontend/value-flow/catalogue.ts";
 import { suiteCatalogue } from "../suite/catalogue.ts";

@@ -13,12 +13,12 @@ import { constraintsOf } from "../eval/verdict/restriction.ts";
 import { nothingToCheck } from "../frontend/config/nothing-to-check.ts";
 import type { Problem } from "../core/ir/ir.ts";
 import { type Model, pose } from "../frontend/model/index.ts";
-import { unusableSolver } from "../portfolio/run/catalogue.ts";
+import { unusableSolver } from "../task/catalogue.ts";
 import { compareWithTlc, type TlcPart, withoutTlc } from "./compare-with-tlc.ts";
-import { begin, type Run } from "../portfolio/run/options.ts";
-import { refused } from "../portfolio/run/refused.ts";
+import { begin, type Run } from "../task/run.ts";
+import { refused } from "../run/answer/refused.ts";
 import type { OptionsOf } from "./options.ts";
-import { beyondSafety } from "../portfolio/run/skip-checks.ts";
+import { beyondSafety } from "../task/skip-checks.ts";
 
 export type CompareOptions = OptionsOf<"length" | "solver" | "encoding" | "seed" | "tlc">;
 

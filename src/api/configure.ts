@@ -20,11 +20,11 @@ import { readModel } from "../frontend/model/read-model.ts";
 import { valueWarningsOfSpec } from "../frontend/model/value-warnings.ts";
 import { parse } from "../frontend/syntax/parse.ts";
 import { printValue } from "../core/value/index.ts";
-import { runDiagnostic } from "../portfolio/run/catalogue.ts";
+import { runDiagnostic } from "../task/catalogue.ts";
 import { bounded } from "./bounded.ts";
 import { chooseSamples } from "./choose-samples.ts";
 import { type Constant, draftConfig, type Draft } from "./draft-config.ts";
-import { begin, type Run } from "../portfolio/run/options.ts";
+import { begin, type Run } from "../task/run.ts";
 import type { OptionsOf } from "./options.ts";
 
 export interface ConfigureOptions extends OptionsOf<"force"> {}

@@ -3,14 +3,14 @@ import type { Checked } from "../answer/index.ts";
 import { searchDepthFirst } from "../engines/dfs/search-depth-first.ts";
 import { minimizeReport } from "../engines/simulation/minimize-verdict.ts";
 import { type Model, pose } from "../frontend/model/index.ts";
-import { checked } from "../portfolio/run/checked.ts";
-import { begin } from "../portfolio/run/options.ts";
-import { refused } from "../portfolio/run/refused.ts";
+import { checked } from "../run/answer/checked.ts";
+import { begin } from "../task/run.ts";
+import { refused } from "../run/answer/refused.ts";
 import type { OptionsOf } from "./options.ts";
 import { withBothTexts } from "./with-both-texts.ts";
 import { obligationsIn } from "../eval/verdict/coverage.ts";
 import { refutedIn } from "../eval/verdict/evidence.ts";
-import { skipChecks } from "../portfolio/run/skip-checks.ts";
+import { skipChecks } from "../task/skip-checks.ts";
 
 export type DfsOptions = OptionsOf<"length">;
 

@@ -3,7 +3,7 @@ import type { Evaluated } from "../answer/index.ts";
 import { noSpan } from "../base/span.ts";
 import type { Trace } from "../core/trace/index.ts";
 import type { Model } from "../frontend/model/index.ts";
-import type { Run } from "../portfolio/run/options.ts";
+import type { Run } from "../task/run.ts";
 import { openAtState } from "./open-at-state.ts";
 import { stepDiagnostic } from "./step-catalogue.ts";
 import { readTraceExpression } from "./trace-expression.ts";

@@ -8,8 +8,8 @@ import { inLanguageOf } from "../core/trace/quint-notation.ts";
 import type { Problem } from "../core/ir/ir.ts";
 import type { Model } from "../frontend/model/index.ts";
 import { isSolverName, SolverUnavailable } from "../solver/index.ts";
-import { defaultLength } from "../portfolio/options.ts";
-import type { Run } from "../portfolio/run/options.ts";
+import { defaultLength } from "../task/options.ts";
+import type { Run } from "../task/run.ts";
 import type { Options } from "./options.ts";
 
 /**

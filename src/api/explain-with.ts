@@ -3,11 +3,11 @@ import { verdictOfTrace, explainCounterexample } from "../analysis/explain/index
 import { isCounterexample } from "../eval/verdict/verdict.ts";
 import { type Evidence, evidenceOf } from "../eval/verdict/evidence.ts";
 import type { Model } from "../frontend/model/index.ts";
-import { checked } from "../portfolio/run/checked.ts";
+import { checked } from "../run/answer/checked.ts";
 import { confirmGenerated } from "../portfolio/strategies/confirm-generated.ts";
 import { explainVerdict } from "./explain-verdict.ts";
-import { begin } from "../portfolio/run/options.ts";
-import { refused } from "../portfolio/run/refused.ts";
+import { begin } from "../task/run.ts";
+import { refused } from "../run/answer/refused.ts";
 import { openTrace, replayed } from "./replay.ts";
 import type { CheckOptions } from "./check.ts";
 import type { Options } from "./options.ts";

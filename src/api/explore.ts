@@ -1,6 +1,6 @@
 import type { Checked } from "../answer/index.ts";
 import type { Model } from "../frontend/model/index.ts";
-import { runAlone } from "../portfolio/run-alone.ts";
+import { runAlone } from "../run/run-alone.ts";
 import { explore as strategy } from "../portfolio/strategies/explore.ts";
 import { loadStrategy } from "../portfolio/strategies.ts";
 import type { OptionsOf } from "./options.ts";

@@ -9,11 +9,11 @@ import { withFiniteRanges } from "../certificate/induction/finite-ranges.ts";
 import { ResultCache } from "../certificate/induction/result-cache.ts";
 import type { Problem } from "../core/ir/ir.ts";
 import type { Model } from "../frontend/model/index.ts";
-import { runDiagnostic, unusableSolver } from "../portfolio/run/catalogue.ts";
-import { checked } from "../portfolio/run/checked.ts";
-import { begin, type Run } from "../portfolio/run/options.ts";
-import { refused } from "../portfolio/run/refused.ts";
-import { workersFor } from "../portfolio/run/workers.ts";
+import { runDiagnostic, unusableSolver } from "../task/catalogue.ts";
+import { checked } from "../run/answer/checked.ts";
+import { begin, type Run } from "../task/run.ts";
+import { refused } from "../run/answer/refused.ts";
+import { workersFor } from "../task/workers.ts";
 import type { OptionsOf } from "./options.ts";
 import { withBothTexts } from "./with-both-texts.ts";
 import { adviceFor, missingTypes, unneededIn } from "../proof/workbench/advice.ts";
@@ -102,7 +102,7 @@ async function inductIn(
     budget: run.budget,
     workSoFar: run.measured({}).workSeconds,
     test: async (lemmas, search) =>
-      (await import("../portfolio/lemma-portfolio.ts")).testLemmas(
+      (await import("../run/lemma-portfolio.ts")).testLemmas(
         { model, problem: explained.problem, run },
         lemmas,
         search,

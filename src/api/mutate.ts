@@ -12,10 +12,10 @@ import { type Model, pose } from "../frontend/model/index.ts";
 import { listMutations } from "../frontend/mutation/list-mutations.ts";
 import { isScored, keyOf } from "../frontend/mutation/operators.ts";
 import { readsEnabled } from "../frontend/mutation/reads-enabled.ts";
-import { checkAbilities } from "../portfolio/merge-attempts.ts";
+import { checkAbilities } from "../run/answer/merge-attempts.ts";
 import { skipsStates, strengthOf } from "../portfolio/rank.ts";
-import { begin } from "../portfolio/run/options.ts";
-import { refused } from "../portfolio/run/refused.ts";
+import { begin } from "../task/run.ts";
+import { refused } from "../run/answer/refused.ts";
 import { timeoutSignal } from "../runtime/clock.ts";
 import { checkpoint, linkedSignal, stopwatch, tuning } from "../runtime/index.ts";
 import { check } from "./check.ts";
@@ -25,7 +25,7 @@ import { type MutantChecker, mutantCheckers } from "../jobs/mutant-checkers.ts";
 import { type Counterexample, isCounterexample, type Verdict } from "../eval/verdict/verdict.ts";
 import { verdictOf } from "../eval/verdict/conclude.ts";
 import type { Coverage } from "../eval/verdict/coverage.ts";
-import { answerOf } from "../portfolio/obligations/answer-of.ts";
+import { answerOf } from "../run/answer/answer-of.ts";
 
 export type MutateOptions = OptionsOf<"seed" | "workers" | "memoryMegabytes" | "onDraft" | "mutant" | "threshold">;
 

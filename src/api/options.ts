@@ -1,7 +1,7 @@
-import type { Options } from "../portfolio/options.ts";
+import type { Options } from "../task/options.ts";
 
 export type { Reporter, StateProgress, StepProgress } from "../eval/verdict/report.ts";
-export type { Options, PlainOptions } from "../portfolio/options.ts";
+export type { Options, PlainOptions } from "../task/options.ts";
 
 /** The options of every command. */
 export type RunOptions = Pick<Options, "timeoutSeconds" | "signal" | "onProgress" | "onNote" | "poll" | "crossCheck">;

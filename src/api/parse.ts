@@ -4,7 +4,7 @@ import { positionOf, hasErrors } from "../core/diagnostic/index.ts";
 import type { Definition } from "../core/ir/ir.ts";
 import { type Model, overridesOf } from "../frontend/model/index.ts";
 import { valueWarningsOfSpec } from "../frontend/model/value-warnings.ts";
-import { begin } from "../portfolio/run/options.ts";
+import { begin } from "../task/run.ts";
 import type { RunOptions } from "./options.ts";
 
 /** Lists the declarations and definitions of a spec; its errors are the `warnings` of the answer. Nothing is evaluated,

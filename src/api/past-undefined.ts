@@ -2,11 +2,11 @@ import { type Checked, headline, isAboutUndefined } from "../answer/index.ts";
 import { noSpan } from "../base/span.ts";
 import type { Model } from "../frontend/model/index.ts";
 import type { Options } from "./options.ts";
-import { runDiagnostic } from "../portfolio/run/catalogue.ts";
-import { defaultLength } from "../portfolio/options.ts";
-import { begin } from "../portfolio/run/options.ts";
+import { runDiagnostic } from "../task/catalogue.ts";
+import { defaultLength } from "../task/options.ts";
+import { begin } from "../task/run.ts";
 import { errorsOf, withFailures } from "../portfolio/further-errors.ts";
-import { answerOf } from "../portfolio/obligations/answer-of.ts";
+import { answerOf } from "../run/answer/answer-of.ts";
 import { strategies } from "../portfolio/strategies.ts";
 
 /** Returns the length, in states, of the trace to an undefined value; null if no verdict has one. */

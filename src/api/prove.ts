@@ -1,6 +1,6 @@
 import type { Checked } from "../answer/index.ts";
 import type { Model } from "../frontend/model/index.ts";
-import { runAlone } from "../portfolio/run-alone.ts";
+import { runAlone } from "../run/run-alone.ts";
 import { prove as strategy } from "../portfolio/strategies/prove.ts";
 import type { OptionsOf } from "./options.ts";
 import { answerAll } from "./answer-all.ts";

@@ -4,7 +4,7 @@ import type { Problem } from "../core/ir/ir.ts";
 import { fromTlcJson, matchesTlcJson, type TlcJsonTrace } from "../core/trace/from-tlc-json.ts";
 import { fromItf, type Trace } from "../core/trace/index.ts";
 import { resolveTlcJson } from "../eval/replay/resolve-tlc-json.ts";
-import { runDiagnostic } from "../portfolio/run/catalogue.ts";
+import { runDiagnostic } from "../task/catalogue.ts";
 
 /** Reads a trace in TLC's JSON format. That format is ambiguous: it writes sets and tuples alike, for example. The
  *  exact values come from the field `itf` that Talus adds, unless the states were edited since. Otherwise they are

@@ -17,17 +17,17 @@ import type { ActionCount } from "../search/counters.ts";
 import { isExitRequested } from "../search/exit-request.ts";
 import { labelPath } from "../search/rebuild-trace.ts";
 import type { SearchTools } from "../search/search-tools.ts";
-import { checked } from "../portfolio/run/checked.ts";
-import { begin } from "../portfolio/run/options.ts";
-import { refused } from "../portfolio/run/refused.ts";
-import { runDiagnostic } from "../portfolio/run/catalogue.ts";
+import { checked } from "../run/answer/checked.ts";
+import { begin } from "../task/run.ts";
+import { refused } from "../run/answer/refused.ts";
+import { runDiagnostic } from "../task/catalogue.ts";
 import { checksOf } from "../core/ir/checks-of.ts";
-import type { Options } from "../portfolio/options.ts";
+import type { Options } from "../task/options.ts";
 import { notChecked } from "../eval/verdict/omission.ts";
 import { allStates } from "../eval/verdict/coverage.ts";
 import { evidenceOf } from "../eval/verdict/evidence.ts";
 import { asSample } from "../search/as-sample.ts";
-import { beyondSafety } from "../portfolio/run/skip-checks.ts";
+import { beyondSafety } from "../task/skip-checks.ts";
 
 /** With the option `continue`, a violation does not end the run: the next walk starts. */
 export interface SampleOptions extends Options {

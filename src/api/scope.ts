@@ -4,13 +4,13 @@ import { asOperand } from "../eval/problem/as-operand.ts";
 import { constraintsOf, restrictionsOf } from "../eval/verdict/restriction.ts";
 import type { Restriction, Unknown } from "../eval/verdict/verdict.ts";
 import { type Model, pose } from "../frontend/model/index.ts";
-import { forInduction, listObligations } from "../portfolio/obligations/list-obligations.ts";
+import { forInduction, listObligations } from "../task/list-obligations.ts";
 import { hiddenInput } from "../search/hidden-input.ts";
 import type { Options } from "./options.ts";
 import { conclude } from "../eval/verdict/conclude.ts";
 import { cover } from "../eval/verdict/coverage.ts";
 import { evidenceOf } from "../eval/verdict/evidence.ts";
-import { withReasons } from "../portfolio/obligations/answer-of.ts";
+import { withReasons } from "../run/answer/answer-of.ts";
 
 /** The planned checks of a run. The run sends them to its supervising process at the start, so that the supervisor can
  *  still give an accurate `unknown` if it has to kill the run. */

@@ -4,12 +4,12 @@ import type { Checked } from "../answer/index.ts";
 import type { Model, ModelRequest } from "../frontend/model/index.ts";
 import { readIndependentModel } from "../frontend/model/read-model.ts";
 import { withValueOrderOf } from "../frontend/model/value-order.ts";
-import { begin } from "../portfolio/run/options.ts";
+import { begin } from "../task/run.ts";
 import { type Strength, strengthOf } from "../portfolio/rank.ts";
 import type { Diagnostic } from "../core/diagnostic/index.ts";
 import type { Options } from "./options.ts";
 import { withdrawn } from "../eval/verdict/evidence.ts";
-import { answerForAll, answerOf } from "../portfolio/obligations/answer-of.ts";
+import { answerForAll, answerOf } from "../run/answer/answer-of.ts";
 
 /** One assignment of values to constants, as entries such as `N=3`; see `ModelRequest.constants`. */
 export type Combination = readonly string[];

@@ -3,9 +3,9 @@ import { noSpan } from "../base/span.ts";
 import { cover } from "../analysis/test-generation/index.ts";
 import { EvaluationError } from "../eval/explicit/index.ts";
 import { type Model, pose } from "../frontend/model/index.ts";
-import { runDiagnostic } from "../portfolio/run/catalogue.ts";
-import { begin } from "../portfolio/run/options.ts";
-import { refused } from "../portfolio/run/refused.ts";
+import { runDiagnostic } from "../task/catalogue.ts";
+import { begin } from "../task/run.ts";
+import { refused } from "../run/answer/refused.ts";
 import { hiddenInput } from "../search/hidden-input.ts";
 import type { OptionsOf } from "./options.ts";
 

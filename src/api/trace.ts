@@ -3,9 +3,9 @@ import { noSpan } from "../base/span.ts";
 import type { Diagnostic } from "../core/diagnostic/index.ts";
 import { checkAssumptions } from "../eval/verdict/check-assumptions.ts";
 import { type Model, pose } from "../frontend/model/index.ts";
-import { runDiagnostic } from "../portfolio/run/catalogue.ts";
-import { begin } from "../portfolio/run/options.ts";
-import { refused } from "../portfolio/run/refused.ts";
+import { runDiagnostic } from "../task/catalogue.ts";
+import { begin } from "../task/run.ts";
+import { refused } from "../run/answer/refused.ts";
 import { logFile } from "./logs/log-file.ts";
 import { checkLogOptions } from "./logs/log-options.ts";
 import { type LogTask, validateLogs } from "./logs/validate-logs.ts";
@@ -13,7 +13,7 @@ import { refusalSentence } from "../report/index.ts";
 import type { Options, OptionsOf } from "./options.ts";
 import { withBothTexts } from "./with-both-texts.ts";
 import { mapFindings } from "../eval/verdict/evidence.ts";
-import { answerOf } from "../portfolio/obligations/answer-of.ts";
+import { answerOf } from "../run/answer/answer-of.ts";
 
 export interface TraceOptions extends OptionsOf<"logs" | "unlogged" | "fields" | "actors"> {
   readonly logs: readonly string[];

@@ -4,8 +4,8 @@ import { type Diagnostic, hasErrors } from "../core/diagnostic/index.ts";
 import { specPath } from "../frontend/model/find-model.ts";
 import type { Model } from "../frontend/model/index.ts";
 import { findAlgorithm, translate as translateAlgorithm, withTranslation } from "../frontend/pluscal/index.ts";
-import { runDiagnostic } from "../portfolio/run/catalogue.ts";
-import { begin } from "../portfolio/run/options.ts";
+import { runDiagnostic } from "../task/catalogue.ts";
+import { begin } from "../task/run.ts";
 import type { OptionsOf } from "./options.ts";
 import { inspectTranslation } from "../frontend/module/inspect-translation.ts";
 

@@ -15,7 +15,7 @@ import { reach } from "../portfolio/rank.ts";
 import { deadlineIn } from "../runtime/clock.ts";
 import type { Options } from "./options.ts";
 import { withdrawn } from "../eval/verdict/evidence.ts";
-import { answerForAll, answerOf } from "../portfolio/obligations/answer-of.ts";
+import { answerForAll, answerOf } from "../run/answer/answer-of.ts";
 import { isSame, leastDepth } from "../eval/verdict/obligation.ts";
 import { isSuccess, unknownVerdict } from "../eval/verdict/verdict.ts";
 

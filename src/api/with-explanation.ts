@@ -1,7 +1,7 @@
 import type { Checked, Details } from "../answer/index.ts";
 import { hasSummary, summaryReason } from "../core/value/summary.ts";
 import { isCounterexample } from "../eval/verdict/verdict.ts";
-import type { Run } from "../portfolio/run/options.ts";
+import type { Run } from "../task/run.ts";
 import { explainVerdict } from "./explain-verdict.ts";
 import { withRandomChoices } from "../transforms/random/index.ts";
 import type { Options } from "./options.ts";

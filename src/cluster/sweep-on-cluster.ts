@@ -2,7 +2,7 @@ import type { Checked } from "../answer/index.ts";
 import { Slots } from "../base/slots.ts";
 import type { Model } from "../frontend/model/index.ts";
 import { check, type CheckOptions, needsThisMachine } from "../api/check.ts";
-import { begin } from "../portfolio/run/options.ts";
+import { begin } from "../task/run.ts";
 import { type Combination, sweep } from "../api/sweep.ts";
 import { bundleOf } from "../jobs/bundle.ts";
 import { jobStarter, type Runner } from "../jobs/start-jobs.ts";

@@ -1,7 +1,7 @@
 import type { Checked, EngineName } from "../answer/index.ts";
 import type { Model } from "../frontend/model/index.ts";
 import { readModel } from "../frontend/model/read-model.ts";
-import { runRow } from "../portfolio/run-alone.ts";
+import { runRow } from "../run/run-alone.ts";
 import { strategies } from "../portfolio/strategies.ts";
 import { type Bundle, bundleHost } from "./bundle.ts";
 import { inductionOf, type Job } from "./job.ts";
@@ -10,7 +10,7 @@ import { withdrawn } from "../eval/verdict/evidence.ts";
 import { infinityAsLimit } from "../eval/verdict/limit-verdict.ts";
 import { deadlineIn } from "../runtime/clock.ts";
 import { failsByRestriction } from "./replay-answer.ts";
-import { answerOf } from "../portfolio/obligations/answer-of.ts";
+import { answerOf } from "../run/answer/answer-of.ts";
 
 /** Reads a job's model from its bundle, and runs the job's engine. Returns `unknown` if the spec reads anything outside
  *  the bundle, since the result may depend on it. */
@@ -34,7 +34,7 @@ export async function runEngine(job: Job, model: Model, listeners: Options = {})
   const { workSeconds } = options;
   const isMutant = workSeconds !== undefined; // only the jobs of mutation testing have a work budget
   if (engine !== "induction" && isMutant) {
-    const { checkMutant } = await import("../portfolio/mutant-portfolio.ts");
+    const { checkMutant } = await import("../run/mutant-portfolio.ts");
     return checkMutant(model, { ...common, lead: engine, workSeconds });
   }
   if (engine !== "induction") return runStrategy({ ...job, engine }, model, common);

@@ -8,7 +8,7 @@ import { plainJson, type Induction } from "./job.ts";
 import { isAlwaysBuiltIn } from "../frontend/module/standard-modules.ts";
 import { type Combination, withConstants } from "../api/sweep.ts";
 import { readModel } from "../frontend/model/read-model.ts";
-import { checkAbilities } from "../portfolio/merge-attempts.ts";
+import { checkAbilities } from "../run/answer/merge-attempts.ts";
 import { readDataFiles } from "./read-data-files.ts";
 
 /** The source files of a model, packed so that a machine without them can read it. */

@@ -7,7 +7,7 @@ import type { InductOptions } from "../api/induct.ts";
 import { hashOf } from "../suite/inputs.ts";
 import { isObject } from "../suite/read-expectations.ts";
 import { buildId } from "../base/build-id.ts";
-import type { PlainOptions } from "../portfolio/options.ts";
+import type { PlainOptions } from "../task/options.ts";
 
 /** A self-contained unit of work, as plain JSON data: one engine of `check` or some obligations of `induct`, a part of
  *  the model, and a time limit. */

@@ -2,7 +2,7 @@
 // give. The jobs form a forest, since a timed-out job may have been subdivided. Each tree is merged bottom-up, and then
 // the roots are merged for each combination of constants.
 import type { Problem } from "../core/ir/ir.ts";
-import { isEnumerating } from "../portfolio/run/caveats.ts";
+import { isEnumerating } from "../run/answer/caveats.ts";
 import type { StoredEvidence } from "./answer-text.ts";
 import { type Checked, engineNames, type Details } from "../answer/index.ts";
 import type { Diagnostic } from "../core/diagnostic/index.ts";
@@ -13,8 +13,8 @@ import { type Model, pose } from "../frontend/model/index.ts";
 import { readIndependentModel, readModel } from "../frontend/model/read-model.ts";
 import { withValueOrderOf } from "../frontend/model/value-order.ts";
 import { unreadModel } from "../frontend/model/unread-model.ts";
-import { begin, type Run } from "../portfolio/run/options.ts";
-import { checkAbilities, mergeAttempts, hidesStates } from "../portfolio/merge-attempts.ts";
+import { begin, type Run } from "../task/run.ts";
+import { checkAbilities, mergeAttempts, hidesStates } from "../run/answer/merge-attempts.ts";
 import { afterEvent, newAttempt } from "../portfolio/attempt.ts";
 import { loadStrategy } from "../portfolio/strategies.ts";
 import { strengthOf } from "../portfolio/rank.ts";
@@ -25,7 +25,7 @@ import { jobFile, type ListedJob, type ReadFile, readAnswer, readBundle, readRun
 import { concludeInduction } from "./conclude-induction.ts";
 import { type Answered, hasTimedOut, joinAnswers, strongerOf, disagreementIn } from "./join-answers.ts";
 import type { Job } from "./job.ts";
-import { listObligations } from "../portfolio/obligations/list-obligations.ts";
+import { listObligations } from "../task/list-obligations.ts";
 import { admitAnswer } from "./admit-answer.ts";
 import type { Options } from "../api/options.ts";
 import { likelyText } from "../frontend/model/in-doubt.ts";

@@ -2,7 +2,7 @@ import type { EngineName, Details } from "../answer/index.ts";
 import type { Evidence } from "../eval/verdict/evidence.ts";
 import type { Model, ModelRequest } from "../frontend/model/index.ts";
 import { revived } from "../portfolio/revive-evidence.ts";
-import { processors } from "../portfolio/run/machine.node.ts";
+import { processors } from "../task/machine.node.ts";
 import { tuning } from "../runtime/index.ts";
 import { defaultMegabytes, processesWithin } from "../runtime/memory.node.ts";
 import { threadsAtOnce } from "../runtime/threads-at-once.node.ts";

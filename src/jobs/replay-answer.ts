@@ -15,7 +15,7 @@ import { type Counterexample, isCounterexample, type Verdict } from "../eval/ver
 import { historyVariable } from "../frontend/config/trace-invariants.ts";
 import { isFirstStepsRestriction } from "../frontend/model/first-steps.ts";
 import { type Model, pose } from "../frontend/model/index.ts";
-import { checkAbilities } from "../portfolio/merge-attempts.ts";
+import { checkAbilities } from "../run/answer/merge-attempts.ts";
 import { strengthOf, traceLength, withTraceDepth } from "../portfolio/rank.ts";
 import { hiddenInput } from "../search/hidden-input.ts";
 import { inductionOf, type Job } from "./job.ts";

@@ -3,7 +3,7 @@ import type { Diagnostic } from "../core/diagnostic/index.ts";
 import type { Expr, Problem } from "../core/ir/ir.ts";
 import { splitNext } from "../core/ir/split-next.ts";
 import { type Model, pose } from "../frontend/model/index.ts";
-import { checkAbilities } from "../portfolio/merge-attempts.ts";
+import { checkAbilities } from "../run/answer/merge-attempts.ts";
 import { type Row, strategies } from "../portfolio/strategies.ts";
 import type { Job } from "./job.ts";
 

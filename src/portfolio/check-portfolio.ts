@@ -7,7 +7,7 @@ import { failedChecks } from "./further-errors.ts";
 import { isShortest, violationsIn } from "./join-attempts.ts";
 import { Portfolio, type Reaction } from "./portfolio.ts";
 import { lengthOf } from "./rank.ts";
-import type { Run } from "./run/options.ts";
+import type { Run } from "../task/run.ts";
 import { type Goal, standingOf } from "./standing.ts";
 
 export interface CheckPortfolio {

@@ -8,12 +8,12 @@ import { isOutOfMemory } from "../runtime/is-out-of-memory.ts";
 import { runInWorker } from "../runtime/run-in-worker.node.ts";
 import { type Body, runInline } from "../runtime/run-inline.ts";
 import { runOnOpenChecks } from "./keep-going.ts";
-import { withoutFailed } from "./obligations/list-obligations.ts";
-import type { PlainOptions } from "./options.ts";
+import { withoutFailed } from "../task/list-obligations.ts";
+import type { PlainOptions } from "../task/options.ts";
 import type { Outlook } from "./outlook.ts";
 import type { Seat } from "./policy.ts";
 import { revived } from "./revive-evidence.ts";
-import { begin } from "./run/options.ts";
+import { begin } from "../task/run.ts";
 import type { Row, StrategyName } from "./strategies.ts";
 import { poseFor, type Result, rejection, type StrategyEvent, type Subject, withinLimits } from "./strategy.ts";
 

@@ -11,8 +11,8 @@ import type { Counterexample, Success, Verdict } from "../eval/verdict/verdict.t
 import { failedCheck, isComplete, isCounterexample, isSuccess, temporalOf } from "../eval/verdict/verdict.ts";
 import { type Attempt, droppedBy, isRefuted, ownVerdict } from "./attempt.ts";
 import { boundFor, reach, skipsStates, violatesLiveness } from "./rank.ts";
-import { runDiagnostic } from "./run/catalogue.ts";
-import type { Run } from "./run/options.ts";
+import { runDiagnostic } from "../task/catalogue.ts";
+import type { Run } from "../task/run.ts";
 import type { Result } from "./strategy.ts";
 
 /** Returns W712 for each strategy that crashed, and the `contradictions`. The results of the other strategies stand.

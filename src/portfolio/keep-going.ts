@@ -16,8 +16,8 @@ import { failedCheck, isCounterexample } from "../eval/verdict/verdict.ts";
 import { readsCounterexample } from "../search/after-search.ts";
 import { searchedExpressions } from "../search/aspect.ts";
 import { hiddenInput, readsDeadlockFlag } from "../search/hidden-input.ts";
-import { listObligations, requestedChecks, withoutFailed } from "./obligations/list-obligations.ts";
-import type { Options } from "./options.ts";
+import { listObligations, requestedChecks, withoutFailed } from "../task/list-obligations.ts";
+import type { Options } from "../task/options.ts";
 import { boundFor, traceLength } from "./rank.ts";
 import { poseFor, rejection, type Result, type Strategy, type Task } from "./strategy.ts";
 

@@ -5,9 +5,9 @@ import type { Diagnostic } from "../core/diagnostic/index.ts";
 import { tuning } from "../runtime/index.ts";
 import { heapOfWorker } from "../runtime/memory.node.ts";
 import type { Request } from "./executors.ts";
-import { asksForAll, boundOf, type Options, type PlainOptions, plainOptions } from "./options.ts";
+import { asksForAll, boundOf, type Options, type PlainOptions, plainOptions } from "../task/options.ts";
 import type { Seat } from "./policy.ts";
-import { runDiagnostic } from "./run/catalogue.ts";
+import { runDiagnostic } from "../task/catalogue.ts";
 import type { Goal } from "./standing.ts";
 import { mainEngines, type SpecialOption, strategies } from "./strategies.ts";
 

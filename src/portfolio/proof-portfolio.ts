@@ -11,7 +11,7 @@ import { type Attempt, hasResult } from "./attempt.ts";
 import { executorOf, type Request } from "./executors.ts";
 import { bugWarnings, knowsOfError } from "./failures.ts";
 import { ranked } from "./join-attempts.ts";
-import type { PlainOptions } from "./options.ts";
+import type { PlainOptions } from "../task/options.ts";
 import { Portfolio, type Reaction } from "./portfolio.ts";
 import { standingOfProof } from "./standing.ts";
 import { strategies } from "./strategies.ts";

@@ -12,7 +12,7 @@ import type { ProofResult } from "../proof/task.ts";
 import { tuning } from "../runtime/index.ts";
 import { heapForHelper } from "../runtime/memory.node.ts";
 import type { Request } from "./executors.ts";
-import { type Options, plainOptions } from "./options.ts";
+import { type Options, plainOptions } from "../task/options.ts";
 import { proverRequest, runProofPortfolio } from "./proof-portfolio.ts";
 import { strategyOf } from "./strategies/prover.ts";
 import { type Row, strategies } from "./strategies.ts";

@@ -1,7 +1,7 @@
 import type { EngineName } from "../answer/index.ts";
 import { unknownIn } from "../eval/verdict/conclude.ts";
 import type { StrategyExecutor } from "./executors.ts";
-import type { Options, PlainOptions } from "./options.ts";
+import type { Options, PlainOptions } from "../task/options.ts";
 import { compareResults } from "./rank.ts";
 import { isEngine } from "./strategies.ts";
 import { isLast, type LastEvent, type StrategyEvent } from "./strategy.ts";

@@ -4,7 +4,7 @@ import { reviveModel } from "../frontend/model/revive-model.ts";
 import type { FileHost } from "../frontend/module/loaded.ts";
 import { serveTask } from "../runtime/run-in-worker.node.ts";
 import { bodyOf, type Request } from "./executors.ts";
-import { begin } from "./run/options.ts";
+import { begin } from "../task/run.ts";
 import { strategies } from "./strategies.ts";
 import type { StrategyEvent } from "./strategy.ts";
 

@@ -6,7 +6,7 @@ import { type Attempt, hasResult, hasSeenAll, isBounded, isInexact, isRefuted, o
 import { knowsOfError } from "./failures.ts";
 import { failedChecks } from "./further-errors.ts";
 import { completed, depthOf, failuresIn, isShortest, ranked, refusalIn, violationsIn } from "./join-attempts.ts";
-import { asksForAll, boundOf, defaultLength, type Options } from "./options.ts";
+import { asksForAll, boundOf, defaultLength, type Options } from "../task/options.ts";
 import { hasViolation, isEndedBySpec, lengthOf } from "./rank.ts";
 
 export interface Standing {

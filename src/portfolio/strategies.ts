@@ -4,9 +4,9 @@ import type { CommandName } from "../answer/index.ts";
 import type { Problem } from "../core/ir/ir.ts";
 import type { Pipeline } from "../proof/provers/pipeline.ts";
 import { largeConstants } from "../transforms/resize/large-constants.ts";
-import { boundOf, type Options } from "./options.ts";
+import { boundOf, type Options } from "../task/options.ts";
 import type { Seat } from "./policy.ts";
-import { beyondSafety } from "./run/skip-checks.ts";
+import { beyondSafety } from "../task/skip-checks.ts";
 import type { Prover } from "./strategies/prover.ts";
 import type { Strategy } from "./strategy.ts";
 

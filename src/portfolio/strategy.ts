@@ -7,9 +7,9 @@ import { type Evidence, evidenceOf } from "../eval/verdict/evidence.ts";
 import { infinityAsLimit } from "../eval/verdict/limit-verdict.ts";
 import type { GoesOn, StepProgress } from "../eval/verdict/report.ts";
 import { type Model, type Posed, pose } from "../frontend/model/index.ts";
-import type { Options } from "./options.ts";
+import type { Options } from "../task/options.ts";
 import type { Judge, Outlook } from "./outlook.ts";
-import type { Run } from "./run/options.ts";
+import type { Run } from "../task/run.ts";
 
 export type Result = Evidence<Details>;
 

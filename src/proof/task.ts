@@ -30,7 +30,7 @@ export interface ProofRun {
   readonly profiler?: Profiler;
 }
 
-/** The options of a command that provers read; `portfolio/options.ts` describes them. */
+/** The options of a command that provers read; `task/options.ts` describes them. */
 export interface ProofOptions {
   readonly seed?: number;
   readonly encoding?: string;

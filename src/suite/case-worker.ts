@@ -8,7 +8,7 @@ import { restrictDataAccess } from "../frontend/model/data-access.ts";
 import { diskHost } from "../frontend/model/disk-host.ts";
 import type { Model, ModelRequest } from "../frontend/model/index.ts";
 import { readModel } from "../frontend/model/read-model.ts";
-import { runRow } from "../portfolio/run-alone.ts";
+import { runRow } from "../run/run-alone.ts";
 import { walks as walksOf } from "../portfolio/strategies/simulate.ts";
 import { loadStrategy, strategies } from "../portfolio/strategies.ts";
 import { revalidate } from "../certificate/validate/revalidate.ts";
@@ -27,7 +27,7 @@ import { isInDoubt } from "../frontend/model/in-doubt.ts";
 import type { Options } from "../api/options.ts";
 import { readSpec } from "../api/read-spec.ts";
 import { isQuintSpec } from "../base/path.ts";
-import { begin } from "../portfolio/run/options.ts";
+import { begin } from "../task/run.ts";
 
 serveSupervisor(withNewTables(checkCase));
 

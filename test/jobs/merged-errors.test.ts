@@ -10,7 +10,7 @@ import { answerJob } from "../../src/jobs/answer-job.ts";
 import { bundleOf, jobStarter, type Runner } from "../../src/jobs/index.ts";
 import { filesOfAnswer, stopFileOf } from "../../src/jobs/job-files.ts";
 import { storedPart } from "../../src/jobs/answer-text.ts";
-import { runRow } from "../../src/portfolio/run-alone.ts";
+import { runRow } from "../../src/run/run-alone.ts";
 import { strategies } from "../../src/portfolio/strategies.ts";
 import { jobFolder } from "./job-folder.ts";
 

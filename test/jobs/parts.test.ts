@@ -19,7 +19,7 @@ import {
   spread,
 } from "../../src/jobs/index.ts";
 import { runEngine } from "../../src/jobs/answer-job.ts";
-import { runRow } from "../../src/portfolio/run-alone.ts";
+import { runRow } from "../../src/run/run-alone.ts";
 import { strategies } from "../../src/portfolio/strategies.ts";
 import { strengthOf } from "../../src/portfolio/rank.ts";
 import { verdictOf } from "../../src/eval/verdict/conclude.ts";

@@ -10,7 +10,7 @@ import { readModel } from "../../src/frontend/model/read-model.ts";
 import { induct } from "../../src/api/induct.ts";
 import type { Options } from "../../src/api/options.ts";
 import type { Combination } from "../../src/api/sweep.ts";
-import { listObligations } from "../../src/portfolio/obligations/list-obligations.ts";
+import { listObligations } from "../../src/task/list-obligations.ts";
 import { evidenceFor } from "../earned.ts";
 
 const spec = `---- MODULE M ----

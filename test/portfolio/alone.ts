@@ -1,8 +1,8 @@
 // Each strategy as a function from a model to an answer.
 import type { CommandName } from "../../src/answer/index.ts";
 import type { Model } from "../../src/frontend/model/index.ts";
-import type { Options } from "../../src/portfolio/options.ts";
-import { runAlone } from "../../src/portfolio/run-alone.ts";
+import type { Options } from "../../src/task/options.ts";
+import { runAlone } from "../../src/run/run-alone.ts";
 import { chained as chainedStrategy } from "../../src/portfolio/strategies/chained.ts";
 import { diagrams as diagramsStrategy } from "../../src/portfolio/strategies/diagrams.ts";
 import { explore as exploreStrategy } from "../../src/portfolio/strategies/explore.ts";

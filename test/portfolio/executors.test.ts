@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { invariant } from "../../src/base/invariant.ts";
 import { pose } from "../../src/frontend/model/index.ts";
 import { bodyOf, executorOf } from "../../src/portfolio/executors.ts";
-import { begin } from "../../src/portfolio/run/options.ts";
+import { begin } from "../../src/task/run.ts";
 import { strategies } from "../../src/portfolio/strategies.ts";
 import { check } from "../../src/api/check.ts";
 import { ticksSpent } from "../../src/runtime/index.ts";

@@ -12,11 +12,11 @@ import type { Verdict } from "../../src/eval/verdict/verdict.ts";
 import { pose } from "../../src/frontend/model/index.ts";
 import { afterEvent, type Attempt, newAttempt } from "../../src/portfolio/attempt.ts";
 import { contradictions, vetoProofs, withVeto } from "../../src/portfolio/failures.ts";
-import { checkAbilities, hidesStates, mergeAttempts } from "../../src/portfolio/merge-attempts.ts";
-import { forInduction, listObligations } from "../../src/portfolio/obligations/list-obligations.ts";
+import { checkAbilities, hidesStates, mergeAttempts } from "../../src/run/answer/merge-attempts.ts";
+import { forInduction, listObligations } from "../../src/task/list-obligations.ts";
 import { boundFor, compareResults } from "../../src/portfolio/rank.ts";
 import { bestVerdict } from "./scripted-check.ts";
-import { begin } from "../../src/portfolio/run/options.ts";
+import { begin } from "../../src/task/run.ts";
 import { counterModel } from "../soundness/counter-model.ts";
 import {
   assertion,

@@ -10,7 +10,7 @@ import { proverRequest, runProofPortfolio } from "../../src/portfolio/proof-port
 import { prove } from "./alone.ts";
 import { type Prover, strategyOf } from "../../src/portfolio/strategies/prover.ts";
 import { strategies } from "../../src/portfolio/strategies.ts";
-import { begin } from "../../src/portfolio/run/options.ts";
+import { begin } from "../../src/task/run.ts";
 import { checkpoint, spendSeconds, workwatch } from "../../src/runtime/index.ts";
 import { modelOfLines } from "../soundness/model-of-lines.ts";
 import { earned, evidenceFor } from "../earned.ts";

@@ -1,7 +1,7 @@
 // Runs the scheduler of `check` on engines that follow a script.
 import { invariant } from "../../src/base/invariant.ts";
 import { pose } from "../../src/frontend/model/index.ts";
-import { required } from "../../src/portfolio/obligations/list-obligations.ts";
+import { required } from "../../src/task/list-obligations.ts";
 import { counterModel } from "../soundness/counter-model.ts";
 import { vi } from "vitest";
 import { type Details, type EngineName, engineNames } from "../../src/answer/index.ts";

@@ -3,7 +3,7 @@ import { certificatePrinter } from "../../src/certificate/invariant/certificate-
 import { expect, test } from "vitest";
 import { pose, type Model } from "../../src/frontend/model/index.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
-import { begin } from "../../src/portfolio/run/options.ts";
+import { begin } from "../../src/task/run.ts";
 import { runHoudini } from "../../src/proof/provers/houdini.ts";
 import { verdictOf } from "../../src/eval/verdict/conclude.ts";
 

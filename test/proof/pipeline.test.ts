@@ -4,7 +4,7 @@ import type { NamedExpr } from "../../src/core/ir/ir.ts";
 import { silentReporter } from "../../src/eval/verdict/report.ts";
 import { pose } from "../../src/frontend/model/index.ts";
 import { prove as proveCommand } from "../portfolio/alone.ts";
-import { begin } from "../../src/portfolio/run/options.ts";
+import { begin } from "../../src/task/run.ts";
 import { givenLemmas } from "../../src/proof/candidates/given-lemmas.ts";
 import { prove } from "../../src/proof/provers/ic3/prove.ts";
 import { Pipeline } from "../../src/proof/provers/pipeline.ts";

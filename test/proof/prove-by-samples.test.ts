@@ -4,7 +4,7 @@ import { silentReporter } from "../../src/eval/verdict/report.ts";
 import { pose } from "../../src/frontend/model/index.ts";
 import { memoryHost } from "../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
-import { begin } from "../../src/portfolio/run/options.ts";
+import { begin } from "../../src/task/run.ts";
 import { prove } from "../portfolio/alone.ts";
 import { FiniteProof } from "../../src/proof/provers/finite/finite-proof.ts";
 import { traceAlong } from "../../src/proof/provers/finite/trace-along.ts";

@@ -5,7 +5,7 @@ import type { ModelRequest } from "../../src/frontend/model/index.ts";
 import { memoryHost } from "../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
 import { explore, prove } from "../portfolio/alone.ts";
-import type { Options } from "../../src/portfolio/options.ts";
+import type { Options } from "../../src/task/options.ts";
 
 const moduleOf = (name: string, body: string): string => `---- MODULE ${name} ----\n${body}\n====\n`;
 

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { type Checked, memoryHost, prove, readModel as readFiles, toJson, toText } from "../../src/index.ts";
 import { pose } from "../../src/frontend/model/index.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
-import { begin } from "../../src/portfolio/run/options.ts";
+import { begin } from "../../src/task/run.ts";
 import { proveModel } from "../../src/portfolio/prove-model.ts";
 import { proveSmaller } from "../../src/proof/provers/smaller.ts";
 import { verdictOf } from "../../src/eval/verdict/conclude.ts";

@@ -4,7 +4,7 @@ import { noSpan } from "../../src/base/span.ts";
 import { conclude, noErrorIn, verdictsOf } from "../../src/eval/verdict/conclude.ts";
 import { notChecked, type Omission } from "../../src/eval/verdict/omission.ts";
 import type { Claim, Verdict } from "../../src/eval/verdict/verdict.ts";
-import { required } from "../../src/portfolio/obligations/list-obligations.ts";
+import { required } from "../../src/task/list-obligations.ts";
 import { earned, evidenceFor } from "../earned.ts";
 import { type Evidence, evidenceOf, withOmissions } from "../../src/eval/verdict/evidence.ts";
 import type { Coverage } from "../../src/eval/verdict/coverage.ts";

@@ -16,7 +16,7 @@ import { check, induct, memoryHost, prove } from "../../src/index.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
 import { pose } from "../../src/frontend/model/index.ts";
 import { crossChecked } from "../../src/certificate/cross-check/cross-checked.ts";
-import { begin } from "../../src/portfolio/run/options.ts";
+import { begin } from "../../src/task/run.ts";
 import { createSolver } from "../../src/solver/index.ts";
 import { initialStep, predicate } from "../../src/eval/symbolic/index.ts";
 import { modelValue } from "../../src/core/value/index.ts";

@@ -11,7 +11,7 @@ import { Lifter } from "../../src/eval/first-order/lifter.ts";
 import { Vocabulary } from "../../src/eval/first-order/sorts.ts";
 import { silentReporter } from "../../src/eval/verdict/report.ts";
 import { pose } from "../../src/frontend/model/index.ts";
-import { begin } from "../../src/portfolio/run/options.ts";
+import { begin } from "../../src/task/run.ts";
 import { modelOfLines, nodes } from "./model-of-lines.ts";
 
 afterEach(() => vi.restoreAllMocks());

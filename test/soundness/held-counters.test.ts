@@ -5,7 +5,7 @@ import { silentReporter } from "../../src/eval/verdict/report.ts";
 import { prove } from "../../src/proof/provers/ic3/prove.ts";
 import { pose } from "../../src/frontend/model/index.ts";
 import { crossChecked } from "../../src/certificate/cross-check/cross-checked.ts";
-import { begin } from "../../src/portfolio/run/options.ts";
+import { begin } from "../../src/task/run.ts";
 import { engineOptions } from "../../src/proof/task.ts";
 import { defaultSystemLimits } from "../../src/transforms/finite-domains/build-system.ts";
 import { modelOfLines } from "./model-of-lines.ts";

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { engineNames, exitCodeOf } from "../../src/answer/index.ts";
 import { toJson } from "../../src/report/index.ts";
 import { check } from "../../src/api/check.ts";
-import { runRow } from "../../src/portfolio/run-alone.ts";
+import { runRow } from "../../src/run/run-alone.ts";
 import { onlyFindsViolations, strategies } from "../../src/portfolio/strategies.ts";
 import { talus } from "../apps/cli/talus.ts";
 import { counterModel, splitAndMerge } from "./counter-model.ts";

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { createEvaluator } from "../../src/eval/explicit/index.ts";
 import { pose } from "../../src/frontend/model/index.ts";
 import { explore, prove } from "../portfolio/alone.ts";
-import { begin } from "../../src/portfolio/run/options.ts";
+import { begin } from "../../src/task/run.ts";
 import { proveByProgress, proveLiveness } from "../../src/proof/liveness/prove-liveness.ts";
 import { monitorsOf } from "../../src/transforms/liveness-to-safety/monitor.ts";
 import { modelOfLines } from "./model-of-lines.ts";

@@ -8,7 +8,7 @@ import { SizeQuestions } from "../../src/eval/first-order/size-questions.ts";
 import { predicates } from "../../src/eval/symbolic/operators/predicates.ts";
 import { pose } from "../../src/frontend/model/index.ts";
 import { check } from "../../src/index.ts";
-import { begin } from "../../src/portfolio/run/options.ts";
+import { begin } from "../../src/task/run.ts";
 import { crossChecked } from "../../src/certificate/cross-check/cross-checked.ts";
 import { Budget } from "../../src/runtime/index.ts";
 import { FALSE } from "../../src/solver/term/term-table.ts";

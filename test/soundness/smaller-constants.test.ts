@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import type { ProofResult } from "../../src/proof/task.ts";
 import { pose } from "../../src/frontend/model/index.ts";
-import { begin } from "../../src/portfolio/run/options.ts";
+import { begin } from "../../src/task/run.ts";
 import { proveModel } from "../../src/portfolio/prove-model.ts";
 import { proveSmaller } from "../../src/proof/provers/smaller.ts";
 import { modelOfLines, nodes } from "./model-of-lines.ts";

@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import type { EngineName } from "../../src/answer/index.ts";
 import { check, explore, memoryHost, type Model, readModel } from "../../src/index.ts";
-import { runRow } from "../../src/portfolio/run-alone.ts";
+import { runRow } from "../../src/run/run-alone.ts";
 import { strategies } from "../../src/portfolio/strategies.ts";
 import { checkedLines } from "../../src/suite/checked-lines.ts";
 import { differences } from "../../src/suite/differences.ts";

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { memoryHost } from "../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
-import { runRow } from "../../src/portfolio/run-alone.ts";
+import { runRow } from "../../src/run/run-alone.ts";
 import { strategies } from "../../src/portfolio/strategies.ts";
 import { chooseEngine, type Method } from "../../src/suite/choose-engine.ts";
 

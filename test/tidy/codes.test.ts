@@ -13,8 +13,8 @@ const homes: Readonly<Record<string, RegExp>> = {
   3: /^src\/frontend\/(config|lower|generate|value-flow)\//,
   4: /^src\/frontend\/lower\//,
   5: /^src\/eval\/(explicit|verdict|symbolic)\//,
-  6: /^src\/(frontend\/(lower|quint)|api|jobs|suite|cluster|proof|portfolio|eval\/(verdict|symbolic))\//,
-  7: /^src\/(frontend\/(model|quint)|api|jobs|suite|cluster|proof|portfolio|apps\/(suite|cluster|cli|lsp|mcp))\//,
+  6: /^src\/(frontend\/(lower|quint)|api|jobs|suite|cluster|proof|task|portfolio|run|eval\/(verdict|symbolic))\//,
+  7: /^src\/(frontend\/(model|quint)|api|jobs|suite|cluster|proof|task|portfolio|run|apps\/(suite|cluster|cli|lsp|mcp))\//,
 };
 
 test("no code stands for two findings", () => {

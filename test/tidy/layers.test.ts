@@ -68,9 +68,10 @@ const layers: readonly (string | readonly string[])[] = [
   "src/analysis/test-generation",
   "src/analysis/mutation",
   "src/answer", // above the analyses, whose results an answer contains
-  "src/portfolio/run/catalogue.ts",
+  "src/task/catalogue.ts",
   "src/proof",
-  "src/portfolio",
+  ["src/task", "src/portfolio"],
+  "src/run",
   "src/report",
   ["src/api", "src/jobs", "src/suite"],
   "src/cluster",
@@ -163,7 +164,7 @@ test("the thread of the terminal starts without the checker", () => {
   expect(loaded.size).toBeGreaterThan(5);
   expect(
     [...loaded].filter((path) =>
-      /^src\/(eval|transforms|certificate|search|engines|analysis|api|jobs|suite|cluster|proof|portfolio|frontend\/model|index)\b/.test(
+      /^src\/(eval|transforms|certificate|search|engines|analysis|api|jobs|suite|cluster|proof|task|portfolio|run|frontend\/model|index)\b/.test(
         path,
       ),
     ),

@@ -52,7 +52,7 @@ test("engines do not speak of the command line", () => {
   // but for the one that writes down how to check a certificate again
   const engines = code.filter(
     ({ path }) =>
-      /^src\/(eval|transforms|certificate|search|engines|analysis|portfolio\/proof)\//.test(path) &&
+      /^src\/(eval|transforms|certificate|search|engines|analysis|proof(?!\/workbench))\//.test(path) &&
       !path.endsWith("/certificate-head.ts"),
   );
   const found = engines.flatMap(({ path, raw }) =>

@@ -13,16 +13,13 @@ test("only `conclude` casts to a success", () => {
 });
 
 test("`conclude` is called only to build an answer", () => {
-  expect(filesWith(/import \{[^}]*\bconclude\b/).toSorted()).toEqual([
-    "api/scope.ts",
-    "portfolio/obligations/answer-of.ts",
-  ]);
+  expect(filesWith(/import \{[^}]*\bconclude\b/).toSorted()).toEqual(["api/scope.ts", "run/answer/answer-of.ts"]);
 });
 
 test("nothing replaces the verdict of an answer", () => {
   const replaces = /\{\s*\.\.\.[\w.()]+,(?:[^{}]*,)?\s*(?:verdict|others)\s*[:,}]/;
   // these replace the verdict of a mutant, of TLC's run, and of a report that is withdrawn after a crash
-  expect(filesWith(replaces, /^src\/(?:api|apps|cluster|jobs|portfolio|proof|report)\//).toSorted()).toEqual([
+  expect(filesWith(replaces, /^src\/(?:api|apps|cluster|jobs|portfolio|proof|report|run|task)\//).toSorted()).toEqual([
     "api/compare-with-tlc.ts",
     "api/mutate.ts",
     "apps/cli/cut-short.ts",

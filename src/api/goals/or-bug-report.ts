@@ -1,6 +1,6 @@
 import { noSpan } from "../../base/span.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
-import { runDiagnostic } from "../../portfolio/run/catalogue.ts";
+import { runDiagnostic } from "../../task/catalogue.ts";
 
 /** Returns the warnings of a search for goals, which must not cost the answer that precedes it. A value that outgrows
  *  the runtime only ends the search. A bug becomes W712, except in tests. */

@@ -10,7 +10,7 @@ import { notChecked } from "../../eval/verdict/omission.ts";
 import { constraintsOf, restrictionText } from "../../eval/verdict/restriction.ts";
 import { type Finding, unknownVerdict } from "../../eval/verdict/verdict.ts";
 import type { Budget } from "../../runtime/index.ts";
-import { answerOf } from "../../portfolio/obligations/answer-of.ts";
+import { answerOf } from "../../run/answer/answer-of.ts";
 import type { GoalReport, GoalSubject } from "./goal-report.ts";
 import { orBugReport } from "./or-bug-report.ts";
 

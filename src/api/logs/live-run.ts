@@ -6,7 +6,7 @@ import type { Problem } from "../../core/ir/ir.ts";
 import type { LogLine } from "../../core/log/index.ts";
 import { checkAssumptions } from "../../eval/verdict/check-assumptions.ts";
 import { type Model, pose } from "../../frontend/model/index.ts";
-import { runDiagnostic } from "../../portfolio/run/catalogue.ts";
+import { runDiagnostic } from "../../task/catalogue.ts";
 import { refusalSentence } from "../../report/index.ts";
 import { unknownProcess, StepReader } from "./step-reader.ts";
 import { checkLogOptions } from "./log-options.ts";

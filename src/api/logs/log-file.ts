@@ -1,7 +1,7 @@
 import { noSpan } from "../../base/span.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import type { FileHost, TextStream } from "../../frontend/module/loaded.ts";
-import { runDiagnostic } from "../../portfolio/run/catalogue.ts";
+import { runDiagnostic } from "../../task/catalogue.ts";
 
 /** Aborts a pass over the logs because one is unreadable or malformed. */
 export class LogError extends Error {

@@ -3,7 +3,7 @@ import { noSpan } from "../../base/span.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import type { Definition, Program } from "../../core/ir/ir.ts";
 import { reachable } from "../../core/ir/reachable.ts";
-import { runDiagnostic } from "../../portfolio/run/catalogue.ts";
+import { runDiagnostic } from "../../task/catalogue.ts";
 import type { Options } from "../options.ts";
 
 /** Validates the options of trace validation against the spec. Returns E770 for each variable that `--field` names, and

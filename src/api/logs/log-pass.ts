@@ -11,7 +11,7 @@ import {
   readLog,
   textOf,
 } from "../../core/log/index.ts";
-import { runDiagnostic } from "../../portfolio/run/catalogue.ts";
+import { runDiagnostic } from "../../task/catalogue.ts";
 import { LogError, type LogFile } from "./log-file.ts";
 import type { StepReader } from "./step-reader.ts";
 

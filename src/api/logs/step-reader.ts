@@ -4,7 +4,7 @@ import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import type { Program } from "../../core/ir/ir.ts";
 import { isCheckable, isList, isObject, type Json, LineReader } from "../../core/log/index.ts";
 import type { Model } from "../../frontend/model/index.ts";
-import { runDiagnostic } from "../../portfolio/run/catalogue.ts";
+import { runDiagnostic } from "../../task/catalogue.ts";
 import { FromLog } from "./from-log.ts";
 import type { Options } from "../options.ts";
 

@@ -9,15 +9,15 @@ import { type Model, pose, resolve } from "../../frontend/model/index.ts";
 import { withoutVariables } from "../../core/trace/index.ts";
 import { tuning } from "../../runtime/index.ts";
 import { type SideTask, sideTask } from "../../runtime/side-task.ts";
-import { unusableSolver } from "../run/catalogue.ts";
+import { unusableSolver } from "../../task/catalogue.ts";
 import { confirmGenerated } from "./confirm-generated.ts";
-import type { Run } from "../run/options.ts";
+import type { Run } from "../../task/run.ts";
 import { withinRanges } from "./within-ranges.ts";
-import { defaultLength, type Options, plainOptions } from "../options.ts";
+import { defaultLength, type Options, plainOptions } from "../../task/options.ts";
 import { rejection, type Result, type Strategy, type Task } from "../strategy.ts";
 import { cover, safetyOf } from "../../eval/verdict/coverage.ts";
 import { constraintsOf } from "../../eval/verdict/restriction.ts";
-import { skipChecks } from "../run/skip-checks.ts";
+import { skipChecks } from "../../task/skip-checks.ts";
 
 /** Bounded model checking: looks for a violated invariant or property, a deadlock, a failed Assert or an evaluation
  *  error in all behaviours of up to `length` steps. A counterexample is a shortest one unless `details` says otherwise.

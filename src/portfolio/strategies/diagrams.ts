@@ -8,8 +8,8 @@ import { isCounterexample } from "../../eval/verdict/verdict.ts";
 import { tuning } from "../../runtime/index.ts";
 import { outlookOfDiagrams } from "../outlook.ts";
 import { withTraceDepth } from "../rank.ts";
-import { defaultMegabytes } from "../run/machine.node.ts";
-import { beyondSafety } from "../run/skip-checks.ts";
+import { defaultMegabytes } from "../../task/machine.node.ts";
+import { beyondSafety } from "../../task/skip-checks.ts";
 import type { Result, Strategy, Task } from "../strategy.ts";
 import { completeOrBounded } from "./length-bound.ts";
 

@@ -3,7 +3,7 @@ import { threadGrant, tuning } from "../../runtime/index.ts";
 import { withoutChecks } from "../../core/ir/checks-of.ts";
 import type { Details } from "../../answer/index.ts";
 import { explore as exploreProblem } from "../../engines/bfs/explore.ts";
-import { openStorage } from "../run/open-storage.node.ts";
+import { openStorage } from "../../task/open-storage.node.ts";
 import type { Storage } from "../../engines/bfs/disk/storage.ts";
 import type { ExploreOptions, ExploreResult } from "../../engines/bfs/explore-options.ts";
 import { hasErrors } from "../../core/diagnostic/index.ts";
@@ -12,16 +12,16 @@ import { type Evidence, mapFindings, withOmissions } from "../../eval/verdict/ev
 import type { Problem } from "../../core/ir/ir.ts";
 import { pose } from "../../frontend/model/index.ts";
 import { noSpan } from "../../base/span.ts";
-import { runDiagnostic } from "../run/catalogue.ts";
-import { defaultMegabytes, startExploreHelper } from "../run/machine.node.ts";
-import type { Run } from "../run/options.ts";
-import { maxSearchThreads, workersFor } from "../run/workers.ts";
-import { defaultLength, type Options, plainOptions } from "../options.ts";
+import { runDiagnostic } from "../../task/catalogue.ts";
+import { defaultMegabytes, startExploreHelper } from "../../task/machine.node.ts";
+import type { Run } from "../../task/run.ts";
+import { maxSearchThreads, workersFor } from "../../task/workers.ts";
+import { defaultLength, type Options, plainOptions } from "../../task/options.ts";
 import { verdictOf, verdictsOf } from "../../eval/verdict/conclude.ts";
 import { outlookOfSearch } from "../outlook.ts";
 import { violatesLiveness } from "../rank.ts";
 import { rejection, type Result, type Strategy, type Task } from "../strategy.ts";
-import { skipChecks } from "../run/skip-checks.ts";
+import { skipChecks } from "../../task/skip-checks.ts";
 
 /** An explicit-state breadth-first search, as in TLC. `details.search` has TLC's counts. With `continue`, it emits the
  *  violations so far. */

@@ -3,7 +3,7 @@ import { isUnlistable } from "../../eval/explicit/index.ts";
 import { verdictOf } from "../../eval/verdict/conclude.ts";
 import { withdrawn } from "../../eval/verdict/evidence.ts";
 import { isCounterexample } from "../../eval/verdict/verdict.ts";
-import type { Options } from "../options.ts";
+import type { Options } from "../../task/options.ts";
 import { boundFor } from "../rank.ts";
 import type { Result, Strategy, Task } from "../strategy.ts";
 

@@ -10,9 +10,9 @@ import type { ProofResult } from "../../proof/task.ts";
 import { afterCompleteSearch, withBehaviours, type WithBehaviours } from "../../proof/liveness/temporal-properties.ts";
 import { lemmaErrors, refutedLemmas } from "../../proof/candidates/given-lemmas.ts";
 import { monitorPortfolio, proveModel } from "../prove-model.ts";
-import { workersFor } from "../run/workers.ts";
+import { workersFor } from "../../task/workers.ts";
 import { withVeto } from "../failures.ts";
-import type { Options } from "../options.ts";
+import type { Options } from "../../task/options.ts";
 import { proofIn, withOmissions } from "../../eval/verdict/evidence.ts";
 import { infinityAsLimit } from "../../eval/verdict/limit-verdict.ts";
 import { verdictOf } from "../../eval/verdict/conclude.ts";
@@ -20,7 +20,7 @@ import { notChecked } from "../../eval/verdict/omission.ts";
 import { outlookOfProof } from "../outlook.ts";
 import type { Result, Strategy, Task } from "../strategy.ts";
 import { completeOrBounded } from "./length-bound.ts";
-import { beyondSafety } from "../run/skip-checks.ts";
+import { beyondSafety } from "../../task/skip-checks.ts";
 
 /** Proves the properties by inferring an inductive invariant, or finds a counterexample. `details.certificate` has the
  *  invariant, which is parsed again and validated before the proof is reported. */

@@ -3,10 +3,10 @@ import { simulate as simulateProblem } from "../../engines/simulation/simulate.t
 import { tuning } from "../../runtime/index.ts";
 import { asSample } from "../../search/as-sample.ts";
 import { needsOneThread } from "../../search/needs-one-thread.ts";
-import type { Options } from "../options.ts";
+import type { Options } from "../../task/options.ts";
 import { outlookOfWalks } from "../outlook.ts";
-import { skipChecks } from "../run/skip-checks.ts";
-import { workersFor } from "../run/workers.ts";
+import { skipChecks } from "../../task/skip-checks.ts";
+import { workersFor } from "../../task/workers.ts";
 import type { Result, Strategy, Task } from "../strategy.ts";
 import { withinBound, withOptions } from "./length-bound.ts";
 

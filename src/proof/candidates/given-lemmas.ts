@@ -9,7 +9,7 @@ import { nonBooleanKind } from "../../frontend/config/non-boolean.ts";
 import { type Model, resolve } from "../../frontend/model/index.ts";
 import { isPrintable } from "../../frontend/print/index.ts";
 import { statedPredicates } from "../../transforms/predicates/stated-predicates.ts";
-import { runDiagnostic } from "../../portfolio/run/catalogue.ts";
+import { runDiagnostic } from "../../task/catalogue.ts";
 
 /**
  * Returns the lemmas that the user has given. Precondition: the model was read with them, and `lemmaErrors` is empty.

@@ -10,7 +10,7 @@ import { checksOf } from "../../core/ir/checks-of.ts";
 import type { NamedExpr, Problem, Program, Argument } from "../../core/ir/ir.ts";
 import type { Types } from "../../core/trace/type.ts";
 import { type Model, overridesOf, pose, resolve, takenNames } from "../../frontend/model/index.ts";
-import { runDiagnostic } from "../../portfolio/run/catalogue.ts";
+import { runDiagnostic } from "../../task/catalogue.ts";
 import { givenFor, including } from "../../frontend/model/read-model.ts";
 import { untypedVariables } from "../../certificate/induction/candidate-states.ts";
 import { evaluatedParts, reachable } from "../../core/ir/reachable.ts";

@@ -16,7 +16,7 @@ import {
   toJson,
   toText,
 } from "../../../src/index.ts";
-import { checkMutant } from "../../../src/portfolio/mutant-portfolio.ts";
+import { checkMutant } from "../../../src/run/mutant-portfolio.ts";
 import type { MutantChecker } from "../../../src/jobs/mutant-checkers.ts";
 import { earned, evidenceFor } from "../../earned.ts";
 

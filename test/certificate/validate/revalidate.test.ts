@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
 import { prove } from "../../portfolio/alone.ts";
-import { begin } from "../../../src/portfolio/run/options.ts";
+import { begin } from "../../../src/task/run.ts";
 import { revalidate } from "../../../src/certificate/validate/revalidate.ts";
 
 const spec = `---- MODULE Steps ----

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { Budget } from "../../../src/runtime/index.ts";
-import { aliasOf } from "../../../src/portfolio/run/apply-alias.ts";
+import { aliasOf } from "../../../src/run/answer/apply-alias.ts";
 import { checkBounded, explore, simulate } from "../../with-verdict.ts";
 import { silentReporter } from "../../../src/eval/verdict/report.ts";
 import { printValue } from "../../../src/core/value/print.ts";

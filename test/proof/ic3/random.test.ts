@@ -4,7 +4,7 @@ import { pose } from "../../../src/frontend/model/index.ts";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
 import type { Verdict } from "../../../src/eval/verdict/verdict.ts";
-import { begin } from "../../../src/portfolio/run/options.ts";
+import { begin } from "../../../src/task/run.ts";
 import { Pipeline } from "../../../src/proof/provers/pipeline.ts";
 import { proveBySamples } from "../../../src/proof/provers/samples.ts";
 import { type Overrides, withTuning } from "../../override-tuning.ts";

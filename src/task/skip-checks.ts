@@ -1,9 +1,9 @@
-import type { Diagnostic } from "../../core/diagnostic/index.ts";
-import { checksOf } from "../../core/ir/checks-of.ts";
-import type { Problem } from "../../core/ir/ir.ts";
+import type { Diagnostic } from "../core/diagnostic/index.ts";
+import { checksOf } from "../core/ir/checks-of.ts";
+import type { Problem } from "../core/ir/ir.ts";
 import { runDiagnostic } from "./catalogue.ts";
-import { type Evidence, withOmissions } from "../../eval/verdict/evidence.ts";
-import { notChecked } from "../../eval/verdict/omission.ts";
+import { type Evidence, withOmissions } from "../eval/verdict/evidence.ts";
+import { notChecked } from "../eval/verdict/omission.ts";
 
 const hasSafetyPart = (problem: Problem, name: string): boolean =>
   checksOf(problem, "required").some((check) => check.name === name);

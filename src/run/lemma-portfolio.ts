@@ -9,10 +9,10 @@ import { isCounterexample, type Restriction, isComplete } from "../eval/verdict/
 import { type Model, pose } from "../frontend/model/index.ts";
 import type { LemmaSearch as Plan } from "../proof/workbench/test-failing-lemmas.ts";
 import { tuning, withWorkLimit } from "../runtime/index.ts";
-import { inlineOptions, type Run } from "./run/options.ts";
+import { inlineOptions, type Run } from "../task/run.ts";
 import { checkInline } from "./run-check.ts";
-import { seated } from "./plan-check.ts";
-import type { Strategy, Subject } from "./strategy.ts";
+import { seated } from "../portfolio/plan-check.ts";
+import type { Strategy, Subject } from "../portfolio/strategy.ts";
 import { unanswered } from "../eval/verdict/evidence.ts";
 
 /**

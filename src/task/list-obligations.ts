@@ -1,8 +1,8 @@
-import type { CommandName } from "../../answer/index.ts";
-import { distinctObligations, type Obligation, type ObligationKind } from "../../eval/verdict/obligation.ts";
-import { checksOf, withoutNamed } from "../../core/ir/checks-of.ts";
-import type { Problem } from "../../core/ir/ir.ts";
-import { type Model, pose } from "../../frontend/model/index.ts";
+import type { CommandName } from "../answer/index.ts";
+import { distinctObligations, type Obligation, type ObligationKind } from "../eval/verdict/obligation.ts";
+import { checksOf, withoutNamed } from "../core/ir/checks-of.ts";
+import type { Problem } from "../core/ir/ir.ts";
+import { type Model, pose } from "../frontend/model/index.ts";
 
 /** The names that `induct` is given: its candidate, and the invariants that the candidate has to imply. */
 export interface InductionGoals {

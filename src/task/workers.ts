@@ -1,4 +1,4 @@
-import { tuning } from "../../runtime/index.ts";
+import { tuning } from "../runtime/index.ts";
 import { defaultMegabytes, processors } from "./machine.node.ts";
 
 /** The memory that a thread may need for the code and the spec alone. */

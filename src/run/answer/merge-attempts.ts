@@ -1,23 +1,23 @@
-import type { Checked } from "../answer/index.ts";
-import { InternalError } from "../base/invariant.ts";
-import type { Abilities, Model, Posed } from "../frontend/model/index.ts";
-import type { Run } from "./run/options.ts";
-import { checked } from "./run/checked.ts";
-import { refused } from "./run/refused.ts";
-import { bestOf } from "./best-of.ts";
-import { afterEvent, type Attempt, hasResult } from "./attempt.ts";
-import { hiddenInput } from "../search/hidden-input.ts";
-import type { Problem } from "../core/ir/ir.ts";
-import { listObligations } from "./obligations/list-obligations.ts";
-import { bugWarnings } from "./failures.ts";
-import { verdictOf } from "../eval/verdict/conclude.ts";
-import { evidenceOf } from "../eval/verdict/evidence.ts";
-import { abandonAfter, tuning } from "../runtime/index.ts";
-import { symmetryError } from "../transforms/symmetry/symmetry.ts";
-import { withoutNamed } from "../core/ir/checks-of.ts";
-import { failedChecks } from "./further-errors.ts";
-import type { Options } from "./options.ts";
-import { failuresIn, joinedCoverage } from "./join-attempts.ts";
+import type { Checked } from "../../answer/index.ts";
+import { InternalError } from "../../base/invariant.ts";
+import type { Abilities, Model, Posed } from "../../frontend/model/index.ts";
+import type { Run } from "../../task/run.ts";
+import { checked } from "./checked.ts";
+import { refused } from "./refused.ts";
+import { bestOf } from "../../portfolio/best-of.ts";
+import { afterEvent, type Attempt, hasResult } from "../../portfolio/attempt.ts";
+import { hiddenInput } from "../../search/hidden-input.ts";
+import type { Problem } from "../../core/ir/ir.ts";
+import { listObligations } from "../../task/list-obligations.ts";
+import { bugWarnings } from "../../portfolio/failures.ts";
+import { verdictOf } from "../../eval/verdict/conclude.ts";
+import { evidenceOf } from "../../eval/verdict/evidence.ts";
+import { abandonAfter, tuning } from "../../runtime/index.ts";
+import { symmetryError } from "../../transforms/symmetry/symmetry.ts";
+import { withoutNamed } from "../../core/ir/checks-of.ts";
+import { failedChecks } from "../../portfolio/further-errors.ts";
+import type { Options } from "../../task/options.ts";
+import { failuresIn, joinedCoverage } from "../../portfolio/join-attempts.ts";
 
 /** The features that `check` supports when it runs all engines. */
 export const checkAbilities: Abilities = {

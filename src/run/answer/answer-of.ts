@@ -5,10 +5,10 @@ import { type Coverage, narrowed, strongest } from "../../eval/verdict/coverage.
 import { proofIn } from "../../eval/verdict/evidence.ts";
 import type { Obligation, ObligationId } from "../../eval/verdict/obligation.ts";
 import { distinctObligations, evaluation, isSame } from "../../eval/verdict/obligation.ts";
-import { required } from "./list-obligations.ts";
+import { required } from "../../task/list-obligations.ts";
 import { limitTexts } from "../../answer/headline.ts";
-import type { Result } from "../strategy.ts";
-import { errorsOf } from "../further-errors.ts";
+import type { Result } from "../../portfolio/strategy.ts";
+import { errorsOf } from "../../portfolio/further-errors.ts";
 import { failedCheck, isError } from "../../eval/verdict/verdict.ts";
 
 /** The evidence about a model, with the obligations that it is to meet. Every `Checked` is one. */

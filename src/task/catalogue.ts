@@ -1,6 +1,6 @@
-import { noSpan } from "../../base/span.ts";
-import { type Catalogue, type Diagnostic, diagnosticsOf } from "../../core/diagnostic/diagnostic.ts";
-import { SolverUnavailable } from "../../solver/solver-unavailable.ts";
+import { noSpan } from "../base/span.ts";
+import { type Catalogue, type Diagnostic, diagnosticsOf } from "../core/diagnostic/diagnostic.ts";
+import { SolverUnavailable } from "../solver/solver-unavailable.ts";
 
 /** The diagnostics about a command's options, its input files and its run. */
 export const runCatalogue = {

@@ -5,20 +5,20 @@ import { searchEnd, whyLasso } from "../../analysis/explain/index.ts";
 import { type Counterexample, failedCheck, type Verdict } from "../../eval/verdict/verdict.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { type Model, pose } from "../../frontend/model/index.ts";
-import { errorsOf, withFailures } from "../further-errors.ts";
-import type { Result } from "../strategy.ts";
+import { errorsOf, withFailures } from "../../portfolio/further-errors.ts";
+import type { Result } from "../../portfolio/strategy.ts";
 import { aliasOf } from "./apply-alias.ts";
-import { runDiagnostic } from "./catalogue.ts";
-import type { Run } from "./options.ts";
+import { runDiagnostic } from "../../task/catalogue.ts";
+import type { Run } from "../../task/run.ts";
 import type { Obligation } from "../../eval/verdict/obligation.ts";
 import { type Evidence, isPastAssumptions } from "../../eval/verdict/evidence.ts";
-import { forInduction, listObligations } from "../obligations/list-obligations.ts";
+import { forInduction, listObligations } from "../../task/list-obligations.ts";
 import { caveats, crossCheckWarnings } from "./caveats.ts";
 import { trivialEventualities } from "./trivial-eventualities.ts";
 import { withQuintAdvice, withQuintErrors } from "./quint-wording.ts";
 import { verdictOf } from "../../eval/verdict/conclude.ts";
 import { assumptionsOf, onlyAssumptions } from "../../eval/verdict/coverage.ts";
-import { answerOf, type Unconcluded } from "../obligations/answer-of.ts";
+import { answerOf, type Unconcluded } from "./answer-of.ts";
 
 /** Builds the answer of a command from an engine's evidence, and from the model and its `diagnostics`. Only `untaken`
  *  is copied from the engine's details; the command passes all others in `details`. `bound` is the length that the user

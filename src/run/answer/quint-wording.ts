@@ -6,7 +6,7 @@ import { inLanguageOf, type PartialCall } from "../../core/trace/quint-notation.
 import { createLevelled, replay } from "../../eval/explicit/index.ts";
 import type { Finding, Verdict } from "../../eval/verdict/verdict.ts";
 import { mapFindings } from "../../eval/verdict/evidence.ts";
-import type { Unconcluded } from "../obligations/answer-of.ts";
+import type { Unconcluded } from "./answer-of.ts";
 
 const assignAll = "assign every variable; x' = x keeps a value";
 

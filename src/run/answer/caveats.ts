@@ -13,7 +13,7 @@ import { nothingToCheck } from "../../frontend/config/nothing-to-check.ts";
 import type { Lowered } from "../../frontend/lower/lowered.ts";
 import type { Model } from "../../frontend/model/index.ts";
 import { metered, tuning } from "../../runtime/index.ts";
-import { runDiagnostic } from "./catalogue.ts";
+import { runDiagnostic } from "../../task/catalogue.ts";
 import { stringOrderWarnings } from "./string-order.ts";
 
 /** A run builds several answers to one problem. */

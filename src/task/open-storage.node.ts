@@ -1,28 +1,28 @@
 // Opens the files of an explicit search: the folder for spilled states, and checkpoints.
 import fs from "node:fs";
-import { buildId } from "../../base/build-id.ts";
-import { formatCount } from "../../base/format-count.ts";
-import { noSpan } from "../../base/span.ts";
-import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
-import type { Problem } from "../../core/ir/ir.ts";
+import { buildId } from "../base/build-id.ts";
+import { formatCount } from "../base/format-count.ts";
+import { noSpan } from "../base/span.ts";
+import type { Diagnostic } from "../core/diagnostic/diagnostic.ts";
+import type { Problem } from "../core/ir/ir.ts";
 import { runDiagnostic } from "./catalogue.ts";
-import type { Model } from "../../frontend/model/index.ts";
-import { deadlineIn, tuning } from "../../runtime/index.ts";
-import type { Checkpoint, Checkpoints } from "../../engines/bfs/disk/checkpoint.ts";
-import { canSpill, DiskFolder } from "../../engines/bfs/disk/disk-folder.node.ts";
-import { DiskFailure } from "../../engines/bfs/disk/disk.ts";
-import { withDiskErrors } from "../../engines/bfs/disk/file-access.node.ts";
-import { lockFolder } from "../../engines/bfs/disk/lock-folder.node.ts";
-import type { Manifest } from "../../engines/bfs/disk/manifest.node.ts";
-import { CannotResume, filesOf, manifestText, readManifest } from "../../engines/bfs/disk/manifest.node.ts";
+import type { Model } from "../frontend/model/index.ts";
+import { deadlineIn, tuning } from "../runtime/index.ts";
+import type { Checkpoint, Checkpoints } from "../engines/bfs/disk/checkpoint.ts";
+import { canSpill, DiskFolder } from "../engines/bfs/disk/disk-folder.node.ts";
+import { DiskFailure } from "../engines/bfs/disk/disk.ts";
+import { withDiskErrors } from "../engines/bfs/disk/file-access.node.ts";
+import { lockFolder } from "../engines/bfs/disk/lock-folder.node.ts";
+import type { Manifest } from "../engines/bfs/disk/manifest.node.ts";
+import { CannotResume, filesOf, manifestText, readManifest } from "../engines/bfs/disk/manifest.node.ts";
 import {
   changesSince,
   guessesFreely,
   identify,
   meaningOfGuess,
   recordingDataFiles,
-} from "../../engines/bfs/disk/model-identity.node.ts";
-import type { CheckpointEvent, Storage, StorageOptions, StorageRequest } from "../../engines/bfs/disk/storage.ts";
+} from "../engines/bfs/disk/model-identity.node.ts";
+import type { CheckpointEvent, Storage, StorageOptions, StorageRequest } from "../engines/bfs/disk/storage.ts";
 
 /** A search that saves checkpoints in a folder. */
 type Search = Readonly<{ model: Model; problem: Problem; request: StorageRequest; folder: string; disk: DiskFolder }>;

@@ -1,14 +1,14 @@
 // Runs one strategy as a command. This is where its evidence becomes answers, and reaches the released callbacks.
 import type { Checked, CommandName, EngineName } from "../answer/index.ts";
 import type { Model } from "../frontend/model/index.ts";
-import { runOnOpenChecks } from "./keep-going.ts";
-import type { Options } from "./options.ts";
-import { checked } from "./run/checked.ts";
-import { begin, type Run } from "./run/options.ts";
-import { refused } from "./run/refused.ts";
-import { isAtBound } from "./strategies/length-bound.ts";
-import type { strategies } from "./strategies.ts";
-import { poseFor, type Result, type Strategy } from "./strategy.ts";
+import { runOnOpenChecks } from "../portfolio/keep-going.ts";
+import type { Options } from "../task/options.ts";
+import { checked } from "./answer/checked.ts";
+import { begin, type Run } from "../task/run.ts";
+import { refused } from "./answer/refused.ts";
+import { isAtBound } from "../portfolio/strategies/length-bound.ts";
+import type { strategies } from "../portfolio/strategies.ts";
+import { poseFor, type Result, type Strategy } from "../portfolio/strategy.ts";
 
 /** Runs a strategy in this thread, and returns its answer. `bound` is the length that the user has given to `check`. */
 export async function runAlone(

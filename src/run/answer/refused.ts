@@ -1,10 +1,10 @@
 import type { Checked, CommandName } from "../../answer/index.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import type { Model } from "../../frontend/model/index.ts";
-import type { Run } from "./options.ts";
+import type { Run } from "../../task/run.ts";
 import { withQuintAdvice } from "./quint-wording.ts";
-import { rejection } from "../strategy.ts";
-import { answerOf } from "../obligations/answer-of.ts";
+import { rejection } from "../../portfolio/strategy.ts";
+import { answerOf } from "./answer-of.ts";
 
 /** Returns the answer for a model that has errors and cannot be checked. */
 export function refused(command: CommandName, model: Model, diagnostics: readonly Diagnostic[], run: Run): Checked {

@@ -1,9 +1,9 @@
-import { Budget, epochSeconds, repeatEvery, stopwatch, workwatch } from "../../runtime/index.ts";
-import { type Profile, summarize } from "../../analysis/profile/index.ts";
-import type { Reporter } from "../../eval/verdict/report.ts";
-import type { Program } from "../../core/ir/ir.ts";
-import { Profiler } from "../../core/profile/index.ts";
-import type { Options } from "../options.ts";
+import { Budget, epochSeconds, repeatEvery, stopwatch, workwatch } from "../runtime/index.ts";
+import { type Profile, summarize } from "../analysis/profile/index.ts";
+import type { Reporter } from "../eval/verdict/report.ts";
+import type { Program } from "../core/ir/ir.ts";
+import { Profiler } from "../core/profile/index.ts";
+import type { Options } from "./options.ts";
 
 /** The options of a small search whose only purpose is to find some error. */
 export const inlineOptions: Options = { diskMegabytes: 0, minimize: "quick", findVacuous: false };

@@ -4,13 +4,13 @@ import type { Checked, EngineName } from "../answer/index.ts";
 import { type Model, pose } from "../frontend/model/index.ts";
 import { tuning, workwatch } from "../runtime/index.ts";
 import { checkInline } from "./run-check.ts";
-import { checkAbilities } from "./merge-attempts.ts";
-import { listObligations } from "./obligations/list-obligations.ts";
-import type { Options } from "./options.ts";
-import { seated } from "./plan-check.ts";
-import { skipsStates, strengthOf } from "./rank.ts";
-import { begin, inlineOptions } from "./run/options.ts";
-import { refused } from "./run/refused.ts";
+import { checkAbilities } from "./answer/merge-attempts.ts";
+import { listObligations } from "../task/list-obligations.ts";
+import type { Options } from "../task/options.ts";
+import { seated } from "../portfolio/plan-check.ts";
+import { skipsStates, strengthOf } from "../portfolio/rank.ts";
+import { begin, inlineOptions } from "../task/run.ts";
+import { refused } from "./answer/refused.ts";
 
 export interface MutantOptions extends Options {
   /** The engine that decided the original. It is the most likely to decide a survivor. */
