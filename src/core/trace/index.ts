@@ -15,7 +15,7 @@ export {
   senderField,
 } from "./collections.ts";
 export { partsOf } from "./parts.ts";
-export { printChanges, shortAction } from "./print-changes.ts";
+export { printChanges, printLastState, shortAction } from "./print-changes.ts";
 export { inReadingOrder } from "./reading-order.ts";
 export { readableAction, readableEquation, readablePlace, readableValue } from "./readable.ts";
 export { shorten } from "./shorten.ts";

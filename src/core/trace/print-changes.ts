@@ -8,6 +8,7 @@ import { readableAction } from "./readable.ts";
 import { inReadingOrder } from "./reading-order.ts";
 import { shorten } from "./shorten.ts";
 import type { ActionLabel, Trace } from "./trace.ts";
+import { withoutVariables } from "./without-variables.ts";
 
 const defaultWidth = 100;
 /** An abbreviated argument of an action gets at least this many columns. */
@@ -45,6 +46,22 @@ export function printChanges(trace: Trace, options: PrintOptions, algorithms: re
       .map((line) => `${line}\n`)
       .join("");
   return joinStates(trace, head, body, paint, options.from);
+}
+
+/** Prints the last state of a trace as `printChanges` prints the first, without the `hidden` variables. The text
+ *  ends with a line break. */
+export function printLastState(
+  trace: Trace,
+  hidden: readonly string[],
+  options: PrintOptions,
+  algorithms: readonly Algorithm[],
+): string {
+  const lastOf = ({ variables, states }: Trace): Trace =>
+    withoutVariables({ variables, states: states.slice(-1) }, hidden);
+  const parts = byProcess(trace, algorithms)
+    .map((part) => ({ ...part, trace: lastOf(part.trace) }))
+    .filter((part) => part.title === "" || part.trace.variables.length > 0);
+  return `${firstLines(parts, options).join("\n")}\n`;
 }
 
 /** Prints an action with its arguments, which are abbreviated if the text would exceed `width` columns. */

@@ -19,6 +19,7 @@ import { leadSentence } from "../../answer/lead-sentence.ts";
 import { essential, plain, type Section, textOf, traceSections } from "./section.ts";
 import { leavesOf, type SearchEnd, whyViolated } from "../../analysis/explain/index.ts";
 import { shorten } from "../../core/trace/index.ts";
+import { lastStateSections } from "./last-state-text.ts";
 import { layoutOf } from "./explain-layout.ts";
 import { disabledLines, failureSections } from "./explain-text.ts";
 
@@ -63,15 +64,19 @@ function sectionsOf(verdict: Verdict, index: number, answer: Checked, style: Sty
   // The trace of a trace-validation spec is as long as its log, and only its end is of interest.
   const showsOnlyEnd = isFirst && answer.details.end !== undefined && length > 1 && style.full !== true;
   const format = showsOnlyEnd ? lastStepText : traceText;
-  const shown = format(displayedTrace(answer, trace, style), style, answer.model);
+  const displayed = displayedTrace(answer, trace, style);
+  const shown = format(displayed, style, answer.model);
   const footer = `${size}; replayed by the explicit evaluator.${showsOnlyEnd ? " --full shows all of them." : ""}`;
   const states = traceSections(shown, trace.loop !== undefined);
   const isExplainedLater = isFirst && answer.details.explanation !== undefined;
+  const cause = causeSections(verdict, answer, style);
+  const showsValues = showsOnlyEnd || cause.length > 0;
   return [
     essential(`${lines.join("\n")}\n\n`),
     ...states,
+    ...(showsValues || !isCounterexample(verdict) ? [] : lastStateSections(answer, displayed, verdict, style)),
     plain(`\n${paint.faint(footer)}\n`),
-    ...(isExplainedLater ? [] : causeSections(verdict, answer, style)),
+    ...(isExplainedLater ? [] : cause),
   ];
 }
 

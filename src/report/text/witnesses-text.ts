@@ -2,6 +2,7 @@ import type { Checked, Witness } from "../../answer/index.ts";
 import { steps } from "../../answer/headline.ts";
 import { witnessSentence } from "../../answer/witness.ts";
 import { paintFor } from "../../core/diagnostic/index.ts";
+import { lastStateSections } from "./last-state-text.ts";
 import { essential, plain, type Section, traceSections } from "./section.ts";
 import type { Style } from "./style.ts";
 import { displayedTrace, traceText } from "./trace-text.ts";
@@ -11,8 +12,13 @@ export function witnessSections(answer: Checked, style: Style): readonly Section
   const paint = paintFor(style.color);
   return (answer.details.witnesses ?? []).flatMap((witness): readonly Section[] => {
     if (witness.status !== "reached") return witness.status === "unreachable" ? [] : openSections(witness);
-    const trace = traceText(displayedTrace(answer, witness.trace, style), style, answer.model);
-    return [essential(`\n${paint.good(witnessSentence(witness))}\n\n`), ...traceSections(trace, false), plain("\n")];
+    const trace = displayedTrace(answer, witness.trace, style);
+    return [
+      essential(`\n${paint.good(witnessSentence(witness))}\n\n`),
+      ...traceSections(traceText(trace, style, answer.model), false),
+      ...lastStateSections(answer, trace, null, style),
+      plain("\n"),
+    ];
   });
 }
 
