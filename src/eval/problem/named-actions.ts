@@ -1,67 +1,58 @@
-import type { Span } from "../../base/span.ts";
-import type { Argument, Expr, Program } from "../../core/ir/ir.ts";
+import { noSpan, type Span } from "../../base/span.ts";
+import type { Argument, Definition, Expr, Program } from "../../core/ir/ir.ts";
 import { evaluatedParts, reachable } from "../../core/ir/reachable.ts";
+import { close, type Part, unfold } from "../../frontend/config/part.ts";
 
 /** An action that a step can be labelled with. */
 export interface NamedAction {
   readonly name: string;
   readonly span: Span; // of the body of its definition, as in a label
   readonly defined: Span; // of its definition
-  /** A disjunct without a name, such as an IF, may take it too, and that step may get another label. */
+  /** A step with another label may take it too, as in `guard /\ Action`. Only `takenAction` sees such steps. */
   readonly isPartial: boolean;
 }
 
-/** The definitions that the disjuncts of a next-state relation are made of: what is reached through \/, \E and
- *  applications, innermost name first, as steps are labelled. Left out are disjuncts without a name of their own, and
- *  parts that choose in another way (IF, CASE, LET definitions, operators passed as arguments), since which name a step
- *  of them gets is seen only when it is taken. */
+/**
+ * Returns the actions of a next-state relation, in source order. The relation is split into disjuncts through \/, \E,
+ * LET and applications, and each disjunct belongs to the innermost definition around it, which labels its steps. A
+ * definition is an action if all its disjuncts belong to it, whatever their form. One that chooses among other actions,
+ * as Next usually does, is not.
+ */
 export function namedActions(program: Program, next: Expr): readonly NamedAction[] {
-  type Named = Omit<NamedAction, "isPartial">;
-  const found = new Map<string, Named>();
-  const unnamed: Expr[] = [];
-  const active = new Set<number>();
-  const walk = (e: Expr, current: Named | null): void => {
-    switch (e.kind) {
-      case "or":
-        return e.items.forEach((item) => walk(item, e.items.length === 1 ? current : null));
-      case "exists":
-        return walk(e.body, current);
-      case "and": {
-        if (e.items.length === 1) return walk(e.items[0], current);
-        break;
-      }
-      case "apply": {
-        const definition = program.definitions[e.definition];
-        if (active.has(e.definition)) return;
-        active.add(e.definition);
-        walk(definition.body, { name: definition.name, span: definition.body.span, defined: definition.span });
-        active.delete(e.definition);
-        return;
-      }
-      case "if":
-      case "case":
-      case "let":
-      case "apply-local":
-      case "local":
-      case "forall":
-      case "select":
-        return void unnamed.push(e);
-      default:
-        break;
-    }
-    if (current === null) unnamed.push(e);
-    else found.set(keyOf(current), current);
+  const owners = new Map<string, Definition>();
+  const choosers = new Set<Definition | null>();
+  const partial = new Set<string>();
+  const disjuncts: Expr[] = [];
+  const split = (part: Part, outer: Definition | null): void => {
+    const { expr, frames } = part;
+    if (expr.kind === "or") return expr.items.forEach((item) => split({ expr: item, frames }, outer));
+    if (expr.kind === "exists") return split({ expr: expr.body, frames }, outer);
+    // an IF that was not written chooses among actions (model/first-steps.ts)
+    if (expr.kind === "apply" || (expr.kind === "if" && expr.span === noSpan)) choosers.add(outer);
+    const owner = expr.kind === "apply" ? program.definitions[expr.definition] : outer;
+    const unfolded = unfold(program, part);
+    if (unfolded !== null) return split(unfolded, owner);
+    disjuncts.push(close(part));
+    if (owner === null) return;
+    owners.set(definitionKey(owner), owner);
+    // inside a recursive operator or a function, the symbolic evaluator may find another label
+    if (expr.kind === "apply-local" || expr.kind === "select") partial.add(definitionKey(owner));
   };
-  walk(next, null);
-  const inside = unnamed.flatMap((e) => [...reachable(e, (part) => evaluatedParts(part, program))]);
-  const partial = new Set(inside.map((e) => calledKey(program, e)));
-  return [...found].map(([key, action]) => ({ ...action, isPartial: partial.has(key) }));
+  split({ expr: next, frames: [] }, null);
+  for (const e of stepParts(program, { kind: "or", items: disjuncts, span: next.span }))
+    if (e.kind === "apply") partial.add(definitionKey(program.definitions[e.definition]));
+  return [...owners]
+    .filter(([, owner]) => !choosers.has(owner))
+    .map(([key, { name, body, span }]) => ({ name, span: body.span, defined: span, isPartial: partial.has(key) }));
 }
 
-/** Returns the key of the definition that an expression applies; "" if it is no application. */
-export function calledKey(program: Program, e: Argument): string {
-  if (e.kind !== "apply") return "";
-  const { name, body } = program.definitions[e.definition];
+/** Returns all that `e` may evaluate on a step. That excludes the operand of ENABLED, which is about other steps. */
+export function stepParts(program: Program, e: Argument): readonly Argument[] {
+  return [...reachable(e, (part) => (part.kind === "enabled" ? [] : evaluatedParts(part, program)))];
+}
+
+/** Returns the `keyOf` the labels that name a definition. */
+export function definitionKey({ name, body }: Definition): string {
   return keyOf({ name, span: body.span });
 }
 
