@@ -128,10 +128,10 @@ function stepDifferences({ steps, verdict = "holds" }: Expectation, found: Found
 }
 
 function untakenDifferences({ actions = [] }: Expectation, found: Found): readonly Difference[] {
-  const { actions: taken, undecidedActions = [], places } = found;
+  const { actions: taken, undecidedActions = [], initialLabels = [], places } = found;
   if (taken === null) return [];
   return actions
-    .filter((name) => !taken.includes(name) && !undecidedActions.includes(name))
+    .filter((name) => !taken.includes(name) && !undecidedActions.includes(name) && !initialLabels.includes(name))
     .map((name) => ({ message: `the action ${name} is no longer taken`, place: ownValue(places, name) ?? null }));
 }
 

@@ -41,7 +41,7 @@ export function foundOf(answer: Checked): Found {
     states: isHolding && details.search?.whole === true ? details.search.distinct : null,
     symmetric: answer.problem?.symmetry != null && !answer.warnings.some(({ code }) => code === "W607"),
     actions: isHolding && takenNames !== undefined ? [...new Set(takenNames)].sort() : null,
-    ...(isHolding && { undecidedActions: undecidedActions(answer) }),
+    ...(isHolding && { undecidedActions: undecidedActions(answer), initialLabels: initialLabels(answer.problem) }),
     ...(premises.length > 0 && { premises: Object.fromEntries(premises) }),
     ...(details.hasKeptGoing === true && { failing: failingChecks(answer) }),
     checked: lines.map(({ text }) => text),
@@ -89,6 +89,11 @@ function undecidedActions({ verdict, depth, details: { search, untaken = [] } }:
   return search === undefined ? open.map(({ name }) => name) : [];
 }
 
+function initialLabels(problem: Checked["problem"]): readonly string[] {
+  const named = problem?.init ? namedActions(problem.program, problem.init) : [];
+  return ["Init", ...named.map(({ name }) => name)];
+}
+
 interface ActionUse {
   readonly name: string;
   readonly span: Span;
@@ -96,16 +101,16 @@ interface ActionUse {
 }
 
 /** Returns the actions of Next, and whether each was taken; null if that is not known. The explicit search counts all
- *  actions, including those that `namedActions` cannot name before they are taken. */
+ *  labels, including those of the unnamed disjuncts beside actions. */
 function actionsOf({ problem, warnings, details: { search, untaken } }: Checked): readonly ActionUse[] | null {
   if (problem === null || problem.next === null) return null;
-  const { program, init, next } = problem;
+  const { program, next } = problem;
   const isUntaken = (name: string): boolean => untaken?.some((action) => action.name === name) === true;
   const named = namedActions(program, next).map(({ name, span }) => ({ name, span, isTaken: !isUntaken(name) }));
   const hasNoStates = warnings.some(({ code }) => code === "W601" || code === "W602");
   if (hasNoStates) return named.map((action) => ({ ...action, isTaken: false }));
   if (search === undefined) return untaken === undefined ? null : named;
-  const initial = new Set(["Init", ...(init === null ? [] : namedActions(program, init)).map(({ name }) => name)]);
+  const initial = new Set(initialLabels(problem));
   const counted = search.actions.filter(({ name }) => !initial.has(name));
   return [
     ...named.map((action) => ({ ...action, isTaken: false })), // these supply the source locations

@@ -19,6 +19,8 @@ export interface Found {
   readonly actions: readonly string[] | null;
   /** The other actions that the run has not excluded either. */
   readonly undecidedActions?: readonly string[];
+  /** The labels of the initial states. An entry of release 0.6.0 or earlier may list them as actions. */
+  readonly initialLabels?: readonly string[];
   /** The premises on which a property or one of its conjuncts depends. */
   readonly premises?: PremiseResults;
   /** With `keepGoing`: the names of the checks that fail. */

@@ -41,3 +41,15 @@ test.each([
     expect((await run()).models[0].differences).toMatchObject([{ message: expect.stringContaining(message) }]);
   },
 );
+
+test.each(["explore", "proof"])(
+  "an entry that lists its initial predicate as an action passes with %s",
+  async (engine) => {
+    const folder = temporaryFolder({
+      "Door.tla": door.replace('Init == door = "shut"', 'Start == LET first == "shut" IN door = first'),
+      "Door.cfg": "INIT Start NEXT Next INVARIANT Whole",
+      "talus.json": JSON.stringify({ models: { "Door.cfg": { engine, actions: ["Pull", "Push", "Start"] } } }),
+    });
+    expect((await testModels({ paths: [folder], workers: 1 })).models).toMatchObject([{ status: "passed" }]);
+  },
+);

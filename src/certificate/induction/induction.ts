@@ -194,6 +194,7 @@ export class Induction {
     if (!options.perAction || (options.share?.rest ?? 0) > 0) return []; // another job looks at the actions
     const impossible: NamedAction[] = [];
     for (const action of namedActions(problem.program, problem.next)) {
+      if (action.isPartial) continue; // it may be taken under another label
       const guard = possible.get(action.name)?.guard ?? FALSE;
       if (guard === FALSE || !(await this.#isPossible(guard))) impossible.push(action);
     }

@@ -34,8 +34,10 @@ export function namedActions(program: Program, next: Expr): readonly NamedAction
     if (unfolded !== null) return split(unfolded, owner);
     disjuncts.push(close(part));
     if (owner === null) return;
+    const isNew = !owners.has(definitionKey(owner));
     owners.set(definitionKey(owner), owner);
     // inside a recursive operator or a function, the symbolic evaluator may find another label
+    if (expr.kind === "apply" && isNew) split({ expr: owner.body, frames: [] }, null);
     if (expr.kind === "apply-local" || expr.kind === "select") partial.add(definitionKey(owner));
   };
   split({ expr: next, frames: [] }, null);
