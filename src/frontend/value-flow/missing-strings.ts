@@ -55,7 +55,8 @@ function diagnose(
   const listed = first.siblings.map((e) => (e.kind === "literal" ? e.value : null));
   const candidates = stringsOf(flow).filter((other) => !listed.includes(other));
   const misspelled = candidates
-    .filter((other) => isOneEditFrom(text, other) && !areBothInUse(uses(text), uses(other), span))
+    .filter((other) => isOneEditFrom(text, other) || (uses(text).length === 1 && differsByTense(text, other)))
+    .filter((other) => !areBothInUse(uses(text), uses(other), span))
     // a constant such as Mode = "sync" has another value in another configuration
     .filter((other) => stateTests.length > 0 || uses(other).some(({ role }) => role === "value"))
     .sort();
@@ -82,6 +83,11 @@ function isOneEditFrom(a: string, b: string): boolean {
   return (
     Math.max(lowerA.length, lowerB.length) >= 3 && stem(lowerA) !== stem(lowerB) && editDistance(lowerA, lowerB) === 1
   );
+}
+
+/** Matches "Confirm" and "Confirmed". Many specs use both forms, so it counts only for a string that occurs once. */
+function differsByTense(a: string, b: string): boolean {
+  return Math.min(a.length, b.length) >= 3 && (`${a}ed` === b || `${b}ed` === a);
 }
 
 /**

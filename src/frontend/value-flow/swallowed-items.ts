@@ -41,6 +41,10 @@ function hasElements(program: Program, set: Argument): boolean {
   return e.operator === ".." && low?.kind === "literal" && high?.kind === "literal" && low.value <= high.value;
 }
 
+/** These match the text between two items. Their group ends at the first token of the second item's line. */
+const leadingOperator = /^([\s)]*\n[ \t]*)(?:\\\/|\/\\|[∨∧])[\s(]*$/;
+const trailingOperator = /^([ \t)]*(?:\\\/|\/\\|[∨∧])\s*\n[ \t]*)(?:\([\s(]*)?$/;
+
 /** Returns the first item of a quantifier's body that is laid out as if it came after the quantifier. */
 function swallowedBy(quantifier: Quantifier, sources: Sources): Expr | null {
   let innermost = quantifier;
@@ -61,12 +65,16 @@ function swallowedBy(quantifier: Quantifier, sources: Sources): Expr | null {
   const isOutside = (item: Expr, i: number): boolean => {
     if (i <= lastBound) return false;
     const from = body.items[i - 1].span.end;
-    const gap = /^([\s)]*\n[ \t]*)(?:\\\/|\/\\|[∨∧])[\s(]*$/.exec(code(from, item.span.start));
+    const between = code(from, item.span.start);
+    const gap = leadingOperator.exec(between) ?? trailingOperator.exec(between);
     if (gap === null) return false;
-    const operator = from + gap[1].length;
-    const before = code(start, operator);
+    const firstToken = from + gap[1].length;
+    const before = code(start, firstToken);
     const isEnclosed = before.split("(").length > before.split(")").length;
-    return !isEnclosed && positionOf(text, operator).column < positionOf(text, body.span.start).column;
+    const { column } = positionOf(text, firstToken);
+    // after a trailing operator, any indentation under the quantifier continues its body
+    const isIndented = !leadingOperator.test(between) && column > positionOf(text, start).column;
+    return !isEnclosed && !isIndented && column < positionOf(text, body.span.start).column;
   };
   return body.items.find(isOutside) ?? null;
 }

@@ -211,6 +211,11 @@ describe("no warning", () => {
     expect(check(`T0 == x\n${levels.join("\n")}\nInit == x = 0\nNext == x' = x /\\ T40' = 1`)).toEqual([]);
   });
 
+  test("another tense of a string, unless it occurs only once", () => {
+    expect(guarded('"Confirmed"', 'x = "Confirm"', `Ask == x' = "Confirm"`)).toEqual([]);
+    expect(guarded('"Confirmed"', 'x = "Confirm"')).toEqual([expect.stringContaining("W360")]);
+  });
+
   test("two similar strings that the spec assigns elsewhere", () => {
     const unused = `Refuse == x' = "nack"\nAgain == x' = "ack"`;
     expect(guarded('"ack"', 'x = "nack"', unused)).toEqual([]);

@@ -34,6 +34,8 @@ test.each<[next: string, item: string]>([
   ["\\E d \\in buf : \\E k \\in Keys : Put(d + k)|     \\/ Flush", "Flush"],
   ["\\E <<d, k>> \\in buf : Put(d)|     \\/ Flush", "Flush"],
   ["\\A d \\in buf : d > 0|     /\\ Flush", "Flush"],
+  ["|  Put(1) \\/|  \\E d \\in buf : Put(d) \\/ \\* or|  (Flush)", "Flush"],
+  ["\\A d \\in buf : d > 0 /\\|        Flush", "Flush"],
 ])("%s", (next, item) => {
   expect(swallowed(next)).toEqual([`W365 ${item}`]);
   expect(swallowed(next, true)).toEqual([`W365 ${item}`]);
@@ -49,4 +51,6 @@ test.each([
   "\\E d \\in buf :|  Put(d)|  \\/ Flush",
   "\\E d \\in buf : Put(d)|     \\/ Flush|     \\/ Put(d + 1)",
   "\\E d \\in buf : d > 0|     /\\ Flush",
+  "|  \\E d \\in buf : Put(d) \\/|    Flush",
+  "\\E d \\in buf :|  Put(d) \\/|  Flush",
 ])("no warning for %s", (next) => expect(swallowed(next)).toEqual([]));
