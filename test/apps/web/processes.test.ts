@@ -33,6 +33,13 @@ test.each<[source: string, definitions: string, processes: string[], inFirstStep
     ["a", "b"],
     ["a"],
   ],
+  [
+    "the receiver field that most messages have",
+    `Init == pc = 0 /\\ x = {}
+Next == pc' = pc /\\ x' = IF x = {} THEN {[from |-> "a", to |-> "b", target |-> "c"]} ELSE {[from |-> "b", to |-> "a"]}`,
+    ["a", "b"],
+    ["a"],
+  ],
   ["no record's fields", "Init == pc = 0 /\\ x = [a |-> 0, b |-> 0] Next == x' = x /\\ pc' = 1", [], []],
 ])("the names of processes come from %s", (_, definitions, all, inFirstStep) => {
   const { names, byStep } = analyse(definitions);

@@ -1,5 +1,6 @@
 // Recovers the messages of a trace from records that have a sender and a receiver field. messages-by-action.ts
 // finds the others.
+import { groupBy } from "../../../base/group-by.ts";
 import { equalValues, printValue, type RecordValue, type Value } from "../../../core/value/index.ts";
 import { receiverField, senderField, type Trace } from "../../../core/trace/index.ts";
 import { type Actors, actorsOf } from "./actors-of.ts";
@@ -23,25 +24,29 @@ export interface Message {
   readonly received: number | null;
 }
 
-/** Guesses the sender and receiver fields from the first record in the trace that has both, or else from any message.
+/** Guesses the sender and receiver fields: the most common ones of the records that have both, or else of all messages.
  *  Null if the trace has no messages. */
 export function endsOf(trace: Trace): Ends | null {
-  for (const { values } of trace.states) {
-    const [first] = values.flatMap((value) => messagesIn(value, (record) => guessEnds(record) !== null));
-    if (first !== undefined) return guessEnds(first);
-  }
-  const messages = networksOf(trace).flatMap(({ elements }) => elements.map(({ value }) => value));
-  const fields = messages.flatMap((value) =>
-    typeof value === "object" && value.kind === "record" ? value.fields : [],
-  );
-  const guess = (names: RegExp): string => fields.find((field) => names.test(field)) ?? "";
-  return messages.length === 0 ? null : { sender: guess(senderField), receiver: guess(receiverField) };
+  const addressed = trace.states.flatMap(({ values }) => values.flatMap((value) => messagesIn(value, hasBothEnds)));
+  const messages =
+    addressed.length > 0 ? addressed : networksOf(trace).flatMap(({ elements }) => elements.map(({ value }) => value));
+  if (messages.length === 0) return null;
+  const records = messages.filter((value) => typeof value === "object" && value.kind === "record");
+  const sender = commonField(records, senderField);
+  const sent = addressed.length > 0 ? records.filter(({ fields }) => fields.includes(sender)) : records;
+  return { sender, receiver: commonField(sent, receiverField) };
 }
 
-function guessEnds({ fields }: RecordValue): Ends | null {
-  const sender = fields.find((field) => senderField.test(field));
-  const receiver = fields.find((field) => receiverField.test(field));
-  return sender === undefined || receiver === undefined ? null : { sender, receiver };
+function hasBothEnds({ fields }: RecordValue): boolean {
+  return [senderField, receiverField].every((names) => fields.some((field) => names.test(field)));
+}
+
+/** Returns the field with one of these names that most records have; "" if there is none. Among equals the shortest
+ *  wins, since `target` and `origin` are more often data than `to` and `from`. */
+function commonField(records: readonly RecordValue[], names: RegExp): string {
+  const matching = records.flatMap(({ fields }) => fields.filter((field) => names.test(field)));
+  const counted = [...groupBy(matching, (field) => field)].map(([field, uses]) => ({ field, count: uses.length }));
+  return counted.sort((a, b) => b.count - a.count || a.field.length - b.field.length).at(0)?.field ?? "";
 }
 
 /** Returns the messages in the order in which they are sent. `handled` is that of the `TracePage`. */
