@@ -6,7 +6,7 @@ import type { Problem } from "../core/ir/ir.ts";
 import { type Model, type Posed, pose } from "../frontend/model/index.ts";
 import { annotatedTypes } from "../frontend/model/annotated-types.ts";
 import { withoutTypes } from "../core/trace/typed-itf.ts";
-import { fromItf, type Trace } from "../core/trace/index.ts";
+import { fromItf, type Trace, type TraceState } from "../core/trace/index.ts";
 import { confirmReplay } from "../portfolio/strategies/confirm-generated.ts";
 import { runDiagnostic } from "../task/catalogue.ts";
 import { begin, type Run } from "../task/run.ts";
@@ -127,7 +127,16 @@ function readTrace(path: string, { host, lowered, sources, quint }: Model, probl
   const read = fromItf(withoutTypes(unaliased ?? json, scope), modelValues, host.environment);
   if (read.kind === "malformed") return runDiagnostic("E708", { path, problem: read.problem }, noSpan);
   const specNames = new Map([...traceNames].map(([name, original]) => [original, name]));
-  return { ...read.trace, variables: read.trace.variables.map((name) => specNames.get(name) ?? name) };
+  const states = read.trace.states.map((state, i) => ({ ...state, ...recordedAction(unaliased ?? json, i) }));
+  return { ...read.trace, states, variables: read.trace.variables.map((name) => specNames.get(name) ?? name) };
+}
+
+/** Returns the action that an ITF trace of Talus, or of `quint run --mbt`, names for the step to a state. */
+function recordedAction(itf: unknown, index: number): Pick<TraceState, "recorded"> {
+  const state: unknown = isJsonObject(itf) && Array.isArray(itf["states"]) ? itf["states"][index] : undefined;
+  if (index === 0 || !isJsonObject(state)) return {};
+  const action = (isJsonObject(state["#meta"]) ? state["#meta"]["action"] : undefined) ?? state["mbt::actionTaken"];
+  return typeof action === "string" ? { recorded: action } : {};
 }
 
 /** Returns the name that a trace has for each variable of a Quint spec. Quint's simulator and its compiler qualify

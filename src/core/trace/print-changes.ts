@@ -45,7 +45,7 @@ export function printChanges(trace: Trace, options: PrintOptions, algorithms: re
     bodyLines(index)
       .map((line) => `${line}\n`)
       .join("");
-  return joinStates(trace, head, body, paint, options.from);
+  return joinStates(trace, head, body, paint, options);
 }
 
 /** Prints the last state of a trace as `printChanges` prints the first, without the `hidden` variables. The text

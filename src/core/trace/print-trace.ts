@@ -17,6 +17,8 @@ export interface PrintOptions {
   readonly marks?: boolean;
   /** Index of the first state to show; how a behaviour goes on after the last is left out then. Default: everything. */
   readonly from?: number;
+  /** For an excerpt without a loop: the number of states before it. Default 0. */
+  readonly skipped?: number;
 }
 
 /** The trace as TLC prints error traces (`State 2: <Accept(a1, p) line 10, col 3 to line 12, col 20 of module X>`, one
@@ -26,7 +28,7 @@ export function printTrace(trace: Trace, options: PrintOptions): string {
   const paint = paintFor(options.color);
   const head = (start: string, action: ActionLabel | null, index: number): string =>
     paint.strong(start + (assumedTitle(trace, index) ?? stateTitle(action, index, options.sources)));
-  return joinStates(trace, head, (i) => printState(trace, i, options), paint, options.from);
+  return joinStates(trace, head, (i) => printState(trace, i, options), paint, options);
 }
 
 /** The states of a trace under their heads, and how a behaviour that does not end goes on after the last. `head` puts the
@@ -36,11 +38,11 @@ export function joinStates(
   head: (start: string, action: ActionLabel | null, index: number) => string,
   body: (index: number) => string,
   paint: Paint,
-  from?: number,
+  { from, skipped = 0 }: PrintOptions,
 ): string {
   const { length } = states;
   const blocks = states.map(({ action }, i) =>
-    i < (from ?? 0) ? "" : `${head(`State ${i + 1}: `, action, i)}\n${body(i)}`,
+    i < (from ?? 0) ? "" : `${head(`State ${skipped + i + 1}: `, action, skipped + i)}\n${body(i)}`,
   );
   if (from !== undefined) return blocks.slice(from).join("\n");
   if (loop === length - 1) blocks.push(`${paint.strong(`State ${length + 1}: Stuttering`)}\n`);

@@ -35,6 +35,8 @@ export interface Hypothesis {
 export interface TraceState {
   readonly values: readonly Value[];
   readonly action: ActionLabel | null;
+  /** The action that a saved trace names for this step, as text: `Spend(2)`. It is not trusted. */
+  readonly recorded?: string;
   /** Values that the steps to this state chose from large sets. Replay tries them first, and does not trust them. */
   readonly witnesses?: readonly Value[];
 }

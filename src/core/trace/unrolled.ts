@@ -6,5 +6,7 @@ import type { Trace } from "./trace.ts";
  */
 export function unrolled(trace: Trace): Trace {
   const loopStart = trace.loop === undefined ? undefined : trace.states[trace.loop];
-  return loopStart === undefined ? trace : { variables: trace.variables, states: [...trace.states, loopStart] };
+  if (loopStart === undefined) return trace;
+  const { recorded: _, ...again } = loopStart; // it names the step into the loop, not the step back
+  return { variables: trace.variables, states: [...trace.states, again] };
 }

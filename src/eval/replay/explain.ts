@@ -29,6 +29,8 @@ export interface Explanation {
   readonly passed: number;
   /** Alternatives were left out, because there are too many. */
   readonly cut: boolean;
+  /** Set if the alternative applies the action that the trace names, with the same "arguments" or only by "name". */
+  readonly matches?: "name" | "arguments" | undefined;
 }
 
 /** The two states (or the one, then `next` is null) that a predicate is explained in. */
@@ -38,6 +40,8 @@ export interface Situation {
   readonly next: readonly Value[] | null;
   /** Candidates for the elements of sets that cannot be enumerated. */
   readonly witnesses: readonly Value[];
+  /** The action that the trace names for the step. Its alternatives are preferred to nearer ones. */
+  readonly recorded?: string | undefined;
 }
 
 /** Conjuncts that are evaluated for one explanation, at most. */
@@ -46,7 +50,10 @@ const budget = 10_000;
 /** Walks a predicate and finds the conjuncts that keep it from holding. Cost: every alternative is evaluated, conjunct
  *  by conjunct, up to a limit. */
 export function explain(predicate: Expr, situation: Situation): Explanation {
-  return new Walk(situation).part({ expr: predicate, frames: [] }, []);
+  const found = new Walk(situation).part({ expr: predicate, frames: [] }, []);
+  // without a recorded action, the walk prunes, and gets further
+  const isLost = found.cut && found.matches === undefined && situation.recorded !== undefined;
+  return isLost ? explain(predicate, { ...situation, recorded: undefined }) : found;
 }
 
 const holds: Explanation = { failing: [], passed: 0, cut: false };
@@ -100,17 +107,21 @@ class Walk {
     const { expr, frames } = part;
     const inner = unfold(this.#situation.evaluator.program, part);
     if (inner === null) return this.#leaf(expr, frames, within);
-    return this.part(inner, expr.kind === "apply" ? [...within, this.#applied(expr, frames)] : within, limit);
+    if (expr.kind !== "apply") return this.part(inner, within, limit);
+    const { name } = this.#situation.evaluator.program.definitions[expr.definition];
+    const args = this.#arguments(expr, frames);
+    const found = this.part(inner, [...within, callText(name, args.map(shorten))], limit);
+    const { recorded } = this.#situation;
+    if (recorded?.split("(")[0] !== name) return found;
+    return { ...found, matches: recorded === callText(name, args) ? "arguments" : "name" };
   }
 
-  /** `Accept(a1, 2)`: a definition with those of its arguments that have values here. */
-  #applied(e: Extract<Expr, { kind: "apply" }>, frames: readonly Frame[]): string {
-    const { name } = this.#situation.evaluator.program.definitions[e.definition];
-    const args = e.arguments.map((argument) => {
+  /** Returns the values of the arguments, with `_` for those that have none here. */
+  #arguments(e: Extract<Expr, { kind: "apply" }>, frames: readonly Frame[]): readonly string[] {
+    return e.arguments.map((argument) => {
       const value = argument.kind === "lambda" ? null : this.#value(argument, frames);
-      return value === null || value instanceof EvaluationError ? "_" : shorten(printValue(value));
+      return value === null || value instanceof EvaluationError ? "_" : printValue(value);
     });
-    return args.length === 0 ? name : `${name}(${args.join(", ")})`;
   }
 
   #unchanged(body: Expr, at: Expr, frames: readonly Frame[], within: readonly string[], limit: number): Explanation {
@@ -213,7 +224,9 @@ class Walk {
         cut = true;
         break;
       }
-      const found = each(alternative, Math.min(limit, best?.failing.length ?? Infinity));
+      // the recorded action wins however many of its conjuncts fail
+      const bound = this.#situation.recorded === undefined ? best?.failing.length : undefined;
+      const found = each(alternative, Math.min(limit, bound ?? Infinity));
       cut ||= found.cut;
       if (best === null || isNearer(found, best)) best = found;
       if (best.failing.length === 0) return best;
@@ -269,17 +282,23 @@ function all<T>(parts: readonly T[], limit: number, each: (part: T, limit: numbe
   const failing: FailingConjunct[] = [];
   let passed = 0;
   let cut = false;
+  let matches: Explanation["matches"];
   for (const part of parts) {
     const found = each(part, limit - failing.length);
     if (failing.length === 0) passed += found.passed;
     failing.push(...found.failing);
     cut ||= found.cut;
+    matches ??= found.matches;
     if (failing.length > limit) break;
   }
-  return { failing, passed, cut };
+  return { failing, passed, cut, ...(matches && { matches }) };
 }
 
+const callText = (name: string, args: readonly string[]): string =>
+  args.length === 0 ? name : `${name}(${args.join(", ")})`;
+
 function isNearer(a: Explanation, b: Explanation): boolean {
+  if (a.failing.length > 0 && a.matches !== b.matches) return a.matches === "arguments" || b.matches === undefined;
   return a.failing.length < b.failing.length || (a.failing.length === b.failing.length && a.passed > b.passed);
 }
 

@@ -120,7 +120,8 @@ function situation(evaluator: Evaluator, trace: Trace, state: number): Situation
   const here = trace.states[state].values;
   if (state === 0) return { evaluator, values: here, next: null, witnesses: witnessesIn(here) };
   const before = trace.states[state - 1].values;
-  return { evaluator, values: before, next: here, witnesses: witnessesIn([...before, ...here]) };
+  const { recorded } = trace.states[state];
+  return { evaluator, values: before, next: here, witnesses: witnessesIn([...before, ...here]), recorded };
 }
 
 function violationsOf(problem: Problem, { evaluator, atLevel }: Levelled, trace: Trace): readonly Violation[] {

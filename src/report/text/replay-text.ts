@@ -1,10 +1,11 @@
 import { type Paint, paintFor, renderDiagnostic, renderPlace, type Sources } from "../../core/diagnostic/index.ts";
 import type { Explanation, FailingConjunct, Violation } from "../../eval/replay/index.ts";
-import { type Trace, unrolled } from "../../core/trace/index.ts";
+import { type Trace, type TraceState, unrolled } from "../../core/trace/index.ts";
 import type { Replayed } from "../../answer/answer.ts";
 import { assumedSentence, steps } from "../../answer/headline.ts";
 import type { Style } from "./style.ts";
 import { traceText } from "./trace-text.ts";
+import { noSpan } from "../../base/span.ts";
 import { groupBy } from "../../base/group-by.ts";
 
 type SourcedStyle = Style & { readonly sources: Sources };
@@ -17,12 +18,18 @@ const maxFurtherConjuncts = 4;
 export function replayText(answer: Replayed, style: Style): string {
   const { replay, trace, model } = answer;
   const context = { ...style, sources: model.sources };
-  const violations = violationLines(replay.violations, context, trace.hypothesis !== undefined);
-  // a violation as the last word would read as a confirmed counterexample
-  const isRejected = replay.kind === "rejected" && violations.length > 0;
-  const closing = isRejected
-    ? ["", paintFor(style.color).error(`The trace is not a behaviour of ${model.name}, so it is not a counterexample.`)]
-    : [];
+  const isInduction = trace.hypothesis !== undefined;
+  // only the states before the rejected one are part of a behaviour
+  const isReached = ({ of, state }: Violation): boolean =>
+    replay.kind !== "rejected" || (of !== "liveness" && state < replay.state);
+  const violations = violationLines(replay.violations.filter(isReached), context, isInduction);
+  const closing =
+    replay.kind === "rejected" && replay.violations.length > 0
+      ? [
+          "",
+          paintFor(style.color).error(`The trace is not a behaviour of ${model.name}, so it is not a counterexample.`),
+        ]
+      : [];
   return [...resultLines(answer, context), ...violations, ...closing].join("\n");
 }
 
@@ -64,7 +71,9 @@ function rejectedLines(
 ): readonly string[] {
   const { state } = rejection;
   const paint = paintFor(context.color);
-  const shown = unrolled(trace).states.slice(Math.max(0, state - 1), state + 1);
+  const shown = unrolled(trace)
+    .states.slice(Math.max(0, state - 1), state + 1)
+    .map(withRecordedLabel);
   const hypothesis = state <= 1 ? trace.hypothesis : undefined; // it describes the first state only
   const reason = hypothesis !== undefined && state === 0 ? "its first state violates the candidate" : rejection.reason;
   const subject = trace.hypothesis === undefined ? "trace" : "counterexample to induction";
@@ -73,22 +82,26 @@ function rejectedLines(
     ...explanationLines(rejection.explanation, context),
   ];
   if (shown.length === 0) return lines;
-  lines.push("", traceText({ variables: trace.variables, states: shown, hypothesis }, context, model).trimEnd());
-  if (state > 1) lines.push(paint.faint(`State 1 here is state ${state} of the trace.`));
-  return lines;
+  const excerpt: Trace = { variables: trace.variables, states: shown, hypothesis };
+  return [...lines, "", traceText(excerpt, context, model, Math.max(0, state - 1)).trimEnd()];
+}
+
+function withRecordedLabel(state: TraceState): TraceState {
+  const { recorded } = state;
+  return recorded === undefined ? state : { ...state, action: { name: recorded, arguments: [], span: noSpan } };
 }
 
 /** Shows the location of each failing conjunct, and its values in these states. */
 function explanationLines(explanation: Explanation | null, context: SourcedStyle): readonly string[] {
   if (explanation === null || explanation.failing.length === 0) return [];
-  const { failing, passed, cut } = explanation;
+  const { failing, passed, cut, matches } = explanation;
   const [first, ...rest] = failing;
   const within = first.within.length === 0 ? "" : ` in ${first.within.join(", ")}`;
   const holding = `${passed} ${passed === 1 ? "conjunct holds" : "conjuncts hold"}`;
   const more = rest.length === 0 ? "" : `, and ${rest.length} more`;
   const truncated = cut ? " (the search was truncated)" : "";
   return [
-    `Nearest${within}: ${holding}, then this one fails${more}${truncated}:`,
+    `${matches === "arguments" ? "The recorded action fails" : "Nearest"}${within}: ${holding}, then this one fails${more}${truncated}:`,
     ...conjunctLines(first, context),
     ...rest.slice(0, maxFurtherConjuncts).flatMap((conjunct) => ["  Also:", ...conjunctLines(conjunct, context)]),
   ];

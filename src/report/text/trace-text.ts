@@ -4,9 +4,9 @@ import type { Model } from "../../frontend/model/index.ts";
 import { printChanges, printTrace, type Trace } from "../../core/trace/index.ts";
 import type { Style } from "./style.ts";
 
-/** Formats a trace as human-readable text that ends with a line break. */
-export function traceText(trace: Trace, style: Style, { sources, algorithms }: Model): string {
-  const options = { ...style, sources };
+/** Formats a trace as human-readable text that ends with a line break. For `skipped`, see `PrintOptions`. */
+export function traceText(trace: Trace, style: Style, { sources, algorithms }: Model, skipped = 0): string {
+  const options = { ...style, sources, skipped };
   return style.full === true ? printTrace(trace, options) : printChanges(trace, options, algorithms);
 }
 

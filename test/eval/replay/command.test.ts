@@ -87,6 +87,21 @@ test("a step that Next does not allow names its failing conjunct", async () => {
   });
 });
 
+test("the recorded action is explained, although another is nearer", async () => {
+  const last = { ...states[2], x: 5, "#meta": { action: "Add(b)" } };
+  const { stdout } = await replay({ vars, states: [states[0], states[1], last] });
+  expect(stdout).toContain(
+    "The recorded action fails in Next, n = b, Add(b): 0 conjuncts hold, then this one fails, and 2",
+  );
+  expect(stdout.match(/^State .*/gm)).toEqual(["State 2: <Action>", "State 3: <Add(b)>"]);
+  expect(stdout).not.toContain("is violated");
+});
+
+test.for(["Gone", "", 7, null])("a recorded action %j that the spec lacks leaves the nearest", async (action) => {
+  const { stdout } = await replay({ vars, states: [states[0], { ...states[1], x: 5, "#meta": { action } }] });
+  expect(stdout).toContain("Nearest in Next, n = b, Add(b)");
+});
+
 test("a first state that Init does not allow names its failing conjunct", async () => {
   const run = await replay({ vars, states: states.slice(1) });
   expect(run.code).toBe(21);
