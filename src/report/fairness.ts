@@ -52,6 +52,8 @@ function unfairSentence({ action, condition, state, declaration }: UnfairAction)
 /** Returns sentences that explain why the spec's fairness allows a behaviour that violates a liveness property. The
  *  list is empty if the reason is not known. */
 export function fairnessSentences(fair: WhyFair): readonly string[] {
+  if (fair.unreachableGoal !== undefined)
+    return [`No steps lead from the loop to a state with ${fair.unreachableGoal}, so more fairness cannot reach it.`];
   const all = actionSentences(fair);
   const omitted = all.filter(({ idle }) => idle !== null).slice(maxSentences);
   const sentences = all.filter((one) => !omitted.includes(one)).map(({ sentence }) => sentence);

@@ -9,6 +9,7 @@ import type { Trace } from "../../core/trace/index.ts";
 import { printValue, type Value } from "../../core/value/index.ts";
 import { truthOverLasso } from "../../eval/lasso/index.ts";
 import { sourceText } from "../../eval/problem/source-text.ts";
+import { levelOf } from "../../frontend/lower/levels.ts";
 import { actorOf, processIds } from "./actor.ts";
 import { nameSteps } from "./name-steps.ts";
 import { readsOf } from "./reads.ts";
@@ -26,6 +27,12 @@ export interface Starvation {
   readonly recurs: boolean;
   /** The names of the actions that the process takes in the loop. */
   readonly actions: readonly string[];
+}
+
+/** A starvation, with its goal as a state predicate. That is null if reaching it once would not help (`recurs`). */
+export interface MissedGoal {
+  readonly starvation: Starvation;
+  readonly goal: Expr | null;
 }
 
 /** `trigger ~> goal`, `<>goal` or `[]<>goal`; with `recurs`, the goal is `[]goal`. */
@@ -46,10 +53,10 @@ const maxStates = 2000;
 /** Narrows a temporal property that the lasso violates to one instance and one state predicate. Null if it has another
  *  form, such as a fairness condition, if the lasso is very long, or if that takes more than
  *  `tuning.budgets.starvation`. */
-export function starvationOf(problem: Problem, trace: Trace, property: string, sources: Sources): Starvation | null {
+export function missedGoal(problem: Problem, trace: Trace, property: string, sources: Sources): MissedGoal | null {
   if (trace.states.length > maxStates) return null;
   const formulas = problem.liveness.filter(({ name }) => name === property).map(({ expr }) => ({ expr, frames: [] }));
-  const search = (): Starvation | null => {
+  const search = (): MissedGoal | null => {
     const lasso = new Lasso(problem, trace, sources);
     const violated = formulas.find((formula) => lasso.violates(formula, false));
     const obligation = violated === undefined ? null : lasso.obligationIn(violated, false, []);
@@ -133,7 +140,7 @@ class Lasso {
   }
 
   /** Narrows the goal to a failing conjunct, and finds the state from which it is false. */
-  describe(obligation: Obligation): Starvation | null {
+  describe(obligation: Obligation): MissedGoal | null {
     const { trigger, goal, recurs, bound } = obligation;
     const conjuncts = this.#conjuncts(unfoldFully(this.#problem.program, goal));
     const narrower = conjuncts.find((item) => this.#failsAt(item, recurs) !== undefined);
@@ -145,13 +152,15 @@ class Lasso {
     while (!recurs && since > 0 && truth(since - 1) === false) since--;
     const triggeredAt = trigger !== null && !recurs ? this.#firstTrue(trigger, since) : undefined;
     const { sources } = this.#scene;
-    return {
+    const starvation: Starvation = {
       ...this.#processOf(goal, bound),
       trigger: trigger === null || triggeredAt === undefined ? null : sourceText(trigger, sources),
       goal: sourceText(goal, sources),
       since: triggeredAt ?? since,
       recurs,
     };
+    const predicate = close(goal);
+    return { starvation, goal: recurs || levelOf(this.#problem.program, predicate) > 1 ? null : predicate };
   }
 
   /** Returns the first state, from `start` on, in which a predicate holds. */

@@ -1,17 +1,26 @@
 // Finds the actions whose fairness would exclude a lasso: those that are enabled in its loop, and never taken there.
+import type { Sources } from "../../core/diagnostic/index.ts";
+import { bind } from "../../core/ir/build.ts";
+import type { Expr, Problem, Program } from "../../core/ir/ir.ts";
+import { mentionedVariables } from "../../core/ir/mentioned-variables.ts";
+import { reachable } from "../../core/ir/reachable.ts";
+import { inReadingOrder, shorten, type Trace } from "../../core/trace/index.ts";
+import { printValue } from "../../core/value/index.ts";
 import { close, type Part, unfold } from "../../frontend/config/part.ts";
-import type { Expr, Program } from "../../core/ir/ir.ts";
-import { levelOf } from "../../frontend/lower/levels.ts";
 import { readAlgorithm } from "../../frontend/pluscal/translate.ts";
-import { isOfLibrary } from "./because.ts";
+import { inlineText } from "../../frontend/print/inline-text.ts";
+import { metered, ticksPerSecond, tuning } from "../../runtime/index.ts";
+import { exitToGoal } from "./exit-to-goal.ts";
+import { allVariables, fairnessText, isQuint } from "./fairness-text.ts";
 import { algorithmAt, quote } from "./quote.ts";
-import { evaluate, instancesOf, type Scene } from "./scene.ts";
+import { evaluate, instancesOf, makeScene, type Scene, valueOrNull } from "./scene.ts";
+import { maxInstances, type SubAction, subActions } from "./sub-actions.ts";
 
 /** An action that a lasso neglects. */
 export interface UnfairAction {
   /** `Deliver(p1)`. */
   readonly action: string;
-  /** `WF_vars(Deliver(p1))` if the action is enabled in every state of the loop, and otherwise `SF_vars(...)`. */
+  /** `\A p \in Proc : WF_vars(Deliver(p))` if the action is enabled in every state of the loop, and otherwise SF. */
   readonly condition: string;
   readonly isStrong: boolean;
   /** The index of the first state of the loop in which it is enabled. */
@@ -29,35 +38,89 @@ export interface Loop {
   readonly steps: readonly Scene[];
 }
 
-const maxInstances = 200;
-/** An action without a name is quoted only if it is this short. */
-const maxTextLength = 60;
+/** Returns the states and steps of a lasso's loop. */
+export function loopOf(program: Program, trace: Trace, sources: Sources): Loop {
+  const start = trace.loop ?? trace.states.length - 1;
+  const cycle = trace.states.slice(start).map(({ values }) => values);
+  return {
+    start,
+    states: cycle.map((values, i) => makeScene(program, sources, values, null, start + i + 1)),
+    steps: cycle.map((values, i) => makeScene(program, sources, values, cycle[(i + 1) % cycle.length], start + i + 1)),
+  };
+}
 
-/** Yields each action of `next` that the loop neglects, in the order of the text. `subscript` is a name for all
- *  variables. Actions that share a step with one of `forced` are left out. */
-export function* unfairActions(
-  next: Expr,
+/** A fairness condition that excludes a lasso. */
+export interface Remedy {
+  readonly unfair: UnfairAction;
+  /** The formula that `unfair.condition` spells. */
+  readonly formula: Expr;
+  /** The neglected instance of the action, and the call in it that `unfair.action` spells. */
+  readonly action: Expr;
+  readonly call: Part;
+}
+
+/**
+ * Returns the conditions that exclude a loop, as many as are found within `tuning.budgets.starvation`. If a search from
+ * the loop decides which action leads to `goal` soonest, only that one is left. `outlook` says whether any steps do.
+ */
+export function remediesOf(
+  { next }: Problem,
   loop: Loop,
-  subscript: string,
-  forced: readonly Part[],
-): Generator<{ readonly part: Part; readonly unfair: UnfairAction }> {
+  goal: Expr | null,
+): { readonly remedies: readonly Remedy[]; readonly outlook: "reachable" | "unreachable" | "unknown" } {
+  const remedies: Remedy[] = [];
+  if (next === null) return { remedies, outlook: "unknown" };
   const [first] = loop.states;
-  const root: Part = { expr: next, frames: [] };
-  for (const part of actionsIn(first, root, true)) {
-    const step = changing(first.program, close(part));
-    const enabled = loop.states.map((scene) => isEnabled(scene, step));
-    const at = enabled.indexOf(true);
-    if (at < 0 || loop.steps.some((scene) => evaluate(scene, { expr: step, frames: [] }) !== false)) continue;
-    const sharesStep = (other: Part): boolean =>
-      isEnabled(loop.states[at], { kind: "and", items: [step, close(other)], span: step.span });
-    const action = textOf(first, part);
-    if (action === "" || forced.some(sharesStep)) continue;
-    const isStrong = enabled.includes(false);
-    const condition = `${isStrong ? "SF" : "WF"}_${subscript}(${action})`;
-    const declaration = declarationOf(first, part, isStrong);
-    const unfair = { action, condition, isStrong, state: loop.start + at };
-    yield { part, unfair: declaration === null ? unfair : { ...unfair, declaration } };
-  }
+  metered(tuning.budgets.starvation * ticksPerSecond, () => {
+    for (const action of subActions(first, next))
+      for (const { frames } of instancesOf(first, action.parameters, [], maxInstances) ?? []) {
+        const remedy = remedyOf(loop, action, { expr: action.body, frames });
+        if (remedy !== null) remedies.push(remedy);
+      }
+  });
+  const exits = remedies.map(({ action }) => action);
+  const exit = goal === null ? "unknown" : exitToGoal(loop.states, exits, next, goal);
+  if (goal === null || exit === "unknown") return { remedies, outlook: "unknown" };
+  if (exit !== "none") return { remedies: [remedies[exit]], outlook: "reachable" };
+  const isTrap = exitToGoal(loop.states, [next], next, goal) === "none";
+  return { remedies: [], outlook: isTrap ? "unreachable" : "unknown" };
+}
+
+/** Returns the condition for one instance of an action; null unless the loop neglects it. */
+export function remedyOf(loop: Loop, { parameters, body, core }: SubAction, instance: Part): Remedy | null {
+  const [{ program }] = loop.states;
+  const action = close(instance);
+  const step = changing(program, action);
+  const enabled = loop.states.map((scene) => isEnabled(scene, step));
+  const at = enabled.indexOf(true);
+  if (at < 0 || mayTake(loop, action)) return null;
+  const scene = loop.states[at];
+  const call = enabledCall(scene, instance, core);
+  // without its guards, the call may describe a step of the loop
+  const name = mayTake(loop, close(call)) ? (inlineText(program, action) ?? "An action") : textOf(scene, call);
+  const isStrong = enabled.includes(false);
+  // TLA+ has no names for model values, so its condition is about all instances
+  const formula = isQuint(program)
+    ? fairnessOf(program, action, isStrong)
+    : bind("forall", parameters, fairnessOf(program, body, isStrong));
+  const condition = isQuint(program) ? fairnessText(program, name, isStrong) : inlineText(program, formula);
+  if (condition === null) return null;
+  const declaration = declarationOf(scene, call, isStrong);
+  const unfair = { action: name, condition, isStrong, state: loop.start + at };
+  return { unfair: declaration === null ? unfair : { ...unfair, declaration }, formula, action, call };
+}
+
+function mayTake({ steps }: Loop, action: Expr): boolean {
+  const step: Part = { expr: changing(steps[0].program, action), frames: [] };
+  return steps.some((scene) => evaluate(scene, step) !== false);
+}
+
+function fairnessOf(program: Program, action: Expr, isStrong: boolean): Expr {
+  const { span } = action;
+  const subscript = allVariables(program);
+  const enabled: Expr = { kind: "enabled", body: { kind: "angle-action", action, subscript, span }, span };
+  const operator = isStrong ? "strong-fairness" : "weak-fairness";
+  return { kind: "temporal", operator, arguments: [subscript, action, enabled], span };
 }
 
 /** Returns `<<action>>_vars` for the tuple of all variables. */
@@ -67,37 +130,44 @@ export function changing({ variables }: Program, action: Expr): Expr {
   return { kind: "angle-action", action, subscript: { kind: "tuple", elements, span }, span };
 }
 
-function isEnabled(scene: Scene, body: Expr): boolean {
+/** Whether an action is enabled in a state; false if it cannot be evaluated. */
+export function isEnabled(scene: Scene, body: Expr): boolean {
   return evaluate(scene, { expr: { kind: "enabled", body, span: body.span }, frames: [] }) === true;
 }
 
-/** Splits an action into the smallest ones that a fairness condition can name. So it stops at a choice from a set that
- *  depends on the state, and at an operator that has a disjunct without a name, unless that is Next (`isRoot`). */
-function actionsIn(scene: Scene, part: Part, isRoot: boolean): readonly Part[] {
-  const { expr, frames } = part;
-  const at = (e: Expr): readonly Part[] => actionsIn(scene, { expr: e, frames }, false);
-  if (expr.kind === "or" || (expr.kind === "and" && expr.items.length === 1)) return expr.items.flatMap(at);
-  if (expr.kind === "exists") {
-    const isConstant = expr.bindings.every(({ set }) => levelOf(scene.program, close({ expr: set, frames })) === 0);
-    const instances = isConstant ? instancesOf(scene, expr.bindings, frames, maxInstances) : null;
-    return instances?.flatMap((one) => actionsIn(scene, { expr: expr.body, frames: one.frames }, false)) ?? [part];
-  }
-  const body = expr.kind === "apply" && !isOfLibrary(scene, expr) ? unfold(scene.program, part) : null;
-  if (body === null) return [part];
-  const parts = actionsIn(scene, body, isRoot);
-  const areNamed = parts.every((one) => one.expr.kind === "apply");
-  return areNamed || (isRoot && parts.some((one) => one.expr.kind === "apply")) ? parts : [part];
+/** Descends from an enabled action to its `core`, and chooses values with which that is enabled. */
+function enabledCall(scene: Scene, part: Part, core: Expr): Part {
+  const inner = part.expr === core ? null : towardsCore(scene, part, core);
+  return inner === null ? { expr: core, frames: part.frames } : enabledCall(scene, inner, core);
 }
 
-/** Returns an action as the root module writes it; "" if it is too long. */
+function towardsCore(scene: Scene, { expr, frames }: Part, core: Expr): Part | null {
+  if (expr.kind === "and") {
+    const item = expr.items.find((conjunct) => [...reachable(conjunct)].includes(core));
+    return item === undefined ? null : { expr: item, frames };
+  }
+  if (expr.kind !== "exists") return unfold(scene.program, { expr, frames });
+  const choices = instancesOf(scene, expr.bindings, frames, maxInstances) ?? [];
+  const bodies = choices.map((choice): Part => ({ expr: expr.body, frames: choice.frames }));
+  return bodies.find((body) => isEnabled(scene, changing(scene.program, close(body)))) ?? null;
+}
+
+const maxArgumentLength = 60;
+
+/** Returns the value of an argument, or its text if that depends on the state. In Quint it is part of a condition, so
+ *  it is not abbreviated. */
+function argumentText(scene: Scene, part: Part): string {
+  const value = mentionedVariables(scene.program, close(part)).size === 0 ? valueOrNull(scene, part) : null;
+  if (value === null) return quote(scene, part);
+  return isQuint(scene.program) ? printValue(value) : shorten(inReadingOrder(value), maxArgumentLength);
+}
+
+/** Returns an action as the root module writes it. */
 function textOf(scene: Scene, part: Part): string {
   const { expr, frames } = part;
-  if (expr.kind !== "apply") {
-    const text = quote(scene, part);
-    return text.length <= maxTextLength ? text : "";
-  }
+  if (expr.kind !== "apply") return quote(scene, part);
   const { name, captured } = scene.program.definitions[expr.definition];
-  const given = expr.arguments.map((e) => (e.kind === "lambda" ? "_" : quote(scene, { expr: e, frames })));
+  const given = expr.arguments.map((e) => (e.kind === "lambda" ? "_" : argumentText(scene, { expr: e, frames })));
   const list = (items: readonly string[]): string => (items.length === 0 ? "" : `(${items.join(", ")})`);
   const instance = name.lastIndexOf("!");
   if (instance < 0) return name + list(given);

@@ -1,16 +1,26 @@
 // Answers the usual question about a liveness counterexample: why does fairness not force the missing step?
 // A `Scene` is a state or a step in which formulas are evaluated, and a `Part` is a subexpression with its scope.
-import { isQuintSpec } from "../../base/path.ts";
-import { type Part, unfold } from "../../frontend/config/part.ts";
+import { junction } from "../../core/ir/build.ts";
+import { close, type Part, unfold, unfoldFully } from "../../frontend/config/part.ts";
 import type { Sources } from "../../core/diagnostic/index.ts";
-import type { Expr, Problem, Program } from "../../core/ir/ir.ts";
+import type { Expr, Problem } from "../../core/ir/ir.ts";
 import type { Trace } from "../../core/trace/index.ts";
 import { printValue } from "../../core/value/index.ts";
 import { metered, ticksPerSecond, tuning } from "../../runtime/index.ts";
 import { applied, type DisabledAction, disabledActions } from "./disabled.ts";
 import { readsOf } from "./reads.ts";
-import { evaluate, instancesOf, makeScene, type Scene } from "./scene.ts";
-import { changing, type Loop, type UnfairAction, unfairActions } from "./unfair-actions.ts";
+import { evaluate, instancesOf, type Scene } from "./scene.ts";
+import { fairnessText, isQuint } from "./fairness-text.ts";
+import type { MissedGoal } from "./starvation.ts";
+import {
+  changing,
+  isEnabled,
+  type Loop,
+  loopOf,
+  type Remedy,
+  remediesOf,
+  type UnfairAction,
+} from "./unfair-actions.ts";
 import { sourceText } from "../../eval/problem/source-text.ts";
 
 /** A fairness condition that allows a loop although its action is not taken there. */
@@ -31,7 +41,11 @@ export interface IdleAction {
 }
 
 /** Explains why the spec's fairness conditions allow a lasso. `unfair` has the actions that lack one. */
-export type WhyFair = { readonly unfair?: readonly UnfairAction[] } & WhyAllowed;
+export type WhyFair = {
+  readonly unfair?: readonly UnfairAction[];
+  /** The missed goal, if no steps lead there from the loop. */
+  readonly unreachableGoal?: string;
+} & WhyAllowed;
 
 type WhyAllowed =
   | { readonly kind: "idle"; readonly actions: readonly IdleAction[] }
@@ -47,58 +61,80 @@ type WhyAllowed =
 
 /**
  * Explains why a lasso is fair, by evaluating the fairness conditions in each state and step of its loop. Actions of
- * the `starving` process come first, then those that are enabled somewhere in the loop. `withParts` also computes
+ * the starving process come first, then those that are enabled somewhere in the loop. `withParts` also computes
  * `parts`, which can be costly for an action with many choices.
  */
 export function whyFair(
   problem: Problem,
   trace: Trace,
+  property: string,
   sources: Sources,
   withParts: boolean,
-  starving: string | null,
+  missed: MissedGoal | null,
 ): WhyFair {
-  const { program, fairness } = problem;
-  const { states, loop = states.length - 1 } = trace;
-  const scenes = states.map(({ values }, i) => makeScene(program, sources, values, null, i + 1)).slice(loop);
-  const steps = scenes.map((scene, i) =>
-    makeScene(program, sources, scene.values, scenes[(i + 1) % scenes.length].values, loop + i + 1),
-  );
-  const forced: Part[] = []; // the actions that already have the advice to make their fairness strong
-  const withUnfair = (why: WhyAllowed): WhyFair => {
-    const isFinal = why.kind === "no step" || (why.kind === "unknown" && fairness.length === 0);
-    const unfair = isFinal ? [] : neglected(problem, { start: loop, states: scenes, steps }, forced, starving);
-    return unfair.length === 0 ? why : { ...why, unfair };
-  };
-  if (fairness.length === 0) return withUnfair(withoutFairness(problem, scenes, states.length - 1));
-  const conditions = fairness.flatMap((expr) => conditionsIn(scenes[0], { expr, frames: [] }));
-  if (conditions.length === 0 || conditions.includes(null)) return withUnfair({ kind: "unknown" });
-  const idle = conditions.flatMap((condition) => {
-    if (condition === null || isTaken(condition, steps)) return [];
-    const action = idleAction(condition, scenes, loop, withParts);
-    if (action?.stronger != null) forced.push(condition.action);
-    if (action === null || starving === null) return [action];
-    return [{ ...action, starves: isOfProcess(scenes[0], condition.action, starving) }];
-  });
-  const actions = idle.filter((action) => action !== null).sort((a, b) => rank(a) - rank(b));
-  if (actions.length < idle.length) return withUnfair({ kind: "unknown" });
-  return withUnfair(actions.length === 0 ? { kind: "taken" } : { kind: "idle", actions });
+  const loop = loopOf(problem.program, trace, sources);
+  const [first] = loop.states;
+  const starving = missed?.starvation.process ?? null;
+  const conditions = [
+    ...problem.fairness.flatMap((expr) => conditionsIn(first, { expr, frames: [] })),
+    ...assumedConditions(problem, property, first),
+  ];
+  const { why, forced } =
+    conditions.length === 0
+      ? { why: withoutFairness(problem, loop.states, trace.states.length - 1), forced: [] }
+      : whyIdle(conditions, loop, withParts, starving);
+  if (why.kind === "no step" || (why.kind === "unknown" && conditions.length === 0)) return why;
+  const { remedies, outlook } = remediesOf(problem, loop, missed?.goal ?? null);
+  if (outlook === "unreachable" && missed !== null) return { ...why, unreachableGoal: missed.starvation.goal };
+  const unfair = remedies
+    .filter((remedy) => !forced.some((action) => sharesStep(loop, remedy, action)))
+    .map(({ unfair, call }) =>
+      starving === null ? unfair : { ...unfair, starves: isOfProcess(first, call, starving) },
+    );
+  return unfair.length === 0 ? why : { ...why, unfair };
 }
 
-/** Returns the actions whose fairness would exclude a loop, as many as are found within `tuning.budgets.starvation`.
- *  A Quint spec gets none, since its fairness is part of its properties. */
-function neglected(
-  { program, next }: Problem,
-  loop: Loop,
-  forced: readonly Part[],
+/** Explains why each condition allows the loop. `forced`: the actions that strong fairness would force. */
+function whyIdle(
+  conditions: readonly (Condition | null)[],
+  { start, states, steps }: Loop,
+  withParts: boolean,
   starving: string | null,
-): readonly UnfairAction[] {
-  if (next === null || isQuintSpec(program.variables[0]?.span.file ?? "")) return [];
-  const found: UnfairAction[] = [];
-  metered(tuning.budgets.starvation * ticksPerSecond, () => {
-    for (const { part, unfair } of unfairActions(next, loop, allVariables(program), forced))
-      found.push(starving === null ? unfair : { ...unfair, starves: isOfProcess(loop.states[0], part, starving) });
-  });
-  return found;
+): { readonly why: WhyAllowed; readonly forced: readonly Part[] } {
+  const actions: IdleAction[] = [];
+  const forced: Part[] = [];
+  for (const condition of conditions) {
+    if (condition !== null && isTaken(condition, steps)) continue;
+    const idle = condition && idleAction(condition, states, start, withParts);
+    if (condition === null || idle === null) return { why: { kind: "unknown" }, forced: [] };
+    if (idle.stronger !== null) forced.push(condition.action);
+    actions.push(starving === null ? idle : { ...idle, starves: isOfProcess(states[0], condition.action, starving) });
+  }
+  actions.sort((a, b) => rank(a) - rank(b));
+  return { why: actions.length === 0 ? { kind: "taken" } : { kind: "idle", actions }, forced };
+}
+
+function sharesStep({ start, states }: Loop, { unfair, action }: Remedy, other: Part): boolean {
+  const scene = states[unfair.state - start];
+  return isEnabled(scene, junction("and", [changing(scene.program, action), close(other)]));
+}
+
+/** Returns the conditions that a property assumes, as in `WF_vars(A) => <>P`. If only a part of it assumes some, they
+ *  need not hold in the lasso, and null stands for them. */
+function assumedConditions({ liveness }: Problem, property: string, scene: Scene): readonly (Condition | null)[] {
+  const inAll = (parts: readonly Part[]): readonly (Condition | null)[] =>
+    parts.flatMap(assumedBy).map((condition) => (parts.length === 1 ? condition : null));
+  const assumedBy = (part: Part): readonly (Condition | null)[] => {
+    const { expr, frames } = unfoldFully(scene.program, part);
+    const at = (e: Expr): Part => ({ expr: e, frames });
+    if (expr.kind === "and") return inAll(expr.items.map(at));
+    if (expr.kind === "forall") return assumedBy(at(expr.body)).map(() => null);
+    if (expr.kind !== "builtin" || expr.operator !== "=>") return [];
+    const [premise, conclusion] = expr.arguments.filter((operand) => operand.kind !== "lambda").map(at);
+    const conditions = conditionsIn(scene, premise);
+    return [...(conditions.some((condition) => condition !== null) ? conditions : []), ...assumedBy(conclusion)];
+  };
+  return inAll(liveness.filter(({ name }) => name === property).map(({ expr }) => ({ expr, frames: [] })));
 }
 
 /** The sort key: actions of the starving process come first, and then those that strong fairness would force. */
@@ -128,13 +164,9 @@ function withoutFairness({ program, next }: Problem, scenes: readonly Scene[], l
   const name = sourceText({ expr: next, frames: [] }, scenes[0].sources);
   const nextName = /^[\w!]+$/.test(name) ? name : "Next";
   const action = stops ? nextName : "A"; // "A" is a placeholder: fairness of Next would not exclude a real loop
-  if (isQuintSpec(program.variables[0]?.span.file ?? "")) {
-    const names = program.variables.map((v) => v.name).join(", ");
-    const step = next.kind === "apply" ? program.definitions[next.definition].name : "step";
-    const subscript = program.variables.length === 1 ? names : `(${names})`;
-    return { kind: "no fairness", stops, remedy: `weakFair(${stops ? step : action}, ${subscript})`, isQuint: true };
-  }
-  return { kind: "no fairness", stops, remedy: `WF_${allVariables(program)}(${action})` };
+  if (!isQuint(program)) return { kind: "no fairness", stops, remedy: fairnessText(program, action, false) };
+  const step = next.kind === "apply" ? program.definitions[next.definition].name : "step";
+  return { kind: "no fairness", stops, remedy: fairnessText(program, stops ? step : action, false), isQuint: true };
 }
 
 /** Whether some step leads to a different state; true if Next cannot be evaluated, and null if the budget ends
@@ -144,19 +176,6 @@ function canChange(scene: Scene, next: Expr): boolean | null {
   const body = changing(scene.program, next);
   const search = (): boolean => evaluate(scene, { expr: { kind: "enabled", body, span }, frames: [] }) !== false;
   return metered(tuning.budgets.lastSuccessors * ticksPerSecond, search).result ?? null;
-}
-
-/** Returns the spec's name for the tuple of all variables, such as `vars`, or else the tuple itself. */
-function allVariables({ definitions, variables }: Program): string {
-  const named = definitions.find(
-    ({ body, parameters }) =>
-      parameters.length === 0 &&
-      body.kind === "tuple" &&
-      body.elements.length === variables.length &&
-      variables.every(({ id }) => body.elements.some((e) => e.kind === "variable" && e.variable === id)),
-  );
-  const names = variables.map((v) => v.name);
-  return named?.name ?? (names.length === 1 ? names[0] : `<<${names.join(", ")}>>`);
 }
 
 /** One conjunct `WF_subscript(action)` or `SF_subscript(action)`. */
@@ -212,16 +231,19 @@ function idleAction(
   if (disabledAt < 0) return null;
   const scene = scenes[disabledAt];
   const text = sourceText(action, scene.sources);
-  const operands = `_${sourceText(subscript, scene.sources)}(${text})`;
+  const written = (isStrong: boolean): string =>
+    isQuint(scene.program)
+      ? sourceText(condition.step, scene.sources).replace("weakFair", isStrong ? "strongFair" : "weakFair")
+      : `${isStrong ? "SF" : "WF"}_${sourceText(subscript, scene.sources)}(${text})`;
   const strongWouldForce = !strong && scenes.some((other) => evaluate(other, possible) === true);
   const { expr, frames } = action;
   const hasStep = evaluate(scene, { expr: { kind: "enabled", body: expr, span: expr.span }, frames }) === true;
   return {
-    condition: `${strong ? "SF" : "WF"}${operands}`,
+    condition: written(strong),
     action: text,
     because: hasStep ? "no change" : "disabled",
     state: loop + disabledAt,
-    stronger: strongWouldForce ? `SF${operands}` : null,
+    stronger: strongWouldForce ? written(true) : null,
     parts: hasStep || !withParts ? [] : disabledActions(scene, action),
   };
 }

@@ -11,7 +11,7 @@ import { nameSteps } from "./name-steps.ts";
 import type { Reason } from "./reason.ts";
 import { type Read, readsOf } from "./reads.ts";
 import { type Refinement, refinementOf } from "./refinement.ts";
-import { type Starvation, starvationOf } from "./starvation.ts";
+import { missedGoal, type Starvation } from "./starvation.ts";
 import { makeScene, type Scene } from "./scene.ts";
 import { type WhyFair, whyFair } from "./why-fair.ts";
 
@@ -88,9 +88,9 @@ export function whyLasso(
   sources: Sources,
   withParts: boolean,
 ): { readonly fair: WhyFair; readonly starvation?: Starvation } {
-  const starvation = starvationOf(problem, trace, property, sources);
-  const fair = whyFair(problem, trace, sources, withParts, starvation?.process ?? null);
-  return starvation === null ? { fair } : { fair, starvation };
+  const missed = missedGoal(problem, trace, property, sources);
+  const fair = whyFair(problem, trace, property, sources, withParts, missed);
+  return missed === null ? { fair } : { fair, starvation: missed.starvation };
 }
 
 /** An Assert that fails may stand in an invariant or another property: its verdict does not say which. */

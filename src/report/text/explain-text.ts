@@ -116,7 +116,12 @@ export function whyLines(why: Why, layout: Layout): readonly string[] {
 /** Says why each fairness condition is idle. If the likely cause is an action without one, it omits their guards. */
 function idleLines(fair: WhyFair, layout: Layout, told: Set<string>): readonly string[] {
   const sentences = actionSentences(fair);
-  if (sentences[0].idle === null) return fairnessSentences(fair).map((line) => `  ${line}`);
+  const general = fairnessSentences(fair).map((line) => `  ${line}`);
+  if (sentences[0].idle === null) return general;
+  if (fair.unreachableGoal !== undefined) {
+    const disabled = sentences.flatMap(({ idle }) => (idle === null || idle.starves === false ? [] : idle.parts));
+    return [...general, ...disabled.flatMap((part) => disabledLines(part, layout, told))];
+  }
   return sentences.flatMap(({ sentence, idle }) => {
     const parts = idle === null || (idle.starves === false && idle.parts.length > maxOtherParts) ? [] : idle.parts;
     return [`  ${sentence}`, ...parts.flatMap((part) => disabledLines(part, layout, told))];

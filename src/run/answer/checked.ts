@@ -3,6 +3,7 @@ import { noSpan } from "../../base/span.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import { searchEnd, whyLasso } from "../../analysis/explain/index.ts";
 import { type Counterexample, failedCheck, type Verdict } from "../../eval/verdict/verdict.ts";
+import { inLanguageOf } from "../../core/trace/quint-notation.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { type Model, pose } from "../../frontend/model/index.ts";
 import { errorsOf, withFailures } from "../../portfolio/further-errors.ts";
@@ -78,9 +79,10 @@ function obligationsOf({ command, model, details }: Unconcluded, problem: Proble
 }
 
 /** For a liveness violation, explains why the spec and its fairness allow the behaviour. */
-function explainLiveness(verdict: Verdict, problem: Problem, { sources }: Model): Details {
+function explainLiveness(verdict: Verdict, problem: Problem, model: Model): Details {
+  const { sources } = model;
   if (verdict.kind !== "violated" || verdict.of !== "liveness") return {};
   const { property, trace, queue } = verdict;
-  if (queue === undefined) return whyLasso(problem, trace, property, sources, false);
+  if (queue === undefined) return inLanguageOf(model, () => whyLasso(problem, trace, property, sources, false));
   return { end: searchEnd(problem, property, trace, queue, sources) };
 }

@@ -39,13 +39,29 @@ Goal == <>(at = "door")`;
 
 test.each<[condition: string, body: string]>([
   ["WF_at(I!Drive)", instance],
-  ["WF_vars(Add(2))", spec("Tick \\/ \\E k \\in {2} : Add(k)", "WF_vars(Tick) /\\ TRUE", "x = 2")],
+  ["\\A k \\in {2} : WF_vars(Add(k))", spec("Tick \\/ \\E k \\in {2} : Add(k)", "WF_vars(Tick) /\\ TRUE", "x = 2")],
   ["WF_vars(Add(2))", spec("Tick \\/ Add(2)", "WF_vars(Next) /\\ TRUE", "x = 2")],
   ["SF_vars(Rare)", spec("Tick \\/ Rare", "WF_vars(Tick) /\\ TRUE", "x = 1", "Rare == y = 1 /\\ Add(1)")],
   ["WF_vars(Any)", spec("Tick \\/ Any", "WF_vars(Tick) /\\ TRUE", "x > 0", "Any == \\E k \\in {y + 1} : Add(k)")],
   [
-    "WF_vars(Two)",
+    "SF_vars(y = 0 /\\ Add(1))",
     spec("Tick \\/ Two", "WF_vars(Tick) /\\ TRUE", "x > 0", "Two == (y = 0 /\\ Add(1)) \\/ (y = 1 /\\ Add(2))"),
+  ],
+  [
+    "WF_vars(\\E k \\in {x + 1} : Add(k))",
+    spec(
+      "Lose \\/ Get",
+      "WF_vars(Get) /\\ TRUE",
+      "x = 1",
+      "Lose == y < 2 /\\ y' = 2 /\\ x' = x\nGet == \\E k \\in {x + 1} : Tick \\/ Add(k)",
+    )
+      .replace("x < k", "x < 1")
+      .replace("1 - y", "(y + 1) % 2"),
+  ],
+  ["WF_vars(x = 0 /\\ Add(1))", spec("x = 0 /\\ (Tick \\/ Add(1))", "WF_vars(Next) /\\ TRUE", "x = 1")],
+  [
+    "WF_vars(Add(1 + 1))",
+    spec("Of(1)", "WF_vars(Next) /\\ TRUE", "x = 2", "Of(n) == LET z == 0 IN Tick \\/ Add(n + 1)"),
   ],
 ])("%s comes first, and repairs the spec", async (condition, body) => {
   const [first] = await sentences(body);
@@ -60,6 +76,20 @@ test.each<[condition: string, body: string]>([
 test("an action whose fairness is too weak is named once", async () => {
   const body = spec("Tick \\/ Rare", "WF_vars(Tick) /\\ WF_vars(Rare)", "x = 1", "Rare == y = 1 /\\ Add(1)");
   expect(await sentences(body)).toEqual([expect.stringContaining("SF_vars(Rare) would exclude it.")]);
+});
+
+test("no condition is suggested if the loop cannot reach the goal", async () => {
+  expect(await sentences(spec("Tick \\/ Add(1)", "WF_vars(Tick)", "x = 2"))).toEqual([
+    "No steps lead from the loop to a state with x = 2, so more fairness cannot reach it.",
+  ]);
+});
+
+test("the fairness that a property assumes counts", async () => {
+  const body = spec("Tick \\/ Add(1)", "TRUE", "x = 1").replace("Goal ==", "Goal == SF_vars(Next) =>");
+  expect(await sentences(body)).toEqual([
+    expect.stringContaining("WF_vars(Add(1)) would exclude"),
+    expect.stringContaining("it takes each of their actions"),
+  ]);
 });
 
 test("explain omits the guards of the idle conditions", async () => {

@@ -29,8 +29,10 @@ Other == None /\\ []<>(open = 0)
 Passed == <>(count = 1)
 ====`;
 
+const condition = (kind: "WF" | "SF", action: string): string =>
+  action.startsWith("Open") ? `\\A d \\in 1..2 : ${kind}_vars(Open(d))` : `${kind}_vars(${action})`;
 const unfair = (kind: "WF" | "SF", action: string, state: number): string =>
-  `${action} is enabled in state ${state} but never taken, and no fairness condition forces it: ${kind}_vars(${action}) would exclude this behaviour.`;
+  `${action} is enabled in state ${state} but never taken, and no fairness condition forces it: ${condition(kind, action)} would exclude this behaviour.`;
 
 /** `open` lists the value of that variable in each state; `loop` is the state that the last one returns to. */
 test.each<readonly [specification: string, open: readonly number[], loop: number, sentences: readonly string[]]>([
@@ -74,7 +76,6 @@ test.each<readonly [specification: string, open: readonly number[], loop: number
     [0, 2],
     1,
     [
-      unfair("WF", "Close", 2),
       unfair("WF", "Pass", 2),
       "WF_vars(Open(1)) allows this behaviour: Open(1) is disabled in state 2.",
       "WF_vars(Open(2)) allows this behaviour: Open(2) is disabled in state 2.",
@@ -95,7 +96,7 @@ test.each<readonly [specification: string, open: readonly number[], loop: number
       "The fairness conditions allow this behaviour: it takes each of their actions infinitely often.",
     ],
   ],
-  ["Other", [0], 0, [unfair("WF", "Open(1)", 1)]], // its fairness is neither WF nor SF
+  ["Other", [0], 0, [unfair("WF", "Open(2)", 1)]], // its fairness is neither WF nor SF
 ])("why %s allows the loop of %j back to %i", (specification, open, loop, sentences) => {
   const problem = problemOf(text, `SPECIFICATION ${specification}\nPROPERTY Passed\nCHECK_DEADLOCK FALSE\n`);
   const states = open.map((door) => ({ values: [door, 0], action: null }));
