@@ -10,7 +10,10 @@ import { silentReporter } from "../../src/eval/verdict/report.ts";
 import { printValue } from "../../src/core/value/print.ts";
 import type { Value } from "../../src/core/value/value.ts";
 import { withTuning } from "../override-tuning.ts";
+import { lazySetSpecArbitrary } from "./lazy-set-spec-arbitrary.ts";
 import { messageSpecArbitrary } from "./message-spec-arbitrary.ts";
+import { mostlyDecided } from "./mostly-decided.ts";
+import { Unsupported } from "../../src/eval/symbolic/index.ts";
 import { problemOf } from "./problem-of.ts";
 import { edgeCases, specArbitrary } from "./spec-arbitrary.ts";
 import { isLong } from "../long-checks.ts";
@@ -24,6 +27,9 @@ const text = (values: readonly Value[]): string => values.map((v) => printValue(
 function line(k: number, states: readonly string[], fails: boolean, deadlocks: boolean): string {
   return `${k}${fails ? " fails" : deadlocks ? " deadlocks" : ""}: ${[...states].sort().join("; ")}`;
 }
+
+const lines = (layers: readonly Layer[]): string[] =>
+  layers.filter((l) => l.states.length > 0).map((l, k) => line(k, l.states.map(text), l.fails, l.deadlocks));
 
 /** All shapes of the messages of `messageSpecArbitrary`. */
 const richShapes = new Set(["n o", "n o t", "d n o"].map((names) => shapeWith(names.split(" "))));
@@ -39,8 +45,6 @@ test.each([
     await fc.assert(
       fc.asyncProperty(arbitrary, async (spec) => {
         const problem = problemOf(spec, config);
-        const lines = (layers: readonly Layer[]): string[] =>
-          layers.filter((l) => l.states.length > 0).map((l, k) => line(k, l.states.map(text), l.fails, l.deadlocks));
         expect(lines(await symbolicLayers(problem, depth, 2000, settings)), spec).toEqual(
           lines(explicitLayers(problem, depth, 2000)),
         );
@@ -132,3 +136,33 @@ test.each([
   },
   3_600_000,
 );
+
+test("random specs that store lazy sets have the same states in both engines", async () => {
+  await mostlyDecided(lazySetSpecArbitrary(), runs, async (spec) => {
+    const problem = problemOf(spec, "INIT Init NEXT Next");
+    try {
+      expect(lines(await symbolicLayers(problem, depth, 2000, {})), spec).toEqual(
+        lines(explicitLayers(problem, depth, 2000)),
+      );
+      return true;
+    } catch (error) {
+      if (error instanceof Unsupported) return false;
+      throw error;
+    }
+  });
+}, 3_600_000);
+
+// In each action, an element that is absent in some state would be an error if it were evaluated there.
+test.each([
+  "\\E e \\in [a : {}, b : {x}] \\ {[a |-> 1, b |-> x]} : x' = e.a",
+  "\\E e \\in [a : 1..x] \\ {r \\in [a : Nat] : r.a \\div x = 2} : x' = e.a",
+  "x' = Cardinality([a : 1..x] \\ {r \\in [a : Nat] : r.a \\div x = 2})",
+  "x' = Cardinality([1..x -> IF x = 0 THEN Nat ELSE {1}])",
+  "\\E f \\in [1..x -> [a : {1}] \\ {r \\in [a : Nat] : r.a \\div x = 2}] : x' = Cardinality(DOMAIN f)",
+  "\\E e \\in {<<a, b>> : <<a, b>> \\in IF x < 9 THEN {} ELSE SUBSET {1}, t \\in SUBSET {x}} : x' = e[1]",
+  "x' = Cardinality(DOMAIN ((IF x = 0 THEN {} ELSE [a : {x}] \\ {r \\in [a : Nat] : r.a \\div x = 2}) :> 1))",
+])("an absent element is not evaluated: %s", async (action) => {
+  const spec = `---- MODULE Spec ----\nEXTENDS Integers, FiniteSets, TLC\nVARIABLE x\nInit == x \\in 0..1\nNext == ${action}\n====`;
+  const problem = problemOf(spec, "INIT Init NEXT Next");
+  expect(lines(await symbolicLayers(problem, 2, 100, {}))).toEqual(lines(explicitLayers(problem, 2, 100)));
+});

@@ -49,7 +49,7 @@ export function pickElement(cx: Context, inputs: Inputs, e: Expr): Guarded<Sym> 
 /** Picks an element of the comprehension that `e` denotes by picking its bound variables. */
 function pickByBindings(cx: Context, inputs: Inputs, written: Comprehension, e: Expr): Guarded<Sym> {
   const { terms } = cx.m;
-  let inside: Context = written.cx;
+  let there: Context | null = written.cx;
   let guard: Term = TRUE;
   let last: Sym = cx.m.ground(false);
   for (const { variable, set } of written.bindings) {
@@ -57,9 +57,9 @@ function pickByBindings(cx: Context, inputs: Inputs, written: Comprehension, e: 
     guard = terms.and(guard, picked.guard);
     last = picked.value;
     if (written.kind === "map") inputs.record(variable.id, picked.value);
-    inside = bindVariable(inside, variable, picked.value, set.span);
+    const present: Context | null = there && under(there, picked.guard);
+    there = present && bindVariable(present, variable, picked.value, set.span);
   }
-  const there = under(inside, guard);
   if (there === null) return { guard: FALSE, value: last };
   if (written.union) {
     const picked = pick(there, inputs, evaluate(there, written.body), e.span);
@@ -139,7 +139,9 @@ function pickByOperands(cx: Context, inputs: Inputs, e: Expr): Guarded<Sym> {
   const [left, right] = e.arguments.filter((operand) => operand.kind !== "lambda");
   if (e.operator === "\\") {
     const [{ guard, value }] = picked;
-    return { guard: m.terms.and(guard, not(member(cx, value, evaluateSet(cx, right), e.span))), value };
+    const removed = evaluateSet(cx, right);
+    const inside = under(cx, guard);
+    return { guard: inside === null ? FALSE : m.terms.and(guard, not(member(inside, value, removed, e.span))), value };
   }
   const domain = listed(cx, elementsOf(cx, evaluate(cx, left), e.span), cx.machine.limits.expansion, e.span);
   const fields = domain.map(({ guard, value }, i) => ({

@@ -53,6 +53,12 @@ export function pick(cx: Context, inputs: Inputs, set: Sym, span: Span): Guarded
   };
 }
 
+/** Picks a part that is only used where it is `present`, so that it cannot fail elsewhere. */
+function pickWhere(cx: Context, present: Term, pickPart: (inside: Context) => Guarded<Sym>): Guarded<Sym> {
+  const inside = under(cx, present);
+  return inside === null ? { guard: FALSE, value: cx.m.ground(false) } : pickPart(inside);
+}
+
 /** Returns the branches of a choice among `cells`, each with the outcome after it: one for all rich records of a shape,
  *  which inputs select from, and one for each other cell. See NOTE(rich records). */
 export function pickRecords(
@@ -126,7 +132,9 @@ function pickLazy(cx: Context, inputs: Inputs, set: LazySet, span: Span): Guarde
     case "intersection":
     case "difference": {
       const left = pick(cx, inputs, set.left, span);
-      const right = member(cx, left.value, set.right, span);
+      const inside = under(cx, left.guard);
+      if (inside === null) return left;
+      const right = member(inside, left.value, set.right, span);
       return { guard: m.terms.and(left.guard, set.kind === "intersection" ? right : not(right)), value: left.value };
     }
     case "filter": {
@@ -210,7 +218,10 @@ function pickFields(
   fields: readonly { readonly key: Sym; readonly present: Term; readonly set: Sym }[],
   span: Span,
 ): Guarded<Sym> {
-  const picked = fields.map((f) => ({ ...f, element: pick(cx, inputs, f.set, span) }));
+  const picked = fields.map((f) => ({
+    ...f,
+    element: pickWhere(cx, f.present, (inside) => pick(inside, inputs, f.set, span)),
+  }));
   return joinFields(cx, picked, span);
 }
 
@@ -320,7 +331,9 @@ function pickPartial(
   const bounded = domains.kind === "lazy" && domains.set.kind === "bounded" ? domains.set : null;
   if (bounded?.set.kind !== "lazy" || bounded.set.set.kind !== "powerset") {
     const domain = pick(cx, inputs, domains, span);
-    const { guard, value } = pickLazy(cx, inputs, { kind: "functions", domain: domain.value, range }, span);
+    const { guard, value } = pickWhere(cx, domain.guard, (inside) =>
+      pickLazy(inside, inputs, { kind: "functions", domain: domain.value, range }, span),
+    );
     return { guard: terms.and(domain.guard, guard), value };
   }
   const cells: FunctionCell[] = [];

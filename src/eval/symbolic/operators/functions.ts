@@ -183,7 +183,7 @@ export function functionOf(
 /** The key as ground ones if it may be few values; an integer or composite with many stays as it is. SUBSET S,
  *  [S -> T] and the like are listed. */
 function keysOf(cx: Context, written: Sym, guard: Term, span: Span): readonly Guarded<Sym>[] {
-  const key = listedKey(cx, written, span);
+  const key = listedKey(cx, written, guard, span);
   if (key.kind === "ground" || richShapeOf(cx.m, key) !== null) return [{ guard: TRUE, value: key }];
   const { expansion, enumeration } = cx.machine.limits;
   const composite = partsOf(key).every(
@@ -201,13 +201,15 @@ function keysOf(cx: Context, written: Sym, guard: Term, span: Span): readonly Gu
   });
 }
 
-function listedKey(cx: Context, s: Sym, span: Span): Sym {
+function listedKey(cx: Context, s: Sym, present: Term, span: Span): Sym {
   const parts = partsOf(s);
   if (!parts.some((p) => p.value.kind === "lazy" && !isInfinite(p.value))) return s;
   return mergeAll(
     cx.m,
     parts.map(({ guard, value }) => {
-      return { guard, value: value.kind === "lazy" && !isInfinite(value) ? expand(cx, value, span) : value };
+      if (value.kind !== "lazy" || isInfinite(value)) return { guard, value };
+      const inside = under(cx, cx.m.terms.and(present, guard));
+      return { guard, value: inside === null ? cx.m.set([]) : expand(inside, value, span) };
     }),
   );
 }

@@ -1,7 +1,7 @@
 import type { Span } from "../../../base/span.ts";
 import { FALSE, TRUE, type Term, not } from "../../../solver/term/term-table.ts";
 import { type Context, fail, under } from "../context.ts";
-import { elementsOf, setOfCells } from "../values/expand.ts";
+import { elementsOf, keep, setOfCells } from "../values/expand.ts";
 import { member } from "./member.ts";
 import { isInfinite } from "../values/infinite.ts";
 import { merge } from "../values/merge.ts";
@@ -78,15 +78,6 @@ function differenceOfTwo(cx: Context, a: Sym, b: Sym, span: Span): Sym {
     return cx.m.lazy({ kind: "difference", left: a, right: b, removes });
   }
   return keep(cx, a, span, (inside, c) => not(member(inside, c.value, b, span)));
-}
-
-function keep(cx: Context, a: Sym, span: Span, test: (cx: Context, cell: Guarded<Sym>) => Term): Sym {
-  const cells: Guarded<Sym>[] = [];
-  for (const c of elementsOf(cx, a, span)) {
-    const inside = under(cx, c.guard);
-    if (inside !== null) cells.push({ value: c.value, guard: cx.m.terms.and(c.guard, test(inside, c)) });
-  }
-  return cx.m.set(cells);
 }
 
 /** UNION s */

@@ -131,6 +131,16 @@ function elementsOfPart(cx: Context, p: PlainSym, span: Span): readonly Guarded<
   return cellsOfSet(cx.m, p.kind === "lazy" ? expand(cx, p, span) : p);
 }
 
+/** Returns the set of the elements of `a` that pass a test, which is evaluated only where the element is present. */
+export function keep(cx: Context, a: Sym, span: Span, test: (cx: Context, cell: Guarded<Sym>) => Term): Sym {
+  const cells: Guarded<Sym>[] = [];
+  for (const c of elementsOf(cx, a, span)) {
+    const inside = under(cx, c.guard);
+    if (inside !== null) cells.push({ value: c.value, guard: cx.m.terms.and(c.guard, test(inside, c)) });
+  }
+  return cx.m.set(cells);
+}
+
 const expanded = new WeakMap<Lazy, { readonly part: PlainSym; readonly failures: readonly Failure[] }>();
 
 /** A lazy set listed. Throws `Unsupported` where it has too many elements; an infinite one is a failure, as in
@@ -154,13 +164,11 @@ function expandForm(cx: Context, set: LazySet, span: Span): PlainSym {
       return asSet(powerset(cx, elementsOf(cx, set.base, span), span));
     case "functions": {
       const domain = listed(cx, elementsOf(cx, set.domain, span), cx.machine.limits.expansion, span);
-      return asSet(
-        products(
-          cx,
-          domain.map((d) => ({ key: d, values: elementsOf(cx, set.range, span) })),
-          span,
-        ),
-      );
+      const columns = domain.map((key) => {
+        const inside = under(cx, key.guard);
+        return { key, values: inside === null ? [] : elementsOf(inside, set.range, span) };
+      });
+      return asSet(products(cx, columns, span));
     }
     case "records":
       return asSet(
@@ -188,17 +196,8 @@ function expandForm(cx: Context, set: LazySet, span: Span): PlainSym {
       return asSet(enumerateInterval(cx, set, span));
     case "union":
       return asSet(setOfCells(cx, [...elementsOf(cx, set.left, span), ...elementsOf(cx, set.right, span)], span));
-    case "difference": {
-      const cells = elementsOf(cx, set.left, span);
-      return asSet(
-        m.set(
-          cells.map((c) => ({
-            value: c.value,
-            guard: m.terms.and(c.guard, not(member(cx, c.value, set.right, span))),
-          })),
-        ),
-      );
-    }
+    case "difference":
+      return asSet(keep(cx, set.left, span, (inside, c) => not(member(inside, c.value, set.right, span))));
     case "bounded":
       if (!isInfinite(set.set)) return asSet(smallSubsets(cx, set, span));
       fail(cx, TRUE, "infinite", span);
