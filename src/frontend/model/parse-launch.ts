@@ -33,7 +33,7 @@ export interface Launch {
 /** The values of each setting: one, or the entries of a list. Blank values are left out. */
 type Settings = ReadonlyMap<string, readonly string[]>;
 
-/** `name;a:b;value;isModelValue;isSymmetric`, where a and b are parameters and the flags are optional. */
+/** `name;a:b:;value;isModelValue;isSymmetric`, where a and b are parameters and the flags are optional. */
 const assignment = /^([^;]+);([^;]*);([^]*?)(?:;([01]))?(?:;([01]))?$/;
 
 /** The values of the setting `modelBehaviorSpecType`. */
@@ -119,7 +119,7 @@ function launchOf(settings: Settings): Launch {
 /** Parses an `assignment`. Returns nothing if the user never filled in the value. */
 function assignmentOf(entry: string): readonly LaunchAssignment[] {
   const [, name = "", list = "", value = "", model, symmetric] = assignment.exec(entry) ?? [];
-  const parameters = list === "" ? [] : list.split(":");
+  const parameters = list.split(":").filter((parameter) => parameter !== "");
   return value.trim() === ""
     ? []
     : [{ name, parameters, value, isModelValue: model === "1", isSymmetric: symmetric === "1" }];

@@ -7,8 +7,8 @@ import { modelOf, type Project, run } from "./project.ts";
 type Settings = Readonly<Record<string, string | readonly string[]>>;
 
 const config = "M.toolbox/M___Model 1.launch";
-/** The Toolbox's format is `name;parameters;value;isModelValue;isSymmetric`. */
-const constants = ["Job;;{j1, j2, j3};1;0", "Max;;1 + 2;0;0", "Fits;S:n;Cardinality(S) <= n;0;0", "None;;None;1;0"];
+/** The Toolbox's format is `name;parameters;value;isModelValue;isSymmetric`, with a colon after each parameter. */
+const constants = ["Job;;{j1, j2, j3};1;0", "Max;;1 + 2;0;0", "Fits;S:n:;Cardinality(S) <= n;0;0", "None;;None;1;0"];
 const modules: Project = {
   "M.tla": [
     "EXTENDS Naturals, FiniteSets",
@@ -21,7 +21,14 @@ const modules: Project = {
     "TypeOK == None \\notin done",
     "Few == Cardinality(done) < 3",
   ],
-  "Pool.tla": ["CONSTANT Job", "VARIABLE done", "Ready == Job", "Add == \\E j \\in Ready : done' = done \\cup {j}"],
+  "Pool.tla": [
+    "CONSTANT Job",
+    "VARIABLE done",
+    "Ready == Job",
+    "S ++ T == S \\cup T",
+    "With(S, j) == S ++ {j}",
+    "Add == \\E j \\in Ready : done' = With(done, j)",
+  ],
 };
 
 /** Returns the modules with a launch file, in which `settings` override those of a valid default model. */
@@ -33,9 +40,11 @@ function project(settings: Settings): Project {
     modelParameterConstants: constants,
     ...settings,
   };
+  const typeOf = (text: string): string =>
+    /^\d+$/.test(text) ? "int" : /^(true|false)$/.test(text) ? "boolean" : "string";
   const lines = Object.entries(all).map(([key, setting]) =>
     typeof setting === "string"
-      ? `<stringAttribute key="${key}" ${value(setting)}/>`
+      ? `<${typeOf(setting)}Attribute key="${key}" ${value(setting)}/>`
       : `<listAttribute key="${key}">${setting.map((entry) => `<listEntry ${value(entry)}/>`).join("")}</listAttribute>`,
   );
   const head = '<?xml version="1.0"?>\n<launchConfiguration type="org.lamport.tla.toolbox.tool.tlc.modelCheck">';
@@ -73,6 +82,11 @@ test.each<[settings: Settings, distinctStates: number]>([
   [{ modelParameterActionConstraint: "j1 \\notin done'" }, 4],
   [{ view: "Cardinality(done)" }, 4],
   [{ view: "done" }, 8],
+  [{ modelParameterDefinitions: ["P!With;S:j:;{j};0;0"] }, 4],
+  [{ modelParameterDefinitions: ["Cardinality;S:;IF S = Job THEN 9 ELSE 0;0;0"] }, 7],
+  [{ modelParameterDefinitions: ["P!++;S:T:;T;0;0"] }, 4],
+  [{ modelParameterModelValues: "{}" }, 8],
+  [{ modelParameterConstants: constants.with(0, "Job;;{J_1, J_2};1;0") }, 4],
   [{ modelParameterDefinitions: ["Init;;done = Job;0;0"] }, 1],
   [
     {
