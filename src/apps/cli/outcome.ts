@@ -14,6 +14,7 @@ import {
 import { directoryOf } from "../../base/path.ts";
 import { type Diagnostic, renderDiagnostics, hasErrors } from "../../core/diagnostic/index.ts";
 import { inLanguageOf } from "../../core/trace/quint-notation.ts";
+import type { Config } from "../../frontend/config/config.ts";
 import { nextCommand } from "./next-command.ts";
 import type { RunOrder } from "./run-order.ts";
 import { formatCount } from "../../base/format-count.ts";
@@ -29,6 +30,8 @@ export interface Outcome {
   readonly sections: readonly Section[];
   /** The result of each check, which a quiet `text` leaves out. */
   readonly obligations?: Checked["obligations"];
+  /** The checks that the configuration names, whether or not an option has replaced them. */
+  readonly configured?: Pick<Config, "invariants" | "properties"> | null;
   /** The warnings about premises that are never true, which an editor marks. */
   readonly vacuous?: readonly Diagnostic[];
   /** The beginning of `text` that can be shown before the run ends: a counterexample, its explanation, or the headline
@@ -56,7 +59,8 @@ export function outcomeOf(answer: Answer, order: RunOrder, now: number): Outcome
   const isPageOnly = settings.out === null && (settings.html || settings.options.graph === true);
   const directory = settings.out ?? (differs ? `${answer.model.name}_compare` : isPageOnly ? "." : beside);
   const told = warnings.filter((d) => d.severity !== "note" || !settings.quiet);
-  const { sources } = answer.model;
+  const { sources, quint } = answer.model;
+  const config = quint === undefined ? answer.model.config : null; // that of a Quint spec is made from the options
   const sections = sectionsOf(answer, {
     color,
     width,
@@ -74,6 +78,7 @@ export function outcomeOf(answer: Answer, order: RunOrder, now: number): Outcome
     text: textOf(sections),
     sections,
     obligations: answer.kind === "checked" && answer.details.mutation === undefined ? answer.obligations : undefined,
+    configured: config && { invariants: config.invariants, properties: config.properties },
     vacuous: warnings.filter(({ code }) => code === "W612"),
     early: answer.command === "explain" ? settledText(sections) : earlyText(answer, order),
     json: toJson(settings.json ? timed : withoutStates(timed)),

@@ -29,7 +29,10 @@ export interface ToolAnswer {
 }
 
 /** The part of a command's outcome that an agent gets. */
-export type ToolOutcome = Pick<Outcome, "json" | "sections" | "obligations" | "messages" | "files" | "directory">;
+export type ToolOutcome = Pick<
+  Outcome,
+  "json" | "sections" | "obligations" | "configured" | "messages" | "files" | "directory"
+>;
 
 /** The arguments of a tool call, as described by `inputSchema`. */
 export type ToolInput = Readonly<Record<string, string | number | boolean | readonly string[]>>;
@@ -71,7 +74,19 @@ export async function callTool(
     command === "test"
       ? await testOutcome(withPaths(settings, roots), accessFor, reporter, signal)
       : await runSupervised({ ...job, access: accessFor(spec) }, reporter, { soon: signal, now: signal }, { session });
-  return answerOf(outcome, folder, results);
+  const sections = [...outcome.sections, essential(replacedChecksText(outcome, settings))];
+  return answerOf({ ...outcome, sections }, folder, results);
+}
+
+/** Returns a line for each argument that has replaced configured checks, with their names. */
+function replacedChecksText({ configured }: ToolOutcome, { request }: Settings): string {
+  const lineFor = (argument: string, field: "invariants" | "properties"): string => {
+    const names = configured?.[field].map(({ text }) => text) ?? [];
+    const replaced = names.filter((name) => request[field]?.includes(name) === false);
+    if (replaced.length === 0) return "";
+    return `Not checked: the configured ${replaced.join(", ")}, which '${argument}' replaces.\n`;
+  };
+  return lineFor("inv", "invariants") + lineFor("temporal", "properties");
 }
 
 /** Without paths, `test` checks the client's roots, or else the working directory. */
@@ -101,11 +116,16 @@ function operandOf(input: ToolInput, operand: Operand): string | undefined {
   return operand in input ? String(input[operand]) : undefined;
 }
 
+/** Agents fill unused arguments with `[]` or `[""]`. As an override, that would turn off the configured checks. */
+function isEmptyList(value: ToolInput[string]): boolean {
+  return typeof value === "object" && value.every((item) => /^[\s,]*$/.test(item));
+}
+
 /** Reads the arguments of a call as a command line, with `--out folder` if the command can write files. */
 function settingsOfCall({ command, options }: Tool, input: ToolInput, folder: string): Settings {
   const entries = options.flatMap((option) => {
     const value = input[option];
-    if (value === undefined || value === false) return [];
+    if (value === undefined || value === false || isEmptyList(value)) return [];
     return [[option, typeof value === "number" ? String(value) : value]];
   });
   const writesFiles = optionsOf(command).some(([option]) => option === "out");

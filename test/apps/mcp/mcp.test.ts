@@ -23,6 +23,8 @@ const files = {
   "Count.tla": count,
   "Count.cfg": "INIT Init\nNEXT Next\nCONSTANT Most = 5\nINVARIANT Fine\n",
   "Count_Small.cfg": "INIT Init NEXT Next CONSTANT Most = 5 INVARIANT Small",
+  "Rises.cfg": "INIT Init NEXT Next CONSTANT Most = 5 INVARIANT Fine PROPERTY Rises",
+  "Rises.tla": module("Rises", "EXTENDS Count", "Rises == [][n' > n]_n"),
   "log.ndjson": '{"n":0}\n{"n":2}\n',
   "t.json": JSON.stringify({ vars: ["n"], states: [{ n: 0 }, { n: 1 }] }),
   "New.tla": count.replace("Count", "New"),
@@ -92,6 +94,19 @@ test("the server lists its tools in order, with short descriptions", async () =>
   ]);
   expect(JSON.stringify(tools).length).toBeLessThan(14_000);
   expect(client.getInstructions()).toContain('"unknown" is never a success');
+});
+
+test.each([
+  { spec: "Count.tla", config: "Count_Small.cfg", inv: [] },
+  { spec: "Rises.tla", temporal: [] },
+  { spec: "Rises.tla", temporal: [""] },
+])("an empty list keeps the configured checks: %j", async (input) => {
+  expect((await call("check", input)).verdict).toBe("violated");
+});
+
+test("an answer names the configured checks that an argument has replaced", async () => {
+  const { text } = await call("check", { spec: "Rises.tla", inv: ["Fine", "n < 9"], temporal: ["[][n' # 9]_n"] });
+  expect(text.match(/^Not checked.*/gm)).toEqual(["Not checked: the configured Rises, which 'temporal' replaces."]);
 });
 
 test.each<[tool: string, input: Readonly<Record<string, unknown>>, answerStart: string]>([
