@@ -3,7 +3,7 @@
 import type { Checked, EngineName } from "../answer/index.ts";
 import { withNewTables } from "../core/value/model-value-table.ts";
 import type { StepProgress } from "../eval/verdict/report.ts";
-import { isComplete, isCounterexample, isSuccess } from "../eval/verdict/verdict.ts";
+import { isComplete, isCounterexample, isSuccess, unknownVerdict } from "../eval/verdict/verdict.ts";
 import { restrictDataAccess } from "../frontend/model/data-access.ts";
 import { diskHost } from "../frontend/model/disk-host.ts";
 import type { Model, ModelRequest } from "../frontend/model/index.ts";
@@ -95,6 +95,11 @@ async function runEntry(
   return { method, answer: (await run(method)).answer };
 }
 
+/** The supervisor uses a partial result only if a limit kills the worker, which leaves the other checks undecided. */
+function asTimedOut(partial: Checked): Checked {
+  return { ...partial, findings: [...partial.findings, unknownVerdict("", -1, "timeout")] };
+}
+
 async function runOneEngine(
   method: Method,
   model: Model,
@@ -113,7 +118,7 @@ async function runOneEngine(
     onDraft: (partial) => {
       if (isCounterexample(partial.verdict))
         emit({
-          found: foundOf(partial),
+          found: foundOf(keepGoing === true ? asTimedOut(partial) : partial),
           engine: caseRequest.engine ?? engine,
           isFinal: isFinal(partial, engine),
           inputs: null,

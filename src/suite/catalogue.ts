@@ -54,6 +54,11 @@ export const suiteCatalogue = {
       `${p.model} is only partly checked: an error after more than ${plural(p.steps, "step")} can go unnoticed`,
     hint: "without its entry in talus.json, `talus test --update` tries for a complete answer, and goes as deep as `--timeout` allows",
   },
+  W748: {
+    text: (p: { model: string }) =>
+      `the reached witnesses of ${p.model} are not recorded, so it could pass without them`,
+    hint: "`talus test --update` records them",
+  },
 } as const satisfies Catalogue;
 
 export const suiteDiagnostic = diagnosticsOf(suiteCatalogue);

@@ -31,9 +31,10 @@ const sections: Readonly<Record<string, { readonly lost: boolean; readonly gaine
   CHECK_DEADLOCK: { lost: true, gained: false },
 };
 
-/** Whether the run ended as `unknown`, and the expectation does not accept that as a partial result. `isCut` means that
+/** Whether the run is unfinished, and the expectation does not accept that as a partial result. `isCut` means that
  *  a limit ended the run. */
 export function isUndecided({ verdict = "holds", partial = false }: Expectation, found: Found): boolean {
+  if (found.undecided !== undefined) return !(partial && found.isCut);
   return found.verdict === "unknown" && !(partial && verdict === "holds" && found.isCut);
 }
 
@@ -41,13 +42,15 @@ export function isUndecided({ verdict = "holds", partial = false }: Expectation,
 export function differences(expected: Expectation, found: Found): readonly Difference[] {
   const { verdict = "holds", property } = expected;
   const place = found.places[""] ?? null; // the location of the error
-  if (isUndecided(expected, found)) return [{ message: `no verdict: ${found.headline}`, place }];
+  const open = found.undecided === undefined ? ":" : ` for ${found.undecided.join(", ")}.`;
+  if (isUndecided(expected, found)) return [{ message: `no verdict${open} ${found.headline}`, place }];
   const changed = (message: string): readonly Difference[] => [{ message, place }];
   const smaller = sizeDifferences(expected, found).flatMap(changed);
+  const unreached = witnessDifferences(expected, found).flatMap(changed);
   if (found.verdict === "unknown")
     return found.checked.length === 0
-      ? []
-      : [...smaller, ...premiseDifferences(expected, found), ...checkedDifferences(expected, found)];
+      ? unreached
+      : [...smaller, ...unreached, ...premiseDifferences(expected, found), ...checkedDifferences(expected, found)];
   if (found.verdict !== verdict)
     return [
       { message: `${found.headline.replace(/\.?$/, ".")} ${verdictWords(verdict, property)}`, place },
@@ -59,6 +62,7 @@ export function differences(expected: Expectation, found: Found): readonly Diffe
       : []),
     ...stepDifferences(expected, found).flatMap(changed),
     ...smaller,
+    ...unreached,
     ...untakenDifferences(expected, found),
     ...premiseDifferences(expected, found),
     ...failingDifferences(expected, found).flatMap(changed),
@@ -140,6 +144,10 @@ function premiseDifferences({ premises }: Expectation, found: Found): readonly D
     message: `a premise is no longer reached, in ${key}`,
     place: ownValue(found.places, key) ?? null,
   }));
+}
+
+function witnessDifferences({ reached: recorded = [] }: Expectation, { reached = [] }: Found): readonly string[] {
+  return recorded.filter((name) => !reached.includes(name)).map((name) => `the witness ${name} is no longer reached`);
 }
 
 function failingDifferences({ failing: recorded }: Expectation, { failing = [] }: Found): readonly string[] {

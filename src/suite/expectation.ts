@@ -48,6 +48,8 @@ export interface Expectation {
   readonly actions?: readonly string[];
   /** Premises that must not be excluded within these numbers of steps. */
   readonly premises?: Readonly<Record<string, number>>;
+  /** Witnesses that have to be reached, even by a partial run. Releases up to 0.6.0 do not record them. */
+  readonly reached?: readonly string[];
   /** With `keepGoing`: exactly these checks have to fail. */
   readonly failing?: readonly string[];
   /** The checks of the model, line by line, see `checkedLines`. */
@@ -74,6 +76,7 @@ export const secondFields = [
   "symmetric",
   "actions",
   "premises",
+  "reached",
   "failing",
   "reachable",
   "bounds",
@@ -145,6 +148,7 @@ export const fields: Readonly<Record<keyof Expectation, FieldKind>> = {
     words: "an object whose values are non-negative integers",
     accepts: (v) => v instanceof Object && !Array.isArray(v) && Object.values(v).every(count.accepts),
   },
+  reached: texts,
   failing: texts,
   checked: texts,
   reachable: {

@@ -8,7 +8,7 @@ import { suiteDiagnostic } from "./catalogue.ts";
 import { type Expectation, fileOf, quintSpecOf } from "./expectation.ts";
 import { canonical, contains, filesBelow, folderOf, foldersAround, kindOf } from "./find-files.ts";
 import { type Inferred, inferModule, type Reading } from "./infer-module.ts";
-import { leftOut, leftOutFolders, originalOf } from "./left-out.ts";
+import { isSavedTrace, leftOut, leftOutFolders, originalOf } from "./left-out.ts";
 import { expectationFile, type Expectations, readExpectations } from "./read-expectations.ts";
 import { type ManifestModel, readManifest } from "./read-manifest.ts";
 
@@ -78,8 +78,26 @@ export function findCases(paths: readonly string[], host: FileHost, reading: Rea
   if (unknownLabels.length > 0) found.push(suiteDiagnostic("E740", { paths: unknownLabels }, noSpan));
   if (selected.length === 0 && found.length === 0) found.push(suiteDiagnostic("E740", { paths }, noSpan));
   const { kept, warnings } = completeCases({ selected, cases, given, files }, host, reading);
+  const traces = unrequestedTraces(kept, given, host);
+  const ofTraces = traces.map(({ config }) => leftOut(config, "it replays a saved trace"));
   const ofManifests = diagnostics.filter((one) => !isError(one));
-  return { cases: kept, expectations, sources, diagnostics: found, warnings: [...ofManifests, ...warnings] };
+  return {
+    cases: kept.filter((model) => !traces.includes(model)),
+    expectations,
+    sources,
+    diagnostics: found,
+    warnings: [...ofManifests, ...warnings, ...ofTraces],
+  };
+}
+
+/** Returns the saved traces that lie among other models, have no entry, and are not named on the command line. */
+function unrequestedTraces(cases: readonly Case[], given: readonly string[], host: FileHost): readonly Case[] {
+  const traces = cases
+    .filter(
+      ({ config, spec, expected }) => expected === null && !given.some((path) => path === config || path === spec),
+    )
+    .filter(({ spec }) => spec !== null && isSavedTrace(spec, host));
+  return traces.length < cases.length ? traces : [];
 }
 
 /** The models that the command line selects, among all `cases`. */

@@ -9,7 +9,8 @@ import { countReachable } from "./count-reachable.ts";
 import { type Found, foundVerdicts, isLimit, type Place, vacuities } from "./found.ts";
 import { quintCatalogue } from "../frontend/quint/catalogue.ts";
 import { keyedPremises } from "./recorded-premises.ts";
-import { failedCheck, isComplete, isCounterexample } from "../eval/verdict/verdict.ts";
+import { failedCheck, isComplete, isCounterexample, isError, type Unknown } from "../eval/verdict/verdict.ts";
+import { unknownIn } from "../eval/verdict/conclude.ts";
 
 /** Reduces the answer for one model of `talus test` to a `Found`, which is cached and compared with the expectation. */
 export function foundOf(answer: Checked): Found {
@@ -34,6 +35,7 @@ export function foundOf(answer: Checked): Found {
   const isExhaustive = isHolding && (report.complete || details.search?.whole === true);
   const depth = isHolding || "trace" in verdict ? report.depth : null;
   const takenNames = actions?.filter(({ isTaken }) => isTaken).map(({ name }) => name);
+  const undecided = undecidedChecks(answer);
   return {
     verdict: verdictName,
     property: report.property,
@@ -44,8 +46,10 @@ export function foundOf(answer: Checked): Found {
     ...(isHolding && { undecidedActions: undecidedActions(answer), initialLabels: initialLabels(answer.problem) }),
     ...(premises.length > 0 && { premises: Object.fromEntries(premises) }),
     ...(details.hasKeptGoing === true && { failing: failingChecks(answer) }),
+    ...(undecided.length > 0 && { undecided }),
+    ...reachedWitnesses(answer),
     checked: lines.map(({ text }) => text),
-    ...(isHolding || verdictName === "unknown"
+    ...(isHolding || verdictName === "unknown" || undecided.length > 0
       ? {}
       : { unchecked: uncheckedLines(lines, answer.obligations ?? [], report.property) }),
     vacuous: vacuitiesIn(answer.warnings),
@@ -56,16 +60,43 @@ export function foundOf(answer: Checked): Found {
       : { quintWarnings: answer.warnings.filter(({ code }) => code in quintCatalogue) }),
     headline: leadSentence(answer),
     text: textOf(answer),
-    isCut:
-      verdict.kind === "unknown" &&
-      (isLimit(verdict.reason) || (verdict.reason === "incomplete" && details.walks !== undefined)),
+    isCut: (verdict.kind === "unknown" || undecided.length > 0) && isCut(answer),
     places: Object.fromEntries(places),
   };
 }
 
-/** Adds the model's size to `foundOf(answer)`, if the engine found no error and did not count the states. */
+/** Returns the reason why a run has left checks open, apart from its errors. */
+function whyOpen(answer: Checked): Unknown | undefined {
+  if (answer.verdict.kind === "unknown") return answer.verdict;
+  const findings = answer.findings.filter(({ kind }) => kind === "unknown");
+  return findings.length + answer.omissions.length > 0 ? unknownIn({ ...answer, findings }) : undefined;
+}
+
+function isCut(answer: Checked): boolean {
+  const reason = whyOpen(answer)?.reason ?? "";
+  return isLimit(reason) || (reason === "incomplete" && answer.details.walks !== undefined);
+}
+
+/** Returns the checks that a run with `keepGoing` has left open after an error. An entry's own bound leaves none open. */
+function undecidedChecks(answer: Checked): readonly string[] {
+  const { verdict, details, obligations = [] } = answer;
+  if (details.hasKeptGoing !== true || !isError(verdict) || whyOpen(answer) === undefined) return [];
+  const failing = failingChecks(answer);
+  const unproved = obligations.filter(({ required, result }) => required && result.status !== "proved");
+  return [...new Set(unproved.map(({ name }) => name))].filter((name) => !failing.includes(name));
+}
+
+function reachedWitnesses({ obligations = [] }: Checked): Pick<Found, "reached"> {
+  const witnesses = obligations.filter(({ kind }) => kind === "possible");
+  const reached = witnesses.filter(({ result }) => result.status === "proved").map(({ name }) => name);
+  return witnesses.length === 0 ? {} : { reached };
+}
+
+/** Adds the model's size to `foundOf(answer)`, if no error has ended the run and the engine did not count the states. */
 export async function withSize(found: Found, { model, problem, warnings }: Checked): Promise<Found> {
-  if (problem === null || found.states !== null || !(found.verdict === "holds" || found.isCut)) return found;
+  const hasKeptGoing = found.verdict === "violated" && found.failing !== undefined;
+  if (problem === null || found.states !== null || !(found.verdict === "holds" || found.isCut || hasKeptGoing))
+    return found;
   const { warnings: more, ...reachable } = await countReachable(problem);
   return { ...found, reachable, bounds: boundLines(model, problem), vacuous: vacuitiesIn([...warnings, ...more]) };
 }

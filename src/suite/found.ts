@@ -25,6 +25,10 @@ export interface Found {
   readonly premises?: PremiseResults;
   /** With `keepGoing`: the names of the checks that fail. */
   readonly failing?: readonly string[];
+  /** With `keepGoing`, after an error: the other checks that the run has left open; absent if there are none. */
+  readonly undecided?: readonly string[];
+  /** The witnesses and `_POSSIBLE` predicates that were reached; absent if the model has none. */
+  readonly reached?: readonly string[];
   /** The checks of the model, as lines of `checkedLines`. */
   readonly checked: readonly string[];
   /** After an error: the lines of `checked` whose checks it has kept from finishing. */
@@ -45,7 +49,7 @@ export interface Found {
   readonly headline: string;
   /** The counterexample, or the errors of the model, as text; empty if there are none. */
   readonly text: string;
-  /** Whether an "unknown" is due to a limit, or to a run that only took walks. */
+  /** Whether an unfinished run is due to a limit, or to a run that only took walks. */
   readonly isCut: boolean;
   /** The locations of actions and of lines of `checked`, by name, and of the error, under the key "". */
   readonly places: Readonly<Record<string, Place>>;
@@ -103,6 +107,10 @@ export function nothingFound(headline: string, isCut: boolean): Found {
   const nothing = { property: null, steps: null, states: null, actions: null, checked: [], text: "", places: {} };
   return { verdict: "unknown", ...nothing, headline, isCut };
 }
+
+/** Whether the run has no verdict, or has kept going after an error without deciding the other checks. */
+export const isUnfinished = ({ verdict, undecided }: Found): boolean =>
+  verdict === "unknown" || undecided !== undefined;
 
 /** Whether a run has ended at its time or memory limit, which `partial` accepts, and not by an interruption. */
 export const isLimit = (reason: string): boolean => reason === "timeout" || reason === "memory";

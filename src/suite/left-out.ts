@@ -67,3 +67,12 @@ export function originalOf(config: string, configs: readonly string[], host: Fil
     modelFiles.every((file) => host.read(file) === host.read(posix.join(folderOf(other), posix.basename(file))));
   return configs.find(isOriginal) ?? null;
 }
+
+/** The instructions for TLC in the opening comment of a saved trace, as every release has written them. */
+const replaySettings = /^ {5}(?:INIT TraceInit|SPECIFICATION TraceSpec).* {3}CHECK_DEADLOCK FALSE$/m;
+
+/** Whether Talus has written this module to replay a trace. It is no model of the spec: a lasso lacks its fairness,
+ *  and a counterexample to induction its Init. */
+export function isSavedTrace(module: string, host: FileHost): boolean {
+  return replaySettings.test(host.read(module) ?? "");
+}

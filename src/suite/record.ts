@@ -115,6 +115,7 @@ export function expectationOf(recordable: Found): Expectation {
     symmetric: states !== null && recordable.symmetric === true ? true : undefined,
     actions: actions === null || actions.length === 0 ? undefined : actions,
     premises: reachedPremises(recordable.premises),
+    reached: recordable.reached,
     failing: recordable.failing?.length === 0 ? undefined : recordable.failing,
     checked: checked.length === 0 ? undefined : checked,
     reachable: lastDepth < 0 ? undefined : { steps: complete ? "all" : lastDepth, states: within[lastDepth] },

@@ -3,7 +3,7 @@ import type { FileHost } from "../frontend/module/loaded.ts";
 import type { CaseRequest, CaseRun } from "./run-case.ts";
 import { areUnchanged, hashOf } from "./inputs.ts";
 import { isObject, jsonIn } from "./read-expectations.ts";
-import { needsRecount } from "./found.ts";
+import { isUnfinished, needsRecount } from "./found.ts";
 import { formatVersions, unsupportedFormat } from "../base/stored-formats.ts";
 
 /** The last run of a model. */
@@ -47,7 +47,7 @@ export class ResultCache {
     if (answered === null) return null;
     const { run, question, limit } = answered;
     const isPartialChoice = caseRequest.engine === null && run.found.verdict === "holds" && run.found.steps !== "all";
-    if (run.found.verdict === "unknown" && caseRequest.timeoutSeconds > limit) return null;
+    if (isUnfinished(run.found) && caseRequest.timeoutSeconds > limit) return null;
     if (isPartialChoice && caseRequest.timeoutSeconds !== limit) return null;
     if (needsRecount(run.found, caseRequest.recorded)) return null;
     const { engine } = caseRequest;

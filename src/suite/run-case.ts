@@ -3,7 +3,7 @@ import { invariant } from "../base/invariant.ts";
 import { supervise } from "../runtime/supervise.node.ts";
 import type { CutReason } from "../runtime/supervised-messages.ts";
 import { completeEngines, maxRuns, type Method, share } from "./choose-engine.ts";
-import { isLimit, nothingFound, type Found, type RecordedCount } from "./found.ts";
+import { isLimit, isUnfinished, nothingFound, type Found, type RecordedCount } from "./found.ts";
 import { whyUnknown } from "../answer/headline.ts";
 import { cutCauses } from "../runtime/cut-causes.ts";
 import type { EngineName } from "../answer/index.ts";
@@ -63,7 +63,8 @@ async function runSupervised(caseRequest: CaseRequest, signal: AbortSignal): Pro
     if (ending.kind === "cut") {
       const isCut = isLimit(ending.reason);
       // a run without an error has yet to compare its size, which only a limit excuses
-      const isUsable = isCut || !["holds", "unknown"].includes(partial?.found.verdict ?? "unknown");
+      const isUsable =
+        isCut || (partial !== undefined && partial.found.verdict !== "holds" && !isUnfinished(partial.found));
       return (isUsable ? partial : undefined) ?? unknownRun(cutSentence(ending.reason), isCut);
     }
     const run = ending.result === "confirmed" ? caseRequest.earlier : ending.result;

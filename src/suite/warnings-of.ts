@@ -9,8 +9,9 @@ import type { Tested } from "./suite.ts";
 import { comparePremises } from "./recorded-premises.ts";
 
 /** Returns the warnings about a model that has passed `talus test`: it is vacuous (W741), its entry in `talus.json`
- *  lacks its size (W742), a part of that entry could not be compared (W743), it needed a recount (W744), or its
- *  error ends other checks (W745). The warnings about comparisons in the spec that are never true come first. */
+ *  lacks its size (W742) or its witnesses (W748), a part of that entry could not be compared (W743), it needed a
+ *  recount (W744), or its error ends other checks (W745).
+ *  The warnings about comparisons in the spec that are never true come first. */
 export function warningsOf({ config: model, expected, span }: Case, found: Found): readonly Diagnostic[] {
   const { checked, states, reachable, bounds, actions } = expected ?? {};
   const at = span ?? noSpan;
@@ -18,6 +19,8 @@ export function warningsOf({ config: model, expected, span }: Case, found: Found
   const isSizeRecorded = (states ?? reachable ?? bounds) !== undefined;
   const isSizeMeasured = (current.reachable ?? current.bounds) !== undefined;
   const lacksSize = isSizeMeasured && !isSizeRecorded;
+  const mayMissWitnesses = expected?.partial === true || expected?.keepGoing === true;
+  const lacksWitnesses = mayMissWitnesses && found.reached !== undefined && expected.reached === undefined;
   const isFinished = found.verdict === "holds"; // a partial run is not expected to know everything
   // without the reduction, even a smaller model may have more states than recorded
   const hasLostSymmetry = expected?.symmetric === true && found.states !== null && found.symmetric === false;
@@ -38,6 +41,7 @@ export function warningsOf({ config: model, expected, span }: Case, found: Found
     ...(found.quintWarnings ?? []),
     ...newlyVacuous(expected ?? {}, found).map((reason) => suiteDiagnostic("W741", { model, reason }, at)),
     ...(checked !== undefined && lacksSize ? [suiteDiagnostic("W742", { model }, at)] : []),
+    ...(lacksWitnesses ? [suiteDiagnostic("W748", { model }, at)] : []),
     ...(recountOf(found, recordedCount(expected ?? {})) === "met" ? [suiteDiagnostic("W744", { model }, at)] : []),
     ...Object.entries(uncompared).flatMap(([field, isMissing]) =>
       isMissing ? [suiteDiagnostic("W743", { model, field }, at)] : [],

@@ -1,9 +1,11 @@
 // How `talus test` discovers models and their expectations.
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { positionOf } from "../../src/core/diagnostic/index.ts";
+import { toTlaLasso } from "../../src/core/trace/to-tla-lasso.ts";
+import { toTlaModule } from "../../src/core/trace/to-tla-module.ts";
 import { diskHost } from "../../src/frontend/model/disk-host.ts";
 import { findCases } from "../../src/suite/find-cases.ts";
 
@@ -159,7 +161,7 @@ test.each<[name: string, input: Parameters<typeof check>, diagnostics: readonly 
     "unknown fields",
     [{ ...lock, "talus.json": expecting(["Lock.cfg", { state: 3 }]) }],
     [
-      "talus.json:3: E743 unknown field 'state': the fields are spec, main, init, next, invariants, properties, constants, deadlock, witnesses, keepGoing, engine, length, depth, walks, timeout, partial, skip, note, verdict, property, steps, states, symmetric, actions, premises, failing, checked, reachable, bounds, vacuous, withoutDeadlock",
+      "talus.json:3: E743 unknown field 'state': the fields are spec, main, init, next, invariants, properties, constants, deadlock, witnesses, keepGoing, engine, length, depth, walks, timeout, partial, skip, note, verdict, property, steps, states, symmetric, actions, premises, reached, failing, checked, reachable, bounds, vacuous, withoutDeadlock",
     ],
   ],
   [
@@ -264,4 +266,29 @@ test.each([
   [manifest("Lock.tla", {}, { mode: "symbolic" }), "'a/Lock.cfg' was skipped: a/manifest.json lists it again"],
 ])("an unused part of a manifest gets a warning: %j", (content, warning) => {
   expect(check(listing(content), ["."], true)).toEqual([expect.stringContaining(warning)]);
+});
+
+const trace = { variables: [], states: [] };
+const written = {
+  specName: "Lock",
+  moduleName: "T",
+  init: "Init",
+  next: "Next",
+  declared: new Set(["TraceSpec"]),
+  shadowed: [],
+  definitions: [],
+  finding: "",
+};
+
+test.each([
+  ["lasso", toTlaLasso(trace, 0, written)],
+  ["trace", toTlaModule(trace, written).replaceAll("\n", "\r\n")],
+  ["trace of the first release", readFileSync("test/released/fixtures/19d6b5e/Lock_Trace1.tla", "utf8")],
+])("a saved %s is a model only on request", (_, text) => {
+  const files = { ...lock, "out/T.tla": text, "out/T.cfg": "" };
+  expect(check(files)).toEqual(["Lock.cfg of Lock.tla"]);
+  expect(check(files, ["."], true)).toEqual(["'out/T.cfg' was skipped: it replays a saved trace"]);
+  expect(check(files, ["out"])).toHaveLength(1);
+  expect(check(files, [".", "out/T.cfg"])).toHaveLength(2);
+  expect(check({ ...files, "talus.json": { models: { "out/T.cfg": {} } } })).toHaveLength(2);
 });
