@@ -5,14 +5,19 @@ import { asOperand } from "../eval/problem/as-operand.ts";
 import type { Hypothesis, Trace } from "../core/trace/trace.ts";
 
 /** The sentence that says what was found, and how far it reaches. `brief`: the diagnostic stands below, so its message
- *  is left out. `isTitled`: a title above says that it is a counterexample to induction. */
+ *  is left out. `isTitled`: a title above says that it is a counterexample to induction. `hasBound`: the run was to
+ *  stop at a depth, and not at a limit. */
 export function headline(
   verdict: Verdict,
-  { brief = false, isTitled = false }: { readonly brief?: boolean; readonly isTitled?: boolean } = {},
+  {
+    brief = false,
+    isTitled = false,
+    hasBound = true,
+  }: Readonly<Partial<Record<"brief" | "isTitled" | "hasBound", boolean>>> = {},
 ): string {
   const hypothesis = "trace" in verdict && !isTitled ? verdict.trace.hypothesis : undefined;
-  if (hypothesis === undefined) return finding(verdict, brief);
-  return `Counterexample to induction: ${finding(verdict, brief).replace(/\.?$/, ".")} ${assumedSentence(hypothesis)}`;
+  if (hypothesis === undefined) return finding(verdict, brief, hasBound);
+  return `Counterexample to induction: ${finding(verdict, brief, hasBound).replace(/\.?$/, ".")} ${assumedSentence(hypothesis)}`;
 }
 
 /** Returns the sentence that states the induction hypothesis of a counterexample to induction. */
@@ -20,7 +25,7 @@ export function assumedSentence({ candidate }: Hypothesis): string {
   return `The first state satisfies ${candidate.map(asOperand).join(" /\\ ")}; it need not be reachable.`;
 }
 
-function finding(verdict: Verdict, brief: boolean): string {
+function finding(verdict: Verdict, brief: boolean, hasBound: boolean): string {
   switch (verdict.kind) {
     case "holds":
       if (verdict.isProved === true) return proof(verdict);
@@ -31,7 +36,7 @@ function finding(verdict: Verdict, brief: boolean): string {
       if (verdict.depth < 0) return "Nothing was checked: no state satisfies the initial predicate.";
       return verdict.complete
         ? `No error in any reachable state${within(verdict)}: each is reached within ${steps(verdict.depth)}.${temporal(verdict)}${exception(verdict)}`
-        : `No error up to ${steps(verdict.depth)}${within(verdict)} (bound reached: longer behaviours were not checked).${temporal(verdict)}${exception(verdict)}`;
+        : boundedSentence(verdict, hasBound ? "bound reached" : "the run ended there");
     case "proved":
       return proof(verdict);
     case "violated":
@@ -57,6 +62,12 @@ function finding(verdict: Verdict, brief: boolean): string {
     default:
       return absurd(verdict);
   }
+}
+
+/** Returns the sentence for a success up to a depth. `cause` says why the search went no further. */
+function boundedSentence(verdict: Extract<Verdict, { kind: "holds" }>, cause: string): string {
+  const claim = `No error up to ${steps(verdict.depth)}${within(verdict)}`;
+  return `${claim} (${cause}: longer behaviours were not checked).${temporal(verdict)}${exception(verdict)}`;
 }
 
 /** ` within CONSTRAINT Bound`, where constraints kept the run from some states. */

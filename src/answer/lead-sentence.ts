@@ -10,8 +10,8 @@ const maxNames = 3;
  * Returns the sentence with which an answer begins. For `unknown` it has every reason and the result of every required
  * obligation, unless the verdict's own headline is true of them all. `brief` is as for `headline`.
  */
-export function leadSentence({ verdict, others, obligations = [] }: Checked, brief = false): string {
-  if (verdict.kind !== "unknown") return headline(verdict, { brief });
+export function leadSentence({ verdict, others, details, obligations = [] }: Checked, brief = false): string {
+  if (verdict.kind !== "unknown") return headline(verdict, { brief, hasBound: details.completion === undefined });
   const unknowns = [verdict, ...others.filter((other) => other.kind === "unknown")];
   const required = obligations.filter((one) => one.required);
   // a depth implies that the assumptions hold

@@ -193,5 +193,11 @@ export function parseBoolean(name: string, text: string | undefined): boolean | 
 /** Apalache's exit codes. A spec that does not parse is a general error. */
 export const apalacheCodes = { ok: 0, counterexample: 12, evaluation: 75, error: 255 } as const;
 
+/** Returns the line that reports a finished step. */
+export const stepLine = (depth: number): string => `Step ${depth}: searched`;
+
+/** Returns the depth of a `stepLine`; -1 for any other output. */
+export const depthOfLine = (line: string): number => Number(/^Step (\d+): searched/.exec(line)?.[1] ?? -1);
+
 /** Returns the last line of a run. */
 export const exitLine = (code: number): string => `EXITCODE: ${code === 0 ? "OK" : `ERROR (${code})`}\n`;

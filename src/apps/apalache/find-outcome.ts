@@ -56,7 +56,9 @@ export async function findOutcome(model: Model, request: SearchRequest, given: O
   const longest = await longestBehaviour(model, request.length, { ...options, onProgress: undefined });
   if ("kind" in longest) {
     // a verdict instead of a trace: the search failed, which matters only if its result was requested
-    return checksDeadlock || request.outputTraces ? failed(longest) : found;
+    if (!checksDeadlock && !request.outputTraces) return found;
+    const isSearched = longest.kind === "unknown" && simulated === null && found.caveat === "";
+    return failed(isSearched ? { ...longest, depth: request.length, otherwise: "no error up to depth" } : longest);
   }
   const isTooShort = longest.states.length <= request.length;
   if (isTooShort && checksDeadlock) return failed({ kind: "deadlock", trace: longest });

@@ -1,12 +1,12 @@
 // `talus apalache`: Apalache's command line, output directory and exit codes over `check` and `simulate`.
 // This process reads the arguments and prints; `run-apalache.ts` does the rest in a supervised one.
-import { headline } from "../../answer/headline.ts";
+import { steps, whyUnknown } from "../../answer/headline.ts";
 import { version } from "../../report/version.ts";
 import { cutCauses } from "../../runtime/cut-causes.ts";
 import { supervise } from "../../runtime/supervise.node.ts";
 import type { DropInMain } from "../cli/drop-ins.ts";
 import { UsageError } from "../cli/usage-error.ts";
-import { apalacheHelp, readApalacheArguments, apalacheCodes, exitLine } from "./arguments.ts";
+import { apalacheHelp, readApalacheArguments, apalacheCodes, depthOfLine, exitLine } from "./arguments.ts";
 
 /** Runs an Apalache command line, and returns Apalache's exit code. */
 export const main: DropInMain = async (args, terminal, signals) => {
@@ -16,10 +16,16 @@ export const main: DropInMain = async (args, terminal, signals) => {
       terminal.print(request === "help" ? apalacheHelp() : `${version}\n`);
       return apalacheCodes.ok;
     }
-    const supervision = { ...signals, megabytes: null, timeoutSeconds: null, onEvent: terminal.print };
+    let depth = -1;
+    const onEvent = (text: string): void => {
+      depth = Math.max(depth, depthOfLine(text));
+      terminal.print(text);
+    };
+    const supervision = { ...signals, megabytes: null, timeoutSeconds: null, onEvent };
     const ending = await supervise<string, number>("apalache-worker", request, supervision);
     if (ending.kind === "done") return ending.result;
-    const text = headline({ kind: "unknown", depth: -1, ...cutCauses[ending.reason] });
+    const reach = depth < 0 ? "No depth was fully checked." : `The search had finished ${steps(depth)}.`;
+    const text = `Unknown: ${whyUnknown(cutCauses[ending.reason])}. ${reach}`;
     terminal.print(`${text}\nThe outcome is: Unknown\n`);
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;

@@ -11,7 +11,7 @@ import type { Model } from "../../frontend/model/index.ts";
 import { stopwatch } from "../../runtime/index.ts";
 import type { Session } from "../cli/drop-ins.ts";
 import { OutputError, writeOutput } from "../cli/write-output.ts";
-import { type ApalacheRequest, apalacheCodes, exitLine } from "./arguments.ts";
+import { type ApalacheRequest, apalacheCodes, exitLine, stepLine } from "./arguments.ts";
 import { findOutcome, type Passed } from "./find-outcome.ts";
 import { readApalacheModel } from "./read-apalache-model.ts";
 import { apalacheTraceFiles } from "./trace-files.ts";
@@ -86,8 +86,7 @@ async function check(run: Run): Promise<number> {
     seed,
     signal,
     poll,
-    onProgress: ({ depth, done }) =>
-      done === true && depth <= request.length ? print(`Step ${depth}: searched`) : undefined,
+    onProgress: ({ depth, done }) => (done === true && depth <= request.length ? print(stepLine(depth)) : undefined),
   });
   // W731 reports a violation beyond the bound, which Apalache would not see, and W365 is advice on layout
   const warnings = outcome.warnings.filter(({ code }) => code !== "W731" && code !== "W365");

@@ -2,7 +2,7 @@
 // This process reads the arguments and prints; `run-verify.ts` does the rest in a supervised one.
 import { spawn } from "node:child_process";
 import { constants } from "node:os";
-import { headline } from "../../answer/headline.ts";
+import { whyUnknown } from "../../answer/headline.ts";
 import { commandLine } from "../../base/platform.node.ts";
 import { cutCauses } from "../../runtime/cut-causes.ts";
 import { supervise } from "../../runtime/supervise.node.ts";
@@ -39,7 +39,7 @@ async function verify(request: VerifyRequest, terminal: Terminal, signals: Signa
   const report: Report =
     ending.kind === "done"
       ? ending.result
-      : { status: "failure", message: headline({ kind: "unknown", depth: -1, ...cutCauses[ending.reason] }) };
+      : { status: "failure", message: `Unknown: ${whyUnknown(cutCauses[ending.reason])}.` };
   const { warnings = [], errors = [], message } = report;
   if (request.out === undefined) {
     const lines = [...warnings, ...errors, ...(message === undefined ? [] : [`error: ${message}`])];

@@ -102,6 +102,8 @@ async function verify(run: Run): Promise<Report> {
   const { request, spec, announce } = run;
   const { observations, temporal } = request;
   const invariants = [...spec.invariants, ...observations.map(never)];
+  if (invariants.length === 0 && temporal === undefined && !request.searchesObservations)
+    run.warnings.add("warning: no invariant or temporal property is checked; name one with --invariant or --temporal");
   const outcome = await search({ invariants, properties: temporal === undefined ? [] : [temporal] }, run);
   if (outcome.kind === "passed") {
     if (observations.length === 0) return searchObservations(outcome, run);

@@ -1,7 +1,7 @@
 // `talus tlc`: TLC's command line, output and exit codes over `explore` and `simulate`. This process reads the
 // arguments and prints; `run-tlc.ts` does the rest in a supervised one.
 import { exitCodes } from "../../answer/exit-code.ts";
-import { headline } from "../../answer/headline.ts";
+import { whyUnknown } from "../../answer/headline.ts";
 import { version } from "../../report/version.ts";
 import { finishedMessage, type TlcMessage, tlcText } from "../../core/trace/tlc-message.ts";
 import { processStart } from "../../runtime/clock.ts";
@@ -43,7 +43,7 @@ export const main: DropInMain = async (args, terminal, signals, talus) => {
       onEvent: terminal.print,
     });
     if (ending.kind === "done") return ending.result;
-    const text = headline({ kind: "unknown", depth: -1, ...cutCauses[ending.reason] });
+    const text = `Unknown: ${whyUnknown(cutCauses[ending.reason])}.`;
     const isStopped = ending.reason === "timeout" || ending.reason === "interrupted"; // no error, as in TLC
     print({ code: messageCodes.general, ...(isStopped ? {} : { kind: "error" }), text });
     print(finishedMessage(new Date(processStart()), new Date()));

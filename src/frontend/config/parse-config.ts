@@ -200,7 +200,7 @@ class ConfigParser {
         ]),
       );
     this.#singles.set(field, name);
-    if (field === "symmetry" || field === "view")
+    if (field === "view")
       this.reader.report(configDiagnostic("N301", { section: keyword.text, name: name.text }, name.span));
   }
 

@@ -10,8 +10,8 @@ import type { WalkCoverage } from "../../eval/verdict/walk-coverage.ts";
 /** How an engine is presented. */
 interface Wording {
   readonly name: string;
-  /** Says how far it got, given the details of the whole run. */
-  readonly result: (summary: EngineSummary, details: Checked["details"], stats: Checked["stats"]) => string;
+  /** Says how far it got, given the answer of the whole run. */
+  readonly result: (summary: EngineSummary, answer: Checked) => string;
   /** Whether it gets no line, unless it has failed. */
   readonly isOmitted?: (summary: EngineSummary, all: readonly EngineSummary[]) => boolean;
 }
@@ -27,7 +27,7 @@ const wordings: Readonly<Record<EngineName, Wording>> = {
   },
   explore: {
     name: "explicit search",
-    result: ({ verdict, depth, states }) => {
+    result: ({ verdict, depth, states }, answer) => {
       const count = formatCount(states?.distinct ?? 0);
       if (verdict !== null && "sampled" in verdict) return `${count} states, not exhaustive`;
       if (states === null) return upTo(depth);
@@ -35,12 +35,14 @@ const wordings: Readonly<Record<EngineName, Wording>> = {
         const reduced = `${count} states under symmetry reduction (${formatCount(states.detectedPermutations)} permutations)`;
         return isComplete(verdict) ? `all ${reduced}` : `${reduced}, ${upTo(depth)}`;
       }
-      return isComplete(verdict) ? `all ${count} reachable states` : `${count} states, ${upTo(depth)}`;
+      return isComplete(verdict)
+        ? `all ${count} reachable states${reductionsText(answer)}`
+        : `${count} states, ${upTo(depth)}`;
     },
   },
   walks: {
     name: "random walks",
-    result: ({ states, walks }, { beyond, coverage }) => {
+    result: ({ states, walks }, { details: { beyond, coverage } }) => {
       const covered = coverage === undefined || beyond !== undefined ? "" : coverageText(coverage);
       if (states === null) return `no walk finished${covered}`;
       const count = walks === null ? "" : `${formatCount(walks)} ${walks === 1 ? "walk" : "walks"}, `;
@@ -60,7 +62,7 @@ const wordings: Readonly<Record<EngineName, Wording>> = {
   chained: { name: "chained layers", result: () => "no error found", isOmitted: () => true },
   diagrams: {
     name: "decision diagrams",
-    result: ({ verdict }, _, { diagramStates }) =>
+    result: ({ verdict }, { stats: { diagramStates } }) =>
       verdict === null
         ? "not finished"
         : `all ${diagramStates === undefined ? "" : `${formatLargeCount(diagramStates)} `}reachable states`,
@@ -68,6 +70,14 @@ const wordings: Readonly<Record<EngineName, Wording>> = {
       !isComplete(verdict) && (verdict?.kind !== "unknown" || verdict.otherwise !== "no error"),
   },
 };
+
+/** Names the entries of the configuration by which the explicit search has counted several states as one. */
+function reductionsText({ problem, warnings }: Checked): string {
+  const symmetry = warnings.some(({ code }) => code === "W607") ? null : problem?.symmetry;
+  const reductions = [symmetry && `SYMMETRY ${symmetry.name}`, problem?.view && `VIEW ${problem.view.name}`];
+  const used = reductions.filter((reduction) => reduction != null);
+  return used.length === 0 ? "" : `, up to ${used.join(" and ")}`;
+}
 
 const upTo = (depth: number): string => (depth < 0 ? "no depth completed" : `no error up to ${steps(depth)}`);
 
@@ -77,9 +87,10 @@ const failureTexts = { memory: "out of memory", nesting: "the spec is nested too
  *  engine that gave it. For a counterexample, the text only says whether a shorter one may exist. */
 export function enginesText(
   all: readonly EngineSummary[],
-  { verdict, others, details, stats }: Checked,
+  answer: Checked,
   { color, brief = false }: Style & { readonly brief?: boolean },
 ): string {
+  const { verdict, others, details } = answer;
   const { isShortest } = details;
   const decisive = others.find(isComplete) ?? verdict;
   const winner = all.find((summary) => summary.verdict?.kind === decisive.kind && isComplete(summary.verdict));
@@ -100,7 +111,7 @@ export function enginesText(
   const lineOf = (summary: EngineSummary): string => {
     const { name, result } = wordings[summary.engine];
     const failure = summary.failure === null ? "" : `; ${failureTexts[summary.failure]}`;
-    return `${faint(`  ${name.padEnd(width)}  ${result(summary, details, stats)}${failure}`)}\n`;
+    return `${faint(`  ${name.padEnd(width)}  ${result(summary, answer)}${failure}`)}\n`;
   };
   return engines.map(lineOf).join("");
 }

@@ -114,7 +114,7 @@ function sentence(verdict: Verdict, answer: Checked): string {
   const { problem, details } = answer;
   if (verdict.kind === "unknown")
     return verdict === answer.verdict ? leadSentence(answer) : `Unknown: ${whyUnknown(verdict)}.`;
-  if (verdict.kind === "holds" && details.completion !== undefined) return `Incomplete. ${headline(verdict)}`;
+  if (verdict.kind === "holds" && details.completion !== undefined) return `Incomplete. ${leadSentence(answer)}`;
   if (verdict.kind !== "holds" || problem?.init !== null) return headline(verdict, { brief: true });
   return problem.program.assumptions.length === 0
     ? "Nothing was checked."

@@ -126,6 +126,22 @@ describe.skipIf(!existsSync(`/proc/self/task/${process.pid}/children`))("the chi
     expect(await output).toContain("Unknown: another process or a system limit killed the checker (SIGKILL).");
   });
 
+  test("of talus apalache leaves its depth when it is killed", async () => {
+    const { directory: cwd } = await talus.run(["--version"], counter("x < 10^9"));
+    const line = "apalache check --config=M.cfg --length=100000000 M.tla";
+    const parent = spawn(process.execPath, [join(inject("dist"), "start.mjs"), ...line.split(" ")], { cwd });
+    let output = "";
+    parent.stdout.on("data", (data) => {
+      output += String(data);
+    });
+    await expect.poll(() => output, { timeout: 60_000 }).toContain(": searched");
+    const child = Number(read(`${parent.pid}/task/${parent.pid}/children`));
+    expect(child).toBeGreaterThan(0);
+    process.kill(child, "SIGKILL");
+    await once(parent, "close");
+    expect(output.slice(-300)).toMatch(/Step (\d+): searched\nUnknown: .* The search had finished \1 step/);
+  });
+
   test("and its parent together use at most the memory budget plus 300 MB", async () => {
     const { parent, child } = await start("check M.tla --memory 128 --timeout 100", doubling);
     let peak = 0;

@@ -38,7 +38,7 @@ describe.runIf(hasQuint)("verify", () => {
     ["ring --invariant reachesNine", undefined, "cannot be checked"],
     ["ring --step climb", "violation", "error: reached a deadlock"],
     ["ring --init nowhere", "violation", "error: reached a deadlock"],
-    ["ring --step fork", "ok", ""],
+    ["ring --step fork", "ok", "warning: no invariant or temporal property is checked"],
     ["ring --step climb --apalache-config lenient.json", "ok", ""],
     ["ring --invariant small --apalache-config lenient.json", "violation", ""],
     ["ring --apalache-config filter.json", undefined, "search.transitionFilter is not supported"],

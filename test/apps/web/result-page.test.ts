@@ -56,3 +56,10 @@ test.each([
   const { directory } = await talus.run(line.split(" "), files);
   expect(readdirSync(directory).filter((name) => name.endsWith(".html"))).toEqual(pages);
 });
+
+test.runIf(hasBrowser)("a check that holds only up to a depth is not green", async () => {
+  const { page } = await resultOf("explore Latch.tla --depth 1 --workers 1");
+  const colorOf = (selector: string) => page.evaluate(`getComputedStyle(document.querySelector("${selector}")).color`);
+  expect(await page.innerText(".checks tr")).toContain("holds to depth 1");
+  expect(await colorOf(".checks tr")).toBe(await colorOf(".checks"));
+});

@@ -79,7 +79,7 @@ describe("constants", () => {
 
 describe("notes and warnings", () => {
   test.each([
-    ["SYMMETRY Perms VIEW View", "symmetry Perms; view View", ["N301 Perms", "N301 View"]],
+    ["SYMMETRY Perms VIEW View", "symmetry Perms; view View", ["N301 View"]],
     ["_PERIODIC P _RL_REWARD R INIT Init", "init Init; periodic P", ["W305 _RL_REWARD"]],
     ["_PERIODIC P _PERIODIC Q", "periodic Q", ["E302 _PERIODIC"]],
     ["CONSTANTS N = 1 N = 2", "N = 2", ["W306 N"]],
