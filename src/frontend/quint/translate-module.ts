@@ -18,6 +18,7 @@ import type { Scope, Target } from "./scope.ts";
 import { type Differences, simulatorDifferences } from "./simulator-differences.ts";
 import type { SourceLocations } from "./source-places.ts";
 import { translate, translateDefinition } from "./translate-expression.ts";
+import { variableTypes } from "./variable-types.ts";
 import type { PartialCall } from "../../core/trace/quint-notation.ts";
 
 /** The first line of every generated file. */
@@ -92,6 +93,7 @@ class ModuleWriter implements Target {
    * while one is being translated.
    */
   readonly #defined = new Map<string, string | null>();
+  readonly #variableTypes: ReadonlyMap<Declaration, Type>;
   readonly #units: Doc[] = [];
   /** The source map of the unit being rendered, which the marks of `located` fill. */
   readonly #marks: SourceMark[] = [];
@@ -105,6 +107,7 @@ class ModuleWriter implements Target {
     this.reached = reach([...formulas.others, ...formulas.invariants], this.globals);
     this.passed = passedArguments(this.reached);
     this.eager = eagerness(this.reached, this.passed, output, formulas);
+    this.#variableTypes = variableTypes([...formulas.others, ...formulas.invariants], this.reached, output);
     this.guards = branchingGuards(this.reached, output);
     const declared = [...this.reached.declarations];
     const constants = declared.flatMap(({ kind, name }) => (kind === "const" ? name : []));
@@ -184,7 +187,7 @@ class ModuleWriter implements Target {
     const typed = declared.map((item) => ({
       ...item,
       tlaName: this.nameOf(item, false),
-      type: typeOf(this.output, item.id),
+      type: this.#variableTypes.get(item) ?? typeOf(this.output, item.id),
     }));
     const heads = typed.map(({ kind, id, name, tlaName, type }) =>
       concat(kind === "var" ? "VARIABLE" : "CONSTANT", annotation(type), this.located(tlaName, id, name)),
