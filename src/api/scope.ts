@@ -44,7 +44,8 @@ export function scopeOf(command: CommandName, model: Model, options: Options): S
 
 /** Returns the verdict and the obligations of a run that was killed before it had an answer. */
 export function killedWithin(scope: Scope | null, unknown: Unknown): Pick<Checked, "verdict" | "obligations"> {
-  if (scope === null) return { verdict: unknown };
+  // the depth of a command that checks nothing says nothing about errors
+  if (scope === null) return { verdict: { ...unknown, depth: -1 } };
   const { obligations, within, sampled } = scope;
   const isImplied = (one: Obligation): boolean =>
     (isSafety(one) && one.kind !== "periodic") || one.kind === "assumption";
