@@ -28,9 +28,10 @@ export type Stop =
   | { readonly kind: "disabled"; readonly step: string; readonly guards: readonly DisabledAction[] }
   /** It fits several successors, or needs one of several initial states. */
   | { readonly kind: "ambiguous"; readonly step: string; readonly fits: readonly Choice[] }
-  /** It names no action; the warnings say why. */
-  | { readonly kind: "invalid"; readonly step: string }
-  /** The steps from the last state cannot be evaluated. The warnings say why, and a search would end with `verdict`. */
+  /** It names no action; the warnings say why. If it is a state function, it has this `value` in the last state. */
+  | { readonly kind: "invalid"; readonly step: string; readonly value?: Value }
+  /** The steps from the last state cannot be evaluated, or an assumption is false. The warnings say why, and a search
+   *  would end with `verdict`. */
   | { readonly kind: "failed"; readonly verdict: Verdict };
 
 /** The values of an expression along a trace. */

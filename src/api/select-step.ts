@@ -1,11 +1,11 @@
 // Finds the successor that a user's text selects.
-import { type Choice, disabledByFormula, disabledByName, isNamed } from "../analysis/stepping/index.ts";
+import { type Choice, choicesNamed, disabledByFormula, disabledByName } from "../analysis/stepping/index.ts";
 import type { Stop } from "../answer/stepped.ts";
 import { noSpan } from "../base/span.ts";
 import type { Diagnostic } from "../core/diagnostic/index.ts";
 import type { Problem } from "../core/ir/ir.ts";
 import type { Trace } from "../core/trace/index.ts";
-import { equalValues } from "../core/value/index.ts";
+import { equalValues, type Value } from "../core/value/index.ts";
 import { EvaluationError } from "../eval/explicit/index.ts";
 import type { Model } from "../frontend/model/index.ts";
 import { stepDiagnostic } from "./step-catalogue.ts";
@@ -40,7 +40,7 @@ export function selectStep(position: Position, step: string): Selection {
   const [, stem = "", digits] = /^(.*\S)#(\d+)$/s.exec(step.trim()) ?? [];
   const hasSuffix = /^[\w!]+(\(.*\))?$/s.test(stem) && !trace.variables.includes(stem);
   const text = hasSuffix ? stem : step.trim();
-  const named = enabled.filter((choice) => isNamed(choice, text));
+  const named = choicesNamed(position.problem, trace, enabled, text);
   const fits = named.length > 0 ? named : fitsOfUnlisted(position, text, step);
   if ("kind" in fits) return fits;
   if (hasSuffix) return nthOf(fits, Number(digits), step, "fitting");
@@ -54,15 +54,15 @@ function nthOf(choices: readonly Choice[], number: number, step: string, kind: "
   return invalid(step, `has no valid number: the ${kind} steps are numbered from 1, and there are ${choices.length}`);
 }
 
-function invalid(step: string, problem: string): Selection {
+function invalid(step: string, problem: string, value?: Value): Selection {
   const error = stepDiagnostic("E787", { step, problem }, noSpan);
-  return { kind: "stop", stop: { kind: "invalid", step }, errors: [error] };
+  return { kind: "stop", stop: { kind: "invalid", step, value }, errors: [error] };
 }
 
 /** Returns the choices, at least one, that fit a text which names no enabled step; or else why there are none. */
 function fitsOfUnlisted(position: Position, text: string, step: string): readonly Choice[] | Selection {
   const { problem, trace, enabled } = position;
-  const guard = disabledByName(problem, position.model.sources, trace, text);
+  const guard = disabledByName(problem, position.model.sources, trace, enabled, text);
   if (guard !== null) return { kind: "stop", stop: { kind: "disabled", step, guards: [guard] } };
   const last = trace.states.at(-1);
   if (position.model.quint !== undefined || text === "")
@@ -78,8 +78,9 @@ function fitsOfUnlisted(position: Position, text: string, step: string): readonl
   const mayBeAction = /^[\w!]+(\(.*\))?$/s.test(text);
   if (expression === null) return last === undefined && mayBeAction ? { kind: "not initial" } : failed(errors);
   if (last === undefined && expression.isAction) return { kind: "not initial" };
-  if (last !== undefined && !expression.isAction) return invalid(step, "is not an action");
   try {
+    if (last !== undefined && !expression.isAction)
+      return invalid(step, "is not an action", expression.valueAt(trace.states.length - 1, last.values, []));
     const truths = enabled.map(({ state: { values } }) =>
       expression.valueAt(Math.max(0, trace.states.length - 1), last?.values ?? values, values),
     );

@@ -7,8 +7,10 @@ import type { Diagnostic } from "../core/diagnostic/index.ts";
 import type { Problem } from "../core/ir/ir.ts";
 import type { Trace } from "../core/trace/index.ts";
 import { inLanguageOf } from "../core/trace/quint-notation.ts";
-import { EvaluationError } from "../eval/explicit/index.ts";
+import { createLevelled, EvaluationError } from "../eval/explicit/index.ts";
 import { replayTrace } from "../eval/replay/index.ts";
+import { wrongWith } from "../eval/verdict/check-assumptions.ts";
+import type { Verdict } from "../eval/verdict/verdict.ts";
 import { errorVerdict } from "../eval/verdict/error-verdict.ts";
 import { type Model, pose } from "../frontend/model/index.ts";
 import { runDiagnostic } from "../task/catalogue.ts";
@@ -81,6 +83,16 @@ interface End extends Position {
 
 /** Extends the behaviour until the steps are used up or one cannot be taken. A sole initial state needs no step. */
 function takeSteps(model: Model, problem: Problem, start: Trace, steps: readonly string[]): End {
+  const verdict = falseAssumption(problem);
+  if (verdict !== null)
+    return {
+      model,
+      problem,
+      trace: start,
+      enabled: [],
+      stop: { kind: "failed", verdict },
+      errors: [verdict.diagnostic],
+    };
   let trace = start;
   for (let taken = 0; ; ) {
     let position: Position = { model, problem, trace, enabled: [] };
@@ -103,6 +115,16 @@ function takeSteps(model: Model, problem: Problem, start: Trace, steps: readonly
     if (selection?.kind === "chosen") taken++;
     trace = { ...trace, states: [...trace.states, choice.state] };
   }
+}
+
+/** Finds a false ASSUME. One that cannot be evaluated, as over an infinite set, does not keep a user from stepping. */
+function falseAssumption({ program }: Problem): Extract<Verdict, { kind: "assumption" }> | null {
+  const { evaluator } = createLevelled(program);
+  for (const assumption of program.assumptions) {
+    const diagnostic = wrongWith(assumption, evaluator);
+    if (diagnostic?.code === "E534") return { kind: "assumption", name: assumption.name, diagnostic };
+  }
+  return null;
 }
 
 /** The stop at a step that comes before the choice of an initial state. */

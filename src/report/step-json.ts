@@ -1,7 +1,8 @@
 // The JSON fields of `step`, and of `eval` along a trace.
+import { nameSteps } from "../analysis/explain/index.ts";
 import type { Choice } from "../analysis/stepping/index.ts";
 import type { Evaluated, Stepped } from "../answer/answer.ts";
-import { actionText, toItf, valueToItf } from "../core/trace/index.ts";
+import { actionText, readableAction, toItf, valueToItf } from "../core/trace/index.ts";
 import { inLanguageOf } from "../core/trace/quint-notation.ts";
 import { equalValues, printValue } from "../core/value/index.ts";
 import { disabledJson } from "./explain-json.ts";
@@ -31,10 +32,16 @@ export function steppedFields(answer: Stepped): Partial<Report> {
     trace: last === undefined ? null : toItf(trace, { source: model.request.spec }, model),
     replayed: last !== undefined && replay.kind === "accepted" ? true : null,
     reason: stop === null ? null : (error?.message ?? inLanguageOf(model, () => stepSentence(answer))),
+    taken: inLanguageOf(model, () => takenSteps(answer)),
+    ...(stop?.kind === "invalid" && stop.value !== undefined ? { text: printValue(stop.value) } : {}),
     enabled: enabled.map(choiceJson),
     disabled: guards.map((action) => disabledJson(action, model.sources, printValue)),
     ...(stop?.kind === "ambiguous" ? { fits: stop.fits.map(({ step }) => step) } : {}),
   };
+}
+
+function takenSteps({ problem, trace }: Stepped): readonly string[] {
+  return nameSteps(problem, trace).states.flatMap(({ action }) => (action === null ? [] : readableAction(action)));
 }
 
 export function alongFields({ model, along }: Evaluated): Partial<Report> {

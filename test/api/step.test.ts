@@ -30,6 +30,8 @@ const mail = module(
   "Swing == sent # {} /\\ mood' \\in 1..3 /\\ UNCHANGED sent",
   "Work(p) == \\E q \\in Node : Send(p, q)",
   "Next == Swing \\/ (\\E p \\in Node : Work(p)) \\/ \\E m \\in sent : Read(m)",
+  "Mixed(p) == Work(p) \\/ (mood = 5 /\\ UNCHANGED <<sent, mood>>)",
+  "Mixes == \\E p \\in Node : Mixed(p)",
   "Wrapped == mood < 9 /\\ Next",
   "Jump == mood' = 7 /\\ UNCHANGED sent",
   'Brittle == Assert(mood = 0, "moody") /\\ Jump',
@@ -51,6 +53,7 @@ const files = {
   "Open.cfg": "INIT Init NEXT Next",
   "Lasso.cfg": "SPECIFICATION Spec CONSTANT Node = {a, b}",
   "Outer.tla": module("Outer", "VARIABLES s, m", "I == INSTANCE Mail WITH Node <- {1, 2}, sent <- s, mood <- m"),
+  "Assumed.tla": module("Assumed", "EXTENDS Mail", "ASSUME \\A n \\in Nat : n >= 0", "ASSUME Node = {}"),
   "Bell.tla": module(
     "Bell",
     "(* --algorithm bell { variable up = FALSE;",
@@ -78,6 +81,8 @@ test.each<[steps: string[], state: string, request?: Partial<ModelRequest>]>([
   [["Send(a,b)"], `${ab} 0`],
   [["1"], `${ab} 0`],
   [["Send#1"], `${ab} 0`],
+  [["Mixed#1"], `${ab} 0`, { next: "Mixes" }],
+  [["Mixed(a)"], `${ab} 0`, { next: "Mixes" }],
   [["Work(a)"], `${ab} 0`],
   [["Send(First, b)"], `${ab} 0`],
   [["Send(a, b)", "Read"], "{} 0"],
@@ -110,6 +115,7 @@ test.each<[steps: string[], code: number, message: RegExp, request?: Partial<Mod
   [["Send(a, a)"], 21, /fails +a # a/, { next: "Wrapped" }],
   [["I!Swing"], 21, /fails +s(ent)? # \{\}/, outer],
   [["Pull(1)", "Rest(1)"], 21, /up = TRUE/, { spec: "Bell.tla" }],
+  [["1"], 10, /^An assumption is false/, { spec: "Assumed.tla", config: "Mail.cfg" }],
   [["Jump"], 21, /^No step of the spec from state 1 satisfies Jump/],
   [["mood = 5"], 21, /^No initial state satisfies mood = 5/, { init: "Many" }],
   [["Swing"], 21, /^No state satisfies the initial/, { init: "Init /\\ FALSE" }],
@@ -234,4 +240,14 @@ test("the trace of an answer can be used, and a lasso has a closing step", async
   const longer = await step(model, { trace: verdict.trace, steps: ["Flip"] });
   expect(longer).toMatchObject({ stop: null, trace: { states: { length: 3 } } });
   expect(longer).not.toHaveProperty("trace.loop");
+});
+
+test("an action is not disabled while an action inside it has a step", async () => {
+  expect((await stepped([], { next: "Mixes" })).disabled).toEqual([]);
+});
+
+test("many steps fit one screen, with a row for each action", async () => {
+  const text = textOf(await stepped(["1"], { constants: ["Node = {a, b, c, d, e, f, g}"] }));
+  expect(text.split("\n").length).toBeLessThan(26);
+  expect(text).toMatch(/Swing#3[^]*Send[^]*Read.*\n +and 30 more/);
 });

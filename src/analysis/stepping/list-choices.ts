@@ -1,12 +1,14 @@
 import { groupBy } from "../../base/group-by.ts";
 import { invariant } from "../../base/invariant.ts";
+import { noSpan } from "../../base/span.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { perProgram } from "../../core/ir/per-program.ts";
 import { type ActionLabel, actionText, readableAction, type Trace, type TraceState } from "../../core/trace/index.ts";
 import { compareValues, makeTuple } from "../../core/value/index.ts";
 import { StateMap } from "../../core/value/state-map.ts";
-import { createLevelled } from "../../eval/explicit/index.ts";
+import { createLevelled, truthOf } from "../../eval/explicit/index.ts";
+import { takenAction } from "../../eval/problem/taken-action.ts";
 import { nameSteps } from "../explain/index.ts";
 
 /** An enabled step, or an initial state. */
@@ -74,7 +76,24 @@ export function isSameText(a: string, b: string): boolean {
   return compact(a) === compact(b);
 }
 
-/** Whether `text` is the name of the choice's action, alone or with its arguments. */
-export function isNamed({ action }: Choice, text: string): boolean {
-  return action === null ? text === "Init" : text === action.name || isSameText(text, readableAction(action));
+/** Returns the choices that take the action that `text` names. It is their innermost action or their label, alone or
+ *  with its arguments, or else the name of any action around those. */
+export function choicesNamed(
+  problem: Problem,
+  { states }: Trace,
+  choices: readonly Choice[],
+  text: string,
+): readonly Choice[] {
+  const last = states.at(-1);
+  if (last === undefined) return text === "Init" ? choices : [];
+  const isNamed = (action: ActionLabel | null): boolean =>
+    action !== null && (text === action.name || isSameText(text, readableAction(action)));
+  const listed = choices.filter(({ action }) => isNamed(action));
+  if (listed.length > 0) return listed;
+  const taken = takenAction(problem, text);
+  if (taken === null) return choices.filter(({ state }) => isNamed(state.action));
+  const { evaluator, atLevel } = evaluatorOf(problem.program);
+  const check = { name: text, expr: taken.expr, span: noSpan, about: "step", role: "possible" } as const;
+  atLevel(states.length);
+  return choices.filter(({ state }) => truthOf(evaluator, check, last.values, state.values) === true);
 }

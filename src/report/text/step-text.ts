@@ -13,8 +13,8 @@ import { violationLines } from "./replay-text.ts";
 import { essential, plain, type Section, titled } from "./section.ts";
 import type { TextOptions } from "./to-text.ts";
 
-/** The number of steps of one action that are listed without `full`. */
-const maxListed = 12;
+/** The rows that the list of steps may fill without `full`, so that the state stays on the screen. */
+const maxRows = 16;
 
 /** Returns the result, the last state, and then either the ways to go on or the reason why a step was not taken. */
 export function stepSections(answer: Stepped, options: TextOptions): readonly Section[] {
@@ -23,13 +23,11 @@ export function stepSections(answer: Stepped, options: TextOptions): readonly Se
   const context = { ...options, sources: model.sources };
   const block = (title: string, lines: readonly string[]): readonly Section[] =>
     lines.length === 0 ? [] : [titled(`\n${layout.paint.strong(title)}\n${lines.join("\n")}\n`)];
-  const guardLines = (actions: Stepped["disabled"]): readonly string[] =>
-    actions.flatMap((action) => disabledLines(action, layout, new Set()));
   const listed = stop?.kind === "ambiguous" ? stop.fits : enabled;
   const isInitial = trace.states.length === 0;
   const listTitle = isInitial ? "Initial states" : stop?.kind === "ambiguous" ? "Fitting steps" : "Enabled steps";
   const findings = [
-    ...(stop?.kind === "disabled" ? guardLines(stop.guards) : []),
+    ...(stop?.kind === "disabled" ? guardLines(stop.guards, layout) : []),
     ...violationLines(replay.violations, context, false),
     ...(replay.kind === "rejected" ? ["", `The behaviour leaves the model: ${replay.reason}.`] : []),
   ];
@@ -37,13 +35,21 @@ export function stepSections(answer: Stepped, options: TextOptions): readonly Se
     essential(`${[leadOf(answer, layout), ...findings].join("\n")}\n`),
     ...(isInitial ? [] : [plain(`\n${stateText(answer, options, layout)}`)]),
     ...block(listTitle, choiceLines(listed, answer, options, layout)),
-    ...block("Disabled actions", options.brief === true ? [] : guardLines(disabled)),
+    ...block("Disabled actions", options.brief === true ? [] : guardLines(disabled, layout)),
   ];
+}
+
+/** Actions that fail for the same reason, such as all handlers of an empty set of messages, share its lines. */
+function guardLines(actions: Stepped["disabled"], layout: Layout): readonly string[] {
+  const blocks = actions.map((action) => disabledLines(action, layout, new Set()));
+  const byReason = groupBy(blocks, (lines) => lines.slice(1).join("\n"));
+  return [...byReason.values()].flatMap((same) => [...same.map(([title]) => title), ...same[0].slice(1)]);
 }
 
 /** Returns the sentence that says the result. */
 export function stepSentence({ trace: { states }, enabled, stop }: Stepped): string {
   const here = `state ${states.length}`;
+  if (stop?.kind === "failed" && stop.verdict.kind === "assumption") return "An assumption is false.";
   if (stop?.kind === "failed")
     return states.length === 0
       ? "The initial states cannot be computed."
@@ -92,20 +98,34 @@ function choiceLines(
   const numbers = new Map(enabled.map((choice, i) => [choice, String(i + 1)]));
   const numberWidth = String(enabled.length).length;
   const effectOf = effects(trace, choices, layout.width);
-  return [...groupBy(choices, ({ action }) => action?.name ?? "Init").values()].flatMap((ofAction) => {
-    const shown = full === true ? ofAction : ofAction.slice(0, maxListed);
-    const lines = shown.flatMap((choice) => {
-      const outside = choice.outside.length === 0 ? "" : ` (outside ${choice.outside.join(", ")})`;
-      const head = `  ${numbers.get(choice)?.padStart(numberWidth)}  ${choice.step}${outside}`;
-      const effect = effectOf(choice);
-      const line = `${head}  ${effect.join(", ")}`;
-      const { faint } = layout.paint;
-      if (line.length <= layout.width) return [`${head}  ${faint(effect.join(", "))}`];
+  const { faint } = layout.paint;
+  const linesOf = (choice: Choice, mayWrap: boolean): readonly string[] => {
+    const outside = choice.outside.length === 0 ? "" : ` (outside ${choice.outside.join(", ")})`;
+    const head = `  ${numbers.get(choice)?.padStart(numberWidth)}  ${choice.step}${outside}`;
+    const effect = effectOf(choice);
+    const line = `${head}  ${effect.join(", ")}`;
+    if (mayWrap && line.length > layout.width)
       return [head, ...effect.map((part) => faint(cut(`${" ".repeat(numberWidth + 6)}${part}`, layout)))];
-    });
-    const more = ofAction.length - shown.length;
-    return more === 0 ? lines : [...lines, layout.paint.faint(`  and ${formatCount(more)} more; --full lists them`)];
-  });
+    const row = cut(line, layout);
+    return [row.slice(0, head.length) + faint(row.slice(head.length))];
+  };
+  if (full === true || choices.length <= maxRows) {
+    const detailed = choices.flatMap((choice) => linesOf(choice, true));
+    if (full === true || detailed.length <= maxRows) return detailed;
+  }
+  const shown = fewOfEachAction(choices);
+  const more = choices.length - shown.length;
+  const rest = more === 0 ? [] : [faint(`  and ${formatCount(more)} more; --full lists them`)];
+  return [...shown.flatMap((choice) => linesOf(choice, false)), ...rest];
+}
+
+/** Shares the rows among the actions. Each gets at least one. */
+function fewOfEachAction(choices: readonly Choice[]): readonly Choice[] {
+  const actions = [...groupBy(choices, ({ action }) => action?.name).values()];
+  for (let count = maxRows; ; count--) {
+    const shown = actions.flatMap((steps) => steps.slice(0, count));
+    if (shown.length <= maxRows || count === 1) return shown;
+  }
 }
 
 /** Returns a function that describes a step by its changes, and an initial state by the variables that vary. */

@@ -76,3 +76,10 @@ test("undo goes back into a saved trace that ends in an error, and --out saves a
   const { code, values } = await session("@/t.json --out @", ["undo", "Up#1"]);
   expect([code, values]).toEqual([0, [0, 1, 2]]);
 });
+
+test("the prompt evaluates expressions and lists the steps, without repeating the state", async () => {
+  const { output, values } = await session("--out @", ["Up#1", "<<n, n + 1>>", "n' = 7", "steps", "?", "q", "1"]);
+  expect(output).toMatch(/\n<<1, 2>>\nNo step .* satisfies n' = 7\.\s+State 2: Up\n +STEP, NUMBER/);
+  expect(output).toContain("\nDisabled: save. Type one to see why.\n");
+  expect(values).toEqual([0, 1]);
+});
