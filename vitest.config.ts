@@ -19,7 +19,7 @@ const slowSoundness = readdirSync(new URL("test/soundness", import.meta.url), { 
 
 /** Tests that start processes, browsers or servers, or that search for long. */
 const integration = [
-  "test/{editors,fuzz,proof,specs}/**/*.test.ts",
+  "test/{editors,fuzz,proof,run,specs}/**/*.test.ts",
   ...slowSoundness,
   "test/apps/{apalache,cli,lsp,mcp,quint,tlc,web}/*.test.ts",
   "test/{jobs,suite}/*.test.ts",

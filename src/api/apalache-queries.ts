@@ -6,10 +6,11 @@ import { type Model, pose } from "../frontend/model/index.ts";
 import { readModel } from "../frontend/model/read-model.ts";
 import { bounded } from "./bounded.ts";
 import type { Options } from "./options.ts";
-import { pastUndefined } from "./past-undefined.ts";
 import type { Checked } from "../answer/index.ts";
 import type { Expr, Program } from "../core/ir/ir.ts";
 import { createEvaluator, truthOf } from "../eval/explicit/index.ts";
+import { plans } from "../run/plans.ts";
+import { runPlan } from "../run/run-plan.ts";
 
 /** `TLCGet("level")` in the scope of any module. */
 export const levelText = '(LET Talus_TLC == INSTANCE TLC IN Talus_TLC!TLCGet("level"))';
@@ -36,11 +37,8 @@ export async function longestBehaviour(model: Model, length: number, options: Op
     // A counterexample to this invariant is a behaviour of exactly `states` states.
     const isShorter = `${levelText} # ${states}`;
     const query = readModel({ ...request, invariants: [isShorter, ...keptInvariants] }, model.host);
-    const { verdict } = await pastUndefined(
-      query,
-      { ...options, length: states - 1, findVacuous: false },
-      (searchOptions) => bounded(query, searchOptions),
-    );
+    const own = { ...options, length: states - 1, findVacuous: false };
+    const { verdict } = await runPlan(plans.longestBehaviour, { name: "check", search: bounded }, query, own);
     if (verdict.kind === "violated" && verdict.property === isShorter) longest = verdict.trace;
     else if (verdict.kind === "holds") maxStates = states - 1;
     else if (verdict.kind === "unknown") return undecided(states - 1, verdict);

@@ -1,19 +1,18 @@
 import type { Checked } from "../answer/index.ts";
 import type { Model } from "../frontend/model/index.ts";
-import { begin } from "../task/run.ts";
-import { runAlone } from "../run/run-alone.ts";
+import { runBounded } from "../run/run-alone.ts";
 import { bounded as boundedStrategy } from "../portfolio/strategies/bounded.ts";
 import type { Options } from "./options.ts";
-import { withGoals } from "./goals/with-goals.ts";
-import { withExplanation } from "./with-explanation.ts";
+import { plans } from "../run/plans.ts";
+import { runPlan } from "../run/run-plan.ts";
+import type { Command } from "../run/stage.ts";
+
+const command: Command = { name: "check", search: runBounded, loadEngine: async () => boundedStrategy };
 
 /** Runs the bounded search alone. */
-export async function bounded(model: Model, options: Options = {}): Promise<Checked> {
-  const run = begin(options);
-  const answer = await runAlone("check", boundedStrategy, model, options);
-  return options.explain === true ? withExplanation(answer, options, run) : answer;
-}
+export const bounded = (model: Model, options: Options = {}): Promise<Checked> =>
+  runPlan(plans.bounded, command, model, options);
 
-/** Runs the bounded search, and decides its premises and actions. This is all of `check` in a browser. */
+/** Runs the bounded search, and decides its goals. This is all of `check` in a browser. */
 export const boundedWithGoals = (model: Model, options: Options = {}): Promise<Checked> =>
-  withGoals(model, options, async () => boundedStrategy, bounded);
+  runPlan(plans.checkInBrowser, command, model, options);

@@ -15,7 +15,7 @@ import { syntaxCatalogue } from "../frontend/syntax/catalogue.ts";
 import { valueFlowCatalogue } from "../frontend/value-flow/catalogue.ts";
 import { suiteCatalogue } from "../suite/catalogue.ts";
 import { stepCatalogue } from "./step-catalogue.ts";
-import { premiseCatalogue } from "./goals/catalogue.ts";
+import { premiseCatalogue } from "../run/goals/catalogue.ts";
 
 /** Every diagnostic that a command can report, by its code. */
 export const apiCatalogue: Catalogue = {

@@ -1,6 +1,6 @@
 import type { Checked } from "../answer/index.ts";
 import { copyOf, type Model, pose, resolve } from "../frontend/model/index.ts";
-import { strategies } from "../portfolio/strategies.ts";
+import { loadStrategy, strategies } from "../portfolio/strategies.ts";
 import { withinLimits } from "../portfolio/strategy.ts";
 import { runAlone, withExpressions } from "../run/run-alone.ts";
 import { checkAbilities } from "../run/answer/merge-attempts.ts";
@@ -11,10 +11,9 @@ import { begin } from "../task/run.ts";
 import { refused } from "../run/answer/refused.ts";
 import { boundOf, type Options } from "../task/options.ts";
 import type { OptionsOf, BoundedOptionName } from "./options.ts";
-import { pastUndefined } from "./past-undefined.ts";
-import { answerAll } from "./answer-all.ts";
-import { withEveryOrder } from "./with-every-order.ts";
 import type { Diagnostic } from "../core/diagnostic/index.ts";
+import { plans } from "../run/plans.ts";
+import { runPlan } from "../run/run-plan.ts";
 
 export type CheckOptions = OptionsOf<
   | BoundedOptionName
@@ -37,15 +36,11 @@ export type CheckOptions = OptionsOf<
  *  reachable state, or no error up to `length` steps. `details.engines` has the result of each engine. The policy
  *  decides when the run ends. */
 export async function check(model: Model, options: CheckOptions = {}): Promise<Checked> {
-  return answerAll("check", model, options, (text, own) =>
-    pastUndefined(text, own, (checkOptions) =>
-      withEveryOrder(text, checkOptions, checkWithTlcSemantics, options.engines?.length !== 1),
-    ),
-  );
+  return runPlan(plans.check, { name: "check", search, loadEngine: loadStrategy }, model, options);
 }
 
-/** Does the work of `check`, except that an undefined value is always an error, as in TLC. */
-async function checkWithTlcSemantics(given: Model, options: CheckOptions): Promise<Checked> {
+/** Answers one query of `check`, with a portfolio or a single engine. */
+async function search(given: Model, options: Options): Promise<Checked> {
   const run = begin(options);
   const { view } = options;
   const model = await withExpressions(given, options);
@@ -61,23 +56,19 @@ async function checkWithTlcSemantics(given: Model, options: CheckOptions): Promi
   };
   const copy = copyOf(model); // for the workers; null if the model cannot be sent to another thread
   const bound = boundOf(options);
-  const explained = async (answer: Checked): Promise<Checked> => {
-    if (options.explain !== true) return answer;
-    return (await import("./with-explanation.ts")).withExplanation(answer, options, run);
-  };
   const isSingleLocalEngine = names.length === 1 && options.elsewhere === undefined;
   if (isSingleLocalEngine || problem.init === null || copy === null) {
     // No portfolio is needed, or none is possible: run the first engine on this thread.
     const row = strategies[names[0]];
     const alone = withinLimits(await row.load());
     const answer = await runAlone(row.command, alone, model, { ...engineOptions, bound }, { bound });
-    return explained(withWarnings({ ...answer, command: "check" }));
+    return withWarnings({ ...answer, command: "check" });
   }
   // Validate the view and the spill folder now, because the engine that reads them may start too late to reject them.
   const viewErrors = model.lowered === null ? [] : resolve(model.lowered, "view", view ?? null).diagnostics;
   const errors = [...viewErrors, ...spillErrors(options)];
   if (errors.length > 0) return refused("check", model, [...posed.diagnostics, ...errors], run);
-  return explained(withWarnings(await runCheck({ model, posed, problem, run, copy }, names, engineOptions)));
+  return withWarnings(await runCheck({ model, posed, problem, run, copy }, names, engineOptions));
 }
 
 /** Whether an option is set that jobs do not support. */

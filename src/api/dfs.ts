@@ -7,17 +7,18 @@ import { checked } from "../run/answer/checked.ts";
 import { begin } from "../task/run.ts";
 import { refused } from "../run/answer/refused.ts";
 import type { OptionsOf } from "./options.ts";
-import { withBothTexts } from "./with-both-texts.ts";
 import { obligationsIn } from "../eval/verdict/coverage.ts";
 import { refutedIn } from "../eval/verdict/evidence.ts";
 import { skipChecks } from "../task/skip-checks.ts";
+import { plans } from "../run/plans.ts";
+import { runPlan } from "../run/run-plan.ts";
 
 export type DfsOptions = OptionsOf<"length">;
 
 /** Runs a depth-first search of up to `length` steps. Traces are minimized, but are not always shortest. If the model
  *  has checks that this search does not support, such as temporal properties, a success is reported as `unknown`. */
 export async function dfs(model: Model, options: DfsOptions = {}): Promise<Checked> {
-  return withBothTexts(model, options, search);
+  return runPlan(plans.dfs, { name: "dfs", search }, model, options);
 }
 
 async function search(model: Model, options: DfsOptions): Promise<Checked> {

@@ -5,7 +5,7 @@ import { type Evidence, evidenceOf } from "../eval/verdict/evidence.ts";
 import type { Model } from "../frontend/model/index.ts";
 import { checked } from "../run/answer/checked.ts";
 import { confirmGenerated } from "../portfolio/strategies/confirm-generated.ts";
-import { explainVerdict } from "./explain-verdict.ts";
+import { explainVerdict } from "../run/answer/explain-verdict.ts";
 import { begin } from "../task/run.ts";
 import { refused } from "../run/answer/refused.ts";
 import { openTrace, replayed } from "./replay.ts";
@@ -13,7 +13,7 @@ import type { CheckOptions } from "./check.ts";
 import type { Options } from "./options.ts";
 import { verdictOf } from "../eval/verdict/conclude.ts";
 import { withValueOrderOf } from "../frontend/model/value-order.ts";
-import { withExplanation } from "./with-explanation.ts";
+import { withExplanation } from "../run/answer/with-explanation.ts";
 import { inLanguageOf } from "../core/trace/quint-notation.ts";
 import { problemOfObligation } from "../analysis/explain/problem-of-obligation.ts";
 

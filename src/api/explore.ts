@@ -4,9 +4,9 @@ import { runAlone } from "../run/run-alone.ts";
 import { explore as strategy } from "../portfolio/strategies/explore.ts";
 import { loadStrategy } from "../portfolio/strategies.ts";
 import type { OptionsOf } from "./options.ts";
-import { withBothTexts } from "./with-both-texts.ts";
-import { withEveryOrder } from "./with-every-order.ts";
-import { withGoals } from "./goals/with-goals.ts";
+import { plans } from "../run/plans.ts";
+import { runPlan } from "../run/run-plan.ts";
+import type { Search } from "../run/stage.ts";
 
 export type ExploreOptions = OptionsOf<
   | "depth"
@@ -36,9 +36,7 @@ export type ExploreOptions = OptionsOf<
 /** Runs an explicit-state breadth-first search, as TLC does. `details.search` has TLC's counts. With one worker, the
  *  order of the search is always the same. */
 export function explore(model: Model, options: ExploreOptions = {}): Promise<Checked> {
-  return withGoals(model, { ...options, coverage: false, keepGoing: false }, loadStrategy, (whole, limited) =>
-    withBothTexts(whole, limited, (text, own) =>
-      withEveryOrder(text, own, (one, given) => runAlone("explore", strategy, one, given)),
-    ),
-  );
+  const search: Search = (one, own) => runAlone("explore", strategy, one, own);
+  const supported = { ...options, coverage: false, keepGoing: false, witnesses: undefined };
+  return runPlan(plans.explore, { name: "explore", search, loadEngine: loadStrategy }, model, supported);
 }

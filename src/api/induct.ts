@@ -15,7 +15,6 @@ import { begin, type Run } from "../task/run.ts";
 import { refused } from "../run/answer/refused.ts";
 import { workersFor } from "../task/workers.ts";
 import type { OptionsOf } from "./options.ts";
-import { withBothTexts } from "./with-both-texts.ts";
 import { adviceFor, missingTypes, unneededIn } from "../proof/workbench/advice.ts";
 import {
   concludeInduction,
@@ -27,6 +26,9 @@ import {
 import { needsTypes, type InductionTask, posedInduction } from "../proof/workbench/pose-induction.ts";
 import type { LemmaTester } from "../proof/workbench/test-failing-lemmas.ts";
 import { evidenceOf } from "../eval/verdict/evidence.ts";
+import { plans } from "../run/plans.ts";
+import { runPlan } from "../run/run-plan.ts";
+import type { Search } from "../run/stage.ts";
 
 export interface InductOptions
   extends OptionsOf<
@@ -54,7 +56,8 @@ export interface InductOptions
 /** Checks an inductive invariant, conjunct by conjunct and action by action: Init => Inv, Inv /\ Next => Inv', Inv =>
  *  Safety. `details.induction` has the obligations; a counterexample to induction has two states. */
 export async function induct(given: Model, options: InductOptions): Promise<Checked> {
-  return withBothTexts(given, options, (model, own) => inductIn(begin(own), model, own));
+  const search: Search = (model, own) => inductIn(begin(own), model, { ...options, ...own });
+  return runPlan(plans.induct, { name: "induct", search }, given, options);
 }
 
 /** Implements `induct` within a run that has already begun. A proof never rests on the cache of earlier runs

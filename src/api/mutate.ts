@@ -19,7 +19,7 @@ import { refused } from "../run/answer/refused.ts";
 import { timeoutSignal } from "../runtime/clock.ts";
 import { checkpoint, linkedSignal, stopwatch, tuning } from "../runtime/index.ts";
 import { check } from "./check.ts";
-import { inSortedOrder } from "./with-every-order.ts";
+import { inSortedOrder } from "../run/stages/fold-orders.ts";
 import type { Options, OptionsOf } from "./options.ts";
 import { type MutantChecker, mutantCheckers } from "../jobs/mutant-checkers.ts";
 import { type Counterexample, isCounterexample, type Verdict } from "../eval/verdict/verdict.ts";

@@ -3,8 +3,10 @@ import type { Model } from "../frontend/model/index.ts";
 import { runAlone } from "../run/run-alone.ts";
 import { prove as strategy } from "../portfolio/strategies/prove.ts";
 import type { OptionsOf } from "./options.ts";
-import { answerAll } from "./answer-all.ts";
-import { withEveryOrder } from "./with-every-order.ts";
+import { plans } from "../run/plans.ts";
+import { runPlan } from "../run/run-plan.ts";
+import type { Search } from "../run/stage.ts";
+import { loadStrategy } from "../portfolio/strategies.ts";
 
 export type ProveOptions = OptionsOf<
   | "strategies"
@@ -25,7 +27,6 @@ export type ProveOptions = OptionsOf<
 /** Proves the properties by inferring an inductive invariant, or finds a counterexample. `details.certificate` has the
  *  invariant, which is parsed again and validated before the proof is reported. */
 export function prove(model: Model, options: ProveOptions = {}): Promise<Checked> {
-  return answerAll("prove", model, options, (text, own) =>
-    withEveryOrder(text, own, (one, given) => runAlone("prove", strategy, one, given)),
-  );
+  const search: Search = (one, own) => runAlone("prove", strategy, one, own);
+  return runPlan(plans.prove, { name: "prove", search, loadEngine: loadStrategy }, model, options);
 }

@@ -4,7 +4,9 @@ import { runAlone } from "../run/run-alone.ts";
 import { simulate as strategy } from "../portfolio/strategies/simulate.ts";
 import type { OptionsOf } from "./options.ts";
 import { isUnlistable } from "../eval/explicit/index.ts";
-import { answerAll } from "./answer-all.ts";
+import { plans } from "../run/plans.ts";
+import { runPlan } from "../run/run-plan.ts";
+import type { Search } from "../run/stage.ts";
 
 export type SimulateOptions = OptionsOf<
   | "walks"
@@ -25,7 +27,8 @@ export type SimulateOptions = OptionsOf<
 /** Looks for a violation by guided search, and minimizes its trace. Without one the verdict is `unknown`, and
  *  `details.coverage` says how much the walks have seen. The same seed and number of workers take the same walks. */
 export function simulate(model: Model, options: SimulateOptions = {}): Promise<Checked> {
-  return answerAll("simulate", model, options, (one, given) => runAlone("simulate", strategy, one, given));
+  const search: Search = (one, own) => runAlone("simulate", strategy, one, own);
+  return runPlan(plans.simulate, { name: "simulate", search }, model, options);
 }
 
 /** Whether walks gave up on a model that a symbolic search may decide, such as one with a set that cannot be

@@ -9,7 +9,7 @@ import { type Strength, strengthOf } from "../portfolio/rank.ts";
 import type { Diagnostic } from "../core/diagnostic/index.ts";
 import type { Options } from "./options.ts";
 import { withdrawn } from "../eval/verdict/evidence.ts";
-import { answerForAll, answerOf } from "../run/answer/answer-of.ts";
+import { answerOf, evidenceForAll } from "../run/answer/answer-of.ts";
 
 /** One assignment of values to constants, as entries such as `N=3`; see `ModelRequest.constants`. */
 export type Combination = readonly string[];
@@ -117,8 +117,10 @@ export function joinSweep(answers: readonly Swept[]): Checked {
     ),
   ];
   const details = { ...answer.details, sweep: swept };
-  return answerForAll(
-    { ...answer, warnings, details },
-    answers.map((item) => item.answer),
+  return answerOf(
+    evidenceForAll(
+      { ...answer, warnings, details },
+      answers.map((item) => item.answer),
+    ),
   );
 }

@@ -11,9 +11,10 @@ import { checkLogOptions } from "./logs/log-options.ts";
 import { type LogTask, validateLogs } from "./logs/validate-logs.ts";
 import { refusalSentence } from "../report/index.ts";
 import type { Options, OptionsOf } from "./options.ts";
-import { withBothTexts } from "./with-both-texts.ts";
+import { fails, textsOf, weakerText } from "../run/stages/pluscal-texts.ts";
 import { mapFindings } from "../eval/verdict/evidence.ts";
 import { answerOf } from "../run/answer/answer-of.ts";
+import { limitsOf, timeOptions } from "../run/time-limits.ts";
 
 export interface TraceOptions extends OptionsOf<"logs" | "unlogged" | "fields" | "actors"> {
   readonly logs: readonly string[];
@@ -25,7 +26,12 @@ type TraceAnswer = Followed | Checked;
 export async function trace(model: Model, options: TraceOptions): Promise<Followed | Checked> {
   const files = options.logs.map((path) => logFile(model.host, path));
   try {
-    return await withBothTexts(model, options, (text, own) => validate(text, files, own));
+    const limits = limitsOf(options);
+    const [likely, other] = textsOf(model);
+    const first = await validate(likely, files, options);
+    if (other === undefined) return first;
+    if (fails(first)) return weakerText(first);
+    return weakerText(first, await validate(other, files, { ...options, ...timeOptions(limits) }));
   } finally {
     for (const file of files) await file.close();
   }

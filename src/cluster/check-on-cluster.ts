@@ -8,12 +8,15 @@ import { NoQueue } from "./connect.ts";
 import { joinOrReason } from "./join-queue.ts";
 import { deadlineIn } from "../runtime/clock.ts";
 import type { StartEngine } from "../portfolio/remote-executor.ts";
-import { withBothTexts } from "../api/with-both-texts.ts";
+import { plans } from "../run/plans.ts";
+import { runPlan } from "../run/run-plan.ts";
+import type { Search } from "../run/stage.ts";
 
 /** Checks a model both locally and on the workers of a queue, and returns the strongest answer. If the queue is
  *  unavailable, the check runs locally, with a warning (W751). */
 export async function checkOnCluster(model: Model, options: CheckOptions, url: string): Promise<Checked> {
-  return withBothTexts(model, options, (text, own) => checkOneText(text, own, url));
+  const search: Search = (text, own) => checkOneText(text, own, url);
+  return runPlan(plans.jobs, { name: "check", search }, model, options);
 }
 
 async function checkOneText(model: Model, options: CheckOptions, url: string): Promise<Checked> {

@@ -11,13 +11,16 @@ import { withLocalWarning, localOnlyReason, leaveQueue } from "./leave-queue.ts"
 import { NoQueue } from "./connect.ts";
 import { joinOrReason, type Queued } from "./join-queue.ts";
 import { deadlineIn } from "../runtime/clock.ts";
-import { withBothTexts } from "../api/with-both-texts.ts";
 import type { Evidence } from "../eval/verdict/evidence.ts";
+import { plans } from "../run/plans.ts";
+import { runPlan } from "../run/run-plan.ts";
+import type { Search } from "../run/stage.ts";
 
 /** Checks an induction both locally and, split by obligation, on the workers of a queue. The first to finish gives the
  *  answer. If the queue is unavailable, the check runs locally, with a warning (W751). */
 export async function inductOnCluster(model: Model, options: InductOptions, url: string): Promise<Checked> {
-  return withBothTexts(model, options, (text, own) => inductOneText(text, own, url));
+  const search: Search = (text, own) => inductOneText(text, { ...options, ...own }, url);
+  return runPlan(plans.jobs, { name: "induct", search }, model, options);
 }
 
 async function inductOneText(model: Model, options: InductOptions, url: string): Promise<Checked> {

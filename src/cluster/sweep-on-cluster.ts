@@ -10,7 +10,9 @@ import { NoQueue } from "./connect.ts";
 import { withLocalWarning, localOnlyReason, leaveQueue } from "./leave-queue.ts";
 import { joinOrReason } from "./join-queue.ts";
 import { deadlineIn } from "../runtime/clock.ts";
-import { withBothTexts } from "../api/with-both-texts.ts";
+import { plans } from "../run/plans.ts";
+import { runPlan } from "../run/run-plan.ts";
+import type { Search } from "../run/stage.ts";
 
 /** The worker slots that one check can keep busy. This determines how many combinations run at a time. */
 const minSlotsPerCheck = 4;
@@ -49,10 +51,9 @@ export async function sweepOnCluster(
       void turn.then(() => localSlots.release());
     }
   };
+  const search: Search = (text, own) => sweep(text, combinations, own, checkCombination, concurrency);
   return leaveQueue(
-    withBothTexts(model, remainingOptions, (text, own) =>
-      sweep(text, combinations, own, checkCombination, concurrency),
-    ),
+    runPlan(plans.jobs, { name: "check", search }, model, remainingOptions),
     Promise.resolve(joined),
     url,
     run.budget.deadline,

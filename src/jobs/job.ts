@@ -96,6 +96,7 @@ const requestFields: Readonly<Record<keyof ModelRequest, Kind>> = {
   typedItf: "boolean",
   unrestricted: "boolean",
   onlyBehaviours: "boolean",
+  omitsPossible: "boolean",
   prefersSpec: "boolean",
   primedInit: "boolean",
   mutation: "string",

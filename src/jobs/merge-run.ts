@@ -29,13 +29,14 @@ import { listObligations } from "../task/list-obligations.ts";
 import { admitAnswer } from "./admit-answer.ts";
 import type { Options } from "../api/options.ts";
 import { likelyText } from "../frontend/model/in-doubt.ts";
-import { withBothTexts } from "../api/with-both-texts.ts";
 import { type Evidence, unanswered } from "../eval/verdict/evidence.ts";
 import type { ObligationId } from "../eval/verdict/obligation.ts";
 import { infinityAsLimit } from "../eval/verdict/limit-verdict.ts";
 import { asSample } from "../search/as-sample.ts";
 import { migrateCoverage } from "./migrate-answer.ts";
-import { addGoals } from "../api/goals/with-goals.ts";
+import { plans } from "../run/plans.ts";
+import { runPlan } from "../run/run-plan.ts";
+import type { Search } from "../run/stage.ts";
 
 /** Reads the model of a job folder from its bundle. The model has the diagnostic E750 if that fails. */
 export function modelOfRun(read: ReadFile): Model {
@@ -49,7 +50,8 @@ export function modelOfRun(read: ReadFile): Model {
  *  answer counts as `unknown` (W750). Throws `InternalError` if the cross-check refuted a job and no job has a
  *  counterexample. */
 export async function mergeRun(model: Model, read: ReadFile, options: Options = {}): Promise<Checked> {
-  return withBothTexts(model, options, (text, own) => mergeOneText(text, read, own));
+  const search: Search = (text, own) => mergeOneText(text, read, own);
+  return runPlan(plans.jobs, { name: "merge", search }, model, options);
 }
 
 /** Merges the jobs about the model's PlusCal text. A job that names none is about the likely one. */
@@ -90,8 +92,10 @@ async function mergeOneText(model: Model, read: ReadFile, options: Options): Pro
       return isRoot ? [{ job: entry.job, answer: mergedAnswer(i, instance) }] : [];
     });
     // jobs only count the states of a _POSSIBLE, which a VIEW may hide
-    const merge = async (): Promise<Checked> =>
-      addGoals(await mergeJobs(instance, roots, run), { findVacuous: false }, loadStrategy, run.budget);
+    const search: Search = () => mergeJobs(instance, roots, run);
+    const limits = { signal: options.signal, timeoutSeconds: run.budget.deadline.left() ?? undefined };
+    const merge = (): Promise<Checked> =>
+      runPlan(plans.mergedAnswer, { name: "merge", search, loadEngine: loadStrategy }, instance, limits);
     return { constants, answer: await withValueOrderOf(instance, merge) };
   });
   const merged = await Promise.all(merging);

@@ -22,7 +22,7 @@ import type { Options } from "../api/options.ts";
 import { diagnose } from "../api/check.ts";
 import { findingsOfInduction } from "../api/induct.ts";
 import type { Diagnostic } from "../core/diagnostic/index.ts";
-import { textsOf } from "../api/with-both-texts.ts";
+import { textsOf } from "../run/stages/pluscal-texts.ts";
 import { hasTimedOut } from "./join-answers.ts";
 
 /** The number of guided walks in one job: about a million steps. */

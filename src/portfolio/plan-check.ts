@@ -57,7 +57,9 @@ function honours(engine: EngineName, option: SpecialOption, isInPortfolio: boole
  *  the portfolio applies itself. Random walks continue until the run ends. */
 export function optionsOf(engine: EngineName, options: Options, workers: number): PlainOptions {
   const ignored = special.flatMap(({ name }) => (honours(engine, name, true) ? [] : [name]));
-  const removed = Object.fromEntries([...ignored, "timeoutSeconds", "explain"].map((name) => [name, undefined]));
+  const removed = Object.fromEntries(
+    [...ignored, "timeoutSeconds", "softTimeoutSeconds", "explain"].map((name) => [name, undefined]),
+  );
   // without the bounded search, nothing else would end the run at the bound
   const { looksBeyond = options.engines?.includes("bounded") ?? true } = options;
   const beside = { bound: boundOf(options), looksBeyond, walks: Infinity, besideOthers: true, besideSearch: true };

@@ -4,7 +4,7 @@ import type { Model } from "../frontend/model/index.ts";
 import { runOnOpenChecks } from "../portfolio/keep-going.ts";
 import type { Options } from "../task/options.ts";
 import { checked } from "./answer/checked.ts";
-import { begin, type Run } from "../task/run.ts";
+import { begin } from "../task/run.ts";
 import { refused } from "./answer/refused.ts";
 import { isAtBound } from "../portfolio/strategies/length-bound.ts";
 import type { strategies } from "../portfolio/strategies.ts";
@@ -16,8 +16,9 @@ export async function runAlone(
   strategy: Strategy,
   given: Model,
   options: Options = {},
-  { bound, run = begin(options) }: { readonly bound?: number | undefined; readonly run?: Run } = {},
+  { bound }: Pick<Options, "bound"> = {},
 ): Promise<Checked> {
+  const run = begin(options);
   const model = await withExpressions(given, options);
   const posed = poseFor(strategy, model, options);
   const { problem, diagnostics } = posed;
@@ -46,9 +47,15 @@ export async function runRow(row: (typeof strategies)[EngineName], model: Model,
   return runAlone(row.command, await row.load(), model, options);
 }
 
+/** Runs the bounded search alone, without loading the table of all engines. */
+export async function runBounded(model: Model, options: Options): Promise<Checked> {
+  return runAlone("check", (await import("../portfolio/strategies/bounded.ts")).bounded, model, options);
+}
+
 /** Returns the model with the `view` and the `lemmas` of the options in scope. Only those load the parser. */
 export async function withExpressions(model: Model, { view, lemmas = [] }: Options): Promise<Model> {
-  if (view === undefined && lemmas.length === 0) return model;
+  // a problem of its own would not survive reading the model again
+  if ((view === undefined && lemmas.length === 0) || model.problem !== undefined) return model;
   const { givenFor, including } = await import("../frontend/model/read-model.ts");
   return including(model, [givenFor("--view", view === undefined ? [] : [view]), givenFor("--lemma", lemmas)]);
 }

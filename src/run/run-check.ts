@@ -20,6 +20,7 @@ import { workersFor } from "../task/workers.ts";
 import { type Goal, overflowsWithinBound } from "../portfolio/standing.ts";
 import { strategies } from "../portfolio/strategies.ts";
 import type { Subject } from "../portfolio/strategy.ts";
+import { softLimitOf } from "./soft-limit.ts";
 
 type Plan = Pick<CheckPortfolio, "requests" | "executor">;
 type Input = Subject & { readonly posed: Posed; readonly copy?: ModelCopy };
@@ -39,12 +40,14 @@ export async function runCheck(subject: Input, names: readonly EngineName[], opt
   const plan = isLocal ? await afterTrial(subject, local, options) : local;
   const merged = (attempts: readonly Attempt[]): Checked =>
     mergeAttempts(model, posed, attempts, run, { bound: boundOf(options), keepGoing: options.keepGoing });
+  const softLimit = softLimitOf(run.budget, options.softTimeoutSeconds);
   // for each strength, a stopwatch that started with the first partial result of that strength
   const knownSince = new Map<Strength, () => number>();
   const onResult = (known: readonly Attempt[]): void => {
     // after a crash, only a counterexample is reported early
     if (known.some(({ failure }) => failure?.failure === "bug") && violationsIn(known).length === 0) return;
     const partial = merged(known);
+    softLimit.offer(partial);
     const strength = strengthOf(partial.verdict);
     if (strength === "unknown") return;
     if (!knownSince.has(strength)) knownSince.set(strength, stopwatch());
@@ -55,9 +58,9 @@ export async function runCheck(subject: Input, names: readonly EngineName[], opt
     goal,
     hidesStates: hidesStates(problem),
     workers,
-    run,
+    run: { ...run, budget: softLimit.budget },
     onResult,
-  });
+  }).finally(softLimit.cancel);
   const answer = merged(attempts);
   const [found] = violationsIn(attempts);
   // several counterexamples were requested, but the answer comes from an engine that finds only one

@@ -475,7 +475,18 @@ export const tuning = {
     maxMegabytes: 4000,
   },
 
-  /** The search for premises, actions and _POSSIBLE after a run, in work seconds. */
+  /** The division of a time limit among the stages of a command. */
+  stages: {
+    /** The part that all stages together may keep from the main query. */
+    reserve: 0.1,
+    /** A stage's share of the remaining reserve: if the verdict depends on it, and for coverage, at most `max` seconds. */
+    required: 0.9,
+    coverage: { share: 0.5, max: 5 },
+    /** The part that a stage gets before the main query, at most `max` seconds, since it delays any counterexample. */
+    before: { share: 0.25, max: 20 },
+  },
+
+  /** The search for premises, actions and witnesses, in work seconds. */
   goals: {
     /** The explicit search and the engine after it each get this share of the run's work, and at least `min`. */
     share: 0.08,
@@ -484,8 +495,12 @@ export const tuning = {
     complete: { factor: 2, max: 10 },
     /** If a verdict or a listing depends on the goals. */
     thorough: { factor: 8, min: 10 },
-    /** The part of a time limit that is kept for goals, at most `max` seconds, and the explicit search's part of that. */
-    time: { share: 0.05, max: 5, walks: 0.75 },
+    /** The explicit search's part of the time that the run has left. */
+    searchShare: 0.75,
+    /** The explicit search for witnesses, before the engines of the command start, and its part of the time. */
+    witnesses: { work: 1, share: 0.25 },
+    /** The enumeration of Init that tells whether there is any behaviour. */
+    firstState: 0.02,
     /** The breadth-first part of the explicit search. */
     levels: { share: 0.04, max: 0.5 },
     /** The walks after which the search ends unless coverage grows. */

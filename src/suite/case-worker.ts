@@ -3,7 +3,7 @@
 import type { Checked, EngineName } from "../answer/index.ts";
 import { withNewTables } from "../core/value/model-value-table.ts";
 import type { StepProgress } from "../eval/verdict/report.ts";
-import { isComplete, isCounterexample, isSuccess, unknownVerdict } from "../eval/verdict/verdict.ts";
+import { isComplete, isCounterexample, unknownVerdict } from "../eval/verdict/verdict.ts";
 import { restrictDataAccess } from "../frontend/model/data-access.ts";
 import { diskHost } from "../frontend/model/disk-host.ts";
 import type { Model, ModelRequest } from "../frontend/model/index.ts";
@@ -20,14 +20,13 @@ import { recount } from "./recount.ts";
 import { type Choice, chooseEngine, hasReached, isFinal, type Measured, type Method, share } from "./choose-engine.ts";
 import { Budget, workwatch } from "../runtime/index.ts";
 import { serveSupervisor, type Supervisor } from "../runtime/serve-supervisor.node.ts";
-import { answerAll } from "../api/answer-all.ts";
-import { addGoals } from "../api/goals/with-goals.ts";
-import { withEveryOrder } from "../api/with-every-order.ts";
 import { isInDoubt } from "../frontend/model/in-doubt.ts";
 import type { Options } from "../api/options.ts";
 import { readSpec } from "../api/read-spec.ts";
 import { isQuintSpec } from "../base/path.ts";
 import { begin } from "../task/run.ts";
+import { plans } from "../run/plans.ts";
+import { runPlan } from "../run/run-plan.ts";
 
 serveSupervisor(withNewTables(checkCase));
 
@@ -50,16 +49,11 @@ async function checkCase(caseRequest: CaseRequest, { emit }: Supervisor<CaseRun>
       ? await chooseEngine(runEngine)
       : await runEntry(caseRequest.engine, caseRequest.depth, runEngine);
   const { method } = choice;
-  const goalBudget = new Budget({ timeoutSeconds: share * timeoutSeconds });
   const onDraft = (draft: Checked): void =>
     emit({ found: foundOf(draft), engine: method.engine, inputs: null, certificate: null });
-  const answer = await addGoals(
-    choice.answer,
-    { memoryMegabytes, onDraft },
-    loadStrategy,
-    goalBudget,
-    isSuccess(choice.answer.verdict),
-  );
+  const chosen = { name: "test", search: async () => choice.answer, loadEngine: loadStrategy } as const;
+  const goalOptions = { timeoutSeconds: share * timeoutSeconds, memoryMegabytes, onDraft };
+  const answer = await runPlan(plans.testAnswer, chosen, model, goalOptions);
   const run = {
     found: foundOf(answer),
     engine: method.engine,
@@ -136,18 +130,25 @@ async function runOneEngine(
   const row = { ...strategies[engine], ...(engine === "walks" && { load: async () => walksOf(false) }) };
   let affordableDepth = Infinity; // the least of all texts and orders
   const measure = async (text: Model, own: Options): Promise<Checked> => {
+    if (text.request.onlyBehaviours === true) return runRow(row, text, own); // the search for witnesses
     const worked = workwatch();
     let reached = -1;
     const onProgress = ({ done, depth: finished }: StepProgress): void => {
       // the explicit search reports the level that it has expanded, and has then checked the states of the next one
       const checked = engine === "explore" ? finished + 1 : finished;
-      if (done === true && worked() <= share * (own.timeoutSeconds ?? Infinity)) reached = Math.max(reached, checked);
+      if (done === true && worked() <= share * (own.softTimeoutSeconds ?? own.timeoutSeconds ?? Infinity))
+        reached = Math.max(reached, checked);
     };
     const answer = await runRow(row, text, { ...own, onProgress });
     if (!isComplete(answer.verdict)) affordableDepth = Math.min(affordableDepth, reached);
     return answer;
   };
-  const answer = await answerAll("test", model, options, (text, own) => withEveryOrder(text, own, measure));
+  const answer = await runPlan(
+    plans.testEngine,
+    { name: "test", search: measure, loadEngine: loadStrategy },
+    model,
+    options,
+  );
   // a search that has seen all states and is still undecided has no depth to record
   return { answer, affordableDepth: affordableDepth === Infinity ? -1 : affordableDepth };
 }

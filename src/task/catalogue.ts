@@ -136,6 +136,10 @@ export const runCatalogue = {
     text: (p: { option: string; engines: string }) => `--${p.option} has no effect with --engine ${p.engines}`,
     hint: "--engine bounded supports it",
   },
+  E736: {
+    text: (p: { text: string }) => `the witness ${p.text} has the wrong number of arguments for this action of Next`,
+    hint: "write the action as a trace prints it, or only its name for any arguments",
+  },
   W735: {
     text: (p: { reason: string }) => `the search could not go on past the undefined value (${p.reason})`,
     hint: "only the bounded search skips undefined values; guard the expression",

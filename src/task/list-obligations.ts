@@ -2,7 +2,7 @@ import type { CommandName } from "../answer/index.ts";
 import { distinctObligations, type Obligation, type ObligationKind } from "../eval/verdict/obligation.ts";
 import { checksOf, withoutNamed } from "../core/ir/checks-of.ts";
 import type { Problem } from "../core/ir/ir.ts";
-import { type Model, pose } from "../frontend/model/index.ts";
+import { type Model, type ModelRequest, pose } from "../frontend/model/index.ts";
 
 /** The names that `induct` is given: its candidate, and the invariants that the candidate has to imply. */
 export interface InductionGoals {
@@ -18,18 +18,23 @@ export function requestedChecks({ request, config }: Model): Record<"invariants"
   return { invariants, properties: request.properties ?? config?.properties.map(({ text }) => text) ?? [] };
 }
 
+/** Returns a request that keeps the behaviours of the model if its checks are replaced. Where the configuration names
+ *  no behaviour spec, the temporal properties would otherwise decide between Spec and Next. */
+export function sameBehaviours(model: Model): ModelRequest {
+  const isImplicit =
+    model.config?.specification == null && pose(model, { traceInvariants: true }).specification != null;
+  return isImplicit ? { ...model.request, prefersSpec: true } : model.request;
+}
+
 /** Returns a model with the same behaviours, and without the checks of these names. */
 export function withoutFailed(model: Model, failed: readonly string[] = []): Model {
   if (failed.length === 0) return model;
   const { invariants, properties } = requestedChecks(model);
-  // if the configuration names no behaviour spec, the temporal properties decide between Spec (N303) and Next
-  const prefersSpec = pose(model, { traceInvariants: true }).diagnostics.some(({ code }) => code === "N303");
   const request = {
-    ...model.request,
+    ...sameBehaviours(model),
     invariants: invariants.filter((name) => !failed.includes(name)),
     properties: properties.filter((name) => !failed.includes(name)),
     ...(failed.includes("no deadlock") && { deadlock: false }),
-    ...(prefersSpec && { prefersSpec }),
   };
   return { ...model, request, problem: model.problem && withoutNamed(model.problem, failed) };
 }

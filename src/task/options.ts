@@ -87,10 +87,10 @@ export interface PlainOptions extends Omit<StorageOptions, "onCheckpoint"> {
   /** Go on after an error, until each invariant, property and deadlock check is answered. `details.furtherErrors` has
    *  one trace for each further check that fails; `maxErrors` is ignored. Default false. */
   readonly keepGoing?: boolean;
-  /** State predicates or actions, as names or expressions, that some behaviour must reach within the constraints.
-   *  `details.witnesses` has the result of each. */
+  /** Goals that some behaviour must reach within the constraints: actions of Next as a trace prints them, with or
+   *  without arguments, or else formulas on states or steps. `details.witnesses` has the result of each. */
   readonly witnesses?: readonly string[];
-  /** List every premise and action in `details.goals`. Their search gets half of the time limit. Default false. */
+  /** List every premise and action in `details.goals`. Their search gets more work. Default false. */
   readonly coverage?: boolean;
   /** One of `solverNames`. Default "auto": the embedded solvers. */
   readonly solver?: string;
@@ -165,6 +165,8 @@ export interface PlainOptions extends Omit<StorageOptions, "onCheckpoint"> {
 
   // Internal options
 
+  /** Set by the runner of stages: after so many seconds, a portfolio ends as soon as it has an answer up to its bound. */
+  readonly softTimeoutSeconds?: number;
   /** Set by `talus tlc`: no goals are searched, so _POSSIBLE is about the states that the search has seen. */
   readonly answersAsTlc?: boolean;
   /** Set by `talus apalache`, where values are typed: an undefined condition or integer may be any. Default false. */

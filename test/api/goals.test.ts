@@ -184,6 +184,15 @@ test.each([
   },
 );
 
+test.each([
+  ["x = 2", []],
+  ["x = 3", ["W612 x = 3"]],
+])("the premise %s of an action property also counts in a final state", async (premise, expected) => {
+  const lines = ["VARIABLE x", "Init == x = 0  Next == x < 2 /\\ x' = x + 1", `P == [][${premise} => x' = x]_x`];
+  const model = modelOfLines(lines, "INIT Init NEXT Next PROPERTY P CHECK_DEADLOCK FALSE");
+  expect(marks(await explore(model, { workers: 1 }))).toEqual(expected);
+});
+
 test("a premise outside [] is said to be about the initial states", async () => {
   const { warnings } = await explore(counter(["P == x = 5 => [](x = 5)"], "PROPERTY P"), { workers: 1 });
   expect(warnings.map(({ message }) => message)).toEqual([expect.stringContaining("only about the initial states")]);

@@ -3,12 +3,13 @@ import fc from "fast-check";
 import { assert, expect, test } from "vitest";
 import { actionGoals, GoalTable, premisesOf, searchGoals } from "../../src/analysis/goals/index.ts";
 import { check } from "../../src/api/check.ts";
-import { decideGoals } from "../../src/api/goals/decide-goals.ts";
+import { askAnsweringEngine } from "../../src/run/goals/decide-goals.ts";
 import { loadStrategy } from "../../src/portfolio/strategies.ts";
-import { Budget } from "../../src/runtime/index.ts";
 import { isLong } from "../long-checks.ts";
 import { modelOfLines } from "../soundness/model-of-lines.ts";
 import { mostlyDecided } from "./mostly-decided.ts";
+import { runPlan } from "../../src/run/run-plan.ts";
+import type { Stage, Work } from "../../src/run/stage.ts";
 
 const node = fc.nat(4);
 const edge = fc.tuple(node, node);
@@ -53,13 +54,11 @@ test("each premise and each action gets the answer of an enumeration", () =>
     assert(answer.problem !== null);
     const goals = [...premisesOf(answer.problem), ...actionGoals(answer.problem)];
     const table = new GoalTable(answer.problem, goals);
-    const limits = {
-      budget: new Budget().child({ workSeconds: 10 }),
-      workSeconds: 10,
-      length: Infinity,
-      load: loadStrategy,
-    };
-    await (engine === null ? searchGoals(table, limits) : decideGoals(table, answer, {}, limits));
+    const task = { model: answer.model, options: {}, table, answer, isThorough: true, loadEngine: loadStrategy };
+    const decide: Work = (turn) =>
+      engine === null ? searchGoals(table, { budget: turn.budget, workSeconds: 10 }) : askAnsweringEngine(task, turn);
+    const stage: Stage = () => ({ after: () => decide, join: (main) => main });
+    await runPlan([stage], { name: "check", search: async () => answer }, answer.model, {});
     const results = goals
       .map((goal) => table.resultOf(goal))
       .map((result) => ({ ...result, depth: "depth" in result ? Number(result.depth) : Infinity }));

@@ -2,13 +2,19 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import type { Checked } from "../../src/answer/index.ts";
-import { withBothTexts } from "../../src/api/with-both-texts.ts";
 import { checksumOf } from "../../src/base/checksum.ts";
 import { findAlgorithm, translate } from "../../src/frontend/pluscal/index.ts";
 import * as talus from "../../src/index.ts";
 import { modelOf, run } from "../frontend/model/project.ts";
 import { translated, withoutChecksums } from "../frontend/pluscal/translated.ts";
 import { splitAndMerge } from "./counter-model.ts";
+import { runPlan } from "../../src/run/run-plan.ts";
+import type { Search } from "../../src/run/stage.ts";
+import { plusCalTexts } from "../../src/run/stages/pluscal-texts.ts";
+import type { Options } from "../../src/task/options.ts";
+
+const withBothTexts = (model: Checked["model"], options: Options, search: Search) =>
+  runPlan([plusCalTexts], { name: "check", search }, model, options);
 
 const sample = (name: string): string =>
   readFileSync(new URL(`pluscal/${name}.tla`, import.meta.url), "utf8").replace(`MODULE ${name}`, "MODULE M");
@@ -308,10 +314,10 @@ describe("in doubt", () => {
     const onDraft = (draft: Checked) => void drafts.push(talus.exitCodeOf(draft));
     await withBothTexts(await modelOf(project(edited, "OpensAtTop")), { onDraft }, async (model, options) => {
       const answer = await talus.explore(model, { workers: 1 });
-      options.onDraft(answer);
+      options.onDraft?.(answer, Infinity);
       return answer;
     });
-    expect(drafts).toEqual([20, 12]);
+    expect(drafts).toEqual([20, 20, 12]);
   });
 });
 

@@ -1,46 +1,59 @@
 import { invariant } from "../../base/invariant.ts";
-import { mayHaveOther } from "../../core/ir/effects.ts";
+import { mayHave, mayHaveOther } from "../../core/ir/effects.ts";
 import type { Check, Problem } from "../../core/ir/ir.ts";
 import type { Trace } from "../../core/trace/trace.ts";
 import { isResumable } from "../../engines/simulation/is-resumable.ts";
-import type { Verdict } from "../../eval/verdict/verdict.ts";
+import type { Counterexample, Verdict } from "../../eval/verdict/verdict.ts";
 import { searchedExpressions } from "../../search/aspect.ts";
-import { hiddenInput, readsDeadlockFlag } from "../../search/hidden-input.ts";
+import { hiddenInput } from "../../search/hidden-input.ts";
 import { type Goal, type GoalResult, problemOfGoals } from "./goal.ts";
+import { obstacleIn } from "./obstacle-in.ts";
 
 interface Entry {
   readonly checks: readonly Check[];
-  /** Precondition of a search: it has no effects, and does not depend on those of the checks that it leaves out. */
+  /** Why no search can look for it; see `obstacleIn`. */
+  readonly obstacle: string | null;
+  /** Precondition of the short searches, which resume walks: they have no effects. */
   readonly isSearchable: boolean;
-  /** Precondition of an exclusion: each search evaluates the behaviours and the negations alike. */
+  /** Precondition of any exclusion: the negations fail wherever the goal is reached, in every kind of search. */
+  readonly isExcludable: boolean;
+  /** Precondition of an exclusion by a short search: the behaviours and the negations depend on states alone. */
   readonly isDecidable: boolean;
   /** No behaviour of up to so many steps reaches the goal. */
   excluded: number;
   seen?: { readonly depth: number; readonly replay: () => Verdict };
+  /** A behaviour in which the goal cannot be evaluated. */
+  error?: Counterexample;
 }
 
 const dependsOnSearch = mayHaveOther(["print", "assert", "outside", "property", "level"]);
+const readsConfig = mayHave(["config"]);
 
 /** The results of all searches for some goals. Searches see the goals as checks, named `Goal1`, `Goal2` and so on. */
 export class GoalTable {
   readonly problem: Problem;
   /** Only behaviours of up to so many steps count. */
   readonly length: number;
+  /** The problem has all behaviours of the spec. Otherwise no search of it excludes a goal. */
+  readonly isExact: boolean;
   readonly #entries = new Map<Goal, Entry>();
   readonly #byName = new Map<string, Entry>();
 
-  /** `isExact`: the problem has all behaviours of the spec. Otherwise no goal is excluded. */
   constructor(problem: Problem, goals: readonly Goal[], length = Infinity, isExact = true) {
     this.problem = problem;
     this.length = length;
+    this.isExact = isExact;
     for (const [i, goal] of goals.entries()) {
       const name = `Goal${i + 1}`;
       const checks = goal.negations.map((one): Check => ({ ...one, name, span: goal.span, role: "required" }));
       const alone = problemOfGoals(problem, checks);
-      const isPure = !searchedExpressions(alone).some((e) => dependsOnSearch(problem.program, e));
-      const isDecidable = isExact && goal.isPartial !== true && isPure && hiddenInput(alone) === null;
-      const isSearchable = isResumable(alone) && !(problem.checkDeadlock && readsDeadlockFlag(alone));
-      const entry = { checks, isSearchable, isDecidable, excluded: -1 };
+      const uses = (test: typeof readsConfig): boolean =>
+        searchedExpressions(alone).some((e) => test(problem.program, e));
+      const obstacle = obstacleIn(problem, checks);
+      const isSearchable = obstacle === null && isResumable(alone);
+      const isExcludable = goal.isPartial !== true && !uses(readsConfig);
+      const isDecidable = isExact && isExcludable && !uses(dependsOnSearch) && hiddenInput(alone) === null;
+      const entry = { checks, obstacle, isSearchable, isExcludable, isDecidable, excluded: -1 };
       this.#entries.set(goal, entry);
       this.#byName.set(name, entry);
     }
@@ -58,6 +71,17 @@ export class GoalTable {
     );
   }
 
+  /** The checks that an engine may still decide. Unlike the short searches, it copes with effects. */
+  get openForEngines(): readonly Check[] {
+    return [...this.#entries.values()].flatMap(({ checks, obstacle, seen, error, excluded }) =>
+      obstacle === null && (seen ?? error) === undefined && excluded < Infinity ? checks : [],
+    );
+  }
+
+  obstacleOf(goal: Goal): string | null {
+    return this.#entryOf(goal).obstacle;
+  }
+
   isSearchable(goal: Goal): boolean {
     return this.#entryOf(goal).isSearchable;
   }
@@ -73,6 +97,26 @@ export class GoalTable {
   exclude(name: string, depth: number): void {
     const entry = this.#entryOf(name);
     if (entry.isDecidable) entry.excluded = Math.max(entry.excluded, depth);
+  }
+
+  /** Like `exclude`, for the coverage of an engine. Precondition: it is about all behaviours, and not a sample. */
+  excludeByEngine(name: string, depth: number): void {
+    const entry = this.#entryOf(name);
+    if (entry.isExcludable) entry.excluded = Math.max(entry.excluded, depth);
+  }
+
+  /** Records that a search outside this table has shown a goal to be unreachable. */
+  close(goal: Goal): void {
+    this.#entryOf(goal).excluded = Infinity;
+  }
+
+  /** Records that the check `name` cannot be evaluated at the end of a replayed behaviour. */
+  fail(name: string, error: Counterexample): void {
+    this.#entryOf(name).error = error;
+  }
+
+  errorOf(goal: Goal): Counterexample | undefined {
+    return this.#entryOf(goal).error;
   }
 
   resultOf(goal: Goal): GoalResult {

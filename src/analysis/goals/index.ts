@@ -1,4 +1,4 @@
-// Reachability goals: the premises of properties, the actions of Next, and _POSSIBLE. Input: a problem. Output: its
+// Reachability goals: the premises of properties, the actions of Next, and witnesses. Input: a problem. Output: its
 // goals, and how far a short explicit search has decided them. The search has no effects, and ignores VIEW and SYMMETRY.
 // Start reading at `goal.ts`, then `premises.ts` and `search-goals.ts`.
 export { actionGoals } from "./action-goals.ts";
@@ -6,4 +6,5 @@ export { type Goal, type GoalResult, predicateGoal, problemOfGoals, withinConstr
 export { GoalTable } from "./goal-table.ts";
 export { type Premise, premisesOf } from "./premises.ts";
 export { type GoalSearch, searchGoals } from "./search-goals.ts";
+export { hasNoBehaviours } from "./has-no-behaviours.ts";
 export { hidingConstraints } from "./hiding-constraints.ts";

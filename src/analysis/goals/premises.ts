@@ -41,8 +41,19 @@ export function premisesOf(problem: Problem): readonly Premise[] {
   safety.forEach(collect);
   const firstTemporal = collector.premises.length;
   temporal.forEach(collect);
-  return collector.premises.map((premise, i) => (i < firstTemporal ? premise : withinConstraints(problem, premise)));
+  return collector.premises.map((premise, i) => {
+    const { negations } = premise;
+    // an action property also says something about a state that has no step, or only stuttering steps
+    const isAboutSource = negations.every(({ about, expr }) => about === "step" && levelOf(problem.program, expr) < 2);
+    if (isAboutSource) return withinConstraints(problem, aboutStates(premise));
+    return i < firstTemporal ? premise : withinConstraints(problem, premise);
+  });
 }
+
+const aboutStates = (premise: Premise): Premise => ({
+  ...premise,
+  negations: premise.negations.map(({ expr }) => ({ about: "state", expr })),
+});
 
 const under = (at: Position, frame: Frame): Position => ({ ...at, frames: [...at.frames, frame] });
 const unless = (at: Position, condition: Expr): Position => under(at, { kind: "unless", condition });

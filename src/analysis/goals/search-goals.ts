@@ -17,8 +17,6 @@ export interface GoalSearch {
   readonly seed?: number | undefined;
   /** Minimize the behaviours that the guided search finds. */
   readonly shortens?: boolean;
-  /** Called if the first levels leave a goal open. */
-  readonly onLong?: () => void;
 }
 
 /** Searches for all open goals at once: the first levels breadth-first, and then by guided search. A limit or an error
@@ -28,12 +26,11 @@ export async function searchGoals(table: GoalTable, search: GoalSearch): Promise
   const budget = search.budget.child();
   const tools = (): SearchTools =>
     searchTools(problemOfGoals(table.problem, table.open), { mode: "bfs", seed, shared: new SharedSearch(1) });
-  if (table.open.length === 0) return;
+  if (table.open.length === 0 || workSeconds === 0) return;
   createModelValues(table.problem.program);
   try {
     const { share, max } = tuning.goals.levels;
     if (abandonAfter(Math.min(max, share * workSeconds), () => searchLevels(table, tools(), budget)) === true) return;
-    search.onLong?.();
     await (await import("./walk-to-goals.ts")).walkToGoals(table, tools(), { ...search, budget });
   } catch (error) {
     if (!(error instanceof LimitReached)) throw error;

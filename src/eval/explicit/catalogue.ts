@@ -112,7 +112,10 @@ export const evaluationCatalogue = {
     hint: "give it a next value in the action, or leave it out of the subscript",
   },
   E538: {
-    text: (p: { name: string; what: string }) => `no reachable ${p.what} makes ${p.name} true`,
+    text: (p: { name: string; what: string; isAction?: boolean }) =>
+      p.isAction === true
+        ? `no reachable step takes the action ${p.name}`
+        : `no reachable ${p.what} makes ${p.name} true`,
     hint: "_POSSIBLE in the config requires one that does",
   },
   E539: { limit: true, text: (p: { what: string; limit: string }) => `${p.what} of more than ${p.limit} is too large` },

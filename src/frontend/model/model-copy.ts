@@ -1,14 +1,16 @@
-import type { DefId, Expr, Program } from "../../core/ir/ir.ts";
+import type { DefId, Expr, Problem, Program } from "../../core/ir/ir.ts";
 import { reachable } from "../../core/ir/reachable.ts";
 import type { Lowered } from "../lower/lowered.ts";
 import type { Model } from "./model.ts";
 import { modelValueOrder } from "../../core/value/construct.ts";
+import { formulasOf } from "../config/assemble.ts";
 
 type Literal = Extract<Expr, { kind: "literal" }>;
 
 /** A model as plain data, so that another thread need not read it again. `reviveModel` turns it back into a model. */
 export interface ModelCopy {
-  readonly model: Omit<Model, "host" | "lowered">;
+  readonly model: Omit<Model, "host" | "lowered" | "problem">;
+  readonly problem?: Omit<Problem, "program"> & Pick<LoweredCopy, "program">;
   readonly lowered: LoweredCopy | null;
   /** The texts of the files that the sending thread holds in memory. */
   readonly texts: ReadonlyMap<string, string>;
@@ -32,18 +34,21 @@ interface LoweredCopy extends Omit<Lowered, "program" | "find"> {
  * Returns a copy to send to another thread; null if only this thread can read the model's files. It costs one traversal
  * of the program here, and one clone of it per thread.
  */
-export function copyOf({ host: { shared, environment }, lowered, ...model }: Model): ModelCopy | null {
+export function copyOf({ host: { shared, environment }, lowered, problem, ...model }: Model): ModelCopy | null {
   if (shared === undefined) return null;
   return {
     model,
-    lowered: lowered === null ? null : copyOfLowered(lowered),
+    lowered: lowered === null ? null : copyOfLowered(lowered, problem),
+    ...(problem && { problem: { ...problem, program: withoutOutside(problem.program) } }),
     texts: shared.texts,
     disk: shared.disk,
     environment,
   };
 }
 
-function copyOfLowered({ program: { outside, ...program }, find, ...lowered }: Lowered): LoweredCopy {
+const withoutOutside = ({ outside, ...program }: Program): LoweredCopy["program"] => program;
+
+function copyOfLowered({ program, find, ...lowered }: Lowered, problem: Problem | undefined): LoweredCopy {
   const definitions = lowered.names.flatMap((name) => {
     const definition = find(name);
     return definition === null ? [] : [[name, definition.id] as const];
@@ -51,9 +56,17 @@ function copyOfLowered({ program: { outside, ...program }, find, ...lowered }: L
   const bodies = [
     ...[...program.definitions, ...lowered.instances.definitions].map((d) => d.body),
     ...program.assumptions.map((a) => a.expr),
+    ...(problem === undefined ? [] : [...formulasOf(problem), ...problem.program.definitions.map((d) => d.body)]),
   ];
-  const composite = bodies.flatMap((body) =>
+  const literals = bodies.flatMap((body) =>
     [...reachable(body)].filter((e): e is Literal => e.kind === "literal" && typeof e.value === "object"),
   );
-  return { ...lowered, program, definitions: new Map(definitions), composite, order: modelValueOrder() };
+  const composite = [...new Set(literals)];
+  return {
+    ...lowered,
+    program: withoutOutside(program),
+    definitions: new Map(definitions),
+    composite,
+    order: modelValueOrder(),
+  };
 }

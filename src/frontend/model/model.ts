@@ -56,6 +56,8 @@ export interface ModelRequest extends TextChoice {
   readonly unrestricted?: boolean;
   /** Ignore SYMMETRY, VIEW, POSTCONDITION, _POSSIBLE and _PERIODIC, for a query about all behaviours. Default false. */
   readonly onlyBehaviours?: boolean;
+  /** Ignore _POSSIBLE, which another query decides. Default false. */
+  readonly omitsPossible?: boolean;
   /** If the configuration names no behaviour spec, take Spec before Init and Next. Default: only for liveness. */
   readonly prefersSpec?: boolean;
   /** `x'` in the initial predicate means `x`, as in Apalache. Default false: it is an error. */
@@ -100,7 +102,7 @@ export interface Model {
   readonly types?: Types;
   /** Set if the spec is written in Quint. */
   readonly quint?: QuintSpec;
-  /** A problem over `lowered` that replaces the one of the request. A copy of the model for another thread lacks it. */
+  /** A problem over `lowered` that replaces the one of the request. */
   readonly problem?: Problem;
   /** Errors, warnings and notes about the spec and the configuration. */
   readonly diagnostics: readonly Diagnostic[];

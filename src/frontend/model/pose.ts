@@ -39,6 +39,8 @@ export interface Posed {
   readonly problem: Problem | null;
   /** The predicate that constrains the constants which the request leaves open. It holds in every state. */
   readonly constantInit: NamedExpr | null;
+  /** The name of the specification that Init and Next come from, if any. */
+  readonly specification?: string | null;
   /** Whether `Gen` was replaced by sets of small values, which the notes describe. */
   readonly generated: boolean;
   /** Cheaper problems, in which `Gen` makes only scalars that the spec mentions. */
@@ -67,8 +69,9 @@ export function pose(model: Model, can: Abilities = {}, more: readonly string[] 
     diagnostics: model.diagnostics,
   };
   if (lowered === null || hasErrors(model.diagnostics)) return failed;
-  if (model.problem !== undefined) return { ...failed, problem: model.problem };
-  const assembled = assemble(lowered, config, {
+  if (model.problem !== undefined) return { ...failed, problem: withUndefinedValues(model.problem, can) };
+  const sections = config !== null && request.omitsPossible === true ? { ...config, possible: [] } : config;
+  const assembled = assemble(lowered, sections, {
     ...overridesOf(request),
     primedInit: request.primedInit,
     actionInvariants: model.quint !== undefined,
@@ -105,6 +108,7 @@ export function pose(model: Model, can: Abilities = {}, more: readonly string[] 
   return {
     problem: restrict(generated.problem),
     constantInit,
+    specification: assembled.specification,
     generated: generated.diagnostics.length > 0,
     near: near === null ? null : { ...near, problem: (ranges) => restrict(near.problem(ranges)) },
     strict: strict === null ? null : restrict(strict),
@@ -128,7 +132,8 @@ function overrideWarnings(
 ): readonly Diagnostic[] {
   // the problem has temporal formulas in parts, without the definitions that were unfolded to split them
   const temporal = [config?.specification, ...(config?.properties ?? [])].flatMap((name) => name?.text ?? []);
-  const named = [...temporal, ...more].flatMap((name): Expr[] => {
+  const possible = config?.possible.map(({ text }) => text) ?? [];
+  const named = [...temporal, ...possible, ...more].flatMap((name): Expr[] => {
     const found = lowered.find(name);
     return found === null ? [] : [{ kind: "apply", definition: found.id, arguments: [], span: found.span }];
   });

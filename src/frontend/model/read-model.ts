@@ -20,6 +20,7 @@ import { skippedEffects } from "./skipped-effects.ts";
 import { annotatedTypes } from "./annotated-types.ts";
 import { recordValueOrder } from "./value-order.ts";
 import { modelDiagnostic } from "./catalogue.ts";
+import { lowerWithModelValues } from "./given-model-values.ts";
 
 /** The module that is used when there is no spec. It extends the modules that expressions usually need. */
 const emptySpec = {
@@ -67,7 +68,7 @@ function readOneText(
   const written = readConfigFile(files.config, host);
   const configFile = request.unrestricted === true ? unrestricted(written) : written;
   const constants = withConstants(configFile.config, request.constants ?? []);
-  const config = request.onlyBehaviours === true ? onlyBehaviours(constants.config) : constants.config;
+  const configured = request.onlyBehaviours === true ? onlyBehaviours(constants.config) : constants.config;
   const given = [constants.given, ...givenIn(request), ...extra].filter(({ entries }) => entries.length > 0);
   const sources: Sources = new Map([
     ...loading.sources,
@@ -77,7 +78,8 @@ function readOneText(
   ]);
 
   const extended = loading.loaded === null ? null : withExpressions(loading.loaded, given);
-  const lowering = extended === null ? null : lower(extended.loaded, config);
+  const lowering = extended === null ? null : lowerWithModelValues(extended, configured, given);
+  const config = lowering?.config ?? configured;
   const lowered = lowering?.lowered ?? null;
   const diagnostics = [
     ...loading.diagnostics,

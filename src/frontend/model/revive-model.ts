@@ -11,7 +11,10 @@ import { modelValue } from "../../core/value/construct.ts";
  * Rebuilds a model from the copy that another thread has sent. The spec may read further files during evaluation. The
  * copy becomes part of the model, so it can be used only once.
  */
-export function reviveModel({ model, lowered, texts, disk, environment }: ModelCopy, diskHost: FileHost | null): Model {
+export function reviveModel(
+  { model, lowered, problem, texts, disk, environment }: ModelCopy,
+  diskHost: FileHost | null,
+): Model {
   const others = disk ? diskHost : null;
   const knownTexts = new Map([...texts, ...model.texts]);
   const host = {
@@ -28,5 +31,6 @@ export function reviveModel({ model, lowered, texts, disk, environment }: ModelC
   for (const literal of composite) Object.assign(literal, { value: revive(literal.value) });
   const program = { ...copy, outside: outsideOf(model.files.spec, host, model.request.systemProperties) };
   const find = (name: string): Definition | null => program.definitions[definitions.get(name) ?? -1] ?? null;
-  return withoutValueWarnings({ ...model, lowered: { ...rest, program, find }, host });
+  const own = problem && { problem: { ...problem, program: { ...problem.program, outside: program.outside } } };
+  return withoutValueWarnings({ ...model, ...own, lowered: { ...rest, program, find }, host });
 }

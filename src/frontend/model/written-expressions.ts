@@ -36,7 +36,12 @@ export function writtenExpressions(model: Model): WrittenExpressions {
 }
 
 /** Returns the names that a module with the `writtenExpressions` of a model must not define. */
-export const takenNames = (model: Model): readonly string[] => [...ownNames(model), ...writtenExpressions(model).names];
+export function takenNames(model: Model): readonly string[] {
+  // an expression may bind the name of a model value, which such a module would otherwise declare
+  const words = new Set(model.expressions.join(" ").match(/\w+/g));
+  const bound = model.lowered?.program.modelValues.filter((name) => words.has(name)) ?? [];
+  return [...ownNames(model), ...writtenExpressions(model).names, ...bound];
+}
 
 /**
  * The names of the spec, and those that only its configuration has. An entry for an undeclared name has no effect on

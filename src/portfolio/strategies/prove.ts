@@ -1,6 +1,6 @@
 // The prover as a strategy: proves safety, then the temporal properties, and attaches the certificates.
 import type { Details } from "../../answer/index.ts";
-import type { Problem } from "../../core/ir/ir.ts";
+import type { Check, Problem } from "../../core/ir/ir.ts";
 import { type Model, type Posed, pose } from "../../frontend/model/index.ts";
 import { certificateText } from "../../certificate/validate/certificate-text.ts";
 import { theoremOfCertificate } from "../../certificate/tlaps/theorem-of.ts";
@@ -13,7 +13,7 @@ import { monitorPortfolio, proveModel } from "../prove-model.ts";
 import { workersFor } from "../../task/workers.ts";
 import { withVeto } from "../failures.ts";
 import type { Options } from "../../task/options.ts";
-import { proofIn, withOmissions } from "../../eval/verdict/evidence.ts";
+import { proofIn, unanswered, withOmissions } from "../../eval/verdict/evidence.ts";
 import { infinityAsLimit } from "../../eval/verdict/limit-verdict.ts";
 import { verdictOf } from "../../eval/verdict/conclude.ts";
 import { notChecked } from "../../eval/verdict/omission.ts";
@@ -21,14 +21,29 @@ import { outlookOfProof } from "../outlook.ts";
 import type { Result, Strategy, Task } from "../strategy.ts";
 import { completeOrBounded } from "./length-bound.ts";
 import { beyondSafety } from "../../task/skip-checks.ts";
+import { checksOf } from "../../core/ir/checks-of.ts";
+import { givenFor, readModel } from "../../frontend/model/read-model.ts";
 
 /** Proves the properties by inferring an inductive invariant, or finds a counterexample. `details.certificate` has the
  *  invariant, which is parsed again and validated before the proof is reported. */
 export const prove: Strategy = {
   pose: problemToProve,
-  run: (task) => completeOrBounded(task, runProvers),
+  run: (task) => completeOrBounded(task, task.model.problem === undefined ? runProvers : proveFromText),
   outlook: outlookOfProof,
 };
+
+/** A certificate is validated from text, so a problem that replaces the request's is proved as the request states it. */
+async function proveFromText(task: Task): Promise<Result> {
+  const { request, host } = task.model;
+  const model = readModel(request, host, [givenFor("--lemma", task.options.lemmas)]);
+  const posed = problemToProve(model, task.options);
+  const { problem } = posed;
+  const isStated = ({ name, about }: Check): boolean =>
+    problem !== null && checksOf(problem, "required", about).some((check) => check.name === name);
+  if (problem === null || !checksOf(task.problem, "required").every(isStated))
+    return { ...unanswered("incomplete", "a certificate cannot state it in the scope of the spec"), engine: "ic3" };
+  return runProvers({ ...task, model, posed, problem });
+}
 
 async function runProvers({ model, problem, options, run: outer, emit }: Task): Promise<Result> {
   const { run, veto } = withVeto(outer);
@@ -81,6 +96,7 @@ function skippedChecks(problem: Problem, report: ProofResult, options: Options):
 function problemToProve(model: Model, options: Options): Posed {
   const posed = pose(model, {}, options.lemmas);
   if (posed.problem === null || model.lowered === null) return { ...posed, problem: null };
+  if (model.problem !== undefined) return posed; // see `proveFromText`
   const errors = lemmaErrors(model, options.lemmas);
   if (errors.length > 0) return { ...posed, problem: null, diagnostics: [...posed.diagnostics, ...errors] };
   const { invariants, properties } = model.request;

@@ -6,6 +6,8 @@ import { lastStateSections } from "./last-state-text.ts";
 import { essential, plain, type Section, traceSections } from "./section.ts";
 import type { Style } from "./style.ts";
 import { displayedTrace, traceText } from "./trace-text.ts";
+import { readableAction } from "../../core/trace/readable.ts";
+import type { Trace } from "../../core/trace/trace.ts";
 
 /** Returns the trace of each witness that was reached, and how far each undecided one was searched. */
 export function witnessSections(answer: Checked, style: Style): readonly Section[] {
@@ -20,6 +22,14 @@ export function witnessSections(answer: Checked, style: Style): readonly Section
       plain("\n"),
     ];
   });
+}
+
+/** A step has one label, but may be a step of several actions. */
+function lastStepNote({ name, about }: Witness, { states }: Trace): readonly Section[] {
+  const label = states.at(-1)?.action;
+  if (about !== "step" || label == null) return [];
+  const isLabelled = [label.name, readableAction(label)].some((text) => `!${text}`.endsWith(`!${name}`));
+  return isLabelled ? [] : [plain(`\nThe last step is also a step of ${name}.\n`)];
 }
 
 function openSections({ name, depth, within }: Extract<Witness, { status: "not reached" }>): readonly Section[] {

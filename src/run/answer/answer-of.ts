@@ -28,16 +28,17 @@ export function answerOf(given: Unconcluded, isPartial = false): Checked {
   const cause = answer.omissions.some(({ reason }) => reason === "translation") ? answer : given;
   const result = { status: "unchecked", reason: "it needs a constant without a value" } as const;
   const explained = withReasons(answer.obligations, cause).map((one) => (isUnseen(one) ? { ...one, result } : one));
-  return { ...answer, obligations: listed && explained };
+  // evidence that is concluded again already has the omissions of the translation
+  return { ...answer, omissions: [...new Set(answer.omissions)], obligations: listed && explained };
 }
 
-/** Returns the answer for several models that must all pass. `worst` is one of them, and gives the answer its findings
+/** Returns the evidence for several models that must all pass. `worst` is one of them, and gives it its findings
  *  and details; each obligation has the weakest coverage of any. */
-export function answerForAll(worst: Checked, all: readonly Checked[]): Checked {
+export function evidenceForAll(worst: Checked, all: readonly Checked[]): Unconcluded {
   const joined = coveredByAll(all.map((one) => ({ ...one, asked: one.obligations })));
   const covered = joined.covered.map((one) => withSharedBasis(worst, all, one));
   const obligations = distinctObligations(all.flatMap((answer) => answer.obligations ?? []));
-  return answerOf({ ...worst, ...joined, covered, obligations });
+  return { ...worst, ...joined, covered, obligations };
 }
 
 /** Gives a complete verdict its form. It shows the certificate of one model, but claims other sizes only if every

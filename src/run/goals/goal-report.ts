@@ -15,5 +15,5 @@ export interface GoalSubject {
 /** The goals of one kind, and the meaning of their results for an answer. */
 export interface GoalReport {
   readonly goals: readonly Goal[];
-  readonly addTo: (answer: Checked, table: GoalTable) => Checked | Promise<Checked>;
+  readonly addTo: (answer: Checked, table: GoalTable) => Checked;
 }

@@ -1,10 +1,10 @@
-import type { Checked, Details } from "../answer/index.ts";
-import { hasSummary, summaryReason } from "../core/value/summary.ts";
-import { isCounterexample } from "../eval/verdict/verdict.ts";
-import type { Run } from "../task/run.ts";
+import type { Checked, Details } from "../../answer/index.ts";
+import { hasSummary, summaryReason } from "../../core/value/summary.ts";
+import { isCounterexample } from "../../eval/verdict/verdict.ts";
+import type { Run } from "../../task/run.ts";
 import { explainVerdict } from "./explain-verdict.ts";
-import { withRandomChoices } from "../transforms/random/index.ts";
-import type { Options } from "./options.ts";
+import { withRandomChoices } from "../../transforms/random/index.ts";
+import type { Options } from "../../task/options.ts";
 
 /** Adds an explanation to the answer if it has a counterexample. */
 export async function withExplanation(answer: Checked, options: Options, run: Run): Promise<Checked> {

@@ -17,7 +17,7 @@ export const premiseCatalogue = {
   N614: {
     text: ({ names }: { names: readonly string[] }) =>
       `a limited search has neither reached nor excluded a premise of ${names.length > 6 ? `${names.slice(0, 5).join(", ")} and ${names.length - 5} more` : names.join(", ")}`,
-    hint: "`talus check --coverage` lists the premises, and searches for them with half of --timeout",
+    hint: "`talus check --coverage` lists the premises, and searches for them longer",
   },
 } as const satisfies Catalogue;
 

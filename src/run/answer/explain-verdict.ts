@@ -1,16 +1,16 @@
-import { stopwatch, tuning, workwatch } from "../runtime/index.ts";
-import { chooseEncoding } from "../../encodings/index.ts";
-import type { Checked, Details } from "../answer/index.ts";
-import { type ChoicesResult, explainCounterexample } from "../analysis/explain/index.ts";
-import { choicesOf } from "../analysis/explain/choices.ts";
-import type { Counterexample } from "../eval/verdict/verdict.ts";
-import { inLanguageOf } from "../core/trace/quint-notation.ts";
-import type { Problem } from "../core/ir/ir.ts";
-import type { Model } from "../frontend/model/index.ts";
-import { isSolverName, SolverUnavailable } from "../solver/index.ts";
-import { defaultLength } from "../task/options.ts";
-import type { Run } from "../task/run.ts";
-import type { Options } from "./options.ts";
+import { stopwatch, tuning, workwatch } from "../../runtime/index.ts";
+import { chooseEncoding } from "../../../encodings/index.ts";
+import type { Checked, Details } from "../../answer/index.ts";
+import { type ChoicesResult, explainCounterexample } from "../../analysis/explain/index.ts";
+import { choicesOf } from "../../analysis/explain/choices.ts";
+import type { Counterexample } from "../../eval/verdict/verdict.ts";
+import { inLanguageOf } from "../../core/trace/quint-notation.ts";
+import type { Problem } from "../../core/ir/ir.ts";
+import type { Model } from "../../frontend/model/index.ts";
+import { isSolverName, SolverUnavailable } from "../../solver/index.ts";
+import { defaultLength } from "../../task/options.ts";
+import type { Run } from "../../task/run.ts";
+import type { Options } from "../../task/options.ts";
 
 /**
  * Explains a counterexample, and passes the explanation to `answer`, which builds the result.

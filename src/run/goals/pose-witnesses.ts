@@ -1,0 +1,113 @@
+// Turns `--witness` and _POSSIBLE into goals. A witness that is a formula is posed as a further _POSSIBLE, so the two
+// cannot differ. One that names an action of Next means that Next takes it.
+import { type Goal, predicateGoal, withinConstraints } from "../../analysis/goals/index.ts";
+import type { Witness } from "../../answer/index.ts";
+import { noSpan } from "../../base/span.ts";
+import { type Diagnostic, hasErrors } from "../../core/diagnostic/index.ts";
+import { checksOf } from "../../core/ir/checks-of.ts";
+import type { Check, Problem } from "../../core/ir/ir.ts";
+import { takenAction } from "../../eval/problem/taken-action.ts";
+import { configDiagnostic } from "../../frontend/config/catalogue.ts";
+import { parseConfig } from "../../frontend/config/parse-config.ts";
+import { isName } from "../../frontend/model/given-expressions.ts";
+import { type Model, type Posed, pose, resolve } from "../../frontend/model/index.ts";
+import { givenFor, including } from "../../frontend/model/read-model.ts";
+import { parseExpression } from "../../frontend/syntax/parse.ts";
+import { runDiagnostic } from "../../task/catalogue.ts";
+import type { Rejection } from "../stage.ts";
+
+/** A goal that the user requires, within the constraints. */
+export interface WitnessGoal extends Goal {
+  readonly about: Witness["about"];
+  readonly source: "_POSSIBLE" | "formula" | "action";
+  /** The same goal without the constraints. */
+  readonly unconstrained: Goal;
+}
+
+export interface PosedWitnesses {
+  /** The model with the expressions of the witnesses. */
+  readonly scope: Model;
+  readonly problem: Problem;
+  readonly goals: readonly WitnessGoal[];
+  /** The problem has sets of small values in place of `Gen`. */
+  readonly isGenerated: boolean;
+}
+
+/** A witness as the user has written it. */
+interface Written {
+  readonly text: string;
+  /** The action of Next that it names, if any. */
+  readonly action: string | null;
+  /** The name or expression to read: the formula, or the tuple of the action's arguments. */
+  readonly expression: string;
+}
+
+/** Returns the goals of these witnesses and of _POSSIBLE; null if the model itself has errors. */
+export function poseWitnesses(model: Model, texts: readonly string[]): PosedWitnesses | Rejection | null {
+  const { problem: plain } = poseWith(model, []);
+  if (plain === null) return null;
+  const written = [...new Set(texts)].map((text) => classify(text, plain));
+  const expressions = written.map(({ expression }) => expression);
+  const scope = including(model, [givenFor("--witness", expressions)]);
+  const errors = errorsIn(scope, expressions);
+  if (errors.length > 0) return { model: scope, errors };
+  const { problem, diagnostics, generated, strict } = poseWith(scope, expressions);
+  if (problem === null) return { model: scope, errors: diagnostics };
+
+  const goalOf = (check: Omit<Check, "role">, source: WitnessGoal["source"], isPartial = false): WitnessGoal => {
+    // if the sets of `Gen` omit values, the problem lacks behaviours
+    const unconstrained = { ...predicateGoal(check), isPartial: isPartial || strict !== null };
+    const about = check.about === "step" ? "step" : "state";
+    return { ...withinConstraints(problem, unconstrained), about, source, unconstrained };
+  };
+  const configured = new Set(model.config?.possible.map(({ text }) => text));
+  const formulas = new Map(checksOf(problem, "possible").map((check) => [check.name, check]));
+  const goals: WitnessGoal[] = [];
+  for (const { text, action, expression } of written) {
+    const formula = formulas.get(expression);
+    if (action === null && formula !== undefined) {
+      if (!configured.has(text)) goals.push(goalOf({ ...formula, name: text }, "formula"));
+      continue;
+    }
+    const tuple = formula?.expr.kind === "apply" ? problem.program.definitions[formula.expr.definition].body : null;
+    const taken = action !== null && tuple?.kind === "tuple" ? takenAction(problem, action, tuple.elements) : null;
+    if (taken === null) return { model: scope, errors: [runDiagnostic("E736", { text }, noSpan)] };
+    // _POSSIBLE may have the same name, for the action's formula
+    const name = configured.has(text) ? `${text} in Next` : text;
+    goals.push(goalOf({ name, span: noSpan, about: "step", expr: taken.expr }, "action", taken.isPartial));
+  }
+  const possible = [...formulas.values()].filter(({ name }) => configured.has(name));
+  goals.push(...possible.map((check) => goalOf(check, "_POSSIBLE")));
+  return { scope, problem, goals, isGenerated: generated };
+}
+
+/** Recognizes `Vote` and `Vote(ann)` as a trace prints them. The name need not be in the scope of the root module. */
+function classify(text: string, problem: Problem): Written {
+  const [, name = "", list = ""] = /^\s*([\w!]+)\s*(?:\((.+)\))?\s*$/s.exec(text) ?? [];
+  // `A(x) /\ B(y)` matches too, but then this does not parse
+  const tuple = `<< ${list} >>`;
+  const isCall = isName(name) && !hasErrors(parseExpression(tuple, "--witness").diagnostics);
+  if (isCall && takenAction(problem, name) !== null) return { text, action: name, expression: tuple };
+  // a configuration can only name definitions
+  const isVariable = problem.program.variables.some((variable) => variable.name === text);
+  return { text, action: null, expression: isVariable ? `(${text})` : text };
+}
+
+function errorsIn({ lowered, diagnostics }: Model, expressions: readonly string[]): readonly Diagnostic[] {
+  if (lowered === null || hasErrors(diagnostics)) return diagnostics;
+  return expressions.flatMap((name) => {
+    const definition = lowered.find(name);
+    return definition?.level === 3
+      ? [configDiagnostic("E324", { role: "witness", name }, definition.span)]
+      : resolve(lowered, "witness", name).diagnostics;
+  });
+}
+
+/** Poses a model with further predicates of _POSSIBLE, and without its trace invariants, which add a variable. */
+function poseWith(model: Model, predicates: readonly string[]): Posed {
+  const config = model.config ?? parseConfig("", "").config;
+  const possible = [...config.possible, ...predicates.map((text) => ({ text, span: noSpan }))];
+  const isTraceInvariant = (name: string): boolean => (model.lowered?.find(name)?.parameters.length ?? 0) > 0;
+  const request = { ...model.request, invariants: model.request.invariants?.filter((name) => !isTraceInvariant(name)) };
+  return pose({ ...model, request, config: { ...config, possible } }, { generators: true, checks: ["_POSSIBLE"] });
+}

@@ -1,0 +1,28 @@
+import type { Stage } from "./stage.ts";
+import { coverage } from "./stages/coverage.ts";
+import { explanation } from "./stages/explanation.ts";
+import { foldOrders } from "./stages/fold-orders.ts";
+import { plusCalTexts } from "./stages/pluscal-texts.ts";
+import { undefinedValues } from "./stages/undefined-values.ts";
+import { witnesses } from "./stages/witnesses.ts";
+
+/** The stages of each command. The later ones answer the queries of a stage, so the first one has the last word. */
+export const plans = {
+  check: [coverage, plusCalTexts, witnesses, explanation, undefinedValues, foldOrders],
+  prove: [coverage, plusCalTexts, witnesses, foldOrders],
+  explore: [coverage, plusCalTexts, witnesses, foldOrders],
+  simulate: [plusCalTexts, witnesses],
+  dfs: [plusCalTexts],
+  induct: [plusCalTexts],
+  /** The bounded search as a part of another command, and as all of `check` in a browser. */
+  bounded: [explanation],
+  checkInBrowser: [coverage, witnesses, explanation],
+  /** A query for Apalache's notion of deadlock. */
+  longestBehaviour: [undefinedValues],
+  /** `talus test` tries engines for a model, and then completes the answer of the one that it has chosen. */
+  testEngine: [plusCalTexts, witnesses, foldOrders],
+  testAnswer: [coverage],
+  /** Jobs, on a cluster or in a folder, are about one text. Their merged answer is about one set of constants. */
+  jobs: [plusCalTexts],
+  mergedAnswer: [witnesses],
+} as const satisfies Record<string, readonly Stage[]>;
