@@ -19,6 +19,7 @@ export function witnessSections(answer: Checked, style: Style): readonly Section
       essential(`\n${paint.good(witnessSentence(witness))}\n\n`),
       ...traceSections(traceText(trace, style, answer.model), false),
       ...lastStateSections(answer, trace, null, style),
+      ...lastStepNote(witness, trace),
       plain("\n"),
     ];
   });

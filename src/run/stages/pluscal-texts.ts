@@ -11,7 +11,7 @@ import type { PlusCalText } from "../../frontend/module/parse-file.ts";
 import { isDoubtful } from "../../frontend/module/translation-status.ts";
 import { errorsOf, withFurtherErrors } from "../../portfolio/further-errors.ts";
 import { reach } from "../../portfolio/rank.ts";
-import { withdrawn } from "../../eval/verdict/evidence.ts";
+import { refutedIn, withdrawn } from "../../eval/verdict/evidence.ts";
 import { evidenceForAll, type Unconcluded } from "../answer/answer-of.ts";
 import { isSame, leastDepth } from "../../eval/verdict/obligation.ts";
 import { isSuccess, unknownVerdict } from "../../eval/verdict/verdict.ts";
@@ -60,7 +60,7 @@ export const plusCalTexts: Stage = ({ model, options }) => {
   return {
     mainQuery,
     reserve: { share: tuning.stages.required, isVariant: true },
-    after: (first) => (fails(first) && options.keepGoing !== true ? null : checkOther),
+    after: (first) => (fails(first) && !lacksOnlyWitness(first) && options.keepGoing !== true ? null : checkOther),
     join: (first) => (second === undefined ? ofFirstText(first) : ofBothTexts(first, second)),
   };
 };
@@ -79,7 +79,14 @@ export function weakerText<A extends Judged>(first: A, second?: A): A {
   return { ...weaker, warnings: [...weaker.warnings, warning] };
 }
 
+/** Such a failure must not hide a violation in the other text. */
+const lacksOnlyWitness = (answer: Judged): boolean =>
+  answer.kind === "checked" &&
+  answer.verdict.kind === "assumption" &&
+  refutedIn(answer).every(({ kind }) => kind === "possible");
+
 function isWeaker(second: Judged, first: Judged): boolean {
+  if (lacksOnlyWitness(first)) return fails(second) && !lacksOnlyWitness(second);
   const depthOf = (answer: Judged): number => (answer.kind === "checked" ? reach(answer.verdict) : 0);
   const isShallower = passes(first) === passes(second) ? depthOf(second) < depthOf(first) : passes(first);
   return !fails(first) && (fails(second) || isShallower);

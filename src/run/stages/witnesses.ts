@@ -30,6 +30,9 @@ export const witnesses: Stage = (query, command) => {
 /** Their searches count the states of _POSSIBLE as TLC does, and checkpoints, jobs and recorded results rely on it. */
 const countingCommands: readonly CommandName[] = ["explore", "merge", "test"];
 
+/** They answer whether one given engine reaches a witness. */
+const fixedEngineCommands: readonly CommandName[] = ["simulate", "test"];
+
 const mayReadCounts = mayHave(["register", "other"]);
 
 /** Whether the main query can do without _POSSIBLE: nothing reads its counts, and a search of its own can decide it. */
@@ -53,6 +56,7 @@ function partFor(posed: PosedWitnesses, { model, options }: Query, { name, loadE
   let hasFinished = false;
 
   const search = async (turn: Turn, own: Options): Promise<void> => {
+    if (!fixedEngineCommands.includes(name)) await searchBriefly(table, own, turn);
     searched = (await searchWithEngines(posed, table, own, turn)) ?? searched;
     hasFinished = turn.budget.spent() === null;
   };
@@ -96,15 +100,19 @@ function partFor(posed: PosedWitnesses, { model, options }: Query, { name, loadE
   };
 }
 
-/** Searches briefly in this thread, and gives the goals that stay open to the engines of the command. */
+/** Most witnesses are near, and then no worker has to start. */
+function searchBriefly(table: GoalTable, { seed }: Options, { budget }: Turn): Promise<void> {
+  const { share, work } = tuning.goals.witnesses;
+  return searchGoals(table, { budget: budget.child({ timeShare: share }), seed, workSeconds: work, shortens: true });
+}
+
+/** Gives the open goals to the engines of the command. */
 async function searchWithEngines(
   { scope, goals }: PosedWitnesses,
   table: GoalTable,
   options: Options,
   turn: Turn,
 ): Promise<Checked | undefined> {
-  const budget = turn.budget.child({ timeShare: tuning.goals.witnesses.share });
-  await searchGoals(table, { budget, seed: options.seed, workSeconds: tuning.goals.witnesses.work, shortens: true });
   const open = table.openForEngines;
   if (open.length === 0 || turn.budget.spent() !== null) return undefined;
   turn.report();
