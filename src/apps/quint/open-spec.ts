@@ -12,6 +12,7 @@ import {
   type Selection,
   selectFormulas,
   toTranslatedSpec,
+  withStepInvariants,
 } from "../../frontend/quint/index.ts";
 import { UsageError } from "../cli/usage-error.ts";
 import type { VerifyRequest } from "./arguments.ts";
@@ -66,7 +67,8 @@ export async function openSpec(request: VerifyRequest): Promise<OpenSpec> {
       properties: lists.properties?.flatMap(formulasIn),
       initialStates: lists.initialStates?.flatMap(formulasIn),
     };
-    const translated = toTranslatedSpec(selectFormulas(compilation, selection, further), base, host, further);
+    const compiled = withStepInvariants(selectFormulas(compilation, selection, further));
+    const translated = toTranslatedSpec(compiled, base, host, further);
     const model = readModel(translated.request, translated.host);
     return {
       model: Object.assign(model, { diagnostics: [...translated.warnings, ...model.diagnostics] }),

@@ -84,8 +84,12 @@ function invalid(diagnostics: readonly Diagnostic[], sources: Sources): Report {
 /** These concern `quint run`, the generated module and configuration, or steps beyond the bound. */
 const irrelevantWarnings = ["W292", "W299", "W310", "W365", "W731"];
 
+interface Searched {
+  readonly model: Model;
+}
+
 /** `length` replaces `--max-steps`. */
-async function search(selection: Selection, run: Run, length?: number): Promise<Outcome & { readonly model: Model }> {
+async function search(selection: Selection, run: Run, length?: number): Promise<Outcome & Searched> {
   const { request, spec, session, print } = run;
   const { model } = spec.translate(selection);
   const backend = length === undefined ? request.backend : { ...request.backend, length };
@@ -129,7 +133,7 @@ function unreachedText(observations: readonly string[], { backend }: VerifyReque
 }
 
 /** Reports a success, once `--search-observations` has an answer for each observation. */
-async function searchObservations(outcome: Passed, run: Run): Promise<Report> {
+async function searchObservations(outcome: Passed & Searched, run: Run): Promise<Report> {
   const { request, spec, session, print } = run;
   const { observations } = spec;
   if (observations.length === 0) return reportSuccess(outcome, run);
@@ -197,11 +201,11 @@ function unassignedMessage(verdict: Verdict): string | undefined {
 }
 
 /** Only this function prints [ok]. */
-function reportSuccess({ caveat }: Passed, { request: { backend, temporal }, print, announce }: Run): Report {
+function reportSuccess({ caveat, model }: Passed & Searched, { request: { backend }, print, announce }: Run): Report {
   announce("[ok] No violation found");
   if (backend.kind === "apalache") {
     if (caveat !== "") print("detail", `No error was found${caveat}.`);
-    if (temporal !== undefined)
+    if ((model.config?.properties.length ?? 0) > 0)
       print(
         "detail",
         `Only lassos of up to ${plural(backend.length, "step")} were searched; --backend tlc searches all behaviours.`,

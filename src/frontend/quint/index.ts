@@ -6,3 +6,4 @@
 export { type TranslatedSpec, toTranslatedSpec, translateSpec } from "./translate-spec.ts";
 export { type Compilation, compileSpec, isName, type Selection, selectFormulas } from "./compile-spec.ts";
 export { quintDiagnostic, Rejection } from "./catalogue.ts";
+export { withStepInvariants } from "./step-invariants.ts";

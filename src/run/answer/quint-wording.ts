@@ -15,6 +15,7 @@ const hints: Readonly<Partial<Record<string, string>>> = {
   E323: "check a temporal property with --temporal",
   E390: "give it one by an instance, as in `import M(N = 3).*`, or with --const N=3",
   E404: "an assume cannot mention variables",
+  E405: "write always(a.orKeep(v)), or check the action a as an invariant",
   E514: "use a finite set, such as 0.to(100)",
   E519: "`all` evaluates its operands in order: assign the variable first",
   E520: assignAll,

@@ -15,6 +15,13 @@ module ring {
   temporal grows = next(n) > n
   temporal reachesFive = eventually(n == 5)
   temporal reachesNine = eventually(n == 9)
+  action rest = n' = if (n < 2) n + 1 else n
+  temporal alwaysGrows = always(grows)
+  temporal growsOrStays = always(grows.orKeep(n))
+  temporal leaves(k) = always(n == k implies next(n) != k)
+  temporal moves = 0.to(5).forall(k => leaves(k))
+  temporal leavesStart = Set(n).forall(k => leaves(k))
+  temporal movesToNine = and { moves, reachesNine }
 }
 
 module declared {

@@ -1,0 +1,117 @@
+// Apalache accepts `always(A)` for an action A, which TLA+ does not. Its behaviours take only steps of `step`, so the
+// formula says that each of those satisfies A. That is an action invariant; `[][A]_vars` would excuse the steps that
+// change nothing.
+import type { Compiled } from "./compile-spec.ts";
+import { childrenOf, type Definition, declarationsOf, type QuintExpr } from "./quint-ir.ts";
+import { definedAs, reach, type Reached } from "./reach.ts";
+
+const actionOperators = ["next", "assign", "mustChange"];
+const behaviourOperators = ["always", "eventually", "leadsTo", "weakFair", "strongFair"];
+/** `always` may be applied to these in TLA+, although their operands are actions. */
+const stutteringOperators = ["enabled", "orKeep"];
+
+/** Turns each conjunct `always(A)` of the properties into the invariant A, if A is an action. Any other use of such a
+ *  formula is left for the level check to reject. */
+export function withStepInvariants(compiled: Compiled): Compiled {
+  const [module] = compiled.output.modules;
+  const globals = new Map(
+    declarationsOf(module)
+      .filter(({ kind }) => kind !== "assume")
+      .map((item) => [item.name, item]),
+  );
+  const rewriter = new Rewriter(reach(compiled.properties, globals), new Set(globals.keys()));
+  const invariants = [...compiled.invariants];
+  const properties = compiled.properties.flatMap((property) => {
+    const conjuncts = rewriter.conjunctsOf(property);
+    const actions = conjuncts.map((conjunct) => rewriter.actionOf(conjunct));
+    invariants.push(...actions.filter((action) => action !== null));
+    return actions.every((action) => action === null) ? [property] : conjuncts.filter((_, i) => actions[i] === null);
+  });
+  const declarations = [...module.declarations, ...rewriter.definitions.values()];
+  return {
+    ...compiled,
+    invariants,
+    properties,
+    output: { ...compiled.output, modules: [{ ...module, declarations }] },
+  };
+}
+
+class Rewriter {
+  /** The definitions that the actions refer to, by name. */
+  readonly definitions = new Map<string, Definition>();
+  readonly #binders: Reached["binders"];
+  readonly #globals: ReadonlySet<string>;
+
+  constructor({ binders }: Reached, globals: ReadonlySet<string>) {
+    this.#binders = binders;
+    this.#globals = globals;
+  }
+
+  conjunctsOf(e: QuintExpr): readonly QuintExpr[] {
+    if (e.kind === "app" && e.opcode === "and") return e.args.flatMap((item) => this.conjunctsOf(item));
+    const body = e.kind === "name" ? definedAs(this.#binders.get(e)) : null;
+    const conjuncts = body === null ? [] : this.conjunctsOf(body);
+    return conjuncts.length > 1 ? conjuncts : [e];
+  }
+
+  /** Returns the action A such that `e` is equivalent to `always(A)`; null if it has no such form. */
+  actionOf(e: QuintExpr): QuintExpr | null {
+    if (e.kind === "lambda" || e.kind === "let") {
+      const expr = this.actionOf(e.expr);
+      return expr && { ...e, expr };
+    }
+    if (e.kind === "name") {
+      const name = this.#definitionFor(e);
+      return name === null ? null : { ...e, name };
+    }
+    if (e.kind !== "app") return null;
+    if (e.opcode === "always") return this.#isAction(e.args[0]) ? e.args[0] : null;
+    if (e.opcode === "and") {
+      const args = e.args.map((item) => this.actionOf(item));
+      return args.every((item) => item !== null) ? { ...e, args } : null;
+    }
+    // outside `always`, a variable has its initial value
+    if (e.opcode === "forall") {
+      const body = this.#isConstant(e.args[0]) ? this.actionOf(e.args[1]) : null;
+      return body && { ...e, args: [e.args[0], body] };
+    }
+    const opcode = e.args.every((item) => this.#isConstant(item)) ? this.#definitionFor(e) : null;
+    return opcode === null ? null : { ...e, opcode };
+  }
+
+  /** Defines the action of the global definition that `e` refers to, and returns its name. */
+  #definitionFor(e: QuintExpr): string | null {
+    const binder = this.#binders.get(e);
+    if (binder === undefined || !("expr" in binder) || !this.#globals.has(binder.name)) return null;
+    const expr = this.actionOf(binder.expr);
+    if (expr === null) return null;
+    const name = `#step::${binder.name}`;
+    this.definitions.set(name, { ...binder, name, expr });
+    return name;
+  }
+
+  #isAction(e: QuintExpr): boolean {
+    const isAboutBehaviours = this.#partsOf(e).some((part) => applies(behaviourOperators, part));
+    return !isAboutBehaviours && this.#partsOf(e, stutteringOperators).some((part) => applies(actionOperators, part));
+  }
+
+  #isConstant(e: QuintExpr): boolean {
+    const binders = this.#partsOf(e).flatMap((part) => this.#binders.get(part) ?? []);
+    return !binders.some((binder) => "kind" in binder && binder.kind === "var");
+  }
+
+  /** Returns the parts of `e` and of the definitions that it uses, without the operands of the `opaque` operators. */
+  #partsOf(e: QuintExpr, opaque: readonly string[] = []): readonly QuintExpr[] {
+    const parts = new Set([e]);
+    for (const part of parts) {
+      if (applies(opaque, part)) continue;
+      // a `let` definition counts where it is used
+      const children = part.kind === "let" ? [part.expr] : childrenOf(part);
+      for (const child of [...children, definedAs(this.#binders.get(part))]) if (child !== null) parts.add(child);
+    }
+    return [...parts];
+  }
+}
+
+const applies = (operators: readonly string[], e: QuintExpr): boolean =>
+  e.kind === "app" && operators.includes(e.opcode);
