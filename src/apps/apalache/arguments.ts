@@ -3,6 +3,7 @@ import { homedir } from "node:os";
 import { delimiter } from "node:path";
 import { Parser } from "yargs/helpers";
 import { javaArguments } from "../cli/java-arguments.ts";
+import { solvers } from "../cli/options/search-options.ts";
 import { UsageError } from "../cli/usage-error.ts";
 import { readOptionsFile, readTuningFile } from "./option-files.ts";
 import { type InvariantFilter, invariantFilter, tuningPairs } from "./tuning.ts";
@@ -31,6 +32,7 @@ export interface ApalacheRequest {
   readonly maxRuns: number;
   readonly view: string | undefined;
   readonly seed: number | undefined;
+  readonly solver: string | undefined;
   readonly filter: InvariantFilter | null;
   readonly outputTraces: boolean;
   readonly outDir: string;
@@ -57,6 +59,7 @@ const supportedOptions = {
   "max-error": ["N", "find up to N counterexamples (default 1)"],
   view: ["NAME", "expression in which the counterexamples differ"],
   "max-run": ["N", "simulate: number of random runs (default 100)"],
+  solver: ["NAME", "SAT or SMT solver, such as z3 (default auto); an option of Talus"],
   "output-traces": ["", "also write example traces"],
   "save-runs": ["", "the same as --output-traces"],
   "out-dir": ["DIR", "parent of the output directory (default _apalache-out)"],
@@ -131,6 +134,7 @@ export function readApalacheArguments(
     maxRuns: parseCount("--max-run", text("max-run"), 1) ?? 100,
     view: text("view"),
     seed: parseCount("smt.randomSeed", tuning.get("smt.randomSeed"), 0),
+    solver: parseSolver(text("solver")),
     filter: invariantFilter(tuning, length),
     outputTraces: parseBoolean("--output-traces", outputTraces) ?? false,
     outDir: text("out-dir", env.OUT_DIR) ?? "_apalache-out",
@@ -173,6 +177,11 @@ function rejectUnknown(options: ReadonlyMap<string, string>, origin: string): vo
   const name = [...options.keys()].find((candidate) => !knownOptions.includes(candidate));
   if (name !== undefined)
     throw new UsageError(`the option --${name}${origin} is not supported`, "talus apalache help lists the options");
+}
+
+function parseSolver(name: string | undefined): string | undefined {
+  if (name === undefined || solvers.includes(name)) return name;
+  throw new UsageError(`--solver takes one of ${solvers.join(", ")}, not '${name}'`);
 }
 
 /** Reads an integer of at least `min`. Throws `UsageError`. */

@@ -84,6 +84,7 @@ async function check(run: Run): Promise<number> {
   if (isRandom) print(`Tuning: smt.randomSeed=${seed}`);
   const outcome = await findOutcome(model, request, {
     seed,
+    solver: request.solver,
     signal,
     poll,
     onProgress: ({ depth, done }) => (done === true && depth <= request.length ? print(stepLine(depth)) : undefined),

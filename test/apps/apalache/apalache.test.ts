@@ -1,6 +1,6 @@
 // `talus apalache`: the command line, output and files of Apalache.
 import { readdirSync } from "node:fs";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { readApalacheArguments } from "../../../src/apps/apalache/arguments.ts";
 import { runApalache } from "../../../src/apps/apalache/run-apalache.ts";
 import { readModel, replay } from "../../../src/index.ts";
@@ -307,4 +307,15 @@ test.each<[line: string, exitCode: number, output: RegExp]>([
   enterFolder(bank);
   const run = await apalache(`simulate ${line} --max-run=9 --tuning-options=smt.randomSeed=1 B.tla`);
   expect(run).toEqual({ code, output: expect.stringMatching(text) });
+});
+
+test("--solver selects the solver", async () => {
+  enterFolder(files);
+  expect(() => apalache("check --solver=yices Count.tla")).toThrow("--solver takes one of auto, z3");
+  expect((await apalache("simulate --solver=z3 --inv=Tiny Count.tla")).code).toBe(12);
+  vi.stubEnv("PATH", "");
+  onTestFinished(() => void vi.unstubAllEnvs());
+  expect((await apalache("simulate --solver=kissat --inv=Tiny Count.tla")).output).toMatch(
+    /Configuration error.*kissat/,
+  );
 });

@@ -5,7 +5,8 @@ import { choice, readActors, readFields } from "./option-value.ts";
 /** The coverage criteria of test generation. */
 const coverGoals = ["actions", "pairs", "branches"] as const;
 
-const solvers = ["auto", "z3", "sat", "portfolio", "z3-native", "cvc5", "cadical", "kissat", "minisat"];
+/** The values of `--solver`. */
+export const solvers = ["auto", "z3", "sat", "portfolio", "z3-native", "cvc5", "cadical", "kissat", "minisat"];
 const undefinedModes = ["error", "skip"] as const;
 const encodings = ["auto", "mixed", "bits", "integers"];
 
