@@ -10,11 +10,13 @@ import { takeWalks } from "../engines/simulation/take-walks.ts";
 import { lassoTest } from "../engines/simulation/walk-lassos.ts";
 import { randomFrom } from "../eval/explicit/runtime/random.ts";
 import { checkAssumptions } from "../eval/verdict/check-assumptions.ts";
-import { type Budget, LimitReached } from "../runtime/index.ts";
+import { type Budget, LimitReached, tuning } from "../runtime/index.ts";
 import { type Verdict, unknownVerdict } from "../eval/verdict/verdict.ts";
-import { type Model, pose } from "../frontend/model/index.ts";
+import { type Model, pose, resolve } from "../frontend/model/index.ts";
 import type { ActionCount } from "../search/counters.ts";
 import { isExitRequested } from "../search/exit-request.ts";
+import { periodicCheck } from "../search/periodic-check.ts";
+import type { NamedExpr } from "../core/ir/ir.ts";
 import { labelPath } from "../search/rebuild-trace.ts";
 import type { SearchTools } from "../search/search-tools.ts";
 import { checked } from "../run/answer/checked.ts";
@@ -36,6 +38,8 @@ export interface SampleOptions extends Options {
   readonly length: number;
   /** TLCGet("config").mode. */
   readonly mode: "simulate" | "generate";
+  /** The interval at which `_PERIODIC` is evaluated, between two walks. Default: that of TLC's progress reports. */
+  readonly periodicSeconds?: number | undefined;
   /** Called with each walk that has no error, numbered from 0. */
   readonly onWalk?: (trace: Trace, index: number) => void;
 }
@@ -51,7 +55,7 @@ export interface Sampled {
  *  are a result themselves, temporal properties are tested on them, and the POSTCONDITION is evaluated after them. */
 export async function sampleWalks(model: Model, options: SampleOptions): Promise<Sampled> {
   const run = begin(options);
-  const { problem: posed, diagnostics } = pose(model, { checks: ["POSTCONDITION"] });
+  const { problem: posed, diagnostics } = pose(model, { checks: ["POSTCONDITION", "_PERIODIC"] });
   if (posed === null) return { answer: refused("simulate", model, diagnostics, run), actions: [] };
   const { seed = 1, mode } = options;
   // TLC's simulation mode skips the properties of initial states. Smoke tests rely on that: they start anywhere.
@@ -66,10 +70,11 @@ export async function sampleWalks(model: Model, options: SampleOptions): Promise
   tools.facts.simulation = { mode, depth, traces: orUnlimited(options.walks), taken: () => counts.walks };
   const budget = run.budget.child();
   const walker = new RandomWalker(tools, randomFrom(seed), () => budget.look(0), true);
-  const unsupported = beyondSafety({ ...problem, liveness: [], postcondition: null });
+  const unsupported = beyondSafety({ ...problem, liveness: [], postcondition: null, periodic: null });
+  const periodic = model.lowered && resolve(model.lowered, "_PERIODIC", problem.periodic).expr;
   const found =
     checkAssumptions(problem, tools.evaluator) ??
-    (await firstError(walker, tools, budget, counts, options)) ??
+    (await firstError(walker, tools, budget, counts, periodic, options)) ??
     (unsupported.length > 0
       ? unknownVerdict(`random walks do not check ${unsupported.join(", ")}`)
       : postcondition(tools));
@@ -110,11 +115,14 @@ async function firstError(
   tools: SearchTools,
   budget: Budget,
   counts: WalkCounts,
+  periodic: NamedExpr | null,
   options: SampleOptions,
 ): Promise<Verdict | null> {
   const { problem, evaluator, facts } = tools;
   if (problem.init === null) return null;
   const testLassos = lassoTest(problem, options.seed ?? 1);
+  const checkPeriodic =
+    periodic && periodicCheck(periodic, options.periodicSeconds ?? tuning.tlcProgress.interval, tools);
   const labelled = (): Trace => ({ variables: facts.variables, states: labelPath(walker.way(), tools) });
   const errors = takeWalks<Verdict>(counts, {
     budget,
@@ -128,7 +136,7 @@ async function firstError(
         counts.violations.push(verdict);
       else return minimizeVerdict(problem, verdict, budget, facts, "quick");
       counts.longest = Math.max(counts.longest, walker.steps);
-      return null;
+      return checkPeriodic?.() ?? null;
     },
     onProgress: () => {
       const states = { generated: walker.expander.generated, distinct: 0, queue: 0 };

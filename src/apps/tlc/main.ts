@@ -9,11 +9,12 @@ import { cutCauses } from "../../runtime/cut-causes.ts";
 import { supervise } from "../../runtime/supervise.node.ts";
 import { tuning } from "../../runtime/tuning.ts";
 import type { DropInMain } from "../cli/drop-ins.ts";
+import type { Terminal } from "../cli/terminal.ts";
 import { UsageError } from "../cli/usage-error.ts";
 import { readTlcArguments } from "./arguments.ts";
 import { tlcHelp } from "./flags.ts";
 import { messageCodes } from "./message-codes.ts";
-import { replaceTool } from "./other-tools.ts";
+import { type Replacement, replaceTool } from "./other-tools.ts";
 
 /** TLC's exit code for a wrong command line. */
 const usageCode = 1;
@@ -23,12 +24,7 @@ export const main: DropInMain = async (args, terminal, signals, talus) => {
   const print = (message: TlcMessage): void => terminal.print(tlcText(message, args.includes("-tool")));
   try {
     const replacement = replaceTool(args, process.env);
-    if (replacement !== null) {
-      if (replacement.note !== null) terminal.tell(`${replacement.note}\n`);
-      let code = 0;
-      for (const command of replacement.commands) code = Math.max(code, await talus(command));
-      return code;
-    }
+    if (replacement !== null) return await runReplacement(replacement, terminal, talus);
     const request = readTlcArguments(args, process.env);
     if (typeof request === "string") {
       terminal.print(request === "help" ? tlcHelp() : `talus ${version}\n`);
@@ -55,3 +51,23 @@ export const main: DropInMain = async (args, terminal, signals, talus) => {
     return usageCode;
   }
 };
+
+/** Runs the commands that stand in for SANY or the translator, and returns the worst exit code. */
+async function runReplacement(
+  { commands, libraries, note }: Replacement,
+  terminal: Terminal,
+  talus: Parameters<DropInMain>[3],
+): Promise<number> {
+  if (note !== null) terminal.tell(`${note}\n`);
+  let worst = 0;
+  for (const command of commands) {
+    const [name, spec] = command;
+    const code = await talus(command);
+    worst = Math.max(worst, code);
+    if (name !== "parse" || code !== exitCodes.spec.code) continue;
+    // loaded only now, since this process does not need the parser otherwise
+    const { sanyErrorsOf } = await import("./sany-errors.ts");
+    terminal.print(sanyErrorsOf({ spec, libraries }));
+  }
+  return worst;
+}

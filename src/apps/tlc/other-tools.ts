@@ -24,6 +24,8 @@ const tools: Readonly<Record<string, Tool>> = {
 export interface Replacement {
   /** One for each file. */
   readonly commands: readonly (readonly string[])[];
+  /** The module search path, which the commands have as options. */
+  readonly libraries: readonly string[];
   /** Names requested output that is not produced. */
   readonly note: string | null;
 }
@@ -45,6 +47,7 @@ export function replaceTool(args: readonly string[], environment: NodeJS.Process
   const skipsConfig = command === "translate" && !rest.includes("-nocfg");
   return {
     commands: files.map((file) => [command, file.endsWith(".tla") ? file : `${file}.tla`, ...options]),
+    libraries,
     note: skipsConfig ? "pcal.trans: no configuration is written; talus init writes one." : null,
   };
 }

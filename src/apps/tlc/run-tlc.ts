@@ -79,7 +79,7 @@ function start(run: Run): Model {
   const modules = model.modules.filter(({ file }) => !file.startsWith("<"));
   for (const { file } of modules) emit(`Parsing file ${resolve(file)}\n`);
   for (const { name } of modules) emit(`Semantic processing of module ${name}\n`);
-  if (isTool) emit(sanyReport(model));
+  emit(sanyReport(model, isTool));
   if (isTool) print({ code: messageCodes.sanyEnd, text: "SANY finished." });
   print({ code: messageCodes.starting, text: `Starting... (${timeText(new Date())})` });
   if (!hasErrors(model.diagnostics))
@@ -110,6 +110,8 @@ function runOptions({ request, signal, poll, emit, print }: Run): Options {
 
 async function search(model: Model, run: Run): Promise<Sampled> {
   const { flags, dump, workers, isDepthFirst } = run.request;
+  if (model.config?.periodic != null)
+    run.print({ code: messageCodes.general, text: "Note: _PERIODIC is evaluated only with -simulate or -generate." });
   const answer = await explore(model, {
     ...runOptions(run),
     ...checkpointOptions(run),
@@ -154,6 +156,7 @@ function walk(model: Model, { mode, walksPerWorker, length, prefix }: Simulation
     walks,
     length,
     seed: run.seed,
+    periodicSeconds: run.request.progressSeconds,
     continue: run.request.flags.has("continue"),
   };
   if (prefix === undefined) return sampleWalks(model, options);

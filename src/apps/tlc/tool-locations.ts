@@ -1,8 +1,8 @@
-// The two forms in which clients of `-tool`, such as the VS Code extension, recognize a location in a module.
+// The forms in which clients of TLC, such as the VS Code extension, recognize a location in a module.
 import { resolve } from "node:path";
 import { groupBy } from "../../base/group-by.ts";
 import type { Span } from "../../base/span.ts";
-import type { Diagnostic } from "../../core/diagnostic/index.ts";
+import { type Diagnostic, positionOf } from "../../core/diagnostic/index.ts";
 import { actionPlace, locateAction } from "../../core/trace/print-trace.ts";
 import type { TlcMessage } from "../../core/trace/tlc-message.ts";
 import type { Model } from "../../frontend/model/index.ts";
@@ -18,16 +18,41 @@ function sanyErrors({ diagnostics }: Model): readonly Diagnostic[] {
 }
 
 /** Returns SANY's report of those errors. A client assigns each to the module that was processed last, and finds that
- *  module's path in an earlier line. */
-export function sanyReport(model: Model): string {
+ *  module's path in an earlier line. With `-tool`, a syntax error has the form of the others, which gives it a range. */
+export function sanyReport(model: Model, isTool: boolean): string {
+  const isSyntax = ({ code }: Diagnostic): boolean => !isTool && code.startsWith("E1");
   const lines = [...groupBy(sanyErrors(model), ({ span }) => span.file)].flatMap(([file, errors]) => [
     `Parsing file ${resolve(file)}`,
-    `Semantic processing of module ${locateAction(errors[0], model.sources)?.module}`,
-    "Semantic errors:\n",
-    `*** Errors: ${errors.length}\n`,
-    ...errors.map((error) => `${actionPlace(error, model.sources)}\n\n${errorText(error)}\n`),
+    ...errors.filter(isSyntax).map((error) => syntaxErrorText(error, model)),
+    ...semanticErrorLines(
+      errors.filter((error) => !isSyntax(error)),
+      model,
+    ),
   ]);
   return lines.map((line) => `${line}\n`).join("");
+}
+
+function syntaxErrorText(error: Diagnostic, { sources }: Model): string {
+  const { file, start, end } = error.span;
+  const source = sources.get(file) ?? "";
+  const { line, column } = positionOf(source, start);
+  const [token] = source.slice(start, end).split(/\s/);
+  return `***Parse Error***\nEncountered "${token}" at line ${line}, column ${column}: ${errorText(error)}\n`;
+}
+
+function semanticErrorLines(errors: readonly Diagnostic[], { sources }: Model): readonly string[] {
+  if (errors.length === 0) return [];
+  const module = locateAction(errors[0], sources)?.module;
+  const missingModule = ({ code, span: { file, start, end } }: Diagnostic): string => {
+    const name = sources.get(file)?.slice(start, end);
+    return code === "E202" ? `Cannot find source file for module ${name} imported in module ${module}.\n` : "";
+  };
+  return [
+    `Semantic processing of module ${module}`,
+    "Semantic errors:\n",
+    `*** Errors: ${errors.length}\n`,
+    ...errors.map((error) => `${actionPlace(error, sources)}\n\n${missingModule(error)}${errorText(error)}\n`),
+  ];
 }
 
 function errorText({ code, message, hint }: Diagnostic): string {

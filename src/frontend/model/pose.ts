@@ -28,7 +28,7 @@ import { applyMutation, comparingSteps } from "../mutation/apply-mutation.ts";
 export interface Abilities {
   readonly traceInvariants?: boolean;
   readonly generators?: boolean;
-  readonly checks?: readonly ("POSTCONDITION" | "_POSSIBLE")[];
+  readonly checks?: readonly ("POSTCONDITION" | "_POSSIBLE" | "_PERIODIC")[];
   /** "skip" sets `skipsUndefined` in the problem's program. */
   readonly undefinedValues?: "error" | "skip" | undefined;
 }

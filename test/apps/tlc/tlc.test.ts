@@ -51,6 +51,25 @@ test.each<[line: string, config: string, definitions: string, exitCode: number, 
   ["Ring", "INVARIANT Q", "", 151, "E320"],
   ["-config None Ring", "", "", 255, "None.cfg"],
   ["Ring", "_PERIODIC P", "P == TRUE", 20, "Error: Unknown: P was not checked"],
+  ["-simulate num=2 Ring", "_PERIODIC P", "P == FALSE", 0, "2 traces generated"],
+  [
+    "-Dtlc2.TLC.progressInterval=1 -simulate Ring",
+    "_PERIODIC P",
+    'P == TLCSet("exit", TLCGet("duration") > 1 /\\ TLCGet("stats").traces > 0)',
+    0,
+    "not a proof",
+  ],
+  [
+    "-Dtlc2.TLC.progressInterval=1 -simulate Ring",
+    "_PERIODIC P",
+    "P == 1 = 2",
+    10,
+    "Assumption line 10, col 6 to line 10, col 10 of module Ring is false",
+  ],
+  ["-Dtlc2.TLC.progressInterval=1 -simulate Ring", "_PERIODIC P", "P == x = 0", 10, "Evaluating assumption"],
+  ["Ring", "", "P == z", 150, "*** Errors: 1\n\nline 10, col 6 to line 10, col 6 of module Ring\n\nE"],
+  ["Ring", "", "P == )", 150, '\nEncountered ")" at line 10, column 6'],
+  ["Ring", "", "INSTANCE Gone", 150, "\nCannot find source file for module Gone imported in module Ring."],
   ["-dump Ring.tla/all Ring", "", "", 255, "Error: cannot write"],
   ["-simulate num=3 -workers 2 -seed -5 Ring", "PROPERTY P", "P == []<>(x = 0)", 0, "6 traces generated"],
   ["-simulate num=1 Ring", "PROPERTY P", "P == x = 1", 0, "W762"],
@@ -267,6 +286,7 @@ test("lines of SANY and of the PlusCal translator run parse and translate", asyn
   const parsed = await talus.run([...java, "tla2sany.SANY", "Bad.tla", "A"], files);
   expect(parsed).toMatchObject({ code: 150, stderr: expect.stringContaining("Missing") });
   expect(parsed.stdout).toContain("Next");
+  expect(parsed.stdout).toMatch(/Errors: 1\n\nline 2, col 6 to line 2, col 12 of module Bad\n\n.*Missing/);
   const translated = await talus.run([...java, "pcal.trans", "A"], files);
   expect(translated).toMatchObject({ code: 0, stderr: expect.stringContaining("no configuration is written") });
   expect(read(`${translated.directory}/A.tla`)).toContain("BEGIN TRANSLATION");
