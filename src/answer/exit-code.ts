@@ -26,7 +26,7 @@ export const exitCodes = {
   assert: { code: 14, text: "an Assert in the spec failed" },
   unknown: {
     code: 20,
-    text: "unknown: a limit was reached, the run was interrupted, the method does not apply, or a required check is undecided",
+    text: "unknown: a limit was reached, the run was interrupted, the method does not apply, a required check is undecided, or `--require-complete` is not met",
   },
   disagree: {
     code: 21,

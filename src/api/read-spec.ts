@@ -45,7 +45,7 @@ export async function readSpec(request: ModelRequest, host: FileHost, purpose: P
   }
   const { quintDiagnostic, translateSpec } = await import("../frontend/quint/index.ts");
   if (onlyForTla.includes(command)) return rejected(quintDiagnostic("E793", { feature: `talus ${command}` }, noSpan));
-  const formulas = formulaOptions.flatMap((key) => options[key] ?? []);
+  const formulas = [...formulaOptions.flatMap((key) => options[key] ?? []), ...(request.constraints ?? [])];
   const translated = await translateSpec(request, host, formulas, onCompile);
   if ("code" in translated) return rejected(translated);
   if (command === "translate" && options.force !== true && translated.conflicts.length > 0)
@@ -55,7 +55,8 @@ export async function readSpec(request: ModelRequest, host: FileHost, purpose: P
     const value = options[key];
     return value === undefined ? [] : [[key, typeof value === "string" ? nameOf(value) : value.map(nameOf)]];
   });
-  const model = read(translated.request, translated.host);
+  const constraints = request.constraints?.map(nameOf);
+  const model = read({ ...translated.request, ...(constraints && { constraints }) }, translated.host);
   const diagnostics = [...translated.warnings, ...model.diagnostics];
   return { model: Object.assign(model, { diagnostics }), options: { ...options, ...Object.fromEntries(renamed) } };
 }

@@ -90,6 +90,7 @@ const requestFields: Readonly<Record<keyof ModelRequest, Kind>> = {
   next: "string",
   invariants: "strings",
   properties: "strings",
+  constraints: "strings",
   constantInit: "string",
   deadlock: "boolean",
   first: "strings",

@@ -22,6 +22,7 @@ export function optionsOfRequest(request: ModelRequest): readonly GivenOption[] 
     ...option("next", request.next),
     ...option("inv", request.invariants?.join(",")),
     ...option("temporal", request.properties?.join(",")),
+    ...option("constraint", request.translation === undefined ? request.constraints?.join(",") : undefined),
     ...option("cinit", request.constantInit),
     ...(deadlock === false ? [["no-deadlock", null] as const] : []),
     ...(deadlock === true && request.translation !== undefined ? [["check-deadlock", null] as const] : []),

@@ -52,8 +52,21 @@ export function readArguments(argv: readonly string[], commandNames: readonly Co
     return { kind: "run", command: known, operands: {}, given };
   }
   if (known in ofJobs) return jobs(known, files, given);
-  const config = files.find((file) => /\.(?:cfg|launch)$/.test(file));
-  if (config !== undefined) throw configAmongFiles(known, config, files);
+  const config = files.find(isConfigFile);
+  if (config === undefined) return ofModel(known, files, given);
+  if (given.config !== undefined || files.filter(isConfigFile).length > 1)
+    throw new UsageError(`talus ${command} takes one configuration`, "talus test checks several models");
+  // without a spec, the configuration keeps its place until `specOfConfig` finds one
+  const hasSpec = files.some((file) => /\.(?:tla|qnt)$/.test(file));
+  if (!hasSpec && !config.endsWith(".cfg")) throw configAmongFiles(known, config, files);
+  return ofModel(known, hasSpec ? files.filter((file) => file !== config) : files, { ...given, config });
+}
+
+const isConfigFile = (file: string): boolean => /\.(?:cfg|launch)$/.test(file);
+
+/** Reads the operands of a command that takes one spec. */
+function ofModel(known: CommandName, files: readonly string[], given: GivenOptions): Request {
+  const command = commandWord(known);
   if (known === "trace") return logs(files, given);
   if (known === "step") return stepping(files, given);
   const trace =
@@ -118,7 +131,7 @@ function jobs(command: CommandName, files: readonly string[], given: GivenOption
 
 /** `talus trace SPEC.tla LOG...`, in any order. */
 function logs(files: readonly string[], given: GivenOptions): Request {
-  const spec = files.find((file) => /\.(?:tla|qnt)$/.test(file)) ?? files[0];
+  const spec = files.find((file) => /\.(?:tla|qnt|cfg)$/.test(file)) ?? files[0];
   const others = files.filter((file) => file !== spec);
   if (spec === undefined || (others.length === 0) !== (given.stdin !== undefined))
     throw new UsageError(
@@ -128,11 +141,10 @@ function logs(files: readonly string[], given: GivenOptions): Request {
   return { kind: "run", command: "trace", operands: { request: { spec }, options: { logs: others } }, given };
 }
 
-/** `talus check Lock.tla Lock.cfg` */
+/** `talus check Lock___Model.launch` */
 function configAmongFiles(command: CommandName, config: string, files: readonly string[]): UsageError {
   const others = files.filter((file) => file !== config);
-  const spec =
-    others.length === 0 ? config.replace(/\.cfg$|(?:\.toolbox[\\/].*|___.*)?\.launch$/, ".tla") : others.join(" ");
+  const spec = others.length === 0 ? config.replace(/(?:\.toolbox[\\/].*|___.*)?\.launch$/, ".tla") : others.join(" ");
   return new UsageError(
     `'${config}' is a configuration, not a spec`,
     `did you mean talus ${commandWord(command)} ${spec} --config ${config}?`,
@@ -144,7 +156,7 @@ function takeTrace(files: readonly string[]): string {
   const [first, second] = files;
   if (second === undefined)
     throw new UsageError("talus replay needs a trace and a spec", "talus replay TRACE.itf.json SPEC.tla");
-  const isSpec = (file: string): boolean => /\.(?:tla|qnt)$/.test(file);
+  const isSpec = (file: string): boolean => /\.(?:tla|qnt|cfg)$/.test(file);
   return (isSpec(first) && !isSpec(second)) || second.endsWith(".itf.json") ? second : first;
 }
 
@@ -155,7 +167,7 @@ type Parsed = { readonly _: readonly (string | number)[] } & { readonly [name: s
 function plainWords(argv: readonly string[]): readonly string[] {
   return argv.flatMap((word) => {
     const [, dashes = "", name = "", value] = /^(--?)([A-Za-z][A-Za-z-]*)(?:=(.*))?$/.exec(word) ?? [];
-    if (dashes === "-" && name.length > 1 && (isOption(name) || Object.hasOwn(foreignOptions, name)))
+    if (dashes === "-" && name.length > 1 && (isOption(name) || isSynonym(name) || Object.hasOwn(foreignOptions, name)))
       throw unknownOption(name, "-");
     if (dashes !== "--" || value === undefined || !isOption(name) || options[name].value !== null) return [word];
     if (value === "1" || value === "true") return [`--${name}`];
@@ -169,7 +181,7 @@ function parse(argv: readonly string[]): Parsed {
   return Parser([...argv], {
     boolean: entries.filter(([, { value }]) => value === null).map(([name]) => name),
     string: entries.filter(([, { value }]) => value !== null).map(([name]) => name),
-    alias: Object.fromEntries(entries.flatMap(([name, { alias }]) => (alias === undefined ? [] : [[name, alias]]))),
+    alias: Object.fromEntries(entries.map(([name, { alias, synonym }]) => [name, [alias ?? [], synonym ?? []].flat()])),
     configuration: {
       "boolean-negation": false,
       "camel-case-expansion": false,
@@ -206,6 +218,10 @@ function isOption(name: string): name is OptionName {
   return Object.hasOwn(options, name);
 }
 
+function isSynonym(name: string): boolean {
+  return Object.values<OptionEntry>(options).some(({ synonym }) => synonym === name);
+}
+
 /** Both options bound the number of steps, and no command takes both. */
 const counterparts: Readonly<Partial<Record<OptionName, OptionName>>> = { depth: "length", length: "depth" };
 
@@ -224,7 +240,12 @@ function checkOptions(command: CommandName, given: GivenOptions): void {
 }
 
 function unknownOption(name: string, dashes = name.length === 1 ? "-" : "--"): UsageError {
-  const meant = isOption(name) ? name : isOption(`no-${name}`) ? `no-${name}` : nearest(name, Object.keys(options))[0];
+  const meant =
+    isOption(name) || isSynonym(name)
+      ? name
+      : isOption(`no-${name}`)
+        ? `no-${name}`
+        : nearest(name, Object.keys(options))[0];
   const hint =
     ownValue(foreignOptions, name) ??
     (meant === undefined ? "talus <command> --help lists the options" : `did you mean --${meant}?`);

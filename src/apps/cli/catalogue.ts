@@ -12,6 +12,10 @@ export const cliCatalogue = {
   W708: {
     text: (p: { option: string; reason: string }) => `--${p.option} has no effect ${p.reason}`,
   },
+  W769: {
+    text: (p: { reason: string }) => `--require-complete is not met: ${p.reason}`,
+    hint: "the exit code is 20; a search that is complete within a --constraint meets it",
+  },
   N719: {
     text: (p: { path: string; backup: string }) => `kept the previous ${p.path} as ${p.backup}`,
   },

@@ -18,7 +18,6 @@ export const foreignOptions: Readonly<Record<string, string>> = {
   "infer-poly": "Talus needs no types",
   "save-runs": "did you mean talus simulate --out DIR?",
   "max-run": "did you mean talus simulate --walks?",
-  invariant: "did you mean --inv?",
   "config-file": "did you mean --config?",
   // Quint
   invariants: "did you mean --inv?",

@@ -3,6 +3,7 @@ import { errorReport } from "../../report/report.ts";
 import { version } from "../../report/version.ts";
 import { prestartChild, reuseChildren } from "../../runtime/supervise.node.ts";
 import { maxThreadsError } from "../../runtime/threads-at-once.node.ts";
+import type { Settings } from "./settings.ts";
 import { listenForSignals, type Signals } from "./signals.ts";
 import { systemRefusal } from "./system-refusal.ts";
 import { processTerminal, type Terminal } from "./terminal.ts";
@@ -81,7 +82,7 @@ async function run(argv: readonly string[], terminal: Terminal, signals: Signals
       return exitCodes.ok.code;
     }
     case "run": {
-      const settings = readOptions(request.command, request.operands, request.given);
+      const settings = await withSpec(readOptions(request.command, request.operands, request.given), terminal);
       const row = commands[request.command];
       const isTerminal = process.stdin.isTTY === true && process.stdout.isTTY === true && !settings.json;
       if (request.command === "step" && settings.steps.length === 0 && isTerminal)
@@ -96,6 +97,15 @@ async function run(argv: readonly string[], terminal: Terminal, signals: Signals
       return (await import("./answer-input.ts")).answerInput(settings, terminal, signals);
     }
   }
+}
+
+/** Finds the spec if a configuration was given in its place. */
+async function withSpec(settings: Settings, terminal: Terminal): Promise<Settings> {
+  const { request, json, quiet } = settings;
+  if (request.spec !== request.config || !request.spec.endsWith(".cfg")) return settings;
+  const { specOfConfig } = await import("./spec-of-config.ts");
+  const spec = await specOfConfig(request, json || quiet ? () => {} : terminal.tell);
+  return { ...settings, request: { ...request, spec } };
 }
 
 function commandIn(argv: readonly string[]): string {

@@ -12,9 +12,12 @@ import {
   verdictsText,
 } from "../../report/index.ts";
 import { directoryOf } from "../../base/path.ts";
-import { type Diagnostic, renderDiagnostics, hasErrors } from "../../core/diagnostic/index.ts";
+import { type Diagnostic, renderDiagnostics, hasErrors, type Sources } from "../../core/diagnostic/index.ts";
 import { inLanguageOf } from "../../core/trace/quint-notation.ts";
 import type { Config } from "../../frontend/config/config.ts";
+import { whyIncomplete } from "../../api/why-incomplete.ts";
+import { noSpan } from "../../base/span.ts";
+import { cliDiagnostic } from "./catalogue.ts";
 import { nextCommand } from "./next-command.ts";
 import type { RunOrder } from "./run-order.ts";
 import { formatCount } from "../../base/format-count.ts";
@@ -48,19 +51,24 @@ export interface Outcome {
   readonly next: string;
 }
 
-/** An answer in the forms that the command line shows and writes. Times count from the start of the process. */
-export function outcomeOf(answer: Answer, order: RunOrder, now: number): Outcome {
+/** An answer in the forms that the command line shows and writes. Times count from the start of the process. The
+ *  messages leave out the warnings that are `printed` already. */
+export function outcomeOf(answer: Answer, order: RunOrder, now: number, printed: readonly Diagnostic[] = []): Outcome {
   const { settings, color, width, startedAt } = order;
   const wallSeconds = (now - startedAt) / 1000;
-  const warnings = [...settings.ignored, ...answer.warnings];
+  const reason = settings.requireComplete ? whyIncomplete(answer) : null;
+  const unmet = reason === null ? [] : [cliDiagnostic("W769", { reason }, noSpan)];
+  const warnings = [...settings.ignored, ...answer.warnings, ...unmet];
   const timed = { ...answer, warnings, stats: { ...answer.stats, wallSeconds } };
   const differs = answer.kind === "compared" && answer.verdict === "disagree";
   const beside = answer.kind === "written" ? directoryOf(answer.path) || "." : null;
   const isPageOnly = settings.out === null && (settings.html || settings.options.graph === true);
   const directory = settings.out ?? (differs ? `${answer.model.name}_compare` : isPageOnly ? "." : beside);
-  const told = warnings.filter((d) => d.severity !== "note" || !settings.quiet);
   const { sources, quint } = answer.model;
   const config = quint === undefined ? answer.model.config : null; // that of a Quint spec is made from the options
+  const told = warnings.filter(
+    (d) => (d.severity !== "note" || !settings.quiet) && !printed.some((other) => isSame(d, other)),
+  );
   const sections = sectionsOf(answer, {
     color,
     width,
@@ -73,8 +81,8 @@ export function outcomeOf(answer: Answer, order: RunOrder, now: number): Outcome
   const files = (): readonly OutFile[] =>
     isPageOnly ? pageFiles(answer) : filesOf(answer, new Date(startedAt), new Date(now));
   return {
-    exitCode: exitCodeOf(answer),
-    messages: told.length === 0 ? "" : `${renderDiagnostics(told, sources, { color, width })}\n\n`,
+    exitCode: reason === null ? exitCodeOf(answer) : exitCodes.unknown.code,
+    messages: messagesOf(told, sources, order),
     text: textOf(sections),
     sections,
     obligations: answer.kind === "checked" && answer.details.mutation === undefined ? answer.obligations : undefined,
@@ -88,6 +96,14 @@ export function outcomeOf(answer: Answer, order: RunOrder, now: number): Outcome
     next: nextCommand(timed, settings),
   };
 }
+
+/** Formats diagnostics for stderr. */
+export function messagesOf(diagnostics: readonly Diagnostic[], sources: Sources, { color, width }: RunOrder): string {
+  return diagnostics.length === 0 ? "" : `${renderDiagnostics(diagnostics, sources, { color, width })}\n\n`;
+}
+
+const isSame = (a: Diagnostic, b: Diagnostic): boolean =>
+  a.message === b.message && a.span.file === b.span.file && a.span.start === b.span.start;
 
 /** Returns the part of an explanation that does not wait for a solver. */
 function settledText(sections: readonly Section[]): string | undefined {

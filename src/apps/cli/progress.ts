@@ -1,6 +1,6 @@
 import { paintFor } from "../../core/diagnostic/index.ts";
 import { epochMilliseconds, repeatEvery } from "../../runtime/clock.ts";
-import { formatCount, formatLargeCount } from "../../base/format-count.ts";
+import { formatCount, formatLargeCount, plural } from "../../base/format-count.ts";
 import type { Reporter, StateProgress, StepProgress } from "../../api/options.ts";
 
 /** A reporter that writes to a person; `end` leaves the terminal clean and must be called before anything else is
@@ -29,11 +29,12 @@ export const noProgress: Progress = { step: () => {}, note: () => {}, end: () =>
 export function liveProgress(options: ProgressOptions): Progress {
   const paint = paintFor(options.color);
   const running: Running = new Map();
+  let checked = -1;
   let shownAt = -Infinity;
   const show = (): void => {
     if (running.size === 0) return;
     shownAt = options.now();
-    const line = statusLine([...running.values()], options);
+    const line = statusLine([...running.values()], checked, options);
     options.overwrite(paint.note(line.slice(0, options.width() - 1)));
   };
   const stopTimer = repeatEvery(0.5, show);
@@ -42,6 +43,7 @@ export function liveProgress(options: ProgressOptions): Progress {
     step(progress) {
       if (ended) return;
       update(running, progress);
+      checked = checkedAfter(checked, running, progress);
       if (options.now() - shownAt >= 100) show();
     },
     note: (text) => options.overwrite(`${paint.faint(text)}\n`),
@@ -59,14 +61,17 @@ const linesOfSteps = 30;
 /** A line for each finished step, and one every half minute inside a long step, for pipes and logs. */
 export function lineProgress(options: ProgressOptions): Progress {
   const running: Running = new Map();
+  let checked = -1;
   const stopTimer = repeatEvery(30, () => {
     const all = [...running.values()];
     if (all.length === 0) return;
     const line = statusLine(
       all.map((one) => ({ ...one, done: false })),
+      checked,
       options,
     );
-    options.write(`still ${all.every(({ done }) => done) ? "running after" : "at"} ${line}\n`);
+    const where = all.every(({ done }) => done) ? "running after" : "at";
+    options.write(`still ${all[0].engine === undefined ? where : "running:"} ${line}\n`);
   });
   let ended = false;
   let lines = 0;
@@ -76,6 +81,7 @@ export function lineProgress(options: ProgressOptions): Progress {
     step(progress) {
       if (ended) return;
       update(running, progress);
+      checked = checkedAfter(checked, running, progress);
       if (running.size === 0) finished = -1; // the next model of a sweep
       if (progress.ended === true || (progress.engine !== undefined && progress.depth <= finished)) return;
       if (progress.done !== true || (lines >= linesOfSteps && options.now() - writtenAt < 1000)) return;
@@ -107,32 +113,42 @@ function update(running: Running, progress: StepProgress): void {
     });
 }
 
-/** One engine in full; several briefly, with the leader first. Without room for all, it drops units, then the others. */
-function statusLine(running: readonly StepProgress[], { now, startedAt, length, width }: ProgressOptions): string {
-  const seconds = (now() - startedAt) / 1000;
-  const plan = running.find((one) => one.plan !== undefined)?.plan;
-  const named = ({ engine }: StepProgress, text: string): string => (engine === undefined ? text : `${engine} ${text}`);
-  const leader = running.find(({ engine }) => engine === plan?.leader);
-  const waiting = plan === undefined ? [] : [`waiting for ${plan.awaits}`];
-  // the forecast of an explicit search that leads matters more than the others' progress
-  if (leader?.forecast?.trend === "converging") return named(leader, describe({ ...leader, seconds }, length));
-  if (running.length === 1) return named(running[0], describe({ ...running[0], seconds }, length));
-  const compact = new Intl.NumberFormat("en", { notation: "compact" }).format;
-  const brief = ({ states, phase, unit = "step", depth, diagram }: StepProgress): string =>
-    states === undefined
-      ? diagram === undefined
-        ? `${unit} ${depth}`
-        : `${compact(diagram.nodes)} nodes`
-      : `${compact(phase === undefined ? states.distinct : states.generated)} states`;
-  const ordered = leader === undefined ? running : [leader, ...running.filter((one) => one !== leader)];
-  const line = (shown: readonly StepProgress[], shorten: (text: string) => string, separator: string): string => {
-    const parts = shown.map((one) => named(one, `${one === leader ? "leads: " : ""}${shorten(brief(one))}`));
-    return [...parts, ...waiting, `${seconds.toFixed(0)} s`].join(separator);
-  };
-  const bare = (text: string): string => text.replace(/^[a-z]+ | [a-z]+$/, "");
-  const fitting = [line(ordered, (text) => text, " · "), line(ordered, bare, ", ")].find((one) => one.length < width());
-  return fitting ?? (leader === undefined ? line(ordered, bare, ", ") : line([leader], (text) => text, " · "));
+/** Returns the depth up to which all behaviours are checked, after this report; -1 if there is none. */
+function checkedAfter(checked: number, running: Running, { done, depth, unit = "step" }: StepProgress): number {
+  if (running.size === 0) return -1; // the next model of a sweep
+  return done === true && unit === "step" ? Math.max(checked, depth) : checked;
 }
+
+/** Says what is known, what the leading engine does, and its forecast. A narrow terminal loses the other engines first,
+ *  and then what is known. A command with only one engine shows its counts. */
+function statusLine(running: readonly StepProgress[], checked: number, options: ProgressOptions): string {
+  const seconds = (options.now() - options.startedAt) / 1000;
+  const plan = running.find((one) => one.plan !== undefined)?.plan;
+  const leader = running.find(({ engine }) => engine === plan?.leader) ?? running[0];
+  if (leader.engine === undefined) return describe({ ...leader, seconds }, options.length);
+  const depth = checked < 0 ? [] : [`checked to step ${checked}`];
+  const known = plan?.awaits === "a shorter trace" ? ["error found, seeking a shorter trace"] : depth;
+  const { forecast } = leader;
+  const work = [activityOf(leader)];
+  if (forecast?.trend === "converging" && seconds >= secondsWithoutForecast)
+    work.push(`about ${durationText(forecast.seconds / forecast.threads)} left`);
+  const others = running.length === 1 ? [] : [plural(running.length - 1, "more engine")];
+  const line = (...parts: readonly string[]): string => [...parts, `${seconds.toFixed(0)} s`].join(" · ");
+  const longer = [line(...known, ...work, ...others), line(...known, ...work)];
+  return longer.find(({ length }) => length < options.width()) ?? line(...work);
+}
+
+/** Says what an engine of a portfolio is doing. */
+function activityOf({ engine, states, diagram, depth, unit }: StepProgress): string {
+  if (engine === "explore") return `exploring (${compact(states?.distinct ?? 0)} states)`;
+  if (engine === "walks") return `random walks (${compact(states?.generated ?? 0)} states)`;
+  if (engine === "diagrams") return `decision diagram (${formatLargeCount(diagram?.states ?? 0)} states)`;
+  if (engine === "bounded") return `bounded search at step ${depth}`;
+  if (engine === "chained") return `seeking deep errors (layer ${depth})`;
+  return unit === "frame" ? `seeking a proof (frame ${depth})` : "seeking a proof";
+}
+
+const compact = (count: number): string => new Intl.NumberFormat("en", { notation: "compact" }).format(count);
 
 function describe(progress: StepProgress, length: number | null): string {
   if (progress.states !== undefined) return describeStates(progress, progress.states);
@@ -193,8 +209,7 @@ export function toldProgress(length: number, tell: (sentence: string) => void): 
 /** Formats the predicted size and duration of a search, as in `8.3M states, 2 min`. A forecast is rough, so the numbers
  *  are rounded. */
 export function forecastText({ states, seconds }: { readonly states: number; readonly seconds: number }): string {
-  const count = new Intl.NumberFormat("en", { notation: "compact" }).format(states);
-  return `${count} states, ${durationText(seconds)}`;
+  return `${compact(states)} states, ${durationText(seconds)}`;
 }
 
 function durationText(seconds: number): string {

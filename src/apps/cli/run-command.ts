@@ -17,6 +17,7 @@ import { runSupervised } from "./run-supervised.ts";
 import type { RunOrder } from "./run-order.ts";
 import type { Signals } from "./signals.ts";
 import type { Terminal } from "./terminal.ts";
+import type { WatchedFiles } from "./watch-files.ts";
 import { prepareDirectory, resultsFolder, writeInto, wroteText } from "./write-files.ts";
 import { epochMilliseconds, processStart } from "../../runtime/clock.ts";
 import { options } from "./options.ts";
@@ -34,20 +35,19 @@ export async function runCommand(
     import("./induction-session.ts"),
     import("./watch-files.ts"),
   ]);
-  const watch = { session: newInductionSession(), written: new Set<string>() };
-  const { spec, config, libraries = [] } = settings.request;
-  const paths = [spec, ...(config === undefined ? [] : [config]), ...libraries];
-  // the page is opened once
-  const run = (): Promise<number> =>
-    runOnce(command, { ...settings, open: settings.open && watch.written.size === 0 }, terminal, signals, watch);
-  return watchFiles(paths, terminal, signals.soon, run, watch.written);
+  const session = newInductionSession();
+  const opened = new Set<string>();
+  const run = (files: WatchedFiles): Promise<number> =>
+    runOnce(command, settings, terminal, signals, { session, opened, files });
+  return watchFiles(() => [settings.request.spec], terminal, signals.soon, run);
 }
 
-/** The state that persists between the runs of `--watch`. */
+/** The context of one run of `--watch`. */
 interface Watch {
   readonly session: InductionSession;
-  /** The absolute paths of the output files. */
-  readonly written: Set<string>;
+  /** The pages that earlier runs have opened. */
+  readonly opened: Set<string>;
+  readonly files: WatchedFiles;
 }
 
 async function runOnce(
@@ -63,6 +63,8 @@ async function runOnce(
     color: (terminal.color || terminal.errorColor) && !settings.json,
     width: terminal.width,
     startedAt: watch === undefined ? processStart() : epochMilliseconds(),
+    warnsEarly: !settings.json && !settings.quiet,
+    reportsInputs: watch !== undefined,
   };
   const blocked = settings.out === null ? null : prepareDirectory(settings.out);
   if (blocked !== null) {
@@ -88,13 +90,20 @@ async function runOnce(
   };
   try {
     const onDraft = isWatched ? (draft: Outcome) => early.offer(draft) : undefined;
-    const outcome = await runSupervised(order, progress, signals, { onDraft, session: watch?.session });
-    for (const { name } of outcome.files) watch?.written.add(resolve(outcome.directory ?? ".", name));
+    const soon = watch === undefined ? signals.soon : AbortSignal.any([signals.soon, watch.files.stale]);
+    const stops: Signals = { ...signals, soon };
+    const outcome = await runSupervised(order, progress, stops, {
+      onDraft,
+      onWarnings: (text) => terminal.tell(wrapWords(text, terminal.errorColumns())),
+      onInput: (path, stamp) => watch?.files.add(path, stamp),
+      session: watch?.session,
+    });
     quiet();
+    if (watch?.files.stale.aborted === true) return exitCodes.unknown.code;
     const code = present(early.rest(outcome), settings, terminal);
     process.exitCode = code;
-    const page = outcome.files.find(({ name }) => name.endsWith(".html"))?.name;
-    if (settings.open && page !== undefined) await openPage(join(settings.out ?? ".", page), terminal);
+    for (const { name } of outcome.files) watch?.files.accept(join(outcome.directory ?? ".", name));
+    if (settings.open) await openPage(outcome, terminal, watch?.opened);
     return code;
   } catch (error) {
     quiet();
@@ -102,8 +111,13 @@ async function runOnce(
   }
 }
 
-/** Opens a file in the browser. A machine without one gets a message: the page is there all the same. */
-async function openPage(path: string, terminal: Terminal): Promise<void> {
+/** Opens the first page in the browser, unless it was `opened` before. A machine without one gets a message:
+ *  the page is there all the same. */
+async function openPage({ files, directory }: Outcome, terminal: Terminal, opened = new Set<string>()): Promise<void> {
+  const page = files.find(({ name }) => name.endsWith(".html"))?.name;
+  if (page === undefined || opened.has(page)) return;
+  opened.add(page);
+  const path = join(directory ?? ".", page);
   const { default: open } = await import("open");
   const cannot = (): void => terminal.tell(`Could not start a browser; open ${path} manually.\n`);
   const started = await open(resolve(path)).catch(() => null);

@@ -2,6 +2,7 @@
 // receives the messages that it emits.
 import type { Answer, CommandName, Profile } from "../../answer/index.ts";
 import type { Options, StepProgress } from "../../api/options.ts";
+import { earlyWarnings } from "../../api/early-warnings.ts";
 import { readSpec } from "../../api/read-spec.ts";
 import { scopeOf, type Scope } from "../../api/scope.ts";
 import { hashOf } from "../../suite/inputs.ts";
@@ -14,7 +15,8 @@ import type { FileHost } from "../../frontend/module/loaded.ts";
 import { epochMilliseconds } from "../../runtime/clock.ts";
 import { rememberParsed } from "../language/remember-parsed.ts";
 import { commands } from "./commands.ts";
-import { type Outcome, outcomeOf } from "./outcome.ts";
+import { fileStamp } from "./file-stamp.ts";
+import { messagesOf, type Outcome, outcomeOf } from "./outcome.ts";
 import type { Settings } from "./settings.ts";
 import { type OutFile, profileFiles, profileJson, profileText } from "../../report/index.ts";
 import type { Model } from "../../frontend/model/index.ts";
@@ -32,14 +34,16 @@ export async function runOrder(order: RunOrder, { emit, signal, poll }: Supervis
   if (order.access !== undefined) restrictDataAccess(order.access);
   const row = commands[command];
   invariant("ask" in row, "only a command that asks something of a model is supervised");
-  const host = hostOf(order);
+  const host = order.reportsInputs === true ? reporting(hostOf(order), emit) : hostOf(order);
   const onCompile = (): void => emit({ kind: "compiling" });
   const { model, options: given } =
     row.read === undefined
       ? await readSpec(settings.request, host, { command, options: settings.options, onCompile })
       : { model: await row.read(settings), options: settings.options };
   emit({ kind: "scope", scope: scopeOf(command, model, given) });
-  const format = (answer: Answer): Outcome => outcomeOf(answer, order, epochMilliseconds());
+  const early = order.warnsEarly === true ? earlyWarnings(command, model, given) : [];
+  if (early.length > 0) emit({ kind: "warnings", text: messagesOf(early, model.sources, order) });
+  const format = (answer: Answer): Outcome => outcomeOf(answer, order, epochMilliseconds(), early);
   // a function, because the time that is left is computed anew for the explanation
   const currentOptions = (): Options => ({
     ...given,
@@ -65,6 +69,17 @@ function hostOf({ settings, texts, kept }: RunOrder): FileHost {
   return kept === undefined ? files : { ...files, parse };
 }
 
+/** Wraps a host so that it reports each file before it first reads it, also a missing one. */
+function reporting(host: FileHost, emit: Supervisor["emit"]): FileHost {
+  const reported = new Set<string>();
+  const read = (path: string): string | null => {
+    if (!reported.has(path)) emit({ kind: "input", path, stamp: fileStamp(path) });
+    reported.add(path);
+    return host.read(path);
+  };
+  return { ...host, read };
+}
+
 /** Returns the rest of the time limit, which counts from `startedAt`. It is always positive. */
 function secondsLeft({ settings, startedAt }: RunOrder): number | undefined {
   const limit = settings.options.timeoutSeconds;
@@ -84,12 +99,18 @@ export interface RunOrder {
   readonly kept?: ReadonlyMap<string, string>;
   /** Absent: the spec may read any data. */
   readonly access?: DataAccess;
+  /** The warnings that need no search are emitted before it, and left out of the outcome's messages. */
+  readonly warnsEarly?: boolean;
+  /** Each file that the run reads is emitted as an "input". */
+  readonly reportsInputs?: boolean;
 }
 
 /** The progress messages of the supervised worker. */
 export type RunMessage =
   | { readonly kind: "step"; readonly progress: StepProgress }
   | { readonly kind: "note"; readonly text: string }
+  | { readonly kind: "warnings"; readonly text: string }
+  | { readonly kind: "input"; readonly path: string; readonly stamp: string }
   /** The partial result to show if the run is cut short. */
   | { readonly kind: "draft"; readonly outcome: Outcome }
   | { readonly kind: "keep"; readonly key: string; readonly text: string }

@@ -11,6 +11,9 @@ import type { InductionSession } from "./induction-session.ts";
 interface RunHooks {
   /** Receives each partial result. */
   readonly onDraft?: ((outcome: Outcome) => void) | undefined;
+  /** These receive the messages that the order asks for with `warnsEarly` and `reportsInputs`. */
+  readonly onWarnings?: (text: string) => void;
+  readonly onInput?: (path: string, stamp: string) => void;
   /** Lets `induct` reuse the results and the child process of earlier runs. Other commands ignore it. */
   readonly session?: InductionSession | undefined;
   /** Keeps the child process for the next run. */
@@ -26,7 +29,7 @@ export async function runSupervised(
   order: RunOrder,
   reporter: Reporter,
   signals: Signals,
-  { onDraft, session: givenSession, warm }: RunHooks = {},
+  { onDraft, onWarnings, onInput, session: givenSession, warm }: RunHooks = {},
 ): Promise<Outcome> {
   let known: KnownSoFar = { depth: -1, terms: 0, states: null, solver: null, profile: null };
   const { options } = order.settings;
@@ -41,6 +44,8 @@ export async function runSupervised(
     graceSeconds: options.checkpointFolder === undefined ? undefined : tuning.disk.graceSeconds,
     onEvent: (message) => {
       if (message.kind === "note") return reporter.note(message.text);
+      if (message.kind === "warnings") return onWarnings?.(message.text);
+      if (message.kind === "input") return onInput?.(message.path, message.stamp);
       if (message.kind === "keep") return session?.results.add(message.key, message.text);
       if (message.kind === "compiling") reporter.note(`compiling ${order.settings.request.spec} with Quint`);
       if (message.kind === "step") reporter.step(message.progress);
@@ -54,7 +59,10 @@ export async function runSupervised(
 }
 
 /** Adds a message of the child to the record from which the outcome of a killed run is built. */
-function withMessage(known: KnownSoFar, message: Exclude<RunMessage, { kind: "note" | "keep" }>): KnownSoFar {
+function withMessage(
+  known: KnownSoFar,
+  message: Exclude<RunMessage, { kind: "note" | "keep" | "warnings" | "input" }>,
+): KnownSoFar {
   if (message.kind === "profile") return { ...known, profile: message.forms };
   if (message.kind === "compiling") return { ...known, isCompiling: true };
   if (message.kind === "scope") return { ...known, scope: message.scope, isCompiling: false };

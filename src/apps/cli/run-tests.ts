@@ -6,6 +6,8 @@ import {
   afterUpdate,
   allWarnings,
   exitCodeOfSuite,
+  filesBelow,
+  kindOf,
   githubAnnotations,
   junitXml,
   markdownSummary,
@@ -31,10 +33,17 @@ const resultsFile = "results.json";
  */
 export async function runTests(settings: Settings, terminal: Terminal, signals: Signals): Promise<number> {
   const run = (): Promise<number> => runOnce(settings, terminal, signals);
-  if (settings.watch) return watchFiles(settings.paths, terminal, signals.soon, run);
+  if (settings.watch) return watchFiles(() => settings.paths.flatMap(inputsAt), terminal, signals.soon, run);
   const code = await run();
   process.exitCode = code; // tells the signal listener that the result is printed
   return code;
+}
+
+/** Lists the files that models may depend on: those below a folder, or beside a file. */
+function inputsAt(path: string): readonly string[] {
+  const deep = kindOf(path) === "folder";
+  const files = filesBelow(deep ? path : dirname(path), { deep });
+  return files.filter((file) => /\.(?:tla|qnt|cfg|launch|json|ndjson|csv)$/.test(file));
 }
 
 async function runOnce(settings: Settings, terminal: Terminal, signals: Signals): Promise<number> {

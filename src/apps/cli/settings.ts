@@ -43,6 +43,7 @@ interface ClientSettings {
   readonly junit: string | null;
   readonly update: boolean;
   readonly fresh: boolean;
+  readonly requireComplete: boolean;
   readonly watch: boolean;
   readonly coverage: boolean;
   readonly markdown: boolean;
@@ -74,6 +75,7 @@ export const noSettings: Settings = {
   junit: null,
   update: false,
   fresh: false,
+  requireComplete: false,
   watch: false,
   coverage: false,
   markdown: false,

@@ -1,61 +1,62 @@
-import { statSync } from "node:fs";
-import { dirname, resolve } from "node:path";
-import { filesBelow, kindOf } from "../../suite/index.ts";
+// The loop of `--watch`. It polls paths, so it also follows a file that an editor replaces by renaming another.
+import { resolve } from "node:path";
 import { paintFor } from "../../core/diagnostic/index.ts";
-import { callAfter } from "../../runtime/timers.node.ts";
+import { fileStamp } from "./file-stamp.ts";
 import type { Terminal } from "./terminal.ts";
+import { callAfter } from "../../runtime/timers.node.ts";
 
-/** Files that a model may depend on. */
-const watched = /\.(?:tla|cfg|json|ndjson|csv)$/;
+const pollMilliseconds = 300;
 
-/** The polling interval, in milliseconds. */
-const pollMilliseconds = 500;
+/** The files that one run depends on, each with the stamp that it had before the run read it. */
+export class WatchedFiles {
+  readonly #stamps = new Map<string, string>();
+  readonly #changed = new AbortController();
+  readonly #list: () => readonly string[];
+  /** Aborted once a file has changed. */
+  readonly stale: AbortSignal = this.#changed.signal;
 
-/**
- * Calls `run`, and calls it again after each change in these folders or next to these files. Returns its last exit code
- * once `signal` is aborted. `written` holds the absolute paths of the files that the runs write; they are not watched.
- */
+  /** `list` returns the files that count even if the run does not `add` them; a new one among them is a change. */
+  constructor(list: () => readonly string[]) {
+    this.#list = list;
+    for (const path of list()) this.add(path, fileStamp(path));
+  }
+
+  add(path: string, stamp: string): void {
+    if (!this.#stamps.has(resolve(path))) this.#stamps.set(resolve(path), stamp);
+  }
+
+  /** Accepts the present state of a file that the run itself has written. */
+  accept(path: string): void {
+    if (this.#stamps.has(resolve(path))) this.#stamps.set(resolve(path), fileStamp(path));
+  }
+
+  /** Polls until a file changes, or `signal` is aborted. */
+  async poll(signal: AbortSignal): Promise<void> {
+    while (!signal.aborted) {
+      await new Promise<void>((done) => callAfter(pollMilliseconds, done));
+      for (const path of this.#list()) this.add(path, "");
+      if ([...this.#stamps].some(([path, stamp]) => fileStamp(path) !== stamp)) return this.#changed.abort();
+    }
+  }
+}
+
+/** Calls `run`, and calls it again after each change of its files; for `list`, see `WatchedFiles`. Returns the last exit
+ *  code once `signal` is aborted. */
 export async function watchFiles(
-  paths: readonly string[],
+  list: () => readonly string[],
   terminal: Terminal,
   signal: AbortSignal,
-  run: () => Promise<number>,
-  written: ReadonlySet<string> = new Set(),
+  run: (files: WatchedFiles) => Promise<number>,
 ): Promise<number> {
+  const tell = (text: string): void => terminal.tell(`${paintFor(terminal.errorColor).faint(text)}\n`);
   for (;;) {
-    const before = snapshotOf(paths);
-    const code = await run();
+    const files = new WatchedFiles(list);
+    const polling = files.poll(signal);
+    const code = await run(files);
     process.exitCode = code;
+    if (!signal.aborted && !files.stale.aborted) tell("Watching for changes; press Ctrl-C to stop.");
+    await polling;
     if (signal.aborted) return code;
-    terminal.tell(`${paintFor(terminal.errorColor).faint("Watching for changes; press Ctrl-C to stop.")}\n`);
-    if (!(await waitForChange(paths, before, written, signal))) return code;
+    tell("\nA file has changed; running again.");
   }
-}
-
-type Snapshot = readonly { readonly path: string; readonly modifiedAt: number }[];
-
-/** Lists the watched files with their modification times: all below a folder, and the siblings of a file. */
-function snapshotOf(paths: readonly string[]): Snapshot {
-  const files = paths.flatMap((path) => {
-    const deep = kindOf(path) === "folder";
-    return filesBelow(deep ? path : dirname(path), { deep });
-  });
-  return files
-    .filter((path) => watched.test(path))
-    .map((path) => ({ path, modifiedAt: statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0 }));
-}
-
-/** Waits until the snapshot of the files differs from `before`. Returns false if the signal is aborted first. */
-async function waitForChange(
-  paths: readonly string[],
-  before: Snapshot,
-  written: ReadonlySet<string>,
-  signal: AbortSignal,
-): Promise<boolean> {
-  const textOf = (state: Snapshot): string => JSON.stringify(state.filter(({ path }) => !written.has(resolve(path))));
-  while (!signal.aborted) {
-    if (textOf(snapshotOf(paths)) !== textOf(before)) return true;
-    await new Promise<void>((done) => callAfter(pollMilliseconds, done));
-  }
-  return false;
 }

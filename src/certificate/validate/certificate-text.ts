@@ -61,7 +61,7 @@ function textOfConfig(
  */
 function requestFor(certificate: Certificate, { request, files }: Model, { nameOf }: WrittenExpressions): ModelRequest {
   const { invariants } = request;
-  const { constants: _, ...others } = request; // the certificate's configuration has them
+  const { constants: _, constraints: __, ...others } = request; // the certificate's configuration has them
   return {
     ...withNames(others, nameOf),
     spec: files.spec,

@@ -4,11 +4,12 @@ import { checksOf } from "../../core/ir/checks-of.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import type { Restriction } from "./verdict.ts";
 
-/** Returns the constraints of a problem. Behaviours that violate them are not followed further. */
-export function constraintsOf(problem: Problem): readonly Restriction[] {
+/** Returns the constraints of a problem. Behaviours that violate them are not followed further. `nameOf` gives their
+ *  names in a generated module. */
+export function constraintsOf(problem: Problem, nameOf = (name: string): string => name): readonly Restriction[] {
   return checksOf(problem, "restriction").map(({ name, about }) => ({
     kind: about === "step" ? "ACTION_CONSTRAINT" : "CONSTRAINT",
-    name,
+    name: nameOf(name),
   }));
 }
 

@@ -38,6 +38,8 @@ export interface ModelRequest extends TextChoice {
   readonly next?: string;
   readonly invariants?: readonly string[];
   readonly properties?: readonly string[];
+  /** State constraints, by name or as expressions, in addition to the CONSTRAINTS of the configuration. */
+  readonly constraints?: readonly string[];
   /** A predicate, by name or as an expression, that fixes the constants that the configuration leaves open. */
   readonly constantInit?: string;
   /** False: a state without a successor is not an error. Default: as the configuration says, or else true. */

@@ -9,6 +9,7 @@ import { renamedUses } from "../module/renamed-uses.ts";
 import { hasMixedDoubts, isInDoubt, likelyText, loadError, notLoaded } from "./in-doubt.ts";
 import { findModel } from "./find-model.ts";
 import { withConstants } from "./given-constants.ts";
+import { withConstraints } from "./given-constraints.ts";
 import { type Given, isName, sourceOf, withExpressions } from "./given-expressions.ts";
 import type { Model, ModelRequest } from "./model.ts";
 import { missingConfigCodes, overridesOf } from "./overrides-of.ts";
@@ -68,8 +69,12 @@ function readOneText(
   const written = readConfigFile(files.config, host);
   const configFile = request.unrestricted === true ? unrestricted(written) : written;
   const constants = withConstants(configFile.config, request.constants ?? []);
-  const configured = request.onlyBehaviours === true ? onlyBehaviours(constants.config) : constants.config;
-  const given = [constants.given, ...givenIn(request), ...extra].filter(({ entries }) => entries.length > 0);
+  const constraints = givenFor("--constraint", request.constraints);
+  const constrained = withConstraints(constants.config, constraints);
+  const configured = request.onlyBehaviours === true ? onlyBehaviours(constrained) : constrained;
+  const given = [constants.given, ...givenIn(request), constraints, ...extra].filter(
+    ({ entries }) => entries.length > 0,
+  );
   const sources: Sources = new Map([
     ...loading.sources,
     ...(toolbox?.sources ?? translation?.sources ?? []),

@@ -69,7 +69,14 @@ export function toTranslatedSpec(
   const files = filesOf(sorted, unsorted && filesOf(unsorted));
   // these options are now part of the generated configuration, and must not be read again as TLA+
   const { main, init, next, invariants, properties, ...rest } = request;
-  const consumed = Object.entries({ main, init, next, inv: invariants?.join(","), temporal: properties?.join(",") });
+  const consumed = Object.entries({
+    main,
+    init,
+    next,
+    inv: invariants?.join(","),
+    temporal: properties?.join(","),
+    constraint: request.constraints?.join(","),
+  });
   const translatedOptions = consumed.flatMap(([option, value]) => (value === undefined ? [] : [`${option}=${value}`]));
   return {
     request: { ...rest, translation, translatedOptions },

@@ -51,7 +51,7 @@ export function proofModule(model: Model, problem: Problem, lemmas: readonly str
     definitions: writtenExpressions(model).definitions,
     taken,
     properties: provedNames(problem),
-    within: constraintsOf(problem),
+    within: constraintsOf(problem, writtenExpressions(model).nameOf),
     length: 1,
   };
   const certificate = (conjuncts: readonly Expr[]): Certificate => {

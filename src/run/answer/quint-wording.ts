@@ -25,16 +25,18 @@ const hints: Readonly<Partial<Record<string, string>>> = {
   W601: "is a condition of init, or the value of a constant, too strong?",
 };
 
+/** Returns the diagnostic with its hint for a Quint spec. */
+export const withQuintHint = (d: Diagnostic): Diagnostic => (d.code in hints ? { ...d, hint: hints[d.code] } : d);
+
 const inQuint = (advice: string): string => advice.replace(/(\w+) \\in S\b/, "$1.in(S)");
 
 /** Returns the answer with the hints and the advice for a Quint spec. Any other answer is unchanged. */
 export function withQuintAdvice(answer: Unconcluded): Unconcluded {
   if (answer.model.quint === undefined) return answer;
-  const hinted = (d: Diagnostic): Diagnostic => (d.code in hints ? { ...d, hint: hints[d.code] } : d);
   const advised = (verdict: Finding): Finding => {
-    if (verdict.kind === "error") return { ...verdict, diagnostics: verdict.diagnostics.map(hinted) };
+    if (verdict.kind === "error") return { ...verdict, diagnostics: verdict.diagnostics.map(withQuintHint) };
     if (verdict.kind === "unknown") return { ...verdict, detail: inQuint(verdict.detail) };
-    return "diagnostic" in verdict ? { ...verdict, diagnostic: hinted(verdict.diagnostic) } : verdict;
+    return "diagnostic" in verdict ? { ...verdict, diagnostic: withQuintHint(verdict.diagnostic) } : verdict;
   };
   const { omissions, warnings, details } = answer;
   const { induction } = details;
@@ -44,7 +46,7 @@ export function withQuintAdvice(answer: Unconcluded): Unconcluded {
   return {
     ...mapFindings(answer, advised),
     omissions: omissions.map((omission) => ({ ...omission, detail: inQuint(omission.detail) })),
-    warnings: warnings.map(hinted),
+    warnings: warnings.map(withQuintHint),
     details: induction === undefined ? details : { ...details, induction: { ...induction, obligations } },
   };
 }

@@ -186,12 +186,17 @@ const ofSuites: Checks = {
 const ofOtherCommands = ({ settingsOf, effectOf }: Bench): Checks => ({
   "split --continue": async () =>
     expect(await effectOf("split", settingsOf("split", "@/jobs --continue"))).toContain("No job timed out"),
-  "induct --watch": async () => {
+  "--watch": async (command) => {
     const spec = { "One.tla": "---- MODULE One ----\nVARIABLE x\nInit == x = 1\nNext == x' = x\n====" };
-    const { stderr } = await talus.run(["induct", "One.tla", "--inv", "x = 1", "--watch"], spec, {
+    const { stderr } = await talus.run([command, "One.tla", "--inv", "x = 1", "--watch"], spec, {
       interruptAt: "Watching",
     });
     expect(stderr).toContain("Watching for changes");
+  },
+  "merge --require-complete": async () => {
+    await effectOf("split", settingsOf("split", "@/M.tla @/bounded --engine bounded --length 1"));
+    await effectOf("run-job", settingsOf("run-job", "@/bounded/job-1.json"));
+    expect(await effectOf("merge", settingsOf("merge", "@/bounded --require-complete"))).toContain("W769");
   },
   "--eager-threads": async (command) => {
     const line = `@/M.tla --workers 2 ${command === "check" ? "--engine explore" : ""}`;

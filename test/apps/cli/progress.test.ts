@@ -96,23 +96,23 @@ test("a live line fits the terminal, also after a resize", () => {
   expect(written).toBe("<over>step 2 of 10 · NoSplitB<over>step 2 of<over>");
 });
 
-test("the status line shows each running engine", () => {
+test("the status line says what is known, what runs, and the forecast", () => {
   const progress = liveProgress({ ...options, width: () => 80 });
   const common = { depth: 3, seconds: 0, terms: 0 };
   const line = (): string | undefined => {
     vi.advanceTimersByTime(500);
     return written.split("<over>").at(-1);
   };
-  progress.step({ ...common, engine: "bounded" });
-  progress.step({ ...common, engine: "explore", states: { generated: 90_000, distinct: 12_000, queue: 1 } });
-  progress.step({ ...common, engine: "proof", unit: "frame" });
-  expect(line()).toBe("bounded step 3 · explore 12K states · proof frame 3 · 0 s");
-  progress.step({ ...common, engine: "bounded", ended: true });
-  expect(line()).toBe("explore 12K states · proof frame 3 · 0 s");
-  progress.step({ ...common, engine: "bounded" });
-  progress.step({ ...common, engine: "walks", phase: "", states: { generated: 300_000, distinct: 0, queue: 0 } });
-  progress.step({ ...common, engine: "chained", unit: "layer" });
-  progress.step({ ...common, engine: "diagrams", diagram: { states: 1e9, nodes: 45_000 } });
-  expect(line()).toBe("explore 12K, proof 3, bounded 3, walks 300K, chained 3, diagrams 45K, 0 s");
+  const states = { generated: 90_000, distinct: 12_000, queue: 1 };
+  const explore = { ...common, engine: "explore", states, plan: { leader: "explore", awaits: "an answer" } };
+  progress.step({ ...common, engine: "bounded", done: true });
+  progress.step({ ...common, engine: "proof", unit: "frame", depth: 9, done: true });
+  progress.step(explore);
+  expect(line()).toBe("checked to step 3 · exploring (12K states) · 2 more engines · 0 s");
+  now = 5000;
+  progress.step({ ...explore, forecast: { states: 1e6, seconds: 240, threads: 2, trend: "converging" } });
+  expect(line()).toBe("checked to step 3 · exploring (12K states) · about 2 min left · 5 s");
+  progress.step({ ...common, engine: "bounded", depth: 4, plan: { leader: "bounded", awaits: "a shorter trace" } });
+  expect(line()).toBe("error found, seeking a shorter trace · bounded search at step 4 · 5 s");
   progress.end();
 });

@@ -15,6 +15,8 @@ export interface Settings {
   readonly interruptAfter?: number;
   /** Ctrl-C when stderr says this for the first time. */
   readonly interruptAt?: string;
+  /** Called in order, each when stderr has said its text since the one before; Ctrl-C follows the last. */
+  readonly reactions?: readonly (readonly [text: string, react: (directory: string) => void])[];
   /** Ctrl-C when a file of this path exists. */
   readonly interruptOnFile?: string;
   /** What to send then in place of one Ctrl-C, and how many milliseconds later. */
@@ -104,6 +106,19 @@ export const module = (name: string, ...lines: readonly string[]): string =>
 /** Milliseconds between signals that count as two. */
 const apart = 200;
 
+/** Returns the listener of stderr that calls the `reactions`. */
+function reactorOf({ reactions = [] }: Settings, directory: string, onEnd: () => void): (text: string) => void {
+  const pending = [...reactions];
+  let said = "";
+  return (text) => {
+    said += text;
+    if (pending.length === 0 || !said.includes(pending[0][0])) return;
+    said = "";
+    pending.shift()?.[1](directory);
+    if (pending.length === 0) onEnd();
+  };
+}
+
 function launch(args: readonly string[], directory: string, settings: Settings): Promise<Run> {
   return new Promise((resolve) => {
     const output = settings.outputFile === undefined ? ("pipe" as const) : openSync(settings.outputFile, "w");
@@ -142,8 +157,10 @@ function launch(args: readonly string[], directory: string, settings: Settings):
       stdout += text;
       answerNext();
     });
+    const react = reactorOf(settings, directory, interrupt);
     child.stderr?.setEncoding("utf8").on("data", (text: string) => {
       stderr += text;
+      react(text);
       if (interruptAt !== undefined && stderr.includes(interruptAt)) interrupt();
     });
     child.on("close", (code) => {

@@ -64,6 +64,7 @@ export const modelOptions = {
     read: (value) => ({ request: { next: value.text } }),
   },
   inv: {
+    synonym: "invariant",
     value: "EXPR,...",
     text: 'invariants, as names or expressions such as "x <= 10"; overrides INVARIANTS',
     repeatable: true,
@@ -78,11 +79,19 @@ export const modelOptions = {
       command === "induct" ? { options: { candidate: value.list() } } : { request: { invariants: value.list() } },
   },
   temporal: {
+    synonym: "property",
     value: "EXPR,...",
     text: "temporal properties; overrides PROPERTIES",
     repeatable: true,
     commands: ["check", "mutate", "prove", "explore", "compare", "simulate", "replay", "explain", "split", "translate"],
     read: (value) => ({ request: { properties: value.list() } }),
+  },
+  constraint: {
+    value: "EXPR,...",
+    text: 'state constraints, as names or expressions such as "Len(queue) <= 3"; adds to CONSTRAINTS',
+    repeatable: true,
+    commands: behaviourCommands.filter((command) => command !== "trace"),
+    read: (value) => ({ request: { constraints: value.list() } }),
   },
   safety: {
     value: "EXPR,...",

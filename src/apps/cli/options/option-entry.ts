@@ -14,6 +14,8 @@ export interface OptionEntry {
   /** The only values that it takes. */
   readonly choices?: readonly string[];
   readonly alias?: string;
+  /** Another long name. */
+  readonly synonym?: string;
   /** Commands that take it; absent: every command. */
   readonly commands?: readonly CommandName[];
   /** Overrides for the help of commands in which the option has another meaning or default. */

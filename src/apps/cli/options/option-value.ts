@@ -9,6 +9,7 @@ export interface OptionValue {
   list(): readonly string[];
   /** An integer of at least `min`. */
   count(min: number): number;
+  /** A number of seconds, or a duration such as `90s`, `2m` or `1h30m`. */
   seconds(): number;
   /** A number from 0 to 100, with or without a percent sign. */
   percentage(): number;
@@ -27,9 +28,12 @@ export function optionValue(name: string, occurrences: readonly string[]): Optio
       throw new UsageError(`--${name} takes an integer of at least ${min}, not '${text}'`);
     },
     seconds() {
-      const value = /^[0-9]*\.?[0-9]+$/.test(text) ? Number(text) : NaN;
+      const value = /^[0-9]*\.?[0-9]+$/.test(text) ? Number(text) : secondsIn(text);
       if (value > 0 && value <= 1e9) return value;
-      throw new UsageError(`--${name} takes a positive number of seconds, not '${text}'`);
+      throw new UsageError(
+        `--${name} takes a positive number of seconds, not '${text}'`,
+        "units work too: 90s, 2m, 1h30m",
+      );
     },
     percentage() {
       const value = Number.parseFloat(text);
@@ -38,6 +42,13 @@ export function optionValue(name: string, occurrences: readonly string[]): Optio
     },
     choice: (choices) => choice(name, choices, text),
   };
+}
+
+/** Returns the seconds of a duration with units; 0 or NaN for any other text. */
+function secondsIn(text: string): number {
+  const [, hours = 0, minutes = 0, seconds = 0] =
+    /^(?:([\d.]+)h)?(?:([\d.]+)m(?:in)?)?(?:([\d.]+)s)?$/.exec(text) ?? [];
+  return 3600 * Number(hours) + 60 * Number(minutes) + Number(seconds);
 }
 
 /** Returns the one of `choices` that equals `text`, or throws `UsageError`. */

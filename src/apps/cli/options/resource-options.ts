@@ -39,7 +39,7 @@ export const resourceOptions = {
   },
   timeout: {
     value: "SECONDS",
-    text: "time limit; undecided checks are reported as 'unknown'",
+    text: "time limit, in seconds or as in 2m or 1h; undecided checks are reported as 'unknown'",
     commands: [...behaviourCommands, "eval", "test", "mcp", "lsp"],
     byCommand: {
       test: { text: "time limit per model", default: "60" },

@@ -80,6 +80,12 @@ export const searchOptions = {
     commands: ["check", "prove"],
     read: () => ({ options: { keepGoing: true } }),
   },
+  "require-complete": {
+    value: null,
+    text: "exit with 20 if a success is bounded, sampled or limited by Gen",
+    commands: ["check", "explore", "dfs", "merge"],
+    read: () => ({ requireComplete: true }),
+  },
   witness: {
     value: "EXPR,...",
     text: "state predicates or actions that some behaviour must reach; prints a trace to each",
@@ -225,7 +231,7 @@ export const searchOptions = {
   watch: {
     value: null,
     text: "re-run when files change",
-    commands: ["induct", "test"],
+    commands: ["check", "induct", "test"],
     read: () => ({ watch: true }),
   },
 } as const satisfies OptionTable;

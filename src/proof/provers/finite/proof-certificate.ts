@@ -24,7 +24,7 @@ export function contentOf(
     variables: problem.program.variables,
     definitions: options.expressions?.definitions ?? [],
     properties: provedNames(problem),
-    within: constraintsOf(problem),
+    within: constraintsOf(problem, options.expressions?.nameOf),
     about: options.about,
   };
 }

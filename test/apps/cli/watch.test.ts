@@ -1,0 +1,35 @@
+import { renameSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { module, talus } from "./talus.ts";
+
+/** Saves a file as many editors do. */
+const save =
+  (name: string, text: string) =>
+  (directory: string): void => {
+    writeFileSync(join(directory, "swap"), text);
+    renameSync(join(directory, "swap"), join(directory, name));
+  };
+
+const step = (next: string): string => module("Step", "EXTENDS Naturals", "VARIABLE x", `Next == ${next}`);
+
+test("check --watch cancels a run, survives an error, and follows every file of the model", async () => {
+  const files = {
+    "M.tla": module("M", "EXTENDS Step, Json", "Init == x = 0", 'Low == x < JsonDeserialize("data/max.json")'),
+    "lib/Step.tla": step("x' = x + 1"),
+    "data/max.json": "1",
+  };
+  const line = "check M.tla --library lib --engine explore --workers 1 --watch --out .";
+  const { stdout, code } = await talus.run(line.split(" "), files, {
+    reactions: [
+      ["W310", save("lib/Step.tla", step("x' = ("))],
+      ["Watching", save("lib/Step.tla", step("x' = 1 - x"))],
+      ["Watching", save("M.cfg", "INIT Init NEXT Next INVARIANT Low")],
+      ["Watching", save("data/max.json", "2")],
+      ["Watching", () => {}],
+    ],
+  });
+  const headlines = stdout.match(/^(?:1 error|No error|Invariant Low|Unknown)/gm);
+  expect(headlines).toEqual(["1 error", "No error", "Invariant Low", "No error"]);
+  expect(code).toBe(0);
+});
