@@ -31,15 +31,20 @@ export async function runCommand(
   signals: Signals,
 ): Promise<number> {
   if (!settings.watch) return runOnce(command, settings, terminal, signals);
-  const [{ newInductionSession }, { watchFiles }] = await Promise.all([
+  const [{ newInductionSession }, { watchFiles }, { importedFiles }, { diskHost }] = await Promise.all([
     import("./induction-session.ts"),
     import("./watch-files.ts"),
+    import("../../frontend/quint/imported-files.node.ts"),
+    import("../../frontend/model/disk-host.ts"),
   ]);
   const session = newInductionSession();
   const opened = new Set<string>();
   const run = (files: WatchedFiles): Promise<number> =>
     runOnce(command, settings, terminal, signals, { session, opened, files });
-  return watchFiles(() => [settings.request.spec], terminal, signals.soon, run);
+  const { spec } = settings.request;
+  // a run reports the files that it reads, but Quint's compiler does not
+  const list = (): readonly string[] => (spec.endsWith(".qnt") ? importedFiles(spec, diskHost()) : [spec]);
+  return watchFiles(list, terminal, signals.soon, run);
 }
 
 /** The context of one run of `--watch`. */

@@ -1,6 +1,8 @@
 import { renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
+import { importedFiles } from "../../../src/frontend/quint/imported-files.node.ts";
 import { module, talus } from "./talus.ts";
 
 /** Saves a file as many editors do. */
@@ -32,4 +34,12 @@ test("check --watch cancels a run, survives an error, and follows every file of 
   const headlines = stdout.match(/^(?:1 error|No error|Invariant Low|Unknown)/gm);
   expect(headlines).toEqual(["1 error", "No error", "Invariant Low", "No error"]);
   expect(code).toBe(0);
+});
+
+test("the imports of a Quint spec are found despite errors and cycles", () => {
+  const host = memoryHost({
+    "a.qnt": 'module a { import b.* from "./lib/b"',
+    "lib/b.qnt": 'import a from "../a" import c from "./c"',
+  });
+  expect(importedFiles("a.qnt", host)).toEqual(["a.qnt", "lib/b.qnt", "lib/c.qnt"]);
 });
