@@ -36,7 +36,7 @@ export function scopeOf(command: CommandName, model: Model, options: Options): S
   const hasSearch = options.engines?.includes("explore") ?? true;
   const mayEnumerate = command === "explore" || (command === "check" && hasSearch);
   return {
-    obligations: command === "induct" ? forInduction(listed, { candidate, safety }) : listed,
+    obligations: command === "induct" ? forInduction(listed, { candidate, parts, safety }) : listed,
     within: mayEnumerate ? restrictionsOf(problem, true) : constraintsOf(problem),
     sampled: mayEnumerate ? hiddenInput(problem) : null,
   };

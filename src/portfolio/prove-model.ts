@@ -2,7 +2,7 @@
 import { proverNames } from "../answer/engine-names.ts";
 import { freeSets } from "../eval/first-order/free-sets.ts";
 import { proofIn } from "../eval/verdict/evidence.ts";
-import { isCounterexample } from "../eval/verdict/verdict.ts";
+import { countOpenSets, isCounterexample } from "../eval/verdict/verdict.ts";
 import { proofModule } from "../proof/candidates/proof-module.ts";
 import { generalize } from "../proof/generalization/generalize.ts";
 import { hasWideIntegers, startsWide } from "../proof/has-wide-integers.ts";
@@ -37,7 +37,7 @@ export async function proveModel(
   // If the invariants were inductive as written (the engine "induction"), an inferred invariant may hold for more
   // sizes, so the other provers get a turn.
   const requests = planned.filter(({ candidates }) => candidates !== "invariants" && candidates !== "bits");
-  const countSets = (found: ProofResult): number => proofIn(found)?.anySize?.sets.length ?? 0;
+  const countSets = (found: ProofResult): number => countOpenSets(proofIn(found)?.anySize);
   const coversAllSets = countSets(best) === freeSets(problem.program).length;
   if (report.engine !== "induction" || coversAllSets || requests.length === 0 || hasWideIntegers(problem)) return best;
   const budget = limited.run.budget.child(isForAll ? {} : { workSeconds: attempt });

@@ -8,7 +8,13 @@ import { describePlace, diagnosticToJson, type Sources } from "../core/diagnosti
 import { describe, isImplication, statusOf, unfinished } from "../certificate/induction/obligation.ts";
 import type { FailingConjunct } from "../eval/replay/index.ts";
 import { restrictionText } from "../eval/verdict/restriction.ts";
-import { type Counterexample, isCounterexample, type Verdict, isComplete } from "../eval/verdict/verdict.ts";
+import {
+  type AnySize,
+  type Counterexample,
+  isCounterexample,
+  type Verdict,
+  isComplete,
+} from "../eval/verdict/verdict.ts";
 import { actionText, type Trace, toItf, valueToItf } from "../core/trace/index.ts";
 import { printValue } from "../core/value/index.ts";
 import type {
@@ -84,7 +90,7 @@ function checkedFields(answer: Checked): Partial<Report> {
     replayed: found === null ? null : true,
     reason: details.exported === undefined && details.horn === undefined ? reasonOf(verdict) : null,
     invariant: proof?.invariant ?? null,
-    ...(proof?.anySize === undefined || proof.anySize.sets.length === 0 ? {} : { anySize: proof.anySize }),
+    ...(proof?.anySize && sizeFields(proof.anySize)),
     ...(proof?.byStateGraph === undefined ? {} : { byStateGraph: proof.byStateGraph }),
     ...("byDiagram" in verdict ? { byDiagram: verdict.byDiagram } : {}),
     ...(proof?.restsOn === undefined ? {} : { restsOn: proof.restsOn }),
@@ -387,4 +393,9 @@ const firstError = (warnings: Answer["warnings"]): string | null =>
 function parsedFields({ warnings }: Parsed): Partial<Report> {
   const reason = firstError(warnings);
   return reason === null ? { verdict: "parsed" } : { reason };
+}
+
+/** Returns the claim for other sizes. `anySize` is present only if it starts at one element. */
+function sizeFields({ claim, ...anySize }: AnySize): object {
+  return claim === undefined ? {} : { ...(anySize.sets.length > 0 && { anySize }), sizeClaim: claim };
 }

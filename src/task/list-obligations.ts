@@ -8,6 +8,8 @@ import { type Model, type ModelRequest, pose } from "../frontend/model/index.ts"
 export interface InductionGoals {
   readonly candidate: string;
   readonly safety: readonly string[];
+  /** The invariants that are conjuncts of the candidate. */
+  readonly parts?: readonly string[];
   /** Assumptions that could not be decided. */
   readonly unchecked?: readonly string[] | undefined;
 }
@@ -73,6 +75,8 @@ export function listObligations(command: CommandName, model: Model, problem: Pro
 export function forInduction(modelObligations: readonly Obligation[], goals: InductionGoals): readonly Obligation[] {
   const own = [required("inductive", goals.candidate), ...goals.safety.map((name) => required("invariant", name))];
   const others = modelObligations.map((obligation) => {
+    if (obligation.kind === "invariant" && goals.parts?.includes(obligation.name) === true)
+      return notRequired(obligation, "part of the candidate, which was not proved to be an invariant");
     if (obligation.kind !== "assumption") return notRequired(obligation, "not part of the induction");
     const isUnused = goals.unchecked?.includes(obligation.name) === true;
     return isUnused ? notRequired(obligation, "undecided, and not used by the induction") : obligation;

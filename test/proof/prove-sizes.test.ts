@@ -21,7 +21,8 @@ async function proofOf(body: readonly string[], size: number, more = "", options
 }
 
 /** Returns the sets that may have any size according to a proof, and the kind of any other verdict. */
-const sizesOf = ({ verdict }: Checked): unknown => (verdict.kind === "proved" ? verdict.anySize : verdict.kind);
+const sizesOf = ({ verdict }: Checked): unknown =>
+  verdict.kind === "proved" ? verdict.anySize && { ...verdict.anySize, claim: undefined } : verdict.kind;
 
 /** Nodes hand a key to each other. */
 const keys = [

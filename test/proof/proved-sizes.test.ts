@@ -3,7 +3,8 @@ import { expect, test } from "vitest";
 import { Budget } from "../../src/runtime/index.ts";
 import { checksOf } from "../../src/core/ir/checks-of.ts";
 import { provedSizes } from "../../src/proof/generalization/proved-sizes.ts";
-import { problemOf } from "../fuzz/problem-of.ts";
+import { pose } from "../../src/frontend/model/index.ts";
+import { memoryHost, readModel } from "../../src/index.ts";
 
 const text = `---- MODULE Spec ----
 CONSTANTS Node, Value
@@ -14,15 +15,22 @@ Inv == in \\in SUBSET Node
 ====`;
 const config = "INIT Init\nNEXT Next\nINVARIANT Inv\nCONSTANTS Node = {n1, n2}\nValue = {v1}";
 
+async function setsOf(spec: string, cfg: string, named: readonly string[] = []): Promise<readonly string[]> {
+  const model = await readModel({ spec: "Spec.tla" }, memoryHost({ "Spec.tla": spec, "Spec.cfg": cfg }));
+  const { lowered } = model;
+  const { problem } = pose(model);
+  if (lowered === null || problem === null) return expect.unreachable("the model is valid");
+  const [candidate] = checksOf(problem, "required", "state");
+  const run = { budget: new Budget(), crossCheck: true };
+  return (await provedSizes(lowered, problem, candidate, run, { named })).anySize.sets;
+}
+
 test.each([
   // Columns: the elements that the invariant names, and the sets that may have any size.
   [[], ["Node", "Value"]],
   [["n2"], ["Value"]], // an invariant that names n2 does not apply to a set without it
 ])("with the names %j an invariant holds for any number of %j", async (named, sets) => {
-  const problem = problemOf(text, config);
-  const run = { budget: new Budget(), crossCheck: true };
-  const [candidate] = checksOf(problem, "required", "state");
-  expect((await provedSizes(problem, candidate, run, { named })).anySize.sets).toEqual(sets);
+  expect(await setsOf(text, config, named)).toEqual(sets);
 });
 
 test.each([
@@ -41,9 +49,5 @@ test.each([
     /Init ==.*====/s,
     `Init == ${init}\nNext == \\E n \\in Node : ${step}\nInv == ${inv}\n====`,
   );
-  const problem = problemOf(spec, `${config}\nCHECK_DEADLOCK FALSE`);
-  const [candidate] = checksOf(problem, "required", "state");
-  expect((await provedSizes(problem, candidate, { budget: new Budget(), crossCheck: true })).anySize.sets).toEqual(
-    sets,
-  );
+  expect(await setsOf(spec, `${config}\nCHECK_DEADLOCK FALSE`)).toEqual(sets);
 });

@@ -2,13 +2,7 @@
 // false successes, and raise no false alarm.
 import { describe, expect, test } from "vitest";
 import { createMachine } from "../../src/eval/unrolling/create-machine.ts";
-import {
-  assumptionsHold,
-  lostPath,
-  pathsIn,
-  sampleBehaviours,
-  testClaim,
-} from "../../src/certificate/cross-check/index.ts";
+import { lostPath, pathsIn, sampleBehaviours, testClaim } from "../../src/certificate/cross-check/index.ts";
 import { checkInductive } from "../../src/certificate/induction/check-inductive.ts";
 import { namedActions } from "../../src/eval/problem/named-actions.ts";
 import { silentReporter } from "../../src/eval/verdict/report.ts";
@@ -102,17 +96,25 @@ test("claims about dead actions and about the end of all behaviours are tested",
   expect(() => testClaim(problem, sample, { maxSteps: 2 })).toThrow("is longer than");
 });
 
-test("a proof for any size is tested with one more element", () => {
-  const problem = problemOf(
-    "Init == x = {}\nNext == \\E s \\in S : x' = x \\cup {s}\nP == Cardinality(x) < 4",
-    "INVARIANT P",
-  );
-  const claim = (sets: string[]) => () => {
-    const proof = earned({ kind: "proved", invariant: "P", properties: ["P"], anySize: { sets, quorums: [] } });
-    crossChecked(problem, evidenceFor(proof), begin({}));
-  };
-  expect(claim([])).not.toThrow();
-  expect(claim(["S"])).toThrow("P is violated");
+test.each([
+  ["P == Cardinality(x) < 4", 1, "P is violated"],
+  ["P == x = S => Cardinality(x) > 1", 1, "P is violated"],
+  ["P == x = S => Cardinality(x) > 1", 2, null],
+  ["P == x = x ASSUME Cardinality(S) > 2", 2, "is false at a claimed size"],
+  ["P == x = x ASSUME Cardinality(S) < 4", 1, "is false at a claimed size"],
+  ["P == x = x ASSUME \\A s \\in SUBSET (1..60) : 0 \\notin s", 1, null],
+])("a proof of %s from size %i on is tested at that size and a larger one", (text, minSize, error) => {
+  const problem = problemOf(`Init == x = {}\nNext == \\E s \\in S : x' = x \\cup {s}\n${text}`, "INVARIANT P");
+  const claim = { sets: [{ name: "S", minSize, contains: [] }], quorums: [], fixed: [] };
+  const proof = earned({
+    kind: "proved",
+    invariant: "P",
+    properties: ["P"],
+    anySize: { sets: [], quorums: [], claim },
+  });
+  const run = () => crossChecked(problem, evidenceFor(proof), begin({}));
+  if (error === null) expect(run).not.toThrow();
+  else expect(run).toThrow(error);
 });
 
 describe("the encoding must admit real states", () => {
@@ -167,14 +169,6 @@ test.each([true, false])("every symbolic success is cross-checked, on by default
 test("a candidate need not hold after a step outside an action constraint", async () => {
   const model = modelOf("Init == x = 0\nNext == x' = x + 1\nC == x' < 3\nP == x \\in 0..2", "ACTION_CONSTRAINT C");
   expect((await induct(model, { candidate: ["P"] })).verdict.kind).toBe("proved");
-});
-
-test.each([
-  ["Cardinality(S) = 3", true],
-  ["Cardinality(S) = 4", false],
-  ["\\A s \\in SUBSET (1..60) : 0 \\notin s", false],
-])("the assumption %s of a larger model is known to hold: %s", (assumption, expected) => {
-  expect(assumptionsHold(problemOf(`ASSUME ${assumption}\nInit == x = 0\n${ring}`))).toBe(expected);
 });
 
 // Columns: the case, Init, Next and an invariant that holds. A search with these encodings has walks too.

@@ -59,11 +59,13 @@ export function testInvariant(problem: Problem, sample: Sample, invariant: Named
   );
 }
 
-/** Whether all assumptions evaluate to TRUE within the budget of the cross-check. */
-export function assumptionsHold(problem: Problem): boolean {
+/** Throws `Disagreement` if an assumption evaluates to FALSE within the budget of the cross-check. */
+export function testAssumptions(problem: Problem): void {
   const probe = new Probe(problem);
   const { evaluator } = probe.levelled;
-  return problem.program.assumptions.every(({ expr }) => probe.attempt(expr, () => evaluator.constant(expr)) === true);
+  for (const { name, expr } of problem.program.assumptions)
+    if (probe.attempt(expr, () => evaluator.constant(expr)) === false)
+      throw new Disagreement(`${name} is false at a claimed size`, { variables: [], states: [] });
 }
 
 /** Returns the number of states in which some check could be evaluated, or none applies. */

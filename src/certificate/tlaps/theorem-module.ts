@@ -1,12 +1,12 @@
 import type { Evaluator } from "../../eval/explicit/index.ts";
 import type { Definition, Expr, Program } from "../../core/ir/ir.ts";
 import type { Model } from "../../frontend/model/index.ts";
-import { type FreeSet, freeSets } from "../../eval/first-order/free-sets.ts";
+import type { ClaimedSet } from "../../eval/first-order/claimed-sets.ts";
 import { moduleText } from "../invariant/module-text.ts";
 import { NameSupply } from "../../transforms/text/name-supply.ts";
 import { actionCases } from "./action-cases.ts";
 import { behaviourOf, definitionsIn, partsOf } from "./behaviour.ts";
-import { constantFacts } from "./constant-facts.ts";
+import { boundNames, constantFacts } from "./constant-facts.ts";
 import { proofLines } from "./proof-lines.ts";
 
 /** A TLA+ module with a proof for TLAPS. */
@@ -23,8 +23,8 @@ export interface Claim {
   readonly invariant: string;
   /** Names of the invariants that it implies. */
   readonly implied: readonly string[];
-  /** Names of the sets that may have any number of elements. */
-  readonly sets: readonly string[];
+  /** The sets whose size is left open. */
+  readonly sets: readonly ClaimedSet[];
 }
 
 /** Returns a module that extends the spec, with a TLAPS proof that the invariant is inductive, action by action, and
@@ -43,14 +43,14 @@ export function theoremModule(model: Model, claim: Claim, evaluator: Evaluator):
   // Decide what the proof assumes about the constants, and which definitions it expands.
   const given = [...(config?.constants ?? []), ...(config?.replacements ?? [])].map((c) => c.name.text);
   const configured = new Set(given.filter((name) => scope.includes(name)));
-  const anySizeSets = freeSets(program).filter(({ name }) => claim.sets.includes(name));
+  const replaced = (config?.replacements ?? []).flatMap(({ name: { text } }) => {
+    const definition = lowered.find(text);
+    return definition !== null && program.namespace.constants.has(definition.id) ? [{ name: text, definition }] : [];
+  });
   const impliedBodies = others.flatMap((d) => d?.body ?? []);
   const whole: Expr = { kind: "and", items: [init, next, inductive.body, ...impliedBodies], span: next.span };
-  const used = definitionsIn(program, partsOf(program, whole));
   const supply = new NameSupply(new Set([...scope, ...program.variables.map((v) => v.name)]));
-  const boundNames: string[] = [];
-  for (const preferredName of ["q", "r", "x"]) boundNames.push(supply.bound(preferredName, boundNames));
-  const constants = constantFacts(program, used, configured, anySizeSets, evaluator, boundNames);
+  const constants = constantFacts(whole, { given: configured, replaced }, claim.sets, evaluator, supply);
   const needed = partsOf(program, whole, constants.opaque);
   const isExpanded = (d: Definition): boolean => !constants.opaque.has(d.id) && !d.span.file.startsWith("<");
   // a LOCAL definition, one inside an INSTANCE with parameters, or one that the configuration overrides
@@ -65,9 +65,7 @@ export function theoremModule(model: Model, claim: Claim, evaluator: Evaluator):
 
   // Name the parts of the module, and print it. An optional part is a list of at most one name.
   const module = supply.global(`${program.name.replace(/_proof$/, "")}_theorem`);
-  const hasStrings = needed.some((e) => e.kind === "literal" && typeof e.value === "string");
-  const assumptions = [...constants.facts, ...(hasStrings ? notStringFacts(anySizeSets, boundNames[2]) : [])];
-  const facts = assumptions.length === 0 ? [] : [supply.global("Constants")];
+  const facts = supply.global("Constants");
   const atMostOne = usesCardinality ? [supply.global("AtMostOne")] : [];
   const subscriptName = /^\w+$/.test(behaviour.subscript) ? null : supply.global("Variables");
   const goals = implied.length === 0 ? [claim.invariant] : implied;
@@ -76,8 +74,10 @@ export function theoremModule(model: Model, claim: Claim, evaluator: Evaluator):
     `EXTENDS ${[program.name, "TLAPS", ...(usesCardinality ? ["FiniteSetTheorems"] : [])].join(", ")}`,
     "",
     ...(constants.declared.length === 0 ? [] : [`CONSTANTS ${constants.declared.join(", ")}`, ""]),
-    ...facts.flatMap((name) => [`ASSUME ${name} ==`, ...assumptions.map((fact) => `  /\\ ${fact}`), ""]),
-    ...atMostOne.flatMap((name) => countingLemma(name, boundNames)),
+    `ASSUME ${facts} ==`,
+    ...constants.facts.map((fact) => `  /\\ ${fact}`),
+    "",
+    ...atMostOne.flatMap((name) => countingLemma(name, boundNames(3, supply))),
     ...(subscriptName === null ? [] : [`${subscriptName} == ${behaviour.subscript}`, ""]),
     ...proofLines({
       ...behaviour,
@@ -87,7 +87,7 @@ export function theoremModule(model: Model, claim: Claim, evaluator: Evaluator):
       parts: subscriptName === null ? behaviour.parts : [subscriptName, ...behaviour.parts],
       // without quorums, the backend provers need no split
       conjuncts: constants.hasQuorums ? conjunctsOf(program, inductive) : [],
-      facts: [...facts, ...atMostOne],
+      facts: [facts, ...atMostOne],
       cases: actions.cases,
       initial: supply.global("Initially"),
       step: supply.global("Preserved"),
@@ -112,13 +112,6 @@ function headerComment(module: string, goals: readonly string[]): readonly strin
     "*)",
   ];
 }
-
-/** States that model values differ from strings such as `"nobody"`. This is omitted for sets that consist of
- *  strings. */
-const notStringFacts = (free: readonly FreeSet[], x: string): readonly string[] =>
-  free
-    .filter(({ elements }) => elements.every((v) => typeof v !== "string"))
-    .map(({ name }) => `\\A ${x} \\in ${name} : ${x} \\notin STRING`);
 
 /** Specs often state mutual exclusion with a cardinality: `Cardinality(inside) <= 1`. */
 const countingLemma = (name: string, [set, other, x]: readonly string[]): readonly string[] => [

@@ -1,6 +1,7 @@
 import type { Certificate } from "../invariant/certificate-module.ts";
 import { type TheoremModule, theoremModule } from "./theorem-module.ts";
-import type { AnySize } from "../../eval/verdict/verdict.ts";
+import { type ClaimedSet, claimedSets } from "../../eval/first-order/claimed-sets.ts";
+import { counterpartIn } from "../../eval/first-order/free-sets.ts";
 import { type Evidence, proofIn } from "../../eval/verdict/evidence.ts";
 import { createEvaluator } from "../../eval/explicit/index.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
@@ -17,7 +18,7 @@ export function theoremOf(
   { program, init, next }: Problem,
   invariant: string,
   implied: readonly NamedExpr[],
-  { sets }: AnySize,
+  sets: readonly ClaimedSet[],
 ): TheoremModule | null {
   if (init === null || next === null || sets.length === 0) return null;
   const names = implied.flatMap(({ name }) => (name === invariant ? [] : [name]));
@@ -31,8 +32,8 @@ export async function theoremOfCertificate(
   model: Model,
   report: Evidence,
 ): Promise<TheoremModule | null> {
-  const anySize = proofIn(report)?.anySize;
-  if (anySize === undefined || anySize.sets.length === 0) return null;
+  const sets = claimedSets(problem.program, proofIn(report)?.anySize?.claim);
+  if (sets.length === 0) return null;
   const { readCertificate } = await import("../validate/read-certificate.ts"); // loads the parser
   const read = readCertificate(certificateText(certificate, problem, model), model.host);
   if (read.kind === "rejected") return null;
@@ -42,6 +43,9 @@ export async function theoremOfCertificate(
     parsedProblem,
     certificate.invariant,
     checksOf(parsedProblem, "required", "state"),
-    anySize,
+    sets.flatMap((set) => {
+      const parsed = counterpartIn(parsedProblem.program, set);
+      return parsed === undefined ? [] : [{ ...set, ...parsed }];
+    }),
   );
 }

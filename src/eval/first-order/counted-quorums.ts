@@ -30,7 +30,7 @@ export function countedQuorums(lifter: Lifter, e: Extract<Expr, { kind: "filter"
   const locals = new Map(scope.locals).set(e.binding.variable.id, { kind: "value", value: quorum });
   const naming: Naming = (v) => (v === quorum ? "q" : v === whole ? "n" : null);
   const condition = cardinalityTerm(lifter, e.body, naming, { ...scope, locals });
-  return condition === null ? null : lifter.vocabulary.quorums(parameterSet.name, { kind: "counted", condition });
+  return condition === null ? null : lifter.vocabulary.quorums(parameterSet.definition, { kind: "counted", condition });
 }
 
 /** The negation of each comparison. */
@@ -55,15 +55,15 @@ export function isQuorum(lifter: Lifter, e: Extract<Expr, { kind: "builtin" }>, 
   // the comparison must count one subset once; on the left side, it has been translated twice by now
   if (condition === null || parameterSets.size !== 1 || subsets.length !== (isOnLeft ? 2 : 1)) return null;
   const [set] = subsets;
-  const [{ name }] = parameterSets;
-  if (within(setOf(set), lifter.vocabulary.sized(name)) !== yes) return null; // it may have other elements
+  const [{ definition }] = parameterSets;
+  if (within(setOf(set), lifter.vocabulary.sized(definition)) !== yes) return null; // it may have other elements
   // only a lower bound on the size defines quorums; an upper bound is the negation of one
   const isLowerBound = isOnLeft === (operator === ">" || operator === "\\geq");
   if (!isLowerBound) {
     const negation = isQuorum(lifter, { ...e, operator: opposite[operator] }, scope);
     return negation === null ? null : not(negation);
   }
-  return lifter.vocabulary.quorums(name, { kind: "counted", condition }).has(set);
+  return lifter.vocabulary.quorums(definition, { kind: "counted", condition }).has(set);
 }
 
 /** Whether the expression is a number computed from cardinalities, whose evaluation cannot fail. */

@@ -44,6 +44,8 @@ function encodeFailures(lifter: Lifter, e: Expr, scope: Scope, isAction: boolean
       return expansion === null ? no : branch(expansion.body, expansion.scope);
     }
     case "apply":
+      // the body of a parameter set names its configured elements, which a set of another size need not have
+      if (lifter.isParameterSet(e.definition)) return no;
       return branch(lifter.evaluator.program.definitions[e.definition].body, lifter.applied(e, scope));
     case "let":
       return branch(e.body, lifter.defined(e.definitions, scope));

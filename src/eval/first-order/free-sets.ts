@@ -1,5 +1,6 @@
 // Finds the parameter sets ("free sets") of a model: the constant sets, such as `Node`, whose size a proof may leave
 // open.
+import type { Span } from "../../base/span.ts";
 import { stringSets } from "../problem/string-sets.ts";
 import { chosenFrom } from "./chosen-subsets.ts";
 import type { DefId, Expr, Program } from "../../core/ir/ir.ts";
@@ -22,6 +23,8 @@ export interface FreeSet {
   readonly definition: DefId;
   readonly name: string;
   readonly elements: readonly Value[];
+  /** The number of elements that a proof may assume. Default 1. */
+  readonly minSize?: number;
 }
 
 /** Quorums that the configuration lists: subsets of a free set. */
@@ -30,20 +33,49 @@ export interface ListedQuorums extends FreeSet {
 }
 
 /** Returns the sets that can grow while all other constants stay unchanged. Other constants may name single elements or
- *  list quorums. A set is left out if another constant contains its elements in any other form, such as a graph. */
+ *  list quorums. A set is left out if another constant contains its elements in any other form, such as a graph.
+ *  So the sets are disjoint. Each has its own name, and neither it nor its quorums have a copy. */
 export const freeSets = perProgram((program: Program): readonly FreeSet[] => {
   const given = givenValues(program);
   const strings = new Set(stringSets(program).map(({ definition }) => definition));
   return givenSets(program).filter((set) => {
     const elements = new Set(set.elements);
     // whether another constant would have to change when the set grows
-    const isTied = ({ name, value }: GivenValue): boolean =>
-      name === set.name || (!isModel(value) && mentions(value, elements) && !areSubsets(value, set));
+    const isTied = ({ definition, name, value }: GivenValue): boolean =>
+      name === set.name ||
+      (!isModel(value) && mentions(value, elements) && (!areSubsets(value, set) || hasCopy(program, definition)));
     const hasOpaqueElements =
       strings.has(set.definition) || set.elements.every((v) => isModel(v) && modelType(v) === null);
-    return hasOpaqueElements && given.every((other) => other.definition === set.definition || !isTied(other));
+    if (!hasOpaqueElements || hasCopy(program, set.definition) || isShadowed(program, set)) return false;
+    return given.every((other) => other.definition === set.definition || !isTied(other));
   });
 });
+
+/** Whether the same text was lowered again, as when its module is both extended and instantiated. A user who edits it
+ *  changes every copy, whereas a proof would resize only one. */
+function hasCopy({ definitions }: Program, id: DefId): boolean {
+  const { span, body } = definitions[id];
+  return definitions.some((other) => other.id !== id && isAt(other.span, span) && isAt(other.body.span, body.span));
+}
+
+const isAt = (a: Span, b: Span): boolean => a.start === b.start && a.end === b.end && a.file === b.file;
+
+/** Whether the name of the set may mean another definition, so that a claim about it would be ambiguous. */
+function isShadowed({ definitions, namespace }: Program, { definition, name }: FreeSet): boolean {
+  const isInRootScope = namespace.definitions.get(definition)?.length === 1;
+  return !isInRootScope && definitions.some((other) => other.id !== definition && other.name === name);
+}
+
+/** Returns the free set of `program` with the same elements. Ids and names differ between a spec and its certificate,
+ *  but free sets are disjoint, so their elements identify their definitions. */
+export const counterpartIn = (program: Program, { elements }: FreeSet): FreeSet | undefined =>
+  freeSets(program).find(
+    (set) => set.elements.length === elements.length && set.elements.every((v) => elements.includes(v)),
+  );
+
+/** Returns the definitions that change with the `open` sets: their own, and those of their listed quorums. */
+export const resizedWith = (program: Program, open: readonly FreeSet[]): ReadonlySet<DefId> =>
+  new Set([...open, ...listedQuorums(program, open)].map(({ definition }) => definition));
 
 /** Returns the constants that list subsets of one of the `free` sets. */
 export function listedQuorums(program: Program, free: readonly FreeSet[]): readonly ListedQuorums[] {

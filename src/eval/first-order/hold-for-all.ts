@@ -4,22 +4,20 @@ import { checksOf } from "../../core/ir/checks-of.ts";
 import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
 import { splitNext } from "../../core/ir/split-next.ts";
 import { splitConjuncts } from "../problem/split-conjuncts.ts";
-import { tyingAssumptions } from "./tying-assumptions.ts";
 import type { FreeSet } from "./free-sets.ts";
 import { NotLifted } from "./lifted.ts";
-import { type Claimed, SizeQuestions } from "./size-questions.ts";
+import { type Claimed, type SizePremises, SizeQuestions } from "./size-questions.ts";
 import type { Refuted } from "./sorts.ts";
 
 /** Whether an invariant is inductive for parameter sets of any size, or why that is unknown. */
 export type ForAll =
-  /** `quorums` names the listed quorums. They may be any sets that intersect as the configured ones do. */
-  | { readonly kind: "holds"; readonly quorums: readonly string[] }
-  | { readonly kind: "unknown"; readonly reason: string };
+  ({ readonly kind: "holds" } & SizePremises) | { readonly kind: "unknown"; readonly reason: string };
 
 const unknown = (reason: string): Extract<ForAll, { kind: "unknown" }> => ({ kind: "unknown", reason });
 
-/** Checks Init => P, P /\ Next => P' and P => Safety, where P is `candidate` and the sets in `open` have any non-zero
- *  size. `refuted` calls a solver for quantified formulas. The result is unknown once `isOver` returns true.
+/** Checks Init => P, P /\ Next => P' and P => Safety, where P is `candidate` and the sets in `open` have any size
+ *  that the returned premises allow. It ignores the ASSUMEs. `refuted` calls a solver for quantified formulas.
+ *  The result is unknown once `isOver` returns true.
  *
  *  Precondition: every counterexample to induction, at any size, is a model of the formulas. That requires:
  *  - `open` comes from `freeSets`, so the sets are disjoint and no other constant has to grow with them;
@@ -45,7 +43,6 @@ export async function holdForAll(
   };
   const { initial, safety, stepClaims } = claimsOf(problem, candidate);
   try {
-    for (const claim of tyingAssumptions(program, open)) await prove(`ASSUME ${claim.name}`, queries.holds(claim));
     for (const claim of initial) await prove(`Init => ${claim.name}`, queries.holdsAtFirst(claim));
     for (const claim of safety) await prove(`${candidate.name} => ${claim.name}`, queries.follows(hypothesis, claim));
     for (const { name, expr } of splitNext(program, next)) {
@@ -55,7 +52,7 @@ export async function holdForAll(
         await prove(`${name} => ${claim.name}`, queries.holdsAfter(hypothesis, expr, [claim]));
     }
     if (problem.checkDeadlock) await prove("that there is a successor", queries.hasSuccessor(hypothesis));
-    return { kind: "holds", quorums: queries.quorums };
+    return { kind: "holds", ...queries.premises };
   } catch (error) {
     if (error instanceof NotLifted) return unknown(error.message);
     throw error;

@@ -3,6 +3,7 @@
 import { builtins } from "../../core/ir/builtins.ts";
 import { freeLocals } from "../../core/ir/free-locals.ts";
 import type { Argument, Expr } from "../../core/ir/ir.ts";
+import { throughNames } from "../../core/ir/through-names.ts";
 import { sameExpression } from "../../core/ir/same-expression.ts";
 import type { Value } from "../../core/value/index.ts";
 import { all, any, type Formula, iff, no, not } from "./formula.ts";
@@ -176,8 +177,11 @@ const mirrored = { "<": ">", ">": "<", "\\leq": "\\geq", "\\geq": "\\leq", "=": 
 export function comparedCount(lifter: Lifter, e: Builtin, scope: Scope): Formula | null {
   const operator = e.operator as keyof typeof mirrored;
   if (!(operator in mirrored) || lifter.vocabulary.hasArithmetic) return null;
-  const [a, b] = e.arguments.map(operand);
   const isCount = (x: Expr): x is Builtin => x.kind === "builtin" && x.operator === "Cardinality";
+  const [a, b] = e.arguments.map(operand).map((x) => {
+    const named = throughNames(lifter.evaluator.program, x);
+    return isCount(named) && !lifter.isFixed(x) ? named : x;
+  });
   if (isCount(b) && !isCount(a))
     return comparedCount(lifter, { ...e, operator: mirrored[operator], arguments: [b, a] }, scope);
   if (!isCount(a) || !lifter.isFixed(b)) return isQuorum(lifter, e, scope);

@@ -325,6 +325,11 @@ export class Lifter {
     return value;
   }
 
+  /** Whether the definition is a parameter set or lists its quorums. */
+  isParameterSet(definition: DefId): boolean {
+    return [...this.#sets, ...this.#quorums].some((set) => set.definition === definition);
+  }
+
   /** Returns the parameter set or the listed quorums that the definition stands for; null for any other definition. */
   #parameterSet(definition: DefId): LiftedSet | null {
     const set = this.#sets.find((s) => s.definition === definition);
@@ -333,16 +338,15 @@ export class Lifter {
     if (quorums === undefined) return null;
     const { name, of, elements } = quorums;
     this.#sized(of);
-    return this.vocabulary.quorums(of.name, { kind: "listed", name, sets: elements });
+    return this.vocabulary.quorums(of.definition, { kind: "listed", definition, name, sets: elements });
   }
 
   /** Returns a parameter set as an uninterpreted sort. */
   #sized(set: FreeSet): LiftedSet {
-    const names = this.#isOpen(set) ? null : set.elements.map(printValue);
-    return this.vocabulary.sized(set.name, names, typeof set.elements[0] === "string");
+    const open = this.#open.find((o) => o.definition === set.definition);
+    const names = open === undefined ? set.elements.map(printValue) : null;
+    return this.vocabulary.sized(set.definition, names, typeof set.elements[0] === "string", open?.minSize);
   }
-
-  readonly #isOpen = (set: FreeSet): boolean => this.#open.some((o) => o.definition === set.definition);
 
   /** Returns the open parameter set that this value is; null for any other value. */
   openSet(value: Lifted): FreeSet | null {
@@ -356,7 +360,7 @@ export class Lifter {
       const set = this.#sets.find((s) => s.elements.includes(value));
       if (set === undefined) return ground(value);
       this.#sized(set);
-      return this.vocabulary.named(set.name, value.name);
+      return this.vocabulary.named(set.definition, value.name);
     }
     if (value.kind === "set")
       return listed(

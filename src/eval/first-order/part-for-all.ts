@@ -94,7 +94,7 @@ async function provedBy(
 }
 
 /** A rejection handler that turns NotLifted into "not proved". */
-function notLifted(error: unknown): false {
+export function notLifted(error: unknown): false {
   if (error instanceof NotLifted) return false;
   throw error;
 }

@@ -25,6 +25,14 @@ export interface Claimed extends NamedExpr {
 export type Known =
   Expr | { readonly kind: "selected"; readonly always: Expr; readonly selected: ReadonlyMap<Formula, Expr> };
 
+/** The facts about the open sets that a proof assumes, besides their `minSize`. */
+export interface SizePremises {
+  /** The names of listed quorums. They may be any sets that intersect as the configured ones do. */
+  readonly quorums: readonly string[];
+  /** The model values that stay in their sets. */
+  readonly elements: readonly string[];
+}
+
 /** Proof queries about a problem whose parameter sets have any non-zero size, for a solver of quantified formulas. Each
  *  method returns whether its claim was proved, so false also means unknown. Throws `NotLifted` for an expression
  *  without a first-order encoding. */
@@ -37,6 +45,7 @@ export class SizeQuestions {
   readonly #hasFiniteStates: boolean;
   readonly #isTextRefuted: (text: string) => Promise<boolean>;
   readonly #quorums = new Set<string>();
+  readonly #elements = new Set<string>();
   /** See `excluding`. */
   #path: readonly Expr[] | null = null;
 
@@ -59,10 +68,9 @@ export class SizeQuestions {
     this.#isTextRefuted = remember((text: string) => refuted([text]));
   }
 
-  /** The listed quorums that the queries so far have used. They may be any sets that intersect as the configured ones
-   *  do. */
-  get quorums(): readonly string[] {
-    return [...this.#quorums];
+  /** The premises of the queries so far. */
+  get premises(): SizePremises {
+    return { quorums: [...this.#quorums], elements: [...this.#elements] };
   }
 
   /** Returns queries that encode the same formulas and axioms, but whose methods say whether these exclude a state, or
@@ -142,6 +150,7 @@ export class SizeQuestions {
     const open = this.#open === "arithmetic" ? [] : this.#open;
     const text = formula(new Lifter(this.#evaluator, open, vocabulary, this.#isOver, this.#hasFiniteStates));
     vocabulary.listed.forEach((name) => this.#quorums.add(name));
+    vocabulary.namedElements.forEach((name) => this.#elements.add(name));
     // even a trivial query needs this call, which throws if the quorums cannot be a sort
     const axioms = await vocabulary.axioms((lines) => this.#isTextRefuted(lines.join("\n")));
     return text === "false" || this.#refuted([...vocabulary.lines, ...axioms, `(assert ${text})`]);

@@ -3,7 +3,8 @@
 //
 // Symbols are numbered: `set_0` is a parameter set, `Q0` a sort of quorums, `E0` an enumeration, `f1` an uninterpreted
 // function, `d0` a named term, and `x1` the outermost bound variable.
-import { exactText, type Value } from "../../core/value/index.ts";
+import type { DefId } from "../../core/ir/ir.ts";
+import type { Value } from "../../core/value/index.ts";
 import { Auxiliaries, type Template } from "./auxiliaries.ts";
 import { commonOffset, freeVariables } from "./bound-variables.ts";
 import { haveCommonMembers } from "./free-sets.ts";
@@ -33,7 +34,7 @@ export type Refuted = (lines: readonly string[]) => Promise<boolean>;
 export type Quorums =
   /** `condition` relates the size `q` of a quorum to the size `n` of the whole set. */
   | { readonly kind: "counted"; readonly condition: Formula }
-  | { readonly kind: "listed"; readonly name: string; readonly sets: readonly Value[] };
+  | { readonly kind: "listed"; readonly definition: DefId; readonly name: string; readonly sets: readonly Value[] };
 
 /** `shared` names the terms that have more characters than this. */
 const maxUnnamed = 200;
@@ -46,7 +47,7 @@ export class Vocabulary {
   /** The named elements of each sort. A sort that is not open has no others. */
   readonly #elements = new Map<string, { readonly named: Set<string>; readonly isOpen: boolean }>();
   readonly #enumerations = new Map<string, string>();
-  readonly #setNames: string[] = [];
+  readonly #setIds: DefId[] = [];
   #functionCount = 0;
   /** The enclosing bound variables x1, x2, ... */
   readonly #bound: { readonly sort: string }[] = [];
@@ -104,9 +105,9 @@ export class Vocabulary {
   }
 
   /** Sorts are numbered: Z3's search depends on its symbols, and must not depend on what the spec calls a set. */
-  #sortOf(name: string): string {
-    if (!this.#setNames.includes(name)) this.#setNames.push(name);
-    return `set_${this.#setNames.indexOf(name)}`;
+  #sortOf(id: DefId): string {
+    if (!this.#setIds.includes(id)) this.#setIds.push(id);
+    return `set_${this.#setIds.indexOf(id)}`;
   }
 
   /** Returns an uninterpreted sort without other uses. */
@@ -177,6 +178,11 @@ export class Vocabulary {
     return [...this.#quorums.values()].flatMap(({ quorums }) => (quorums.kind === "listed" ? [quorums.name] : []));
   }
 
+  /** The named elements of the open sets. The query assumes that they exist, and are distinct. */
+  get namedElements(): readonly string[] {
+    return [...this.#elements.values()].flatMap(({ named, isOpen }) => (isOpen ? [...named] : []));
+  }
+
   /** Returns the axioms that named elements are distinct, and that quorums intersect where they do at every size.
    *  Throws NotLifted if the set of quorums may be empty, since a sort never is, or if a superset of a quorum may not
    *  be a quorum. */
@@ -208,22 +214,26 @@ export class Vocabulary {
     return (args) => call(name, args);
   };
 
-  /** Returns a parameter set of model values or strings. It has any non-zero size, or exactly the elements in
+  /** Returns a parameter set of model values or strings. It has at least `minSize` elements, or exactly those in
    *  `only`. */
-  sized(name: string, only: readonly string[] | null = null, isString = false): LiftedSet {
-    const sort = this.#sortOf(name);
+  sized(id: DefId, only: readonly string[] | null = null, isString = false, minSize = 1): LiftedSet {
+    const sort = this.#sortOf(id);
     const known = this.#sets.get(sort);
     if (known !== undefined) return known;
     const set = this.#declareSort(sort, () => null, null, isString);
     this.#sets.set(sort, set);
     this.#elements.set(sort, { named: new Set(), isOpen: only === null });
-    only?.forEach((element) => this.named(name, element));
+    only?.forEach((element) => this.named(id, element));
+    if (minSize > 1) {
+      const witnesses = Array.from({ length: minSize }, () => this.declare([], sort)([]));
+      this.#lines.push(`(assert (distinct ${witnesses.join(" ")}))`);
+    }
     return set;
   }
 
   /** Returns the element with this name of a set that `sized` has declared. */
-  named(name: string, element: string): Lifted {
-    const sort = this.#sortOf(name);
+  named(id: DefId, element: string): Lifted {
+    const sort = this.#sortOf(id);
     const named = this.#elements.get(sort)?.named;
     const term = termOfElement(element);
     if (named?.has(element) === false) this.#lines.push(`(declare-const ${term} ${sort})`);
@@ -232,11 +242,9 @@ export class Vocabulary {
   }
 
   /** Returns a sort of quorums over the parameter set `of`. */
-  quorums(of: string, quorums: Quorums): LiftedSet {
+  quorums(of: DefId, quorums: Quorums): LiftedSet {
     const base = this.sized(of);
-    // LOCAL definitions of different modules may share a name
-    const parts = quorums.kind === "listed" ? [quorums.name, ...quorums.sets.map(exactText)] : [quorums.condition];
-    const key = [of, ...parts].join(" ");
+    const key = [of, quorums.kind, quorums.kind === "listed" ? quorums.definition : quorums.condition].join(" ");
     const known = this.#sets.get(key);
     if (known !== undefined) return known;
     const sort = `Q${this.#quorums.size}`;

@@ -123,11 +123,25 @@ export const isError = (verdict: Verdict): boolean => !isSuccess(verdict) && ver
 
 /** The constants whose values do not matter to a proof. */
 export interface AnySize {
-  /** Sets that may have any number of elements, from one on. */
+  /** Sets that may have any number of elements, from one on. Empty if a set of `claim` needs more. */
   readonly sets: readonly string[];
   /** Quorums: any subsets of these that have members in common as those of the configuration do. */
   readonly quorums: readonly string[];
+  /** The whole claim, with its conditions. Absent if the proof is for the configured sizes only. */
+  readonly claim?: SizeClaim;
 }
+
+/** The other constants for which the safety properties of a proof, and all assumptions about the sets, hold. */
+export interface SizeClaim {
+  /** Each set may have any size from `minSize` on, as long as it `contains` these model values. */
+  readonly sets: readonly { readonly name: string; readonly minSize: number; readonly contains: readonly string[] }[];
+  readonly quorums: readonly string[];
+  /** The constants that keep their values. */
+  readonly fixed: readonly string[];
+}
+
+/** Returns the number of sets whose size a proof leaves open. */
+export const countOpenSets = (anySize: AnySize | undefined): number => anySize?.claim?.sets.length ?? 0;
 
 /** Returns the temporal properties that hold according to a verdict, with or without a certificate. */
 export function temporalOf(verdict: Verdict): readonly string[] {

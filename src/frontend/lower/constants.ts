@@ -77,7 +77,8 @@ function literal(value: Value, span: Span): Expr {
   return { kind: "literal", value, span };
 }
 
-function nameOf(symbol: ModuleSymbol): string {
+/** Returns the name of a symbol in the module that declares it. */
+export function nameOf(symbol: ModuleSymbol): string {
   switch (symbol.kind) {
     case "builtin":
       return symbol.name;

@@ -8,7 +8,7 @@ import { checkEverything } from "./check-everything.ts";
 import { configOverrides, modelValuesOf } from "./config-overrides.ts";
 import type { InstanceContext } from "./context.ts";
 import { lowerDiagnostic } from "./catalogue.ts";
-import { instanceAssumptions } from "./instance-assumptions.ts";
+import { instanceAssumptions, uncheckedAssumptions } from "./instance-assumptions.ts";
 import { overriddenDefinitions } from "./overridden-definitions.ts";
 import { joinUnknownNames } from "./join-unknown-names.ts";
 import type { LevelAnalysis } from "./level-analysis.ts";
@@ -45,6 +45,7 @@ export function lower(
   const unassigned = unassignedConstants(lowering);
   const overridden = overriddenDefinitions(lowering, config, named);
   const assumed = instanceAssumptions(lowering);
+  const unchecked = uncheckedAssumptions(lowering);
   lowering.finish();
   const withAssumed = lowering.entries.length;
   const late = checkEverything(lowering, loaded);
@@ -73,7 +74,7 @@ export function lower(
     .map((entry) => definitionOf(entry, recursive[entry.id] === true, analysis.summaryOf(entry.id)?.body.level ?? 0))
     .map((definition) => (loaded.outside.write === undefined ? withoutWrite(definition) : definition));
   const definitions = all.slice(0, size.definitions);
-  const instances = { assumptions: assumed, definitions: all.slice(size.definitions) };
+  const instances = { assumptions: assumed, unchecked, definitions: all.slice(size.definitions) };
   rememberLevels(definitions, analysis);
   const diagnostics = inOrder([...scopes.diagnostics, ...given.diagnostics, ...lowering.diagnostics]);
   if (diagnostics.some(({ severity }) => severity === "error")) return { lowered: null, diagnostics };
@@ -97,6 +98,7 @@ export function lower(
       localNames: new Set([...root.entries].flatMap(([name, { local }]) => (local ? [name] : []))),
       theorems: alwaysTrue(loaded),
       unassignedConstants: unassigned,
+      constants: lowering.constants,
       overridden,
       instances,
     },

@@ -16,11 +16,15 @@ export interface Lowered {
   /** CONSTANTs that the config leaves without a value. Their definitions fail when evaluated; see
    *  `missingConstants`. */
   readonly unassignedConstants: readonly UnassignedConstant[];
+  /** The definitions that stand for a CONSTANT or for an overridden operator, each with its name. */
+  readonly constants: ReadonlyMap<DefId, string>;
   readonly overridden: readonly Overridden[];
   /** The ASSUMEs of instantiated modules, which TLC does not check. Their `definitions` continue those of `program`, and
    *  are kept out of it so that no engine sees them. */
   readonly instances: {
     readonly assumptions: readonly InstanceAssumption[];
+    /** These, the ASSUMEs of instances with parameters or inside a LET, and every AXIOM. */
+    readonly unchecked: readonly DefId[];
     readonly definitions: readonly Definition[];
   };
 }

@@ -46,6 +46,9 @@ export class Lowering {
   #lowered = 0;
   #nextLocal = 0;
 
+  /** See `Lowered`. */
+  readonly constants = new Map<DefId, string>();
+
   /** Constants without a value that a definition was made for. */
   readonly unassigned: { readonly entry: Entry; readonly symbol: DeclaredSymbol }[] = [];
 

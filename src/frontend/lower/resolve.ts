@@ -1,6 +1,6 @@
 import type { BuiltinName } from "../../core/ir/builtins.ts";
 import type { Expr, LocalId, VariableId } from "../../core/ir/ir.ts";
-import { constantEntry, valueEntry } from "./constants.ts";
+import { constantEntry, nameOf, valueEntry } from "./constants.ts";
 import { type Captured, type InstanceContext, type LoweringFrame, outward } from "./context.ts";
 import { localInstance } from "./enabled-context.ts";
 import { bind, find } from "./environment.ts";
@@ -10,6 +10,7 @@ import { lowerExpr } from "./lower-expr.ts";
 import type { Entry, Lowering } from "./lowering.ts";
 import { isClosed, lookup } from "./module-scope.ts";
 import { canonicalName } from "./operator-names.ts";
+import type { Override } from "./overrides.ts";
 import { applyResolved } from "./resolve-path.ts";
 import type { ExprNode } from "../syntax/tree.ts";
 import type { DeclaredSymbol, InstanceSite, ModuleSymbol, Signature } from "./symbol.ts";
@@ -59,16 +60,22 @@ export function resolveSymbol(
 ): Target | null {
   const context = contextOf(lowering, symbol, around);
   const override = lowering.overrides.get(symbol, context, byPath);
-  if (override?.kind === "value") return definition(valueEntry(lowering, symbol, override), symbol);
-  if (override !== null) {
-    // `C <- D` where `D = 1`: the value; a target that is replaced once more is refused (E397), so that there is no
-    // chain to follow
-    const given = lowering.overrides.get(override.target, lowering.root);
-    if (given?.kind === "value") return definition(valueEntry(lowering, override.target, given), override.target);
-    const target = resolveUnreplaced(lowering, override.target, lowering.root);
-    return symbol.kind === "constant" && target?.kind === "definition" ? { ...target, anew: true } : target;
-  }
-  return resolveUnreplaced(lowering, symbol, context);
+  const target =
+    override === null ? resolveUnreplaced(lowering, symbol, context) : resolveOverride(lowering, symbol, override);
+  const isConstant = symbol.kind === "constant" || override !== null;
+  if (isConstant && target?.kind === "definition" && !lowering.constants.has(target.entry.id))
+    lowering.constants.set(target.entry.id, override === null ? target.entry.name : nameOf(symbol));
+  return target;
+}
+
+function resolveOverride(lowering: Lowering, symbol: ModuleSymbol, override: Override): Target | null {
+  if (override.kind === "value") return definition(valueEntry(lowering, symbol, override), symbol);
+  // `C <- D` where `D = 1`: the value; a target that is replaced once more is refused (E397), so that there is no
+  // chain to follow
+  const given = lowering.overrides.get(override.target, lowering.root);
+  if (given?.kind === "value") return definition(valueEntry(lowering, override.target, given), override.target);
+  const target = resolveUnreplaced(lowering, override.target, lowering.root);
+  return symbol.kind === "constant" && target?.kind === "definition" ? { ...target, anew: true } : target;
 }
 
 function resolveUnreplaced(lowering: Lowering, symbol: ModuleSymbol, around: InstanceContext): Target | null {

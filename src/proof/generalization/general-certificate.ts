@@ -1,4 +1,4 @@
-import { freeSets } from "../../eval/first-order/free-sets.ts";
+import { counterpartIn, type FreeSet } from "../../eval/first-order/free-sets.ts";
 import { partForAll } from "../../eval/first-order/part-for-all.ts";
 import { inductivePart } from "../../engines/houdini/inductive-part.ts";
 import { withOnly } from "../../certificate/invariant/certificate-conjuncts.ts";
@@ -22,7 +22,7 @@ export async function generalCertificate(
   model: Model,
   problem: Problem,
   certificate: Certificate,
-  sets: readonly string[],
+  sets: readonly FreeSet[],
   maxSeconds: number,
   run: Pick<ProofRun, "budget">,
 ): Promise<Certificate | null> {
@@ -46,7 +46,7 @@ export async function generalCertificate(
   const inductiveClaims = claims.filter((claim) =>
     splitConjuncts(parsed.program, claim).every(({ expr }) => inductiveExprs.has(expr)),
   );
-  const resizable = freeSets(parsed.program).filter(({ name }) => sets.includes(name));
+  const resizable = sets.flatMap((set) => counterpartIn(parsed.program, set) ?? []);
   const solver = await quantifiedSolver(budget.signal);
   try {
     const general = await partForAll(

@@ -6,9 +6,9 @@ import { certificateText } from "../../certificate/validate/certificate-text.ts"
 import { recheckInModel } from "../../certificate/validate/recheck-in-model.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { printValue } from "../../core/value/index.ts";
-import { choosesQuorums, freeSets } from "../../eval/first-order/free-sets.ts";
+import { choosesQuorums, type FreeSet, freeSets } from "../../eval/first-order/free-sets.ts";
 import { silentReporter } from "../../eval/verdict/report.ts";
-import { isCounterexample } from "../../eval/verdict/verdict.ts";
+import { countOpenSets, isCounterexample } from "../../eval/verdict/verdict.ts";
 import { tuning, workwatch } from "../../runtime/index.ts";
 import { Pipeline } from "../provers/pipeline.ts";
 import type { ProofResult, ProofTask } from "../task.ts";
@@ -65,12 +65,15 @@ async function generalizeFrom(
   const sized = withSize(problem, report, sizes);
   const namedSets = sizes.isOpen ? setsNamedBy(report, problem) : [];
   const possible = [...namedSets, ...sizes.possible];
-  if (possible.length === sizes.anySize.sets.length) return sized;
-  run.reporter.note(`Proved. Looking for an invariant for any number of elements in ${possible.join(" and ")}.`);
+  if (possible.length === countOpenSets(sizes.anySize)) return sized;
+  const names = possible.map(({ name }) => name);
+  run.reporter.note(`Proved. Looking for an invariant for any number of elements in ${names.join(" and ")}.`);
   const ifMoreGeneral = async (found: ProofResult | null): Promise<ProofResult | null> => {
     const foundSizes = found === null ? null : await sizesOf(task, found);
     if (found === null || foundSizes === null) return null;
-    return foundSizes.anySize.sets.length > sizes.anySize.sets.length ? withSize(problem, found, foundSizes) : null;
+    return countOpenSets(foundSizes.anySize) > countOpenSets(sizes.anySize)
+      ? withSize(problem, found, foundSizes)
+      : null;
   };
   const generalizeInvariant = async (from: ProofResult): Promise<ProofResult | null> =>
     ifMoreGeneral(await withGeneralInvariant(task, from, possible));
@@ -87,7 +90,7 @@ async function generalizeFrom(
 async function withGeneralInvariant(
   { model, problem, run }: ProofTask,
   report: ProofResult,
-  sets: readonly string[],
+  sets: readonly FreeSet[],
 ): Promise<ProofResult | null> {
   const { certificate } = report.details;
   if (certificate === undefined) return null;
@@ -124,13 +127,14 @@ export async function sizesOf(
   if (certificate?.length !== 1 || proofIn(report) === undefined) return null;
   const { readCertificate } = await import("../../certificate/validate/read-certificate.ts"); // loads the parser
   const read = readCertificate(certificateText(certificate, problem, model), model.host);
-  if (read.kind === "rejected") return null;
+  if (read.kind === "rejected" || read.model.lowered === null) return null;
   const { again: parsed, candidate, claims } = read;
   const named = certificate.constants.map(({ value }) => value.name);
   // invariants as written may spread the types over several conjuncts
   const hasSpreadTypes = report.engine === "induction" && untypedVariables(parsed.program, claims[0]).length > 0;
   const maxSeconds = tuning.prove.generalizing.attempt;
-  return provedSizes(parsed, candidate, run, {
+  return provedSizes(read.model.lowered, parsed, candidate, run, {
+    posed: problem.program,
     types: hasSpreadTypes ? candidate : claims[0],
     named,
     maxSeconds,
@@ -139,11 +143,11 @@ export async function sizesOf(
 }
 
 /**
- * Returns the names of the spec's constant sets of strings that have an element in the text of the certificate. An
+ * Returns the spec's constant sets of strings that have an element in the text of the certificate. An
  * invariant that names an element cannot hold for every size of that set.
  */
-export function setsNamedBy({ details: { certificate } }: ProofResult, { program }: Problem): readonly string[] {
-  return freeSets(program)
-    .filter(({ elements }) => elements.some((v) => typeof v === "string" && certificate?.text.includes(printValue(v))))
-    .map(({ name }) => name);
+export function setsNamedBy({ details: { certificate } }: ProofResult, { program }: Problem): readonly FreeSet[] {
+  return freeSets(program).filter(({ elements }) =>
+    elements.some((v) => typeof v === "string" && certificate?.text.includes(printValue(v))),
+  );
 }

@@ -1,5 +1,6 @@
 import type { Problem, Definition } from "../../core/ir/ir.ts";
 import { certifiedSafety } from "../certify.ts";
+import { claimedSets } from "../../eval/first-order/claimed-sets.ts";
 import { checkAssumptions } from "../../eval/verdict/check-assumptions.ts";
 import type { ProofResult, ProofTask } from "../task.ts";
 import { settledAtFirst } from "../settled-at-first.ts";
@@ -49,14 +50,11 @@ export async function proveSmaller<T extends ProofTask>(
     smallerReport = await proveInstance({ ...task, ...instance, listeners: {} }, { isForAll: true });
     const proof = proofIn(smallerReport);
     if (proof === undefined) return null;
-    // The certificate's configuration calls the set `I!S` just S. That is unambiguous, since sets that share a name are
-    // never given any size.
-    const sets = proof.anySize?.sets.map((set) => names.find((name) => name.endsWith(`!${set}`)) ?? set) ?? [];
-    if (proof.anySize !== undefined && names.every((name) => sets.includes(name)))
-      return transferred(problem, smallerReport, {
-        anySize: { ...proof.anySize, sets },
-        restsOn: "first-order-encoding",
-      });
+    // the instance has the definitions of the model, whose larger sets meet every condition of the claim
+    const { anySize } = proof;
+    const open = claimedSets(smaller.problem.program, anySize?.claim).map(({ definition }) => definition);
+    if (anySize !== undefined && large.every(({ definition }) => open.includes(definition)))
+      return transferred(problem, smallerReport, { anySize, restsOn: "first-order-encoding" });
   }
   return smallerReport === null ? null : validateAtConfiguredSize(task, smallerReport);
 }
@@ -76,7 +74,7 @@ async function validateAtConfiguredSize(task: ProofTask, smallerReport: ProofRes
   }
   const report = transferred(problem, smallerReport, { anySize: { sets: [], quorums: [] } });
   // other sets were generalized with the large ones fixed at the smaller size
-  const wasGeneral = (proofIn(smallerReport)?.anySize?.sets.length ?? 0) > 0;
+  const wasGeneral = proofIn(smallerReport)?.anySize?.claim !== undefined;
   const sizes = wasGeneral ? await sizesOf(task, report) : null;
   return sizes === null ? report : withSize(problem, report, sizes);
 }

@@ -14,6 +14,8 @@ import { checksOf } from "../../core/ir/checks-of.ts";
 import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
 import type { Model } from "../../frontend/model/index.ts";
 import { crossChecked } from "../../certificate/cross-check/cross-checked.ts";
+import { claimedSets } from "../../eval/first-order/claimed-sets.ts";
+import { invariantsWithin } from "../../eval/problem/invariants-within.ts";
 import { provedSizes } from "../generalization/proved-sizes.ts";
 import { theoremOf } from "../../certificate/tlaps/theorem-of.ts";
 import { firstInitialState } from "../../certificate/induction/first-initial-state.ts";
@@ -124,7 +126,9 @@ export function resultOf(induction: Induction, problem: Problem, anySize?: AnySi
   const implied = safety.map(({ name }) => name);
   const properties = [...new Set([candidate.name, ...implied])];
   const basis = { kind: "certificate", invariant: candidate.name, properties, ...(anySize && { anySize }) } as const;
-  const invariants = invariantsNamed(candidateIsInvariant(problem) ? [...implied, ...parts] : implied);
+  const invariants = invariantsNamed(
+    candidateIsInvariant(problem) ? [...implied, ...parts, ...invariantsWithin(problem, candidate)] : implied,
+  );
   const proof = cover([evaluation, inductive, ...invariants], allStates(problem), basis);
   return withOmissions({ ...evidenceOf([], [assumed, proof]), refuted }, omissionsOf(obligations));
 }
@@ -141,10 +145,13 @@ export async function concludeInduction(
   const isProved = induction.obligations.every(({ answer }) => answer === "holds");
   const mayGeneralize =
     isProved && constantInit === null && length === 1 && isEquivalent && uncheckedAssumptions.length === 0;
-  const sizes = mayGeneralize ? await provedSizes(withOnlyInvariants(problem, safety), candidate, run) : undefined;
+  const sizes =
+    mayGeneralize && model.lowered !== null
+      ? await provedSizes(model.lowered, withOnlyInvariants(problem, safety), candidate, run)
+      : undefined;
   const anySize = sizes?.anySize;
-  const theorem =
-    anySize === undefined || inferred !== null ? null : theoremOf(model, problem, candidate.name, safety, anySize);
+  const sets = claimedSets(problem.program, anySize?.claim);
+  const theorem = inferred !== null ? null : theoremOf(model, problem, candidate.name, safety, sets);
   const warnings = isProved ? vacuityWarnings : [];
   // W716 is due if either proof was not cross-checked
   const counts = [stats, sizes?.stats].flatMap((own) => own?.crossCheckedActions ?? []);

@@ -16,7 +16,7 @@ export function inductionSections(answer: Checked, induction: Induction, style: 
   const linesOf = (lines: readonly string[]): string => lines.map((line) => `${line}\n`).join("");
   const head = [
     sentence(answer, induction, paint),
-    ...(answer.verdict.kind === "proved" ? sizesLines(answer.verdict) : []),
+    ...(answer.verdict.kind === "proved" ? sizesLines(answer.verdict, answer) : []),
     ...trustLines(trustedProgram(answer.verdict, answer.solver)),
   ];
   return [

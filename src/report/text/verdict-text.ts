@@ -26,10 +26,10 @@ import { disabledLines, failureSections } from "./explain-text.ts";
 /** Formats the verdicts of an answer, each with its reason and counterexample. One sentence stands for an `unknown` and
  *  the verdicts after it, where a second headline would read as a success. A `holds` is omitted next to a proof or an error. */
 export function verdictSections(answer: Checked, style: Style): readonly Section[] {
-  const { verdict, others, details, model } = answer;
+  const { verdict, others, details } = answer;
   if (verdict.kind === "unknown") {
     const shown = others.filter(({ kind }) => kind === "unknown" || details.engines === undefined);
-    const reasons = shown.flatMap((other) => reasonLines(other, model.sources, style));
+    const reasons = shown.flatMap((other) => reasonLines(other, answer, style));
     return [...sectionsOf(verdict, 0, answer, style), ...reasons.map((line) => plain(`${line}\n`))];
   }
   const verdicts = [verdict, ...others];
@@ -54,7 +54,7 @@ function sectionsOf(verdict: Verdict, index: number, answer: Checked, style: Sty
   const lines = [
     `${title}${color(sentence(verdict, answer))}`,
     ...(isFirst ? beyondLines(answer, paint) : []),
-    ...reasonLines(verdict, answer.model.sources, style),
+    ...reasonLines(verdict, answer, style),
     ...(isFirst ? detailLines(answer, style) : []),
     ...(isFirst ? trustLines(trustedProgram(verdict, answer.solver)) : []),
   ];
@@ -122,10 +122,11 @@ function sentence(verdict: Verdict, answer: Checked): string {
 }
 
 /** Returns the lines between the headline and the trace: the failing conjunct, or the diagnostic with its location. */
-function reasonLines(verdict: Verdict, sources: Checked["model"]["sources"], style: Style): readonly string[] {
+function reasonLines(verdict: Verdict, answer: Checked, style: Style): readonly string[] {
+  const { sources } = answer.model;
   switch (verdict.kind) {
     case "proved":
-      return sizesLines(verdict);
+      return sizesLines(verdict, answer);
     case "violated":
       return verdict.conjunct === null ? [] : [`  Violated conjunct: ${verdict.conjunct.replaceAll(/\s*\n\s*/g, " ")}`];
     case "assumption":

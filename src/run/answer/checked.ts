@@ -5,6 +5,7 @@ import { searchEnd, whyLasso } from "../../analysis/explain/index.ts";
 import { type Counterexample, failedCheck, type Verdict } from "../../eval/verdict/verdict.ts";
 import { inLanguageOf } from "../../core/trace/quint-notation.ts";
 import type { Problem } from "../../core/ir/ir.ts";
+import { invariantsWithin } from "../../eval/problem/invariants-within.ts";
 import { type Model, pose } from "../../frontend/model/index.ts";
 import { errorsOf, withFailures } from "../../portfolio/further-errors.ts";
 import type { Result } from "../../portfolio/strategy.ts";
@@ -75,7 +76,8 @@ function obligationsOf({ command, model, details }: Unconcluded, problem: Proble
   const listed = listObligations(command, model, command === "prove" ? (pose(model).problem ?? problem) : problem);
   if (details.induction === undefined) return listed;
   const { candidate, safety, uncheckedAssumptions: unchecked } = details.induction;
-  return forInduction(listed, { candidate: candidate.name, safety: safety.map(({ name }) => name), unchecked });
+  const parts = [...details.induction.parts, ...invariantsWithin(problem, candidate)];
+  return forInduction(listed, { candidate: candidate.name, parts, safety: safety.map(({ name }) => name), unchecked });
 }
 
 /** For a liveness violation, explains why the spec and its fairness allow the behaviour. */

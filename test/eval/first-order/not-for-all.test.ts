@@ -43,18 +43,6 @@ test.each([
     "Node: Init => First was not proved",
   ],
   [
-    "a number that an ASSUME ties to the set",
-    "ASSUME Other = Cardinality(Node)\nNext == k < Other /\\ k' = k + 1 /\\ in' = in\nInv == Types",
-    `${nodes}CONSTANT Other = 3`,
-    "Node: ASSUME assumption 1 was not proved",
-  ],
-  [
-    "an ASSUME about the set alone",
-    "ASSUME Cardinality(Node) > 1\nNext == k < Other /\\ k' = k + 1 /\\ in' = in\nInv == Types",
-    `${nodes}CONSTANT Other = 3`,
-    "Node: holds",
-  ],
-  [
     "a set that another one contains",
     "Next == Join\nInv == Types /\\ \\E n \\in Other : n \\notin Node",
     `${nodes}CONSTANT Other = {n1, n2, n3, n4}`,

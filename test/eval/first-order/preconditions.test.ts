@@ -8,7 +8,6 @@ import { askableSets, holdForAll } from "../../../src/eval/first-order/hold-for-
 import { NotLifted } from "../../../src/eval/first-order/lifted.ts";
 import { partForAll } from "../../../src/eval/first-order/part-for-all.ts";
 import { SizeQuestions } from "../../../src/eval/first-order/size-questions.ts";
-import { tyingAssumptions } from "../../../src/eval/first-order/tying-assumptions.ts";
 import { mentionsWideSet } from "../../../src/eval/first-order/unenumerated.ts";
 import { pose } from "../../../src/frontend/model/index.ts";
 import { quantifiedSolver } from "../../../src/solver/index.ts";
@@ -108,14 +107,6 @@ test("listed quorums and filtered subsets are choices of quorums", () => {
   const others = rows`x \in Node ;; {v \in Node : v = A} ;; {v \in DOMAIN x : v = A}`;
   const { program, formulas } = read([...choices, ...others], "D == {{A}}");
   expect(names(formulas.filter(({ expr }) => choosesQuorums(program, expr)))).toEqual(choices);
-});
-
-test("an assumption ties a parameter set or its quorums to another constant", () => {
-  const assumptions = r`D == {{A}}
-    ASSUME Size == N = Cardinality(Node) ASSUME Count == N > Cardinality(D)
-    ASSUME Alone == Id(Node) # Key ASSUME Within == D \subseteq SUBSET Node ASSUME Other == N > 0`;
-  const { program, free } = read([], assumptions);
-  expect(names(tyingAssumptions(program, free))).toEqual(["Size", "Count"]);
 });
 
 test.each([

@@ -6,7 +6,9 @@
 EXTENDS Election, TLAPS
 
 ASSUME Constants ==
+  /\ Node # {}
   /\ Majority \subseteq SUBSET Node
+  /\ Majority # {}
   /\ \A q \in Majority, r \in Majority : \E x \in q : x \in r
   /\ None \notin Node
 

@@ -1,0 +1,69 @@
+// A claim for other sizes covers only models that the spec allows, so its assumptions are proved for these sizes too.
+import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
+import { freeLocals } from "../../core/ir/free-locals.ts";
+import { reaches } from "../../core/ir/reaches.ts";
+import { createEvaluator } from "../../eval/explicit/index.ts";
+import { counterpartIn, type FreeSet, resizedWith } from "../../eval/first-order/free-sets.ts";
+import { notLifted } from "../../eval/first-order/part-for-all.ts";
+import { type SizePremises, SizeQuestions } from "../../eval/first-order/size-questions.ts";
+import type { Refuted } from "../../eval/first-order/sorts.ts";
+import { splitConjuncts } from "../../eval/problem/split-conjuncts.ts";
+import type { Lowered } from "../../frontend/lower/lowered.ts";
+
+/** Returns the problem that has every assumption of the spec, including those that TLC does not check, and nothing
+ *  else. */
+export function assumptionProblem({ program, instances }: Lowered, problem: Problem): Problem {
+  const definitions = [...program.definitions, ...instances.definitions];
+  const unchecked = instances.unchecked.map((id) => definitions[id]);
+  const assumptions = [
+    ...program.assumptions,
+    ...unchecked.map(({ name, body, span }) => ({ name, expr: body, span })),
+  ];
+  return { ...problem, program: { ...program, definitions, assumptions }, init: null, next: null, checks: [] };
+}
+
+/** Returns the conjuncts of the assumptions that may depend on the `open` sets. A parameter of an instance may stand
+ *  for any of them. */
+export function assumptionsAbout({ program }: Problem, open: readonly FreeSet[]): readonly NamedExpr[] {
+  const resized = resizedWith(program, open);
+  const usesSet = reaches((e) => e.kind === "apply" && resized.has(e.definition));
+  const mayDepend = ({ expr }: NamedExpr): boolean => freeLocals(expr).size > 0 || usesSet(program, expr);
+  return program.assumptions.flatMap((assumption) => splitConjuncts(program, assumption)).filter(mayDepend);
+}
+
+/** Proves the assumptions for every size of the `open` sets, and returns the premises of that proof. Returns null if it
+ *  fails, as for `N = Cardinality(Node)` with a constant N. */
+export async function proveAssumptions(
+  problem: Problem,
+  open: readonly FreeSet[],
+  refuted: Refuted,
+  isOver: () => boolean,
+): Promise<SizePremises | null> {
+  const { program } = problem;
+  // an unchecked assumption may name a string of a set, or use a copy of it
+  if (open.some((set) => counterpartIn(program, set) === undefined)) return null;
+  const queries = new SizeQuestions(problem, open, createEvaluator(program), refuted, isOver);
+  for (const assumption of assumptionsAbout(problem, open))
+    if (!(await queries.holds(assumption).catch(notLifted))) return null;
+  return queries.premises;
+}
+
+/** Returns each set with the least `minSize` from which on the assumptions are proved. It leaves out a set that has
+ *  none up to its configured size. */
+export async function withMinSizes(
+  problem: Problem,
+  sets: readonly FreeSet[],
+  refuted: Refuted,
+  isOver: () => boolean,
+): Promise<readonly FreeSet[]> {
+  const allowed: FreeSet[] = [];
+  for (const set of sets) {
+    const holdFrom = async (minSize: number): Promise<boolean> =>
+      (await proveAssumptions(problem, [{ ...set, minSize }], refuted, isOver)) !== null;
+    if (!(await holdFrom(set.elements.length))) continue;
+    let minSize = 1;
+    while (minSize < set.elements.length && !(await holdFrom(minSize))) minSize++;
+    allowed.push({ ...set, minSize });
+  }
+  return allowed;
+}
