@@ -74,7 +74,7 @@ function appendMeasures(entries: Entry[], { forecast, diagram, depth }: StepProg
 }
 
 function numbersOf(event: StrategyEvent): readonly [number, number, number, ...number[]] | null {
-  if (event.kind === "note") return null;
+  if (event.kind === "note" || event.kind === "veto") return null;
   if (event.kind === "progress")
     return event.progress.done === true && event.progress.unit !== "frame" ? [0, event.progress.depth, 0] : null;
   const kind = kinds.indexOf(event.kind);

@@ -117,10 +117,10 @@ export async function replay(
     };
     return { isInline: false, allow, stop: async () => void workers.delete(worker) };
   };
-  const goal = { options: {}, obligations: isTemporal === 1 ? [required("temporal", "P")] : [] };
+  const objective = { options: {}, obligations: isTemporal === 1 ? [required("temporal", "P")] : [] };
   const attempts = await runCheckPortfolio({
-    requests: engineNames.filter((name) => streams[name] !== undefined).map((name) => requestOf(name, goal)),
-    goal,
+    requests: engineNames.filter((name) => streams[name] !== undefined).map((name) => requestOf(name, objective)),
+    objective,
     hidesStates: hidesStates === 1,
     executor,
     workers: cores,

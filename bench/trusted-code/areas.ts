@@ -6,7 +6,7 @@ export const areas: Readonly<Record<string, readonly string[]>> = {
     "task/list-obligations.ts",
   ],
   merging: [
-    ...["best-of", "failures", "join-attempts", "rank"].map((name) => `portfolio/${name}.ts`),
+    ...["best-of", "failures", "join-attempts", "rank", "veto-proofs"].map((name) => `portfolio/${name}.ts`),
     "run/answer/merge-attempts.ts",
     ...["admit-answer", "conclude-induction", "join-answers", "merge-run", "migrate-answer", "replay-answer"].map(
       (name) => `jobs/${name}.ts`,

@@ -4,7 +4,7 @@ import { loadStrategy, strategies } from "../portfolio/strategies.ts";
 import { withinLimits } from "../portfolio/strategy.ts";
 import { runAlone, withExpressions } from "../run/run-alone.ts";
 import { checkAbilities } from "../run/answer/merge-attempts.ts";
-import { chooseEngines, givenOptions } from "../portfolio/plan-check.ts";
+import { chooseEngines, givenOptions } from "../portfolio/index.ts";
 import { runCheck } from "../run/run-check.ts";
 import { spillErrors } from "../task/open-storage.node.ts";
 import { begin } from "../task/run.ts";

@@ -1,6 +1,7 @@
 import type { Options } from "../task/options.ts";
+import type { Reporter as EngineReporter } from "../eval/verdict/report.ts";
 
-export type { Reporter, StateProgress, StepProgress } from "../eval/verdict/report.ts";
+export type { StateProgress, StepProgress } from "../eval/verdict/report.ts";
 export type { Options, PlainOptions } from "../task/options.ts";
 
 /** The options of every command. */
@@ -24,3 +25,6 @@ export type BoundedOptionName =
   | "profile"
   | "onProfile"
   | "onDraft";
+
+/** Shows the progress and the notes of a run in a client. */
+export type Reporter = Pick<EngineReporter, "step" | "note">;

@@ -7,7 +7,7 @@ import { withLocalWarning, localOnlyReason, leaveQueue } from "./leave-queue.ts"
 import { NoQueue } from "./connect.ts";
 import { joinOrReason } from "./join-queue.ts";
 import { deadlineIn } from "../runtime/clock.ts";
-import type { StartEngine } from "../portfolio/remote-executor.ts";
+import type { StartEngine } from "../portfolio/index.ts";
 import { plans } from "../run/plans.ts";
 import { runPlan } from "../run/run-plan.ts";
 import type { Search } from "../run/stage.ts";

@@ -6,7 +6,7 @@ import { type Finding, type Unknown, unknownVerdict } from "../eval/verdict/verd
 import { isFirstStepsRestriction } from "../frontend/model/first-steps.ts";
 import { compareResults, hasViolation } from "../portfolio/rank.ts";
 import type { Job } from "./job.ts";
-import { modelWarningCodes } from "../portfolio/best-of.ts";
+import { modelWarningCodes } from "../portfolio/index.ts";
 import { coveredByAll } from "../eval/verdict/covered-by-all.ts";
 import { unknownIn, verdictOf } from "../eval/verdict/conclude.ts";
 import { endsRun } from "../eval/verdict/ends-run.ts";

@@ -15,7 +15,7 @@ import { withValueOrderOf } from "../frontend/model/value-order.ts";
 import { unreadModel } from "../frontend/model/unread-model.ts";
 import { begin, type Run } from "../task/run.ts";
 import { checkAbilities, mergeAttempts, hidesStates } from "../run/answer/merge-attempts.ts";
-import { afterEvent, newAttempt } from "../portfolio/attempt.ts";
+import { afterEvent, newAttempt } from "../portfolio/index.ts";
 import { loadStrategy } from "../portfolio/strategies.ts";
 import { strengthOf } from "../portfolio/rank.ts";
 import { joinSweep, type Swept, withConstants } from "../api/sweep.ts";

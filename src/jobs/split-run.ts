@@ -1,7 +1,7 @@
 import type { OutFile } from "../report/index.ts";
 import type { Model } from "../frontend/model/index.ts";
 import { readModel } from "../frontend/model/read-model.ts";
-import { optionsOf } from "../portfolio/plan-check.ts";
+import { optionsOf } from "../portfolio/index.ts";
 import { mainEngines, strategies } from "../portfolio/strategies.ts";
 import { type Combination, withConstants } from "../api/sweep.ts";
 import { type Bundle, bundleOf, bundleHost } from "./bundle.ts";

@@ -4,7 +4,7 @@ import type { Details } from "../answer/index.ts";
 import { setMaxListeners } from "node:events";
 import type { Model } from "../frontend/model/index.ts";
 import { strategies } from "../portfolio/strategies.ts";
-import type { StartEngine } from "../portfolio/remote-executor.ts";
+import type { StartEngine } from "../portfolio/index.ts";
 import type { LastEvent } from "../portfolio/strategy.ts";
 import { disagreementIn, hasTimedOut, joinAnswers, liftPartAnswer, stopsOthers, strongerOf } from "./join-answers.ts";
 import { type Job, newJob, optionsFor } from "./job.ts";

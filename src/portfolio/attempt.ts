@@ -10,6 +10,7 @@ import type { Outlook } from "./outlook.ts";
 import { compareResults, hasViolation, skipsStates, type Strength, strengthOf } from "./rank.ts";
 import { type Row, type StrategyName, strategies } from "./strategies.ts";
 import type { Failure, Result, StrategyEvent } from "./strategy.ts";
+import { isBoundedSearch, isExplicitSearch } from "./roles.ts";
 
 /** The row of one strategy of a run, with its state, which is accumulated from its events. */
 export interface Attempt extends Row {
@@ -22,8 +23,8 @@ export interface Attempt extends Row {
   /** Every counterexample of its results, including those that a later one has replaced. */
   readonly found: readonly Counterexample[];
   /** The errors that it has gone on after, and the second of the schedule of the latest. */
-  readonly failures: readonly Result[];
-  readonly failedAt: number;
+  readonly checkErrors: readonly Result[];
+  readonly checkErrorAt: number;
   /** The checks that it was restarted without, since other strategies had found errors of them. */
   readonly startedWithout: readonly string[];
   /** The length of the trace after which it was restarted, to look for a shorter or a further one. */
@@ -34,6 +35,7 @@ export interface Attempt extends Row {
   readonly beyond?: Counterexample | undefined;
   /** It knows that an error is reachable, perhaps without a trace; see `vetoProofs`. */
   readonly isErrorReachable?: boolean | undefined;
+  /** Set if it has crashed, or run out of memory. */
   readonly failure?: Failure;
   /** Its latest report, and the one after its last finished step, which does not depend on timing. */
   readonly progress?: StepProgress;
@@ -53,8 +55,16 @@ export interface Attempt extends Row {
 /** Returns the initial attempt of a strategy. `hasView` is true if a VIEW or a hidden input may merge states. */
 export function newAttempt(engine: StrategyName, hasView = false): Attempt {
   const row = strategies[engine];
-  const isThorough = row.covers === "behaviours" || (row.covers === "states" && !hasView);
-  const results = { answer: null, seconds: 0, found: [], failures: [], failedAt: 0, startedWithout: [], proved: [] };
+  const isThorough = isBoundedSearch(row) || (isExplicitSearch(row) && !hasView);
+  const results = {
+    answer: null,
+    seconds: 0,
+    found: [],
+    checkErrors: [],
+    checkErrorAt: 0,
+    startedWithout: [],
+    proved: [],
+  };
   return {
     ...row,
     ...results,
@@ -72,11 +82,13 @@ export function afterEvent(attempt: Attempt, event: StrategyEvent, seconds: numb
   switch (event.kind) {
     case "note":
       return attempt;
+    case "veto":
+      return { ...attempt, isErrorReachable: event.isErrorReachable };
     case "progress":
       return event.progress.hasRefutedCandidates === true ? attempt : afterProgress(attempt, event.progress, spent);
     case "outlook":
       // a search that has started again, as under another symmetry, keeps its outlook until it is past its earlier depth
-      if (attempt.covers === "states" && (attempt.progress?.depth ?? 0) < attempt.depth) return attempt;
+      if (isExplicitSearch(attempt) && (attempt.progress?.depth ?? 0) < attempt.depth) return attempt;
       return { ...attempt, outlook: event.outlook, outlookAt: seconds };
     case "bound":
       return afterPartialResult(attempt, event.answer, seconds);
@@ -91,8 +103,8 @@ export function afterEvent(attempt: Attempt, event: StrategyEvent, seconds: numb
 }
 
 function afterProgress(attempt: Attempt, progress: StepProgress, spent: number): Attempt {
-  const { done, depth, unit, forecast = attempt.forecast, isErrorReachable = attempt.isErrorReachable } = progress;
-  const updated = { ...attempt, progress, isErrorReachable, spent };
+  const { done, depth, unit, forecast = attempt.forecast } = progress;
+  const updated = { ...attempt, progress, spent };
   // a search that has started again has no better forecast until it is past its earlier depth
   if (depth <= attempt.depth) return updated;
   return { ...updated, forecast, ...(done === true && unit !== "frame" && { depth, lastStep: progress }) };
@@ -102,9 +114,10 @@ function afterPartialResult(attempt: Attempt, partial: Result, seconds: number):
   const proofs = partial.covered.filter((one) => one.isDepthFirst || (one.extent === "all" && !maySkipStates(one)));
   const { hasKeptGoing, isShortest = true } = partial.details;
   if (!hasKeptGoing) return { ...withResult(attempt, partial, seconds), proved: [...attempt.proved, ...proofs] };
-  const [failures, isThorough] = [[...attempt.failures, partial], attempt.isThorough && isShortest];
+  const checkErrors = [...attempt.checkErrors, partial];
+  const isThorough = attempt.isThorough && isShortest;
   // a reachable error that the strategy knew of is this one
-  return { ...attempt, failures, failedAt: seconds, isErrorReachable: false, isThorough };
+  return { ...attempt, checkErrors, checkErrorAt: seconds, isErrorReachable: false, isThorough };
 }
 
 function afterAnswer(attempt: Attempt, answer: Result, seconds: number): Attempt {
@@ -150,4 +163,4 @@ export const hasSeenAll = ({ answer }: Attempt): boolean => unknownIn(answer)?.o
 export const isRefuted = ({ failure }: Attempt): boolean => failure !== undefined && isDisagreement(failure.message);
 
 /** Returns the checks that the strategy has stopped checking. */
-export const droppedBy = (a: Attempt): readonly string[] => [...failedChecks(a.failures), ...a.startedWithout];
+export const droppedBy = (a: Attempt): readonly string[] => [...failedChecks(a.checkErrors), ...a.startedWithout];

@@ -8,12 +8,13 @@ import { isShortest, violationsIn } from "./join-attempts.ts";
 import { Portfolio, type Reaction } from "./portfolio.ts";
 import { lengthOf } from "./rank.ts";
 import type { Run } from "../task/run.ts";
-import { type Goal, standingOf } from "./standing.ts";
+import { type Objective, terminationOf } from "./check-termination.ts";
+import { isBoundedSearch, isSampler } from "./roles.ts";
 
 export interface CheckPortfolio {
   /** The engines with their options, in the order of the table. */
   readonly requests: readonly Request[];
-  readonly goal: Goal;
+  readonly objective: Objective;
   /** Whether a VIEW or a hidden input may hide states from the explicit search. */
   readonly hidesStates: boolean;
   readonly executor: StrategyExecutor;
@@ -25,12 +26,12 @@ export interface CheckPortfolio {
 
 /** Runs engines of `check` until the policy ends the run, and returns what each has found. */
 export function runCheckPortfolio(given: CheckPortfolio): Promise<readonly Attempt[]> {
-  const { requests, goal, run, workers } = given;
+  const { requests, objective, run, workers } = given;
   const portfolio: Portfolio = new Portfolio(given.executor, {
     workers,
     budget: run.budget,
-    isEager: goal.options.eagerThreads,
-    standingOf: (attempts) => standingOf(attempts, goal),
+    isEager: objective.options.eagerThreads,
+    terminationOf: (attempts) => terminationOf(attempts, objective),
     react: (attempt, event, index) => {
       if ("answer" in event && !portfolio.isOver) given.onResult?.(portfolio.attempts);
       if ("answer" in event) dropFailed(portfolio, requests);
@@ -38,7 +39,8 @@ export function runCheckPortfolio(given: CheckPortfolio): Promise<readonly Attem
       report(attempt, event, index);
     },
   });
-  const [shorten, report] = [traceShortener(portfolio, given), progressReporter(portfolio, given)];
+  const shorten = traceShortener(portfolio, given);
+  const report = progressReporter(portfolio, given);
   for (const request of requests) portfolio.add(request, newAttempt(request.name, given.hidesStates));
   return portfolio.run();
 }
@@ -49,12 +51,13 @@ function progressReporter(portfolio: Portfolio, { run: { reporter } }: CheckPort
   const displayed = new Set<string>();
   let reportedDepth = -1;
   return (from, event) => {
+    if (event.kind === "veto") reporter.veto(event.isErrorReachable);
     if (event.kind === "note") reporter.note(event.text);
     if (event.kind === "progress" && event.progress.hasRefutedCandidates !== true) {
       const done = event.progress.done === true && from.isThorough && event.progress.depth > reportedDepth;
       if (done) reportedDepth = event.progress.depth;
       displayed.add(from.engine);
-      const plan = { leader: portfolio.decision.leader ?? from.engine, awaits: portfolio.standing.awaits };
+      const plan = { leader: portfolio.decision.leader ?? from.engine, awaits: portfolio.termination.awaits };
       reporter.step({ ...event.progress, done, engine: from.engine, plan });
     }
     for (const { engine, isRunning, progress } of portfolio.attempts)
@@ -66,7 +69,7 @@ function progressReporter(portfolio: Portfolio, { run: { reporter } }: CheckPort
 /** Restarts the provers, and the strategies that have given up, without the checks that others have found errors of.
  *  The delay collects further errors. */
 function dropFailed(portfolio: Portfolio, requests: readonly Request[]): void {
-  const failed = failedChecks(portfolio.attempts.flatMap(({ failures }) => failures));
+  const failed = failedChecks(portfolio.attempts.flatMap(({ checkErrors }) => checkErrors));
   for (const [i, attempt] of portfolio.attempts.entries()) {
     const { command, isRunning, failure, answer } = attempt;
     const news = failed.filter((name) => !droppedBy(attempt).includes(name));
@@ -81,20 +84,21 @@ function dropFailed(portfolio: Portfolio, requests: readonly Request[]): void {
 
 /** Returns a function that restarts the bounded search and the walks, once they are idle after a violation: with a
  *  smaller bound if the trace may not be a shortest one, and with its length to find further counterexamples. */
-function traceShortener(portfolio: Portfolio, { requests, goal, run }: CheckPortfolio): () => void {
+function traceShortener(portfolio: Portfolio, { requests, objective, run }: CheckPortfolio): () => void {
   let shortest = Infinity;
   return () => {
     const { attempts } = portfolio;
     const [found] = violationsIn(attempts);
     if (found?.answer == null) return;
-    const [length, isSettled] = [lengthOf(found), isShortest(found, attempts)];
+    const length = lengthOf(found);
+    const isSettled = isShortest(found, attempts);
     if (!isSettled && length < shortest)
       run.reporter.note(`${headline(verdictOf(found.answer))} Looking for a shorter trace.`);
     shortest = length;
     for (const [i, attempt] of attempts.entries()) {
-      const { covers, isAuxiliary, isRunning, failure, restartedFor, depth } = attempt;
-      const wantsMore = covers === "behaviours" && (goal.options.maxErrors ?? 1) > 1 && attempt !== found;
-      const mayShorten = !isSettled && (covers === "behaviours" || covers === "samples") && depth < length - 1;
+      const { isAuxiliary, isRunning, failure, restartedFor, depth } = attempt;
+      const wantsMore = isBoundedSearch(attempt) && (objective.options.maxErrors ?? 1) > 1 && attempt !== found;
+      const mayShorten = !isSettled && (isBoundedSearch(attempt) || isSampler(attempt)) && depth < length - 1;
       if (isRunning || isAuxiliary || failure || restartedFor === length || !(wantsMore || mayShorten)) continue;
       const steps = wantsMore ? length : length - 1;
       const options = { ...requests[i].options, length: steps, walkLength: steps, seed: length };

@@ -1,19 +1,15 @@
-// A success stays revocable. A strategy may crash or fail its cross-check, another may replay a counterexample within
-// what it has cleared, and IC3 can find that an error is reachable before any strategy has a trace to it.
+// Bugs of Talus that a portfolio detects. A strategy may crash, or fail its cross-check. The engines also check each
+// other: a replayed counterexample must not lie within what another strategy has cleared.
 import { headline } from "../answer/index.ts";
 import { InternalError } from "../base/invariant.ts";
 import { noSpan } from "../base/span.ts";
 import type { Diagnostic } from "../core/diagnostic/index.ts";
 import { verdictOf, verdictsOf } from "../eval/verdict/conclude.ts";
-import { errorIn, withdrawn, withOmissions } from "../eval/verdict/evidence.ts";
-import { isAboutBehaviours } from "../eval/verdict/obligation.ts";
 import type { Counterexample, Success, Verdict } from "../eval/verdict/verdict.ts";
-import { failedCheck, isComplete, isCounterexample, isSuccess, temporalOf } from "../eval/verdict/verdict.ts";
+import { failedCheck, isCounterexample, isSuccess, temporalOf } from "../eval/verdict/verdict.ts";
 import { type Attempt, droppedBy, isRefuted, ownVerdict } from "./attempt.ts";
 import { boundFor, reach, skipsStates, violatesLiveness } from "./rank.ts";
 import { runDiagnostic } from "../task/catalogue.ts";
-import type { Run } from "../task/run.ts";
-import type { Result } from "./strategy.ts";
 
 /** Returns W712 for each strategy that crashed, and the `contradictions`. The results of the other strategies stand.
  *  If the cross-check has refuted a result, code that all strategies share may be wrong. Then this throws
@@ -31,7 +27,9 @@ export function bugWarnings(attempts: readonly Attempt[], verdict: Verdict): rea
  *  benchmarks set TALUS_FAIL_ON_CONTRADICTION, and get an `InternalError` instead.
  *  Precondition: all strategies checked the same problem. */
 export function contradictions(attempts: readonly Attempt[]): readonly Diagnostic[] {
-  const found = attempts.flatMap((a) => [ownVerdict(a), a.beyond, ...a.failures.map(verdictOf)]).filter(isComparable);
+  const found = attempts
+    .flatMap((a) => [ownVerdict(a), a.beyond, ...a.checkErrors.map(verdictOf)])
+    .filter(isComparable);
   const warnings = attempts.flatMap((attempt) => {
     const dropped = [...droppedBy(attempt), ...(attempt.answer?.omissions.flatMap(({ checks = [] }) => checks) ?? [])];
     const checked = found.filter((error) => !dropped.some((name) => name === failedCheck(error)));
@@ -66,32 +64,4 @@ function covers(claim: Success, error: Comparable): boolean {
   if (error.kind === "violated" && error.of === "liveness") return temporalOf(claim).includes(error.property);
   if (claim.kind === "holds" || error.kind === "assert") return true;
   return claim.properties.includes(error.kind === "deadlock" ? "no deadlock" : error.property);
-}
-
-/** Whether a strategy knows that an error is reachable, with or without a trace. */
-export const knowsOfError = (attempts: readonly Attempt[]): boolean => attempts.some((a) => a.isErrorReachable);
-
-/** Returns the attempts with every unbounded success turned into `unknown`, if a strategy knows that an error is
- *  reachable. Without the trace it is not known which obligation fails, so the veto covers all of them. */
-export const vetoProofs = (attempts: readonly Attempt[]): readonly Attempt[] =>
-  knowsOfError(attempts) ? attempts.map((a) => ({ ...a, proved: [], answer: a.answer && vetoed(a.answer) })) : attempts;
-
-/** Extends the veto to searches that follow one another, such as those for a more general proof or for a temporal
- *  property. The returned run watches their progress reports, and `veto` goes by the latest one on the matter. */
-export function withVeto(run: Run): { readonly run: Run; readonly veto: (result: Result) => Result } {
-  let isErrorReachable = false;
-  const step: Run["reporter"]["step"] = (progress) => {
-    isErrorReachable = progress.isErrorReachable ?? isErrorReachable;
-    run.reporter.step(progress);
-  };
-  const veto = (result: Result): Result =>
-    isErrorReachable && isComplete(verdictOf(result)) ? vetoed(result) : result;
-  return { run: { ...run, reporter: { ...run.reporter, step } }, veto };
-}
-
-function vetoed(result: Result): Result {
-  const isUnbounded = result.covered.some((one) => one.extent === "all" && one.obligations.some(isAboutBehaviours));
-  if (!isUnbounded || errorIn(result) !== undefined) return result;
-  const detail = "one strategy found that an error is reachable, but has no trace for it; another found no error";
-  return withOmissions({ ...withdrawn(result, detail), details: {} }, [{ reason: "unconfirmed", detail, depth: -1 }]);
 }

@@ -34,13 +34,13 @@ export function withFurtherErrors<E extends Result>(evidence: E, errors: readonl
   return { ...evidence, refuted, details: { ...evidence.details, furtherErrors } };
 }
 
-/** Joins the failures of a run that has kept going with the result about its `open` checks. An evaluation error leads
+/** Joins the errors of a run that has kept going with the result about its `open` checks. An evaluation error leads
  *  only if no check is violated. The order of the checks breaks a tie, since that of their discovery depends on timing. */
-export function withFailures<E extends Result>(open: E, failures: readonly Result[], { checks }: Problem): E {
+export function withCheckErrors<E extends Result>(open: E, checkErrors: readonly Result[], { checks }: Problem): E {
   const isFault = (result: Result): number => Number(verdictOf(result).kind === "evaluation-error");
   const lastFirst = checks.map(({ name }) => name).reverse();
   const priority = (result: Result): number => lastFirst.lastIndexOf(failedChecks([result])[0]);
-  const failing = [...failures, open]
+  const failing = [...checkErrors, open]
     .filter((result) => isCounterexample(verdictOf(result)))
     .sort((a, b) => isFault(a) - isFault(b) || compareResults(a, b) || priority(b) - priority(a));
   if (failing.length === 0) return { ...open, details: { ...open.details, hasKeptGoing: true } };
@@ -48,7 +48,7 @@ export function withFailures<E extends Result>(open: E, failures: readonly Resul
   const errors = failing.flatMap(errorsOf);
   const faulty = errors.filter((error) => "diagnostic" in error).map(failedCheck);
   // a search may have finished before it found a lasso
-  const covered = [...open.covered, ...finishedChecks(failures.flatMap((failure) => failure.covered))];
+  const covered = [...open.covered, ...finishedChecks(checkErrors.flatMap((error) => error.covered))];
   const { search, walks, coverage, untaken, engines, beyond } = open.details;
   const { isShortest, fair, starvation, end } = leading;
   const ofRun = { search, walks, coverage, untaken, engines, beyond, hasKeptGoing: true };
@@ -56,7 +56,7 @@ export function withFailures<E extends Result>(open: E, failures: readonly Resul
     ...open,
     ...{ depth, engine, solver },
     findings: [findings.filter(isCounterexample)[0], ...open.findings.filter((one) => !isCounterexample(one))],
-    refuted: distinctIds([open, ...failures].flatMap(refutedIn)),
+    refuted: distinctIds([open, ...checkErrors].flatMap(refutedIn)),
     covered: narrowed(covered, ({ name }) => !faulty.includes(name)),
     details: { ...ofRun, isShortest, fair, starvation, end },
   };

@@ -11,8 +11,9 @@ import { isSuccess } from "../eval/verdict/verdict.ts";
 import { type Attempt, hasResult, isBounded, ownVerdict, strengthIn } from "./attempt.ts";
 import { failedChecks } from "./further-errors.ts";
 import { compareResults, hasViolation, lengthOf, type Strength, violatesLiveness } from "./rank.ts";
-import type { Goal } from "./standing.ts";
+import type { Objective } from "./check-termination.ts";
 import type { Result } from "./strategy.ts";
+import { isBoundedSearch } from "./roles.ts";
 
 /** Returns the depth up to which some strategy has checked all behaviours, or -1. */
 export const depthOf = (attempts: readonly Attempt[]): number =>
@@ -24,12 +25,12 @@ export const ranked = (attempts: readonly Attempt[], strength?: Strength): reado
     .filter((attempt) => attempt.answer !== null && (strength === undefined || strengthIn(attempt) === strength))
     .sort((a, b) => (a.answer && b.answer ? compareResults(a.answer, b.answer) : 0));
 
-const isFinal = (attempt: Attempt): boolean => endsRun(ownVerdict(attempt), attempt.covers === "behaviours");
+const isFinal = (attempt: Attempt): boolean => endsRun(ownVerdict(attempt), isBoundedSearch(attempt));
 
 /** Returns the attempts that have found an error of the spec, the best first. A set such as Nat that cannot be enumerated
  *  does not count while the bounded search, which chooses an element symbolically, may still give an answer. */
 export function violationsIn(attempts: readonly Attempt[]): readonly Attempt[] {
-  const bounded = attempts.find(({ covers }) => covers === "behaviours");
+  const bounded = attempts.find(isBoundedSearch);
   const mayAnswer = bounded !== undefined && (bounded.isRunning || hasResult(bounded) || attempts.some(isBounded));
   const isAvoidable = (a: Attempt): boolean =>
     ownVerdict(a)?.kind === "evaluation-error" && (mayAnswer || (bounded?.depth ?? -1) >= lengthOf(a));
@@ -44,19 +45,20 @@ export const refusalIn = (attempts: readonly Attempt[]): Result | undefined =>
 /** Whether the counterexample of `found` is a shortest one: either its engine searches depth by depth, or such an engine
  *  has checked all shorter behaviours. */
 export function isShortest(found: Attempt, attempts: readonly Attempt[]): boolean {
-  const [length, checks] = [lengthOf(found), failedChecks(found.answer ? [found.answer] : [])];
+  const length = lengthOf(found);
+  const checks = failedChecks(found.answer ? [found.answer] : []);
   // the explicit search does not find lassos in order of length
   const isLasso = found.answer !== null && violatesLiveness(verdictOf(found.answer));
   const thorough = attempts
-    .filter(({ isThorough, covers }) => isThorough && (covers === "behaviours" || !isLasso))
+    .filter((attempt) => attempt.isThorough && (isBoundedSearch(attempt) || !isLasso))
     .filter(({ startedWithout }) => !checks.some((name) => startedWithout.includes(name)));
   return length === 0 || thorough.some(({ engine, depth }) => engine === found.engine || depth >= length - 1);
 }
 
-/** Returns each failure of a run, with `details.isShortest`. */
-export const failuresIn = (attempts: readonly Attempt[]): readonly Result[] =>
+/** Returns each error that a run has gone on after, with `details.isShortest`. */
+export const checkErrorsIn = (attempts: readonly Attempt[]): readonly Result[] =>
   attempts.flatMap((attempt) =>
-    attempt.failures.map((answer) => ({
+    attempt.checkErrors.map((answer) => ({
       ...answer,
       details: { ...answer.details, isShortest: isShortest({ ...attempt, answer }, attempts) },
     })),
@@ -81,7 +83,10 @@ function lentTo(to: Result, attempts: readonly Attempt[], hasError: boolean): re
 }
 
 /** Returns the attempts, in which an answer that lacks only some checks has the coverage that others have of them. */
-export function completed(attempts: readonly Attempt[], obligations: Goal["obligations"] = []): readonly Attempt[] {
+export function completed(
+  attempts: readonly Attempt[],
+  obligations: Objective["obligations"] = [],
+): readonly Attempt[] {
   const hasError = attempts.some(({ beyond }) => beyond !== undefined);
   return attempts.map((attempt) => {
     const { answer } = attempt;

@@ -1,5 +1,5 @@
-// `--keep-going`: a strategy reports the error of a check as a partial result, a *failure*, and goes on with the open
-// checks. Its other results are about those alone. `withFailures` joins both, before the answer is concluded.
+// `--keep-going`: a strategy reports the error of a check as a partial result, a *check error*, and goes on with the open
+// checks. Its other results are about those alone. `withCheckErrors` joins both, before the answer is concluded.
 import type { Span } from "../base/span.ts";
 import { checksOf, withoutChecks } from "../core/ir/checks-of.ts";
 import { writesRegister } from "../core/ir/effects.ts";
@@ -47,7 +47,7 @@ export async function runOnOpenChecks(strategy: Strategy, task: Task): Promise<R
     const mayDrop = (name: string, { covered }: Result): boolean =>
       isUnnoticed(problem, name) && hasOpenCheck(task, [...failed, name], covered);
     const goesOn = (result: Result): boolean => {
-      const name = failureOf(result, options);
+      const name = failedCheckOf(result, options);
       if (name === null || !mayDrop(name, result)) return false;
       task.emit({ ...ofOpenChecks(result), details: { ...result.details, hasKeptGoing: true } });
       failed.add(name);
@@ -90,7 +90,7 @@ function checkAt(problem: Problem, { file, start }: Span): string | null {
 const propertiesOf = (problem: Problem): NamedExpr[] => [...checksOf(problem, "required"), ...problem.liveness];
 
 /** Returns the check that this result has an error of, if that error would be the verdict of a run. */
-function failureOf(result: Result, { bound = Infinity, besideOthers }: Options): string | null {
+function failedCheckOf(result: Result, { bound = Infinity, besideOthers }: Options): string | null {
   const error = verdictOf(result);
   if (!isCounterexample(error) || !endsRun(error, besideOthers !== true || result.engine === "bmc")) return null;
   // unlike an error of Next, that of a check needs no further step

@@ -17,10 +17,10 @@ export interface Outlook {
 }
 
 /** Returns the outlook after a report at `spent` work seconds; undefined if the report says nothing new. */
-export type Judge = (progress: StepProgress, spent: number, before: Outlook) => Outlook | undefined;
+export type OutlookEstimator = (progress: StepProgress, spent: number, before: Outlook) => Outlook | undefined;
 
 /** The explicit search goes by its forecast. While its levels grow, a finite model looks like an infinite one. */
-export const outlookOfSearch: Judge = ({ forecast, depth }, spent) => {
+export const outlookOfSearch: OutlookEstimator = ({ forecast, depth }, spent) => {
   if (forecast === undefined) return undefined;
   const { patience, forecast: limits } = tuning.policy;
   const { seconds = Infinity, threads = 1, trend = "growing" } = forecast ?? {};
@@ -36,23 +36,23 @@ export const outlookOfSearch: Judge = ({ forecast, depth }, spent) => {
 };
 
 /** Guided search makes progress while it finds new kinds of states. */
-export const outlookOfWalks: Judge = ({ coverage }) =>
+export const outlookOfWalks: OutlookEstimator = ({ coverage }) =>
   coverage?.guided &&
   (coverage.guided.isGrowing ? { trend: "open", until: tuning.policy.patience.sample } : { trend: "stalled" });
 
 /** Once IC3 has started, the system is finite and IC3 will end. A round of Houdini earns the time for another. */
-export const outlookOfProof: Judge = ({ unit, hasRefutedCandidates }, _, before) => {
+export const outlookOfProof: OutlookEstimator = ({ unit, hasRefutedCandidates }, _, before) => {
   if (unit === "frame") return { trend: "promising", until: tuning.policy.patience.search };
   return hasRefutedCandidates && { ...before, renewsWait: true };
 };
 
 /** A diagram is promising while it is far smaller than its set of states. */
-export const outlookOfDiagrams: Judge = ({ diagram }) => {
+export const outlookOfDiagrams: OutlookEstimator = ({ diagram }) => {
   if (diagram === undefined) return undefined;
   const isCompact = diagram.states >= tuning.diagrams.minStatesPerNode * diagram.nodes;
   return isCompact ? { trend: "promising", until: tuning.policy.patience.sample } : { trend: "open" };
 };
 
 /** One prover of several is concluding while it prints and validates its invariant. */
-export const outlookOfProver: Judge = ({ isCertifying }, _, { trend }) =>
+export const outlookOfProver: OutlookEstimator = ({ isCertifying }, _, { trend }) =>
   isCertifying === (trend !== "concluding") ? { trend: isCertifying ? "concluding" : "open" } : undefined;

@@ -6,10 +6,11 @@ import { tuning } from "../runtime/index.ts";
 import { heapOfWorker } from "../runtime/memory.node.ts";
 import type { Request } from "./executors.ts";
 import { asksForAll, boundOf, type Options, type PlainOptions, plainOptions } from "../task/options.ts";
-import type { Seat } from "./policy.ts";
+import type { Allotment } from "./policy.ts";
 import { runDiagnostic } from "../task/catalogue.ts";
-import type { Goal } from "./standing.ts";
+import type { Objective } from "./check-termination.ts";
 import { mainEngines, type SpecialOption, strategies } from "./strategies.ts";
+import { isExplicitSearch } from "./roles.ts";
 
 /** Each option that only some engines honour, with its command-line flag and its default. */
 const special: readonly { readonly name: SpecialOption; readonly flag: string; readonly default?: unknown }[] = [
@@ -66,14 +67,14 @@ export function optionsOf(engine: EngineName, options: Options, workers: number)
   return plainOptions({ ...options, ...removed, ...beside, workers });
 }
 
-/** Returns the request for an engine with this seat. */
-export function seated(name: EngineName, options: Options, seat: Seat, threads = 1): Request {
-  return { ...strategies[name], ...seat, name, options: optionsOf(name, options, threads) };
+/** Returns the request for an engine with this allotment. */
+export function requestWith(name: EngineName, options: Options, allotment: Allotment, threads = 1): Request {
+  return { ...strategies[name], ...allotment, name, options: optionsOf(name, options, threads) };
 }
 
 /** Returns the request for an engine of `check`, in a worker. The provers decide few temporal properties, the bounded
  *  search decides most queries up to a given length, and walks that keep going must look for all errors at once. */
-export function requestOf(name: EngineName, { options, obligations = [] }: Goal, threads = 1): Request {
+export function requestOf(name: EngineName, { options, obligations = [] }: Objective, threads = 1): Request {
   const { weights, temporalWeights, lengthWeights, keepGoingWeights, warmUp } = tuning.check;
   const temporal = obligations.some(({ kind }) => kind === "temporal") && temporalWeights;
   const all = {
@@ -82,7 +83,7 @@ export function requestOf(name: EngineName, { options, obligations = [] }: Goal,
     ...(asksForAll(options) ? options.keepGoing && keepGoingWeights : lengthWeights),
   };
   // the explicit search starts first, since its trial may have settled the run
-  const isSearch = strategies[name].covers === "states";
+  const isSearch = isExplicitSearch(strategies[name]);
   const heap = heapOfWorker(options.memoryMegabytes, isSearch ? 2 : 4);
-  return seated(name, options, { weight: all[name], heap, warmUp: isSearch ? 0 : warmUp }, threads);
+  return requestWith(name, options, { weight: all[name], heap, warmUp: isSearch ? 0 : warmUp }, threads);
 }

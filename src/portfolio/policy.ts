@@ -1,10 +1,10 @@
 // How every portfolio shares its threads. The policy is pure, and knows no strategy by name. All times are seconds of
-// the schedule, which count work and not wall time. `standing.ts` says when a run ends.
+// the schedule, which count work and not wall time. `termination.ts` says when a run ends.
 import { tuning } from "../runtime/index.ts";
 import type { Outlook } from "./outlook.ts";
 
 /** The place of a strategy in the schedule of one run. */
-export interface Seat {
+export interface Allotment {
   /** Its share of the threads, relative to the others. */
   readonly weight: number;
   /** The second before which it does not start, unless nothing else runs; default 0. */
@@ -20,7 +20,7 @@ export interface Seat {
 }
 
 /** A strategy that has not ended. It has reported its outlook in the second `outlookAt`. */
-export interface Runner extends Seat {
+export interface Runner extends Allotment {
   readonly id: number;
   readonly name: string;
   readonly hasStarted: boolean;
@@ -59,7 +59,7 @@ export function decide(runners: readonly Runner[], seconds: number, threads: num
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((total, number) => total + number, 0);
 
-/** Returns the weight of a runner's seat, scaled by its outlook. */
+/** Returns the weight of a runner's allotment, scaled by its outlook. */
 function weightOf(runner: Runner, runners: readonly Runner[], seconds: number): number {
   const { factors } = tuning.policy;
   const { weight, outlook, yieldsTo, isRelative, isFavoured } = runner;

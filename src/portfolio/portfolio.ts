@@ -1,17 +1,18 @@
 import { Scheduler, type SchedulerOptions } from "../runtime/scheduler.ts";
 import { afterEvent, type Attempt, newAttempt } from "./attempt.ts";
 import type { Request, StrategyExecutor } from "./executors.ts";
-import { vetoProofs } from "./failures.ts";
+import { vetoProofs } from "./veto-proofs.ts";
 import { type Decision, decide } from "./policy.ts";
-import type { Standing } from "./standing.ts";
+import type { Termination } from "./termination.ts";
 import { isLast, type StrategyEvent } from "./strategy.ts";
+import { isExplicitSearch } from "./roles.ts";
 
 /** Called after each event of the strategy at `index`; may start and cancel strategies. */
 export type Reaction = (attempt: Attempt, event: StrategyEvent, index: number) => void;
 
 /** The question of a run. It may read the attempts, but never a clock. */
 export interface Question extends Omit<SchedulerOptions, "processors"> {
-  readonly standingOf: (attempts: readonly Attempt[]) => Standing;
+  readonly terminationOf: (attempts: readonly Attempt[]) => Termination;
   readonly react: Reaction;
 }
 
@@ -22,8 +23,8 @@ export class Portfolio {
   readonly #executor: StrategyExecutor;
   readonly #question: Question;
   readonly #slots: { readonly request: Request; attempt: Attempt; hasStarted: boolean; cancel: () => void }[] = [];
-  /** The standing after the last event, and the decision that follows from it at a second of the schedule. */
-  #known: { readonly standing: Standing; readonly seconds?: number; readonly decision?: Decision } | undefined;
+  /** The termination after the last event, and the decision that follows from it at a second of the schedule. */
+  #known: { readonly termination: Termination; readonly seconds?: number; readonly decision?: Decision } | undefined;
 
   constructor(executor: StrategyExecutor, question: Question) {
     this.#scheduler = new Scheduler({ ...question, processors: () => this.decision.processors });
@@ -36,32 +37,34 @@ export class Portfolio {
     return vetoProofs(this.#slots.map(({ attempt }) => attempt));
   }
 
-  get standing(): Standing {
-    this.#known ??= { standing: this.#question.standingOf(this.attempts) };
-    return this.#known.standing;
+  get termination(): Termination {
+    this.#known ??= { termination: this.#question.terminationOf(this.attempts) };
+    return this.#known.termination;
   }
 
   get isOver(): boolean {
-    return this.standing.endsAt <= this.#scheduler.seconds;
+    return this.termination.endsAt <= this.#scheduler.seconds;
   }
 
   get decision(): Decision {
     const { seconds } = this.#scheduler;
     if (this.#known?.seconds === seconds && this.#known.decision !== undefined) return this.#known.decision;
-    const { standing } = this;
+    const { termination } = this;
     const runners = this.#slots.flatMap(({ request, attempt, hasStarted }, id) =>
-      attempt.isRunning ? { ...request, ...attempt, id, hasStarted, isFavoured: standing.isFavoured?.(attempt) } : [],
+      attempt.isRunning
+        ? { ...request, ...attempt, id, hasStarted, isFavoured: termination.isFavoured?.(attempt) }
+        : [],
     );
     // one worker follows the schedule for two
     const decision = decide(runners, seconds, Math.max(2, this.#question.workers));
-    this.#known = { standing, seconds, decision };
+    this.#known = { termination, seconds, decision };
     return decision;
   }
 
   /** Adds a strategy, whose delay counts from now, or replaces the one at `index`. `attempt` is its initial state. */
   add(request: Request, attempt = newAttempt(request.name), index = this.#slots.length): void {
     this.cancel(index);
-    const isElastic = attempt.covers === "states";
+    const isElastic = isExplicitSearch(attempt);
     const cancel = this.#scheduler.add({
       start: (listener) => {
         slot.hasStarted = true;
@@ -89,7 +92,7 @@ export class Portfolio {
 
   /** Returns the attempts after all strategies have stopped. Those that were cut off have `isRunning`. */
   async run(): Promise<readonly Attempt[]> {
-    await this.#scheduler.run(() => this.standing.endsAt);
+    await this.#scheduler.run(() => this.termination.endsAt);
     return this.attempts;
   }
 
@@ -99,7 +102,7 @@ export class Portfolio {
     this.#known = undefined;
     if (isLast(event)) this.cancel(index);
     // once the budget is spent, all remaining events arrive, and one of them may be an answer
-    const { isUseless } = this.#question.budget.spent() === null ? this.standing : {};
+    const { isUseless } = this.#question.budget.spent() === null ? this.termination : {};
     for (const [i, slot] of this.#slots.entries()) if (isUseless?.(slot.attempt)) this.cancel(i);
     this.#question.react(attempt, event, index);
     this.#known = undefined;

@@ -9,13 +9,15 @@ import { Pipeline } from "../proof/provers/pipeline.ts";
 import { tuning } from "../runtime/index.ts";
 import { type Attempt, hasResult } from "./attempt.ts";
 import { executorOf, type Request } from "./executors.ts";
-import { bugWarnings, knowsOfError } from "./failures.ts";
+import { bugWarnings } from "./failures.ts";
 import { ranked } from "./join-attempts.ts";
 import type { PlainOptions } from "../task/options.ts";
 import { Portfolio, type Reaction } from "./portfolio.ts";
-import { standingOfProof } from "./standing.ts";
+import { terminationOfProof } from "./proof-termination.ts";
 import { strategies } from "./strategies.ts";
 import type { Result, Subject, Task } from "./strategy.ts";
+import { knowsOfError } from "./veto-proofs.ts";
+import { isSampler } from "./roles.ts";
 
 /** Returns the request for a prover in this thread. */
 export function proverRequest(name: keyof typeof tuning.prove.strategies, options: PlainOptions = {}): Request {
@@ -41,13 +43,14 @@ export async function runProofPortfolio(
     const { attempts } = portfolio;
     const isErrorReachable = knowsOfError(attempts);
     if (event.kind === "note") return run.reporter.note(event.text);
-    if (event.kind === "progress") {
-      if (event.progress.isCertifying !== undefined) return;
-      if (event.progress.isErrorReachable === undefined) return run.reporter.step(event.progress);
-      if (isErrorReachable && !attempts.some(({ covers, isRunning }) => covers === "samples" && isRunning))
+    if (event.kind === "progress")
+      return event.progress.isCertifying === undefined ? run.reporter.step(event.progress) : undefined;
+    if (event.kind === "veto") {
+      // while an error is known to be reachable, guided search looks for a trace to it
+      if (isErrorReachable && !attempts.some((other) => isSampler(other) && other.isRunning))
         start(proverRequest("trace", { seed: requests[0].options.seed }));
       if (isErrorReachable) onKnown?.(unfinished("incomplete")); // withdraws a success that was already reported
-      return run.reporter.step({ ...event.progress, isErrorReachable });
+      return run.reporter.veto(isErrorReachable);
     }
     if ("answer" in event && isComplete(verdictOf(event.answer)) && !isErrorReachable) onKnown?.(event.answer);
     if (event.kind === "bound" && isBetter(event.answer.details.learned, learned)) {
@@ -69,8 +72,8 @@ export async function runProofPortfolio(
     (answer.details.certificate?.clauses ?? 0) <= tuning.prove.readableClauses &&
     setsNamedBy(answer, problem).length === 0;
   const workers = 1 + requests.filter(({ heap }) => heap !== undefined).length;
-  const standingOf = (attempts: readonly Attempt[]) => standingOfProof(attempts, isFinal);
-  const portfolio = new Portfolio(executorOf(subject), { workers, budget: run.budget, standingOf, react });
+  const terminationOf = (attempts: readonly Attempt[]) => terminationOfProof(attempts, isFinal);
+  const portfolio = new Portfolio(executorOf(subject), { workers, budget: run.budget, terminationOf, react });
   for (const request of requests) start(request);
   return withLearned(bestProof(await portfolio.run(), run.budget.signal.aborted ? "interrupted" : "timeout"));
 }
@@ -88,7 +91,8 @@ function unfinished(reason: "interrupted" | "timeout" | "incomplete"): Result {
 /** Returns the strongest result of the run, or else the most informative `unknown`. Throws if the main prover has
  *  failed, or if another has crashed and nothing is decided. `reason` is why the run was cut off, if it was. */
 function bestProof(attempts: readonly Attempt[], reason: "interrupted" | "timeout"): Result {
-  const [[main], best] = [attempts, ranked(attempts).find(hasResult)];
+  const [main] = attempts;
+  const best = ranked(attempts).find(hasResult);
   const failure = main.failure ?? attempts.find((a) => best === undefined && a.failure?.failure === "bug")?.failure;
   if (failure !== undefined) throw failure.error ?? new InternalError(failure.message);
   // if mining has run, its reason for `unknown` says more than IC3's lack of finite domains

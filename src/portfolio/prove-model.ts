@@ -64,8 +64,9 @@ async function requestsOf({ model, problem, options }: ModelTask, isForAll: bool
   const shared = { ...options, timeoutSeconds: undefined, profile: undefined, strategies: undefined };
   return names.map((name) => {
     const request = proverRequest(name, plainOptions({ ...shared, workers: 1, isChosen: named !== undefined }));
-    const seat = tuning.prove.strategies[name];
-    const delay = request.wideIf && traits[request.wideIf] && "wideDelay" in seat ? seat.wideDelay : seat.delay;
+    const allotment = tuning.prove.strategies[name];
+    const delay =
+      request.wideIf && traits[request.wideIf] && "wideDelay" in allotment ? allotment.wideDelay : allotment.delay;
     const heap = inWorkers.includes(name) ? heapForHelper() : undefined;
     return { ...request, heap, delay: request.candidates === "stated" && lemmas.length > 0 ? 0 : delay };
   });

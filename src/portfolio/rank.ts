@@ -65,7 +65,8 @@ export function skipsStates(verdict: Verdict): boolean {
 
 /** Compares results about the same model; the better one comes first. A stable sort keeps the order of the table. */
 export function compareResults(a: Result, b: Result): number {
-  const [left, right] = [keyOf(a), keyOf(b)];
+  const left = keyOf(a);
+  const right = keyOf(b);
   const first = left.findIndex((key, i) => key !== right[i]);
   return first < 0 ? 0 : Math.sign(left[first] - right[first]);
 }

@@ -5,7 +5,7 @@ import type { Problem } from "../core/ir/ir.ts";
 import type { Pipeline } from "../proof/provers/pipeline.ts";
 import { largeConstants } from "../transforms/resize/large-constants.ts";
 import { boundOf, type Options } from "../task/options.ts";
-import type { Seat } from "./policy.ts";
+import type { Allotment } from "./policy.ts";
 import { beyondSafety } from "../task/skip-checks.ts";
 import type { Prover } from "./strategies/prover.ts";
 import type { Strategy } from "./strategy.ts";
@@ -16,7 +16,7 @@ export type StrategyName = EngineName | ProverName | "trace";
 export type SpecialOption = "maxErrors" | "view" | "solver" | "encoding" | "profile" | "undefinedValues";
 
 /** The rules of a portfolio read these columns, and never a name. `tuning.check` and `tuning.prove` have the weights. */
-export interface Row extends Pick<Seat, "yieldsTo" | "isRelative"> {
+export interface Row extends Pick<Allotment, "yieldsTo" | "isRelative"> {
   /** Loads its code. The provers of one run share a pipeline. */
   readonly load: (pipeline?: Pipeline) => Promise<Strategy>;
   /** Whether it runs unless the user lists the strategies. Default: always. */

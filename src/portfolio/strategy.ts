@@ -8,7 +8,7 @@ import { infinityAsLimit } from "../eval/verdict/limit-verdict.ts";
 import type { GoesOn, StepProgress } from "../eval/verdict/report.ts";
 import { type Model, type Posed, pose } from "../frontend/model/index.ts";
 import type { Options } from "../task/options.ts";
-import type { Judge, Outlook } from "./outlook.ts";
+import type { OutlookEstimator, Outlook } from "./outlook.ts";
 import type { Run } from "../task/run.ts";
 
 export type Result = Evidence<Details>;
@@ -37,8 +37,8 @@ export interface Strategy {
   /** Returns the problem as this strategy can check it. Default: the problem of its portfolio. */
   readonly pose?: (model: Model, options: Options) => Posed;
   readonly run: (task: Task) => Promise<Result>;
-  /** Judges its prospects by its own progress. Default: they stay open. */
-  readonly outlook?: Judge;
+  /** Estimates its prospects by its own progress. Default: they stay open. */
+  readonly outlook?: OutlookEstimator;
 }
 
 /** Returns the problem that a model poses to a strategy. `problem` is that of its portfolio, if it is at hand. */
@@ -70,6 +70,7 @@ export type LastEvent = { readonly kind: "answer"; readonly answer: Result } | (
 export type StrategyEvent =
   | { readonly kind: "progress"; readonly progress: StepProgress }
   | { readonly kind: "note"; readonly text: string }
+  | { readonly kind: "veto"; readonly isErrorReachable: boolean }
   | { readonly kind: "outlook"; readonly outlook: Outlook }
   | { readonly kind: "bound"; readonly answer: Result }
   | LastEvent;

@@ -49,12 +49,10 @@ export interface ProofTask {
   readonly listeners?: ProofListeners;
 }
 
-/** Returns the task without notes, and with no progress but the reports that an error is reachable. */
+/** Returns the task without notes and progress. Its vetoes still count. */
 export function silenced<T extends ProofTask>(task: T): T {
   const { run } = task;
-  const step: Reporter["step"] = (progress) =>
-    progress.isErrorReachable === undefined ? undefined : run.reporter.step(progress);
-  return { ...task, run: { ...run, reporter: { ...silentReporter, step } } };
+  return { ...task, run: { ...run, reporter: { ...silentReporter, veto: run.reporter.veto } } };
 }
 
 /** Returns the options of an engine that proves the safety properties of the task. */

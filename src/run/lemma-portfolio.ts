@@ -11,7 +11,7 @@ import type { LemmaSearch as Plan } from "../proof/workbench/test-failing-lemmas
 import { tuning, withWorkLimit } from "../runtime/index.ts";
 import { inlineOptions, type Run } from "../task/run.ts";
 import { checkInline } from "./run-check.ts";
-import { seated } from "../portfolio/plan-check.ts";
+import { requestWith } from "../portfolio/index.ts";
 import type { Strategy, Subject } from "../portfolio/strategy.ts";
 import { unanswered } from "../eval/verdict/evidence.ts";
 
@@ -22,7 +22,8 @@ import { unanswered } from "../eval/verdict/evidence.ts";
  * Preconditions: the names of the lemmas are distinct, and no ASSUME is false.
  */
 export async function testLemmas(given: Subject, lemmas: readonly NamedExpr[], plan: Plan): Promise<LemmaTest[]> {
-  const [{ model, problem, run }, { isWithin }] = [given, plan];
+  const { model, problem, run } = given;
+  const { isWithin } = plan;
   const searched = withEvaluableAssumptions(isWithin ? withinActionConstraints(problem) : problem);
   const mayLeaveConstraint = !isWithin && checksOf(problem, "restriction", "step").length > 0;
   const within = isWithin ? constraintsOf(problem) : null;
@@ -72,12 +73,12 @@ async function search(given: Model, problem: Problem, run: Run, { workSeconds, o
   const options = { ...inlineOptions, length, beyondLength: true, crossCheck: run.crossCheck };
   const names = (["bounded", "explore", "walks"] as const).filter((name) => (only?.engine ?? name) === name);
   const requests = names.map((name) => {
-    const request = seated(name, options, { weight: weights[name] });
+    const request = requestWith(name, options, { weight: weights[name] });
     if (name === "bounded") return { ...request, delay: headStart };
     return { ...request, load: async () => abandonedAfter(await request.load(), overrun * workSeconds) };
   });
-  const goal = { options: {}, workSeconds, shortening: workSeconds / 2, depth: only?.depth };
-  return checkInline({ model, posed: pose(model), problem, run }, requests, goal);
+  const objective = { options: {}, workSeconds, shortening: workSeconds / 2, depth: only?.depth };
+  return checkInline({ model, posed: pose(model), problem, run }, requests, objective);
 }
 
 /** Imposes a hard work limit on a strategy. An explicit search yields only between states or walks, and a lemma over

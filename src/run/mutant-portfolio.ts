@@ -7,7 +7,7 @@ import { checkInline } from "./run-check.ts";
 import { checkAbilities } from "./answer/merge-attempts.ts";
 import { listObligations } from "../task/list-obligations.ts";
 import type { Options } from "../task/options.ts";
-import { seated } from "../portfolio/plan-check.ts";
+import { requestWith } from "../portfolio/index.ts";
 import { skipsStates, strengthOf } from "../portfolio/rank.ts";
 import { begin, inlineOptions } from "../task/run.ts";
 import { refused } from "./answer/refused.ts";
@@ -45,8 +45,8 @@ async function runPortfolio(model: Model, options: MutantOptions): Promise<Check
   const own = { ...options, ...inlineOptions, memoryMegabytes: memoryMegabytes && memoryMegabytes / names.length };
   const delays = { bounded: lead === "bounded" ? headStart : workSeconds / 2, explore: 0, walks: 0, proof: headStart };
   const requests = names.map((name) =>
-    seated(name, own, { weight: name === lead ? 1 : otherWeights[name], delay: delays[name] }),
+    requestWith(name, own, { weight: name === lead ? 1 : otherWeights[name], delay: delays[name] }),
   );
-  const goal = { options: {}, obligations: listObligations("check", model, problem), workSeconds, shortening: 0 };
-  return checkInline({ model, posed, problem, run }, requests, goal);
+  const objective = { options: {}, obligations: listObligations("check", model, problem), workSeconds, shortening: 0 };
+  return checkInline({ model, posed, problem, run }, requests, objective);
 }

@@ -23,17 +23,17 @@ export async function runAlone(
   const posed = poseFor(strategy, model, options);
   const { problem, diagnostics } = posed;
   if (problem === null) return refused(command, model, diagnostics, run);
-  const failures: Result[] = [];
-  const question = { bound, failures: options.keepGoing === true ? failures : undefined };
+  const checkErrors: Result[] = [];
+  const question = { bound, checkErrors: options.keepGoing === true ? checkErrors : undefined };
   const answer = (result: Result, isPartial = run.isPartial): Checked => {
     const [first] = result.findings;
-    return result.engine === null && first?.kind === "error" && failures.length === 0
+    return result.engine === null && first?.kind === "error" && checkErrors.length === 0
       ? refused(command, model, first.diagnostics, run)
       : checked(command, model, problem, result, diagnostics, { ...run, isPartial }, result.details, question);
   };
   const { onBound, onFound, onDraft } = options;
   const emit = (partial: Result): void => {
-    if (partial.details.hasKeptGoing === true) failures.push(partial);
+    if (partial.details.hasKeptGoing === true) checkErrors.push(partial);
     if (command === "explore" && isAtBound(partial)) onBound?.(answer(partial, true));
     else if (onFound !== undefined) onFound(answer(partial));
     else onDraft?.(answer(partial), run.budget.millisecondsLeft());

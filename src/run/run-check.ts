@@ -5,19 +5,27 @@ import { silentReporter } from "../eval/verdict/report.ts";
 import type { ModelCopy, Posed } from "../frontend/model/index.ts";
 import { stopwatch, tuning } from "../runtime/index.ts";
 import { replayTrial, trial } from "../runtime/trial.ts";
-import type { Attempt } from "../portfolio/attempt.ts";
-import { type CheckPortfolio, runCheckPortfolio } from "../portfolio/check-portfolio.ts";
-import { bodyOf, executorOf, type Request } from "../portfolio/executors.ts";
-import { violationsIn } from "../portfolio/join-attempts.ts";
+import {
+  type Attempt,
+  bodyOf,
+  type CheckPortfolio,
+  executorOf,
+  isBoundedSearch,
+  isExplicitSearch,
+  type Objective,
+  onCluster,
+  overflowsWithinBound,
+  type Request,
+  requestOf,
+  runCheckPortfolio,
+  violationsIn,
+} from "../portfolio/index.ts";
 import { hidesStates, mergeAttempts } from "./answer/merge-attempts.ts";
 import { listObligations } from "../task/list-obligations.ts";
 import { asksForAll, boundOf, type Options } from "../task/options.ts";
-import { requestOf } from "../portfolio/plan-check.ts";
 import { isEndedBySpec, type Strength, strengthOf } from "../portfolio/rank.ts";
-import { onCluster } from "../portfolio/remote-executor.ts";
 import { runDiagnostic } from "../task/catalogue.ts";
 import { workersFor } from "../task/workers.ts";
-import { type Goal, overflowsWithinBound } from "../portfolio/standing.ts";
 import { strategies } from "../portfolio/strategies.ts";
 import type { Subject } from "../portfolio/strategy.ts";
 import { softLimitOf } from "./soft-limit.ts";
@@ -30,11 +38,11 @@ export async function runCheck(subject: Input, names: readonly EngineName[], opt
   const { model, posed, problem, run } = subject;
   const workers = workersFor(options.workers, options.memoryMegabytes);
   const obligations = listObligations("check", model, problem);
-  const goal = { options: { detectsSymmetry: true, ...options }, obligations };
+  const objective = { options: { detectsSymmetry: true, ...options }, obligations };
   const applies = (name: EngineName): boolean => strategies[name].applies?.(problem, options) !== false;
   const requests = engineNames
     .filter((name) => names.includes(name) && (options.engines !== undefined || applies(name)))
-    .map((name) => requestOf(name, goal, strategies[name].threadsOf?.(workers, problem, options)));
+    .map((name) => requestOf(name, objective, strategies[name].threadsOf?.(workers, problem, options)));
   const local = { requests, executor: onCluster(executorOf(subject, subject.copy), options) };
   const isLocal = options.elsewhere === undefined && options.turn === undefined;
   const plan = isLocal ? await afterTrial(subject, local, options) : local;
@@ -55,7 +63,7 @@ export async function runCheck(subject: Input, names: readonly EngineName[], opt
   };
   const attempts = await runCheckPortfolio({
     ...plan,
-    goal,
+    objective,
     hidesStates: hidesStates(problem),
     workers,
     run: { ...run, budget: softLimit.budget },
@@ -64,7 +72,7 @@ export async function runCheck(subject: Input, names: readonly EngineName[], opt
   const answer = merged(attempts);
   const [found] = violationsIn(attempts);
   // several counterexamples were requested, but the answer comes from an engine that finds only one
-  const bounded = attempts.find(({ covers }) => covers === "behaviours");
+  const bounded = attempts.find(isBoundedSearch);
   const lacksErrors = (options.maxErrors ?? 1) > 1 && bounded && found && found !== bounded;
   const completion = asksForAll(options) ? completionOf(answer, attempts, workers) : undefined;
   return {
@@ -75,17 +83,21 @@ export async function runCheck(subject: Input, names: readonly EngineName[], opt
   };
 }
 
-/** Runs engines in this thread, within the work budget of the goal, and merges their results. */
-export async function checkInline(subject: Input, requests: readonly Request[], goal: Goal): Promise<Checked> {
+/** Runs engines in this thread, within the work budget of the objective, and merges their results. */
+export async function checkInline(
+  subject: Input,
+  requests: readonly Request[],
+  objective: Objective,
+): Promise<Checked> {
   const { model, posed, problem, run } = subject;
   const inline = { executor: executorOf(subject), workers: 1, run: { ...run, reporter: silentReporter } };
-  const attempts = await runCheckPortfolio({ ...inline, requests, goal, hidesStates: hidesStates(problem) });
+  const attempts = await runCheckPortfolio({ ...inline, requests, objective, hidesStates: hidesStates(problem) });
   return mergeAttempts(model, posed, attempts, run);
 }
 
 /** Runs the explicit search briefly in this thread. If that finishes it, its executor only replays its events. */
 async function afterTrial(subject: Input, plan: Plan, options: Options): Promise<Plan> {
-  const search = plan.requests.find(({ covers }) => covers === "states");
+  const search = plan.requests.find(isExplicitSearch);
   if (search === undefined) return plan;
   const body = bodyOf({ ...search, options: { ...search.options, workers: 1, diskMegabytes: 0 } }, () => subject);
   const tried = await trial(tuning.check.trial, body, subject.run.budget.signal);
@@ -103,7 +115,7 @@ async function afterTrial(subject: Input, plan: Plan, options: Options): Promise
 function completionOf({ verdict }: Checked, attempts: readonly Attempt[], workers: number): Completion | undefined {
   if (isEndedBySpec(verdict) || verdict.kind === "error" || !["bounded", "unknown"].includes(strengthOf(verdict)))
     return undefined;
-  const { forecast: latest, answer, spent = 0 } = attempts.find(({ covers }) => covers === "states") ?? {};
+  const { forecast: latest, answer, spent = 0 } = attempts.find(isExplicitSearch) ?? {};
   const forecast = answer?.details.search?.whole === true ? null : latest;
   if (forecast == null || forecast.trend === "growing" || forecast.seconds > tuning.check.maxAdvisedSeconds)
     return { command: attempts.some(({ command, isRunning }) => command === "prove" && isRunning) ? "prove" : "check" };

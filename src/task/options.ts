@@ -8,7 +8,7 @@ import type { KeptResults } from "../certificate/induction/result-cache.ts";
 import type { FieldRole } from "../core/log/index.ts";
 import type { StorageOptions } from "../engines/bfs/disk/storage.ts";
 import type { StepProgress } from "../eval/verdict/report.ts";
-import type { StartEngine } from "../portfolio/remote-executor.ts";
+import type { StartEngine } from "../portfolio/index.ts";
 
 /** The options of all commands. They are passed whole from the client to the code that honours an option, which also
  *  applies its default. A command ignores the options of other commands. */

@@ -1,6 +1,6 @@
 import { Budget, epochSeconds, repeatEvery, stopwatch, workwatch } from "../runtime/index.ts";
 import { type Profile, summarize } from "../analysis/profile/index.ts";
-import type { Reporter } from "../eval/verdict/report.ts";
+import type { Reporter, StepProgress } from "../eval/verdict/report.ts";
 import type { Program } from "../core/ir/ir.ts";
 import { Profiler } from "../core/profile/index.ts";
 import type { Options } from "./options.ts";
@@ -31,12 +31,14 @@ export interface Run {
 
 /** Creates the context of a command, and starts its clock. */
 export function begin(options: Options): Run {
-  const [elapsed, workSpent, budget] = [stopwatch(), workwatch(), new Budget(options)];
+  const elapsed = stopwatch();
+  const workSpent = workwatch();
+  const budget = new Budget(options);
   let profiler: Profiler | undefined;
   return {
     crossCheck: options.crossCheck ?? true,
     isPartial: options.besideOthers === true,
-    reporter: { step: (progress) => options.onProgress?.(progress), note: (text) => options.onNote?.(text) },
+    reporter: reporterOf(options),
     budget,
     now: epochSeconds,
     engine: async (program, work) => {
@@ -56,6 +58,19 @@ export function begin(options: Options): Run {
       const all = Object.entries({ wallSeconds: elapsed(), workSeconds: workSpent(), ...stats, ...memory });
       return Object.fromEntries(all.map(([name, x]) => [name, Number.isInteger(x) ? x : Math.round(x * 1000) / 1000]));
     },
+  };
+}
+
+/** Returns a reporter that calls the listeners of the options. They see a veto as a repetition of the last report. */
+function reporterOf({ onProgress, onNote }: Options): Reporter {
+  let latest: StepProgress = { depth: 0, seconds: 0, terms: 0 };
+  return {
+    step: (progress) => {
+      latest = progress;
+      onProgress?.(progress);
+    },
+    note: (text) => onNote?.(text),
+    veto: (isErrorReachable) => onProgress?.({ ...latest, done: false, isErrorReachable }),
   };
 }
 

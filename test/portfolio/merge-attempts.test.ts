@@ -11,7 +11,7 @@ import {
 import type { Verdict } from "../../src/eval/verdict/verdict.ts";
 import { pose } from "../../src/frontend/model/index.ts";
 import { afterEvent, type Attempt, newAttempt } from "../../src/portfolio/attempt.ts";
-import { contradictions, vetoProofs, withVeto } from "../../src/portfolio/failures.ts";
+import { contradictions } from "../../src/portfolio/failures.ts";
 import { checkAbilities, hidesStates, mergeAttempts } from "../../src/run/answer/merge-attempts.ts";
 import { forInduction, listObligations } from "../../src/task/list-obligations.ts";
 import { boundFor, compareResults } from "../../src/portfolio/rank.ts";
@@ -37,6 +37,7 @@ import { cover } from "../../src/eval/verdict/coverage.ts";
 import { type Evidence, evidenceOf, withOmissions } from "../../src/eval/verdict/evidence.ts";
 import { notChecked } from "../../src/eval/verdict/omission.ts";
 import { migrateCoverage, migrateFindings } from "../../src/jobs/migrate-answer.ts";
+import { vetoProofs, withVeto } from "../../src/portfolio/veto-proofs.ts";
 
 const invariants = ["P", "Q"].map((name) => ({ kind: "invariant", name }) as const);
 const answered = (engine: EngineName, answer: Evidence): Attempt =>
@@ -302,7 +303,8 @@ test("the veto also covers a complete search beside a limit", () => {
 test("the latest report of a reachable error vetoes the next proof", () => {
   const { run, veto } = withVeto(begin({}));
   const verdicts = [undefined, true, undefined, false].map((isErrorReachable) => {
-    run.reporter.step({ depth: 0, seconds: 0, terms: 0, phase: "", solver: "sat", isErrorReachable });
+    if (isErrorReachable === undefined) run.reporter.step({ depth: 0, seconds: 0, terms: 0 });
+    else run.reporter.veto(isErrorReachable);
     return verdictOf(veto(evidenceFor(proved()))).kind;
   });
   expect(verdicts).toEqual(["proved", "unknown", "unknown", "proved"]);

@@ -83,7 +83,7 @@ test.each([
   [[true, false], "proved"],
 ])("a proof after the claims %j that an error is reachable is %s", async (claims, expected) => {
   const run: Prover = async ({ run: { reporter } }) => {
-    for (const isErrorReachable of claims) reporter.step({ depth: 0, seconds: 0, terms: 0, isErrorReachable });
+    for (const isErrorReachable of claims) reporter.veto(isErrorReachable);
     reporter.step({ depth: 1, seconds: 0, terms: 0 });
     return evidenceFor({ kind: "unknown", depth: 0, reason: "memory", detail: "" });
   };
@@ -95,7 +95,7 @@ test.each([
 test("an error that the search for a more general proof finds reachable vetoes the first proof", async () => {
   replace("trace", async () => null);
   const ic3 = replace("ic3", async ({ run }) => {
-    run.reporter.step({ depth: 0, seconds: 0, terms: 0, isErrorReachable: true });
+    run.reporter.veto(true);
     return null;
   }).mockResolvedValueOnce(null);
   const lines = [
@@ -113,7 +113,7 @@ test("an error that the search for a more general proof finds reachable vetoes t
 test("guided search finds the trace of a reachable error if the prover takes too long", async () => {
   const prover = proverOf({ name: "ic3", seconds: 100, clauses: 1 });
   const run: Prover = (task) => {
-    task.run.reporter.step({ depth: 0, seconds: 0, terms: 0, isErrorReachable: true });
+    task.run.reporter.veto(true);
     return prover(task);
   };
   const { verdict } = await reportOf([requestFor("ic3", run)], ["x # 0"]);

@@ -56,8 +56,6 @@ function progressOf(name: string, argument: number, trendText: string | undefine
       return { ...progress, depth: argument, unit: "frame" };
     case "diagram": // the decision diagram has this many states per node
       return { ...progress, diagram: { states: argument, nodes: 1 } };
-    case "error-reachable": // IC3 knows of an error, but has no trace yet
-      return { ...progress, isErrorReachable: true };
     case "candidates-refuted": // a round of Houdini has made progress
       return { ...progress, hasRefutedCandidates: true };
     case "forecast": {
@@ -80,6 +78,8 @@ function eventOf(name: string, steps: number, trend: string | undefined): Strate
   const progress = progressOf(name, steps, trend);
   if (progress !== null) return { kind: "progress", progress };
   switch (name) {
+    case "error-reachable": // IC3 knows of an error, but has no trace yet
+      return { kind: "veto", isErrorReachable: true };
     case "out-of-memory":
       return { kind: "failure", failure: "memory", message: "" };
     // Partial results, after which the engine goes on:
@@ -216,16 +216,16 @@ export async function run(script: Script, options: RunOptions = {}): Promise<Out
     if (seconds >= interruptAt) abort.abort();
     for (const work of running) work();
   };
-  const goal = {
+  const objective = {
     options: { length: bound, timeoutSeconds, maxErrors },
     obligations: options.hasPostcondition ? [required("postcondition", "P")] : [],
   };
   const attempts = await runCheckPortfolio({
     requests: engineNames.map((name) => ({
-      ...requestOf(name, goal),
+      ...requestOf(name, objective),
       options: name === "bounded" ? { length: 10, bound } : {},
     })),
-    goal,
+    objective,
     hidesStates: hasView,
     executor,
     workers: 64,

@@ -67,7 +67,7 @@ async function simulate(
   const abort = new AbortController();
   const done = runCheckPortfolio({
     requests: engineNames.map((name) => requestOf(name, { options: {} }, threadsOf(name, large, workers))),
-    goal: { options: { timeoutSeconds: 1000 } },
+    objective: { options: { timeoutSeconds: 1000 } },
     hidesStates: false,
     executor,
     workers,

@@ -11,7 +11,7 @@ import { isShortest } from "../../src/portfolio/join-attempts.ts";
 import { checkAbilities, mergeAttempts } from "../../src/run/answer/merge-attempts.ts";
 import { pose } from "../../src/frontend/model/index.ts";
 import { begin } from "../../src/task/run.ts";
-import { type Goal, standingOf } from "../../src/portfolio/standing.ts";
+import { type Objective, terminationOf } from "../../src/portfolio/check-termination.ts";
 import { counterModel, splitAndMerge } from "./counter-model.ts";
 import { earned, evidenceFor } from "../earned.ts";
 
@@ -76,7 +76,7 @@ test("merges and sweeps say when a proof rests on the first-order encoding", asy
     expect(toText(answer, { color: false, width: 120 })).toContain("rests on the first-order encoding");
 });
 
-const endOfRun = (attempts: readonly Attempt[], goal: Goal) => standingOf(attempts, goal).endsAt;
+const endOfRun = (attempts: readonly Attempt[], goal: Objective) => terminationOf(attempts, goal).endsAt;
 
 test("walks get a finite budget once every other strategy has given up", () => {
   const proof = afterEvent(newAttempt("proof"), { kind: "answer", answer: evidenceFor(unknown("unsupported")) }, 1);

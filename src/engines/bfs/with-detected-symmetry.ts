@@ -71,7 +71,7 @@ async function searchUntil(
     if (progress.done === true && progress.states?.queue !== 0 && stops(progress, seconds())) throw new Restart();
   };
   try {
-    return await search({ step, note: (text) => reporter.note(text) });
+    return await search({ ...reporter, step });
   } catch (error) {
     if (error instanceof Restart || error instanceof Asymmetry) return null;
     throw error;

@@ -87,7 +87,7 @@ export interface StepProgress {
   readonly hasRefutedCandidates?: true;
   /** Likewise: a prover begins to print and validate an invariant, or with false returns to its search. */
   readonly isCertifying?: boolean;
-  /** True: an error is reachable, and its trace is being sought. This vetoes all proofs until false withdraws it. */
+  /** True: an error is reachable, and its trace is being sought. False withdraws that. Only for display. */
   readonly isErrorReachable?: boolean;
   /** In a portfolio: the engine that reports. */
   readonly engine?: string;
@@ -124,10 +124,12 @@ export interface Reporter {
   step(progress: StepProgress): void;
   /** One sentence worth showing once, such as that a fallback was taken. */
   note(text: string): void;
+  /** True: an error is reachable, though it has no trace yet. No proof counts until false withdraws that. */
+  veto(isErrorReachable: boolean): void;
 }
 
 /** A reporter that shows nothing. */
-export const silentReporter: Reporter = { step: () => {}, note: () => {} };
+export const silentReporter: Reporter = { step: () => {}, note: () => {}, veto: () => {} };
 
 /** Returns a reporter that calls no depth finished, for a search of only some behaviours. */
 export const neverDone = (reporter: Reporter): Reporter => ({

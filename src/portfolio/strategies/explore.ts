@@ -102,7 +102,8 @@ async function searchWithStorage(
 
 /** Returns the threads of the search, with a note if the memory allows fewer than requested. */
 function searchThreads(options: Options, megabytes: number, run: Run): number {
-  const [wanted, max] = [workersFor(options.workers, megabytes), maxSearchThreads(megabytes)];
+  const wanted = workersFor(options.workers, megabytes);
+  const max = maxSearchThreads(megabytes);
   if (wanted <= max) return wanted;
   run.reporter.note(`A memory budget of ${megabytes} MB limits the explicit search to ${max} threads, not ${wanted}.`);
   return max;

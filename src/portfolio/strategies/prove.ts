@@ -11,7 +11,7 @@ import { afterCompleteSearch, withBehaviours, type WithBehaviours } from "../../
 import { lemmaErrors, refutedLemmas } from "../../proof/candidates/given-lemmas.ts";
 import { monitorPortfolio, proveModel } from "../prove-model.ts";
 import { workersFor } from "../../task/workers.ts";
-import { withVeto } from "../failures.ts";
+import { withVeto } from "../veto-proofs.ts";
 import type { Options } from "../../task/options.ts";
 import { proofIn, unanswered, withOmissions } from "../../eval/verdict/evidence.ts";
 import { infinityAsLimit } from "../../eval/verdict/limit-verdict.ts";

@@ -90,9 +90,7 @@ function proveMonitor(monitor: Monitor, property: NamedExpr, task: LivenessTask)
   const budget = task.run.budget.child({ timeoutSeconds: task.seconds });
   const { reporter: outer } = task.run;
   // an error of an inexact monitor need not be one of the spec
-  const reporter: Reporter = monitor.isExact
-    ? outer
-    : { ...outer, step: ({ isErrorReachable: _, ...progress }) => outer.step(progress) };
+  const reporter: Reporter = monitor.isExact ? outer : { ...outer, veto: () => {} };
   return task.runSearches(problem, { budget, reporter }, { ic3, houdini });
 }
 

@@ -7,7 +7,7 @@ import { inLanguageOf } from "../../core/trace/quint-notation.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { invariantsWithin } from "../../eval/problem/invariants-within.ts";
 import { type Model, pose } from "../../frontend/model/index.ts";
-import { errorsOf, withFailures } from "../../portfolio/further-errors.ts";
+import { errorsOf, withCheckErrors } from "../../portfolio/further-errors.ts";
 import type { Result } from "../../portfolio/strategy.ts";
 import { aliasOf } from "./apply-alias.ts";
 import { runDiagnostic } from "../../task/catalogue.ts";
@@ -24,7 +24,7 @@ import { answerOf, type Unconcluded } from "./answer-of.ts";
 
 /** Builds the answer of a command from an engine's evidence, and from the model and its `diagnostics`. Only `untaken`
  *  is copied from the engine's details; the command passes all others in `details`. `bound` is the length that the user
- *  has given to `check`. If the run has kept going after its `failures`, the evidence is about the other checks. */
+ *  has given to `check`. If the run has kept going after its `checkErrors`, the evidence is about the other checks. */
 export function checked(
   command: CommandName,
   model: Model,
@@ -33,11 +33,14 @@ export function checked(
   diagnostics: readonly Diagnostic[],
   run: Run,
   details: Details = {},
-  { bound, failures }: { readonly bound?: number | undefined; readonly failures?: readonly Result[] | undefined } = {},
+  {
+    bound,
+    checkErrors,
+  }: { readonly bound?: number | undefined; readonly checkErrors?: readonly Result[] | undefined } = {},
 ): Checked {
   const { covered, findings, omissions, refuted, depth, engine, solver, warnings, stats } = evidence;
   const { untaken } = evidence.details;
-  const errors = [...findings, ...(failures ?? []).flatMap(errorsOf)];
+  const errors = [...findings, ...(checkErrors ?? []).flatMap(errorsOf)];
   const hasStarted = errors.some(isPastAssumptions) || (details.walks?.generated ?? 0) > 0;
   const known: Unconcluded = {
     kind: "checked",
@@ -50,7 +53,8 @@ export function checked(
   };
   if (command === "export") return answerOf(known);
   const worded = (result: Result): Unconcluded => withQuintAdvice(withQuintErrors({ ...known, ...result }));
-  const whole = failures === undefined ? worded(known) : withFailures(worded(known), failures.map(worded), problem);
+  const whole =
+    checkErrors === undefined ? worded(known) : withCheckErrors(worded(known), checkErrors.map(worded), problem);
   const explained = { ...explainLiveness(verdictOf(whole), problem, model), profile: run.profile(problem.program) };
   const described = withBound({ ...whole, details: { ...whole.details, ...explained } }, bound);
   const answer = answerOf({ ...described, obligations: obligationsOf(known, problem) }, run.isPartial);

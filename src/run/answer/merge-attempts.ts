@@ -4,12 +4,19 @@ import type { Abilities, Model, Posed } from "../../frontend/model/index.ts";
 import type { Run } from "../../task/run.ts";
 import { checked } from "./checked.ts";
 import { refused } from "./refused.ts";
-import { bestOf } from "../../portfolio/best-of.ts";
-import { afterEvent, type Attempt, hasResult } from "../../portfolio/attempt.ts";
+import {
+  afterEvent,
+  type Attempt,
+  bestOf,
+  bugWarnings,
+  checkErrorsIn,
+  hasResult,
+  isExplicitSearch,
+  joinedCoverage,
+} from "../../portfolio/index.ts";
 import { hiddenInput } from "../../search/hidden-input.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { listObligations } from "../../task/list-obligations.ts";
-import { bugWarnings } from "../../portfolio/failures.ts";
 import { verdictOf } from "../../eval/verdict/conclude.ts";
 import { evidenceOf } from "../../eval/verdict/evidence.ts";
 import { abandonAfter, tuning } from "../../runtime/index.ts";
@@ -17,7 +24,6 @@ import { symmetryError } from "../../transforms/symmetry/symmetry.ts";
 import { withoutNamed } from "../../core/ir/checks-of.ts";
 import { failedChecks } from "../../portfolio/further-errors.ts";
 import type { Options } from "../../task/options.ts";
-import { failuresIn, joinedCoverage } from "../../portfolio/join-attempts.ts";
 
 /** The features that `check` supports when it runs all engines. */
 export const checkAbilities: Abilities = {
@@ -37,18 +43,18 @@ export function mergeAttempts(
   const { problem } = posed;
   if (problem === null) return refused("check", model, posed.diagnostics, run);
   const attempts = given.map((attempt) => withSymmetryError(attempt, problem));
-  const failures = failuresIn(attempts);
-  const failed = failedChecks(failures);
+  const checkErrors = checkErrorsIn(attempts);
+  const failed = failedChecks(checkErrors);
   const obligations = listObligations("check", model, problem).filter(({ name }) => !failed.includes(name));
   const best = bestOf(attempts, run.budget.spent() ?? "budget", obligations);
   const bug = attempts.find(({ failure }) => failure?.failure === "bug")?.failure;
-  if (best.engine === null && bug !== undefined && failures.length === 0) throw new InternalError(bug.message);
+  if (best.engine === null && bug !== undefined && checkErrors.length === 0) throw new InternalError(bug.message);
   const covered = joinedCoverage(best, attempts, withoutNamed(problem, failed));
   // W340 reports an unused replacement, but an engine that ignores --view cannot tell that it is unused
   const own = best.warnings.filter(({ code }) => code !== "W340");
   const evidence = { ...best, covered, warnings: [...own, ...bugWarnings(attempts, verdictOf({ ...best, covered }))] };
   const whole = { ...run, isPartial: false, profile: () => undefined };
-  const question = { bound, failures: keepGoing === true ? failures : undefined };
+  const question = { bound, checkErrors: keepGoing === true ? checkErrors : undefined };
   const answer = checked("check", model, problem, evidence, posed.diagnostics, whole, best.details, question);
   // all engines read the same model, so they repeat each other
   return { ...answer, warnings: [...new Map(answer.warnings.map((one) => [JSON.stringify(one), one])).values()] };
@@ -57,7 +63,7 @@ export function mergeAttempts(
 /** The explicit search begins by evaluating SYMMETRY, which most engines ignore. If one of them has answered before the
  *  search got that far, this gives the search the error that it would have reported. */
 function withSymmetryError(attempt: Attempt, problem: Problem): Attempt {
-  if (attempt.covers !== "states" || attempt.lastStep !== undefined || hasResult(attempt)) return attempt;
+  if (!isExplicitSearch(attempt) || attempt.lastStep !== undefined || hasResult(attempt)) return attempt;
   const error = abandonAfter(tuning.symmetry.validation, () => symmetryError(problem));
   if (error?.kind !== "error") return attempt;
   const answer = { ...evidenceOf([error]), engine: "explicit" };

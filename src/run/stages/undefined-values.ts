@@ -1,6 +1,6 @@
 import { type Checked, headline, isAboutUndefined } from "../../answer/index.ts";
 import { noSpan } from "../../base/span.ts";
-import { errorsOf, withFailures } from "../../portfolio/further-errors.ts";
+import { errorsOf, withCheckErrors } from "../../portfolio/further-errors.ts";
 import { runDiagnostic } from "../../task/catalogue.ts";
 import { defaultLength } from "../../task/options.ts";
 import type { Unconcluded } from "../answer/answer-of.ts";
@@ -56,6 +56,12 @@ function withEarlierErrors(skipping: Checked, strict: Checked): Unconcluded {
   const errors = errorsOf(strict).filter((error) => !isAboutUndefined(error));
   if (strict.details.hasKeptGoing !== true || skipping.problem === null || errors.length === 0) return skipping;
   const details = { ...strict.details, furtherErrors: [] };
-  const failures = errors.map((error) => ({ ...strict, covered: [], refuted: undefined, findings: [error], details }));
-  return withFailures(skipping, failures, skipping.problem);
+  const checkErrors = errors.map((error) => ({
+    ...strict,
+    covered: [],
+    refuted: undefined,
+    findings: [error],
+    details,
+  }));
+  return withCheckErrors(skipping, checkErrors, skipping.problem);
 }

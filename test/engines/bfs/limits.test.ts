@@ -60,6 +60,7 @@ test("an interruption ends as unknown, with what is known", async () => {
     { budget: new Budget({ signal: stop.signal }) },
     {
       note: () => {},
+      veto: () => {},
       step(progress) {
         seen.push(progress);
         if (progress.depth === 5) stop.abort();

@@ -30,7 +30,7 @@ function pathOf(stepped: Stepped): Path {
 function start(lines: readonly string[], config: string, seed = 1): Start {
   const { problem } = pose(modelOfLines(lines, `INIT Init NEXT Next CHECK_DEADLOCK FALSE ${config}`));
   if (problem === null) throw new Error("no problem");
-  const tools = toolsFor(problem, { seed, now: () => 0 }, { note() {}, step() {} }, [], { walks: 0 });
+  const tools = toolsFor(problem, { seed, now: () => 0 }, { note() {}, veto: () => {}, step() {} }, [], { walks: 0 });
   const stepper = new Stepper(tools, seed);
   return { problem, stepper, initial: pathOf(stepper.random(null, 0)) };
 }

@@ -88,7 +88,7 @@ export const searchOptions = {
   },
   witness: {
     value: "EXPR,...",
-    text: "state predicates or actions that some behaviour must reach; prints a trace to each",
+    text: "predicates to reach, or actions for Next to take, such as Vote or Vote(ann); prints a trace to each",
     repeatable: true,
     commands: ["check", "prove", "simulate"],
     read: (value) => ({ options: { witnesses: value.list() } }),

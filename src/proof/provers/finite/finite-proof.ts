@@ -10,7 +10,7 @@ import type { TransitionSystem } from "../../../transforms/finite-domains/transi
 import type { State } from "../../../search/expander.ts";
 import type { Term } from "../../../solver/term/term-table.ts";
 import { checkBounded } from "../../../engines/bmc/check-bounded.ts";
-import type { Reporter, StepProgress } from "../../../eval/verdict/report.ts";
+import type { Reporter } from "../../../eval/verdict/report.ts";
 import { type Evidence, evidenceOf } from "../../../eval/verdict/evidence.ts";
 import { certificate } from "../../../certificate/invariant/certificate.ts";
 import type { Certificate } from "../../../certificate/invariant/certificate-module.ts";
@@ -263,7 +263,8 @@ export class FiniteProof {
   /** IC3 says that something bad is near: bounded search finds a shortest behaviour and has it replayed. */
   async counterexample(depth: number, isErrorReachable = true): Promise<ProofResult> {
     this.reporter.note(`An error is reachable within ${plural(depth + 1, "step")}: looking for a shortest trace.`);
-    this.step(depth, "looking for a trace", { isErrorReachable });
+    this.step(depth, "looking for a trace");
+    this.reporter.veto(isErrorReachable);
     // the bounded search evaluates the constraints of a step only when it expands the successor
     const length = depth + (checksOf(this.given, "restriction", "step").length > 0 ? 2 : 1);
     const report = await checkBounded(
@@ -272,7 +273,8 @@ export class FiniteProof {
       this.reporter,
     );
     if (verdictOf(report).kind !== "holds") return report;
-    this.step(depth, "the error is spurious", { isErrorReachable: false });
+    this.step(depth, "the error is spurious");
+    this.reporter.veto(false);
     return this.#contradicted(`bounded search finds what IC3 says is reachable in up to ${depth + 1} steps`);
   }
 
@@ -283,9 +285,8 @@ export class FiniteProof {
     return this.unknown("a step may give a counter two values");
   }
 
-  step(depth: number, phase: string, finding: Pick<StepProgress, "isErrorReachable"> = {}): void {
+  step(depth: number, phase: string): void {
     this.reporter.step({
-      ...finding,
       depth,
       unit: "frame",
       seconds: this.#clocks.elapsed(),

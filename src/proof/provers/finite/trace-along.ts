@@ -18,7 +18,8 @@ export async function traceAlong(proof: FiniteProof, path: readonly State[]): Pr
   const { budget, seed = 1 } = options;
   const replayed = replay(proof, path, seed);
   if (replayed === null || !isCounterexample(replayed)) return null;
-  proof.step(0, "looking for a shorter trace", { isErrorReachable: true });
+  proof.step(0, "looking for a shorter trace");
+  proof.reporter.veto(true);
   const verdict = await minimizeVerdict(given, replayed, budget.child(), { mode: "bfs", seed });
   const depth = (isCounterexample(verdict) ? verdict : replayed).trace.states.length - 1;
   const limits = {

@@ -83,7 +83,7 @@ async function searchWithHelpers(spec: string, workers: number): Promise<{ said:
   const report = await explore(
     problem,
     { ...options, workers, startHelper },
-    { note: () => {}, step: () => void (ready || Atomics.wait(pause, 0, 0, 500)) },
+    { note: () => {}, veto: () => {}, step: () => void (ready || Atomics.wait(pause, 0, 0, 500)) },
   );
   return { said: told(report), helped };
 }
