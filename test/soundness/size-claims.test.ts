@@ -121,6 +121,16 @@ test.each([
   expect(theorem?.text).toContain(`ASSUME Constants ==\n  /\\ ${fact}\n  /\\ N = MCN\n\n`);
 });
 
+test("a certificate calls a set of the Toolbox by the name of its constant", async () => {
+  const name = "const_170000000000012000";
+  const Base = r`CONSTANT Node VARIABLE down
+Init == down = {} Next == \E n \in Node : down' = {n} Inv == \A p, s \in down : p = s`;
+  const model = modelOf({ Base, Root: toolbox.replace("MCNode", name) }, `${abc} Node <- ${name}`);
+  const answer = await prove(model, { workers: 1 });
+  expect(claimOf(answer)).toBe(`${name}, as long as no set is empty.`);
+  expect(answer.details.certificate?.text).toContain(r`down \in SUBSET Node`);
+});
+
 test("the claim covers no goal", async () => {
   const model = modelOf({ Root: `CONSTANT Node ${spec()} Spare == ${twoUp}` }, `${three} _POSSIBLE Spare`);
   expect(claimOf(await prove(model, { workers: 1 }))).toMatch(/^The invariants also hold for any number/);

@@ -26,7 +26,10 @@ export function namedValues(program: Program, supply: NameSupply): NamedValues {
   const sets = new Map<string, string>();
   const chosen = constantValues(program, mostEvaluations); // quorums, as in {Q \in SUBSET Node : ...}
   for (const { id, parameters, body } of program.definitions) {
-    const path = program.namespace.definitions.get(id)?.map((step) => step.name);
+    // after `Node <- MCNode`, only the name Node has a meaning at other sizes
+    const path = (program.namespace.constants.get(id) ?? program.namespace.definitions.get(id))?.map(
+      (step) => step.name,
+    );
     if (parameters.length > 0 || path === undefined) continue;
     const name = path.join("!");
     if (body.kind === "literal" && typeof body.value === "object" && body.value.kind === "model") {
