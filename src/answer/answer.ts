@@ -3,7 +3,14 @@
 import type { Diagnostic } from "../core/diagnostic/index.ts";
 import type { LostState, Point } from "../analysis/compare/index.ts";
 import type { SearchStatistics } from "../search/counters.ts";
-import type { ChoicesResult, Explained, SearchEnd, Starvation, WhyFair } from "../analysis/explain/index.ts";
+import type {
+  ChoicesResult,
+  Explained,
+  SearchEnd,
+  FairnessTrial,
+  Starvation,
+  WhyFair,
+} from "../analysis/explain/index.ts";
 import type { CoverGoal, CoverReport } from "../analysis/test-generation/index.ts";
 import type { Circuit } from "../analysis/export/index.ts";
 import type { Refusal } from "../analysis/trace-validation/index.ts";
@@ -133,6 +140,8 @@ export interface Details {
   readonly fair?: WhyFair;
   /** With `fair`: the goal that the behaviour misses, and the process that starves. */
   readonly starvation?: Starvation;
+  /** With `fair`: whether the property holds under further fairness conditions, if a short search can tell. */
+  readonly fairnessTrial?: FairnessTrial;
   /** For a violated property that reads TLCGet("queue"): why the spec cannot follow its log any further. */
   readonly end?: SearchEnd;
   /** Explains the first counterexample, or gives the reason why it has no explanation. */

@@ -1,6 +1,7 @@
 // The sentences that explain a liveness counterexample. The terminal output and the JSON report both use them.
 import { absurd } from "../base/invariant.ts";
-import type { IdleAction, Starvation, UnfairAction, WhyFair } from "../analysis/explain/index.ts";
+import { restrictionText } from "../eval/verdict/restriction.ts";
+import type { FairnessTrial, IdleAction, Starvation, UnfairAction, WhyFair } from "../analysis/explain/index.ts";
 
 /** The maximum number of fairness conditions that get a sentence each. */
 const maxSentences = 5;
@@ -110,4 +111,19 @@ function idleSentence({ condition, action, because, state, stronger }: IdleActio
   const reason = because === "disabled" ? "is disabled" : "only stutters";
   const remedy = stronger === null ? "" : ` ${stronger} would exclude it.`;
   return `${condition} allows this behaviour: ${action} ${reason} in state ${state + 1}.${remedy}`;
+}
+
+/** Returns the lines that give the result of trying further fairness conditions for a property. */
+export function trialLines(trial: FairnessTrial, property: string): readonly string[] {
+  const scope =
+    trial.kind === "violated" || trial.within.length === 0 ? "" : ` within ${restrictionText(trial.within)}`;
+  if (trial.kind === "unreachable") {
+    const dead = trial.deadActions.length === 0 ? [] : [`  Never enabled: ${trial.deadActions.join(", ")}`];
+    return [`No reachable state${scope} has ${trial.goal}.`, ...dead];
+  }
+  const lead =
+    trial.kind === "holds"
+      ? `A complete search${scope} shows that ${property} holds if you add this fairness:`
+      : `Another behaviour violates ${property} even if you add this fairness:`;
+  return [lead, ...trial.conditions.map((condition) => `  ${condition}`)];
 }

@@ -220,6 +220,7 @@ function detailFields({ details, model }: Checked): Partial<Report> {
     ...(details.completion === undefined ? {} : { completion: details.completion }),
     ...(isShortest === undefined ? {} : { shortest: isShortest }),
     ...(fair === undefined ? {} : { fairness: fairnessSentences(fair) }),
+    ...(details.fairnessTrial === undefined ? {} : { fairnessTrial: details.fairnessTrial }),
     ...(details.starvation === undefined ? {} : { starvation: starvationJson(details.starvation) }),
     ...(induction === undefined ? {} : { obligations: obligationsJson(induction, model), missing: induction.missing }),
     ...(induction?.suggestions === undefined ? {} : { suggestions: induction.suggestions }),

@@ -1,6 +1,7 @@
 import type { Stage } from "./stage.ts";
 import { coverage } from "./stages/coverage.ts";
 import { explanation } from "./stages/explanation.ts";
+import { fairnessAdvice } from "./stages/fairness-advice.ts";
 import { foldOrders } from "./stages/fold-orders.ts";
 import { plusCalTexts } from "./stages/pluscal-texts.ts";
 import { undefinedValues } from "./stages/undefined-values.ts";
@@ -8,8 +9,8 @@ import { witnesses } from "./stages/witnesses.ts";
 
 /** The stages of each command. The later ones answer the queries of a stage, so the first one has the last word. */
 export const plans = {
-  check: [coverage, plusCalTexts, witnesses, explanation, undefinedValues, foldOrders],
-  prove: [coverage, plusCalTexts, witnesses, foldOrders],
+  check: [fairnessAdvice, coverage, plusCalTexts, witnesses, explanation, undefinedValues, foldOrders],
+  prove: [fairnessAdvice, coverage, plusCalTexts, witnesses, foldOrders],
   explore: [coverage, plusCalTexts, witnesses, foldOrders],
   simulate: [plusCalTexts, witnesses],
   dfs: [plusCalTexts],

@@ -675,6 +675,8 @@ export const tuning = {
     starvation: 1,
     /** The search from the loop of a lasso to the goal that it misses. */
     exitToGoal: 0.1,
+    /** The searches that try further fairness conditions after a lasso. */
+    fairnessTrial: 1,
     /** The successors of the state in which a lasso stutters, to tell whether fairness could exclude it. */
     lastSuccessors: 0.25,
     /** The inner actions of all steps of a trace, and one test before it tries the step's own values for a large

@@ -100,7 +100,7 @@ export interface PlainOptions extends Omit<StorageOptions, "onCheckpoint"> {
   readonly seed?: number;
   /** Test each symbolic "no error" against a sample of real behaviours; a disagreement throws. Default true. */
   readonly crossCheck?: boolean;
-  /** Warn if the check is vacuous. Default true. */
+  /** Warn if the check is vacuous, and try further fairness after a lasso. Default true. */
   readonly findVacuous?: boolean;
   /** The treatment of undefined values such as `f[x]` outside the domain. "error": the run ends, as in TLC. "skip": an
    *  operand that cannot affect the result may be undefined, and the bounded search skips steps that need such a value;

@@ -14,6 +14,7 @@ export type { Race } from "./races.ts";
 export type { Refinement } from "./refinement.ts";
 export type { Starvation } from "./starvation.ts";
 export { verdictOfTrace, withActions } from "./verdict-of-trace.ts";
+export type { FairnessTrial } from "./try-fairness.ts";
 export type { UnfairAction } from "./unfair-actions.ts";
 export type { IdleAction, WhyFair } from "./why-fair.ts";
 export { type SearchEnd, searchEnd } from "./search-end.ts";

@@ -5,6 +5,7 @@ import { countErrors, paintFor } from "../../core/diagnostic/index.ts";
 import { isCounterexample, type Verdict } from "../../eval/verdict/verdict.ts";
 import type { Answer, Checked, Explanation, Stepped, Written } from "../../answer/answer.ts";
 import { exportFiles } from "../export-files.ts";
+import { trialLines } from "../fairness.ts";
 import { isNew } from "../out-file.ts";
 import { headline } from "../../answer/headline.ts";
 import { layoutValue } from "../../core/trace/index.ts";
@@ -109,10 +110,23 @@ function checkedSections(answer: Checked, options: TextOptions): readonly Sectio
   const profile = details.profile === undefined ? "" : `\n${profileText(details.profile, model, options)}`;
   const isListed = options.brief !== true && options.markdown === undefined;
   const checks = isListed ? obligationsText(answer.obligations ?? []) : "";
-  const main = [...mainSections(answer, options), ...witnessSections(answer, options)];
+  const main = [
+    ...mainSections(answer, options),
+    ...trialSections(answer, options),
+    ...witnessSections(answer, options),
+  ];
   const goals = options.coverage === true && answer.command !== "explore" ? goalsText(answer, options) : "";
   if (details.hasKeptGoing !== true) return [...main, plain(checks), plain(goals + profile)];
   return [essential(`${obligationsTable(answer.obligations ?? [])}\n`), ...main, plain(goals + profile)];
+}
+
+/** The trial ends last, so it follows the text that a terminal shows early. */
+function trialSections(
+  { verdict, details: { fairnessTrial } }: Checked,
+  { markdown }: TextOptions,
+): readonly Section[] {
+  if (fairnessTrial === undefined || verdict.kind !== "violated" || markdown !== undefined) return [];
+  return [essential(`\n${trialLines(fairnessTrial, verdict.property).join("\n")}\n`)];
 }
 
 /** Returns the verdict and its evidence. The details that an answer has determine the form. */
