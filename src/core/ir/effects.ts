@@ -1,5 +1,5 @@
 // The one classification of what a built-in operator reads or does besides computing a value from its arguments.
-import { behaviourName, builtin, type BuiltinName } from "./builtins.ts";
+import { behaviourName, builtin, type BuiltinName, type builtins } from "./builtins.ts";
 import type { Argument } from "./ir.ts";
 import { reaches } from "./reaches.ts";
 import { isPropertyKey } from "./system-property.ts";
@@ -25,13 +25,22 @@ export type Effect =
   /** The clock, a computed key, and every effect that is not classified. */
   | "other";
 
-const byOperator: Readonly<Partial<Record<BuiltinName, Effect>>> = {
+type NoticedName = { [N in BuiltinName]: (typeof builtins)[N] extends { effect: "noticed" } ? N : never }[BuiltinName];
+
+/** The type requires a row for each operator whose effect is noticed. `effectOf` refines those with a literal key. */
+const effects: Readonly<Record<NoticedName | "OutsideValue", Effect>> = {
   Print: "print",
   PrintT: "print",
   Assert: "assert",
   OutsideValue: "outside",
   WriteFile: "write-file",
+  JavaTime: "other",
+  TLCSet: "write-register",
+  TLCGet: "other",
+  TLCGetOrDefault: "other",
 };
+
+const byOperator: ReadonlyMap<string, Effect> = new Map(Object.entries(effects));
 
 const byKey: ReadonlyMap<string, Effect> = new Map([
   ["level", "level"],
@@ -45,12 +54,12 @@ const byKey: ReadonlyMap<string, Effect> = new Map([
 export function effectOf(e: Argument): Effect | null {
   if (e.kind !== "builtin") return null;
   const { effect } = builtin(e.operator);
-  if (effect !== "noticed") return effect ?? byOperator[e.operator] ?? null;
+  if (effect !== "noticed") return effect ?? byOperator.get(e.operator) ?? null;
   const first = e.arguments.at(0);
   const key = first?.kind === "literal" ? first.value : undefined;
-  if (e.operator === "TLCSet") return key === "exit" ? "exit" : "write-register";
+  if (e.operator === "TLCSet" && key === "exit") return "exit";
   if (key === undefined || (e.operator !== "TLCGet" && e.operator !== "TLCGetOrDefault"))
-    return byOperator[e.operator] ?? "other";
+    return byOperator.get(e.operator) ?? "other";
   if (e.operator === "TLCGet" && isPropertyKey(key)) return "property";
   // the key of a register is a number, or a string that starts with "s:"
   return typeof key !== "string" || key.startsWith("s:") ? "register" : (byKey.get(key) ?? "other");
