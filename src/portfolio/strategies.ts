@@ -1,4 +1,4 @@
-// The table of all strategies. Each command selects rows of it: `check` the engines, and `prove` the provers.
+// The table of all strategies. `check` selects the rows of the engines, and `prove` those of the provers.
 import { type EngineName, engineNames, type ProverName } from "../answer/engine-names.ts";
 import type { CommandName } from "../answer/index.ts";
 import type { Problem } from "../core/ir/ir.ts";
