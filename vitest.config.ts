@@ -32,7 +32,7 @@ const integration = [
   "test/{certificate/induction,transforms/liveness-to-safety}/*.test.ts",
   "test/engines/bmc/{cliffs,rich-records,unbounded-data}.test.ts",
   "test/transforms/lemmas/suggest-lemmas.test.ts",
-  "test/core/trace/pack-trace.test.ts",
+  "test/core/trace/{pack-trace,itf-readers}.test.ts",
   "test/engines/{bfs/learned/learned-steps,diagrams/search-diagrams,simulation/several-errors}.test.ts",
   "test/eval/first-order/preconditions.test.ts",
   "test/engines/bfs/{checkpoint,symmetry,speculation/ordered-commit}.test.ts",

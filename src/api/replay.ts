@@ -11,6 +11,7 @@ import { confirmReplay } from "../portfolio/strategies/confirm-generated.ts";
 import { runDiagnostic } from "../task/catalogue.ts";
 import { begin, type Run } from "../task/run.ts";
 import { refused } from "../run/answer/refused.ts";
+import { metaOf } from "../core/trace/portable-itf.ts";
 import { isJsonObject } from "../core/trace/from-tlc-json.ts";
 import { readTlcTrace } from "./read-tlc-trace.ts";
 import type { OptionsOf } from "./options.ts";
@@ -118,7 +119,7 @@ function readTrace(path: string, { host, lowered, sources, quint }: Model, probl
   }
   if (isJsonObject(json) && "counterexample" in json) return readTlcTrace(path, json, problem);
   // If an ALIAS was applied, Talus has stored the original trace in the metadata.
-  const unaliased = isJsonObject(json) && isJsonObject(json["#meta"]) ? json["#meta"]["unaliased"] : undefined;
+  const { unaliased } = metaOf(json);
   const { modelValues, variables } = problem.program;
   const annotated = lowered === null || quint !== undefined ? [] : annotatedTypes(lowered, sources).types;
   const traceNames = namesInTrace(quint?.names ?? new Map(), isJsonObject(json) ? json["vars"] : []);

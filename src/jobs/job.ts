@@ -95,6 +95,7 @@ const requestFields: Readonly<Record<keyof ModelRequest, Kind>> = {
   deadlock: "boolean",
   first: "strings",
   typedItf: "boolean",
+  portableItf: "boolean",
   unrestricted: "boolean",
   onlyBehaviours: "boolean",
   omitsPossible: "boolean",

@@ -133,6 +133,7 @@ function contextOf({ model, problem }: Checked, init: Expr | null, times: Times)
     algorithms: model.algorithms,
     types: model.types,
     quint: model.quint,
+    request: model.request,
     files: filesOfModules(model),
     init: problem && textInScope(model, problem, init),
     next: problem && textInScope(model, problem, problem.next),

@@ -31,6 +31,7 @@ export interface TraceFileContext {
   readonly algorithms: readonly Algorithm[];
   readonly types?: Types | undefined;
   readonly quint?: QuintSpec | undefined;
+  readonly request?: { readonly portableItf?: boolean };
   readonly files: readonly string[]; // full paths of the modules
   /** Init and Next as the spec's scope names them, null where they have no such text. */
   readonly init: string | null;

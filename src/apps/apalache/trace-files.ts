@@ -1,6 +1,7 @@
 import { type Counterexample, headline } from "../../answer/index.ts";
 import type { OutFile } from "../../report/index.ts";
 import { tlcMessage } from "../../report/trace-files.ts";
+import { withPortableMeta } from "../../core/trace/portable-itf.ts";
 import { toItf, toTlcTool, type Trace } from "../../core/trace/index.ts";
 import { domainList, makeTuple, printValue, rangeList, shownRecord, type Value } from "../../core/value/index.ts";
 import type { Model } from "../../frontend/model/index.ts";
@@ -32,7 +33,7 @@ export function apalacheTraceFiles(
   const texts = {
     "#.tla": traceModule(trace, params, canNegate ? `~(${verdict.property})` : "TRUE", model),
     "MC#.out": toTlcTool(trace, run, model.sources),
-    "#.itf.json": `${JSON.stringify({ ...itf, vars, ...(params.length === 0 ? {} : { params }) }, null, 2)}\n`,
+    "#.itf.json": `${JSON.stringify({ ...withPortableMeta(itf), vars, ...(params.length === 0 ? {} : { params }) }, null, 2)}\n`,
   };
   const stem = verdict === null ? "example" : "violation";
   const { typeMismatches } = itf["#meta"];

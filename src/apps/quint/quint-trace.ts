@@ -1,6 +1,6 @@
 // A trace as Quint prints it, as its ITF file, and as the expressions that `--out` lists.
 import { isJsonObject } from "../../core/trace/from-tlc-json.ts";
-import type { ItfTrace } from "../../core/trace/to-itf.ts";
+import { type ItfTrace, withPortableMeta } from "../../core/trace/portable-itf.ts";
 
 /** A value in Quint's IR. An integer is a string of digits. */
 export type Literal = { readonly id: 0 } & (
@@ -10,7 +10,7 @@ export type Literal = { readonly id: 0 } & (
 
 /** Returns the file of `--out-itf`. Apalache has no empty tuple, and writes the unit value as a record. */
 export function itfText(itf: ItfTrace): string {
-  return JSON.stringify(itf, (key, value) => {
+  return JSON.stringify(withPortableMeta(itf), (key, value) => {
     if (key === "varTypes" && value === itf["#meta"].varTypes)
       return JSON.parse(JSON.stringify(value).replaceAll("<<>>", "{ tag: Str }"));
     return value?.["#tup"]?.length === 0 ? { tag: "UNIT" } : value;

@@ -4,6 +4,7 @@ import { isSummaryName } from "../value/summary.ts";
 import type { Value } from "../value/value.ts";
 import type { Hypothesis, Trace } from "./trace.ts";
 import { isJsonObject } from "./from-tlc-json.ts";
+import { metaOf } from "./portable-itf.ts";
 
 /** A trace that was read, or what is wrong with the text, as a phrase after "the trace". */
 export type ItfResult =
@@ -45,7 +46,8 @@ function readTrace(json: unknown, modelValues: readonly string[], environment: R
   const variables = list(root.vars, "has no list 'vars'").map((name) =>
     text(name, "has a variable whose name is not a string"),
   );
-  const meta = isJsonObject(root["#meta"]) ? root["#meta"] : {};
+  const meta = metaOf(root);
+  if (typeof meta.modelValues === "string") throw new Malformed("has 'modelValues' that are not a list");
   const listed = Array.isArray(meta.modelValues)
     ? meta.modelValues.filter((name): name is string => typeof name === "string")
     : modelValues;
@@ -56,7 +58,7 @@ function readTrace(json: unknown, modelValues: readonly string[], environment: R
       if (!Object.hasOwn(fields, name)) throw new Malformed(`has no value for '${name}' in state ${i + 1}`);
       return readValue(fields[name], reader);
     });
-    const witnesses = isJsonObject(fields["#meta"]) ? fields["#meta"].witnesses : undefined;
+    const { witnesses } = metaOf(fields);
     if (!Array.isArray(witnesses)) return { values, action: null };
     return { values, action: null, witnesses: witnesses.map((value) => readValue(value, reader)) };
   });

@@ -2,6 +2,7 @@ import { describePlace, type Sources } from "../diagnostic/index.ts";
 import type { Value } from "../value/value.ts";
 import { shownRecord } from "../value/withheld.ts";
 import { type Algorithm, placesOf } from "./algorithm.ts";
+import { type ItfTrace, portableItf } from "./portable-itf.ts";
 import { actionText } from "./print-trace.ts";
 import type { ActionLabel, Trace } from "./trace.ts";
 import { printType, type Types } from "./type.ts";
@@ -10,12 +11,7 @@ import { typedItf, type ItfExpr } from "./typed-itf.ts";
 import { isSummaryName } from "../value/summary.ts";
 import { atomsIn } from "../value/apply.ts";
 
-export interface ItfTrace {
-  readonly "#meta": { readonly [key: string]: unknown };
-  readonly vars: readonly string[];
-  readonly states: readonly { readonly [key: string]: unknown }[];
-  readonly loop?: number;
-}
+export type { ItfTrace };
 
 /** What the head of an ITF file says about where the trace comes from. */
 export interface ItfMeta {
@@ -33,6 +29,7 @@ export interface ItfTexts {
   readonly types?: Types | undefined;
   /** Present: the trace is for Quint's tools, with their types and names. */
   readonly quint?: QuintSpec | undefined;
+  readonly request?: { readonly portableItf?: boolean };
 }
 
 const noTexts: ItfTexts = { sources: new Map(), algorithms: [] };
@@ -60,7 +57,7 @@ export function toItf(trace: Trace, meta: ItfMeta, texts: ItfTexts = noTexts): I
   const plain = new Set([...names.models].filter((name) => !names.strings.has(name) && !isSummaryName(name)));
   const untyped = (value: Value): ItfExpr => valueToItf(value, plain);
   const typed = texts.types === undefined ? null : typedColumns(trace, texts.types, untyped);
-  return {
+  const itf: ItfTrace = {
     "#meta": {
       format: "ITF",
       "format-description": "https://apalache-mc.org/docs/adr/015adr-trace.html",
@@ -82,6 +79,7 @@ export function toItf(trace: Trace, meta: ItfMeta, texts: ItfTexts = noTexts): I
     })),
     ...(trace.loop === undefined ? {} : { loop: trace.loop }),
   };
+  return texts.request?.portableItf === true ? portableItf(itf) : itf;
 }
 
 /** The values of each variable by its type. One that contradicts its annotation has none, and is listed in the head. */

@@ -3,6 +3,7 @@
 import { domainList, isFunction, rangeList, shownRecord, type Value } from "../value/index.ts";
 import { parseType, printType, type Type, type Types } from "./type.ts";
 import { isJsonObject } from "./from-tlc-json.ts";
+import { metaOf } from "./portable-itf.ts";
 
 /** An expression of the Informal Trace Format (Apalache ADR-015). */
 export type ItfExpr =
@@ -85,7 +86,7 @@ export interface ItfScope {
  */
 export function withoutTypes(json: unknown, scope: ItfScope): unknown {
   if (!isJsonObject(json) || !Array.isArray(json.states) || !Array.isArray(json.vars)) return json;
-  const meta = isJsonObject(json["#meta"]) ? json["#meta"] : {};
+  const meta = metaOf(json);
   const declared = meta.varTypes;
   // our own untyped traces, and the variables that were written untyped, have the forms that `fromItf` reads
   if (declared === undefined && "modelValues" in meta) return json;
@@ -128,6 +129,15 @@ function untypedForm(json: unknown, type: Type | undefined, models: ReadonlyMap<
   if (type.kind === "tuple" && type.elements.length === 0 && json.tag === "UNIT") return { "#tup": [] };
   if (type.kind === "variant" && typeof json.tag === "string" && "value" in json)
     return { [json.tag]: untypedForm(json.value, type.fields.get(json.tag), models) };
+  const pairs = json["#map"];
+  // a portable trace has a map in place of some records
+  if (type.kind === "record" && Array.isArray(pairs) && pairs.every(Array.isArray))
+    return {
+      "#map": pairs.map(([name, ...value]) => [
+        name,
+        ...value.map((v) => untypedForm(v, type.fields.get(name), models)),
+      ]),
+    };
   const typeAt = (key: string): Type | undefined => {
     if (["#set", "#tup", "#map"].includes(key)) return type;
     return type.kind === "record" ? type.fields.get(key) : undefined;

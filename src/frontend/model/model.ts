@@ -54,6 +54,8 @@ export interface ModelRequest extends TextChoice {
    * do not determine its type. Default false.
    */
   readonly typedItf?: boolean;
+  /** Write ITF that the Rust crate `itf` and `itf-py` accept. */
+  readonly portableItf?: boolean;
   /** Ignore CONSTRAINT, ACTION_CONSTRAINT, SYMMETRY, VIEW, ALIAS and POSTCONDITION, as Apalache does. Default false. */
   readonly unrestricted?: boolean;
   /** Ignore SYMMETRY, VIEW, POSTCONDITION, _POSSIBLE and _PERIODIC, for a query about all behaviours. Default false. */

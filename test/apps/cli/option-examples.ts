@@ -173,6 +173,8 @@ export const examples: Readonly<Record<string, string>> = {
   "--profile": "",
   "--full": "",
   "--out": "@/scratch",
+  "--portable-itf": "| --out @/scratch",
+  "trace --portable-itf": "| --json",
   "--typed-itf": "| --out @/scratch",
   "replay --typed-itf": "| @/t.itf.json @/Mistyped.tla",
   "trace --typed-itf": "| @/Mistyped.tla @/log.ndjson",

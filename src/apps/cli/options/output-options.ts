@@ -86,6 +86,12 @@ export const outputOptions = {
     commands: [...traceCommands, "step", "compare", "tests"],
     read: () => ({ request: { typedItf: true } }),
   },
+  "portable-itf": {
+    value: null,
+    text: "write ITF traces that the Rust crate itf and the Python package itf-py accept",
+    commands: [...traceCommands.filter((command) => command !== "replay"), "step", "compare", "tests"],
+    read: () => ({ request: { portableItf: true } }),
+  },
   html: {
     value: null,
     text: "write the result and each trace as self-contained interactive HTML pages",
