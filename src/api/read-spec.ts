@@ -45,13 +45,14 @@ export async function readSpec(request: ModelRequest, host: FileHost, purpose: P
   }
   const { quintDiagnostic, translateSpec } = await import("../frontend/quint/index.ts");
   if (onlyForTla.includes(command)) return rejected(quintDiagnostic("E793", { feature: `talus ${command}` }, noSpan));
-  const formulas = [...formulaOptions.flatMap((key) => options[key] ?? []), ...(request.constraints ?? [])];
+  const keys = command === "tests" ? (["witnesses"] as const) : formulaOptions;
+  const formulas = [...keys.flatMap((key) => options[key] ?? []), ...(request.constraints ?? [])];
   const translated = await translateSpec(request, host, formulas, onCompile);
   if ("code" in translated) return rejected(translated);
   if (command === "translate" && options.force !== true && translated.conflicts.length > 0)
     return rejected(...translated.conflicts);
   const nameOf = (text: string): string => translated.names.get(text) ?? text;
-  const renamed = formulaOptions.flatMap((key) => {
+  const renamed = keys.flatMap((key) => {
     const value = options[key];
     return value === undefined ? [] : [[key, typeof value === "string" ? nameOf(value) : value.map(nameOf)]];
   });

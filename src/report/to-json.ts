@@ -30,7 +30,7 @@ import type {
   Replayed,
 } from "../answer/answer.ts";
 import { counterexamplesJson, traceJson, witnessJson, goalJson } from "./counterexamples-json.ts";
-import { cutText, goalText } from "./cover-words.ts";
+import { cutText, goalText, needsText } from "./cover-words.ts";
 import { explanationJson, starvationJson } from "./explain-json.ts";
 import { fairnessSentences } from "./fairness.ts";
 import { profileJson } from "./profile-json.ts";
@@ -349,8 +349,8 @@ function followedFields({ result, lines, summary, trace, model }: Followed): Par
   };
 }
 
-function coveredFields({ report, model, sampled }: Covered): Partial<Report> {
-  const { behaviours, missing, cut, depth } = report;
+function coveredFields({ report, model, sampled, goal: criterion }: Covered): Partial<Report> {
+  const { behaviours, missing, cut, depth, outcomes } = report;
   return {
     verdict: cut === null ? "covered" : "unknown",
     depth,
@@ -359,9 +359,10 @@ function coveredFields({ report, model, sampled }: Covered): Partial<Report> {
     ...(sampled === undefined ? {} : { sampled }),
     reason: cut === null ? null : cutText(report),
     tests: behaviours.map(({ trace, covers }) => ({
-      covers: covers.map((goal) => goalText(goal, model)),
+      covers: covers.map((goal) => goalText(goal, model, criterion === "all" && needsText(goal))),
       trace: toItf(trace, { source: model.request.spec }, model),
     })),
+    ...(outcomes === undefined ? {} : { outcomes }),
     uncovered: missing.map((goal) => ({ goal: goalText(goal, model), place: describePlace(goal.span, model.sources) })),
   };
 }

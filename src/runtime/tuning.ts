@@ -510,6 +510,38 @@ export const tuning = {
     maxSubformulas: 5000,
   },
 
+  /** Test generation. Seconds are those of counted work. */
+  tests: {
+    /** The part of the remaining time that each phase may use. */
+    timeShare: 0.7,
+    /** The seconds for all successors of one state. Beyond them, walks take over. */
+    expansion: { seconds: 1.5 },
+    /** The breadth-first search after the walks of `--cover all`. */
+    levels: { seconds: 1 },
+    /** They end after `minSteps` plus `stagnation` times the steps up to the last discovery. `span`: a random walk. */
+    walks: { seconds: 3, minSteps: 3000, stagnation: 3, span: 4 },
+    /** The searches for missing actions, premises and witnesses. */
+    guided: { seconds: 10 },
+    bounded: { seconds: 5, length: 10 },
+    explanations: { seconds: 2 },
+    /** The elements that a random step tries. */
+    maxChoices: 4096,
+    /** The seconds for the wide sets of a formula, if the choices of a step do not make it true. */
+    enumeration: 0.001,
+    suite: {
+      /** Without `--steps`, walks fill the suite up to this size. */
+      steps: 200,
+      /** The steps that a new test is worth, when it is compared with a longer one. */
+      testCost: 5,
+      /** A test goes on with the best of so many random walks of `lookahead` steps. */
+      continuations: 16,
+      lookahead: 3,
+      /** A walk takes the best of so many random steps. */
+      tries: 4,
+      walkLength: 40,
+    },
+  },
+
   /** The queries of the bounded search for an initial state within the constraints. */
   vacuity: {
     /** They only add warnings: they get this much, or this share of the search. */

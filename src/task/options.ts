@@ -148,6 +148,8 @@ export interface PlainOptions extends Omit<StorageOptions, "onCheckpoint"> {
   readonly goal?: CoverGoal;
   /** The maximum number of states that `tests` explores. Default 200,000. */
   readonly states?: number;
+  /** The maximum number of steps of all behaviours of `tests` together. With the goal "all", walks use up the rest. */
+  readonly totalSteps?: number;
   /** Check only the mutant with this number, and answer as `check` does. */
   readonly mutant?: number;
   /** The mutation score that exit code 0 requires, in percent. */

@@ -1,4 +1,4 @@
-// Runs the examples of docs/library.md.
+// Runs the examples of docs/library.md, and that of the guide to generated tests.
 import { execFile } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -29,4 +29,22 @@ test.each(examples)("$name", async ({ code, printed }) => {
   writeFileSync(file, code.replace('from "talus"', `from "${library}"`));
   const { stdout } = await promisify(execFile)(process.execPath, [file], { cwd: root });
   expect(stdout.trimEnd().split("\n")).toEqual(printed);
+});
+
+test("the generated tests of the guide fail on its implementation, and pass after the repair", async () => {
+  const guide = readFileSync(`${root}docs/guide/generate-tests.md`, "utf8");
+  const blocks = [...guide.matchAll(/^```(?:tla|js (\S+))\n([\s\S]*?)^```$/gm)];
+  const runWith = (comparison: string) => {
+    for (const [, name = "Meter.tla", text] of blocks)
+      writeFileSync(
+        join(folder, name),
+        text.replace('"talus"', `"${library}"`).replace("n < this", `n ${comparison} this`),
+      );
+    return promisify(execFile)(process.execPath, [`${root}node_modules/vitest/vitest.mjs`, "run"], { cwd: folder });
+  };
+  // Node loads the library itself, as it does from node_modules
+  const config = "export default { test: { server: { deps: { external: [/index\\.js$/] } } } }";
+  writeFileSync(join(folder, "vitest.config.mjs"), config);
+  await expect(runWith("<")).rejects.toThrow("credit after Charge");
+  expect((await runWith("<=")).stdout).toContain("passed");
 });

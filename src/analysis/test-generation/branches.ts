@@ -1,7 +1,7 @@
 // Enumerates the branches of Next for branch coverage. Each comes with a copy of the program in which it is disabled.
-import { noSpan } from "../../base/span.ts";
+import { noSpan, type Span } from "../../base/span.ts";
 import type { DefId, Definition, Expr, Program } from "../../core/ir/ir.ts";
-import { keyOf, namedActions } from "../../eval/problem/named-actions.ts";
+import { keyOf } from "../../eval/problem/named-actions.ts";
 import type { Goal } from "./goal.ts";
 import { valueBranches } from "./value-branches.ts";
 
@@ -27,8 +27,8 @@ interface Position {
   readonly replace: Replace;
 }
 
-/** Returns the branches in source order: each action, its disjuncts and those of the operators in its guards, and the
- *  arms of IF and CASE in it and in its values. A disjunct that is itself an action is not counted twice. */
+/** Returns the branches in source order: the disjuncts of each action and those of the operators in its guards, and the
+ *  arms of IF and CASE in it and in its values. A disjunct that is itself an action is left out. */
 export function branchesOf(program: Program, next: Expr): readonly Branch[] {
   const finder = new BranchFinder(program, next);
   finder.walk(next, { action: null, enclosing: [], isConjunct: false, replace: () => program });
@@ -42,14 +42,11 @@ class BranchFinder {
   readonly found: Branch[] = [];
   readonly #program: Program;
   readonly #visitedActions = new Set<DefId>();
-  /** The keys of the actions that can label a step. */
-  readonly #named: ReadonlySet<string>;
   readonly #valueBranches: ReturnType<typeof valueBranches>;
   readonly #valueGoals = new Map<string, Goal>();
 
   constructor(program: Program, next: Expr) {
     this.#program = program;
-    this.#named = new Set(namedActions(program, next).map(keyOf));
     this.#valueBranches = valueBranches(program, next);
   }
 
@@ -62,13 +59,14 @@ class BranchFinder {
     });
     const visitOperands = (elements: readonly Expr[], isAfter = false): void =>
       this.#values({ kind: "tuple", elements, span: e.span }, e, at, isAfter);
-    const visitArm = (arm: Expr, rebuild: (part: Expr) => Expr): void => this.#branch(arm, childPosition(rebuild));
+    const visitArm = (arm: Expr, rebuild: (part: Expr) => Expr): void =>
+      this.#branch(arm, childPosition(rebuild), false);
     switch (e.kind) {
       case "and":
       case "or":
         for (const [i, item] of e.items.entries()) {
           const position = childPosition((part) => ({ ...e, items: e.items.with(i, part) }));
-          if (e.kind === "or" && e.items.length > 1) this.#branch(item, position);
+          if (e.kind === "or" && e.items.length > 1) this.#branch(item, position, !at.isConjunct);
           else this.walk(item, position);
         }
         return;
@@ -101,11 +99,13 @@ class BranchFinder {
     }
   }
 
-  /** Records a disjunct or an arm as a branch, which is disabled by replacing it with FALSE, and walks into it. */
-  #branch(part: Expr, at: Position): void {
-    if (at.action !== null && !isAction(this.#program, part))
+  /** Records a disjunct or an arm as a branch, which is disabled by replacing it with FALSE, and walks into it.
+   *  `mayLabel`: an action in this place labels its steps, and so is a goal already. */
+  #branch(part: Expr, at: Position, mayLabel: boolean): void {
+    const span = writtenSpan(part);
+    if (at.action !== null && span !== null && !(mayLabel && isAction(this.#program, part)))
       this.found.push({
-        goal: { name: at.action, after: null, span: part.span },
+        goal: { kind: "branch", name: at.action, after: null, span },
         without: at.replace(booleanAt(false, part)),
       });
     this.walk(part, at);
@@ -117,7 +117,9 @@ class BranchFinder {
   #values(value: Expr, formula: Expr, { action, replace }: Position, isAfter: boolean): void {
     if (action === null) return;
     for (const { arm, condition, definitions } of this.#valueBranches(value)) {
-      const fresh = { name: action, after: null, span: arm.span };
+      const span = writtenSpan(arm);
+      if (span === null) continue;
+      const fresh: Goal = { kind: "branch", name: action, after: null, span };
       const goal = this.#valueGoals.get(keyOf(fresh)) ?? fresh;
       this.#valueGoals.set(keyOf(goal), goal);
       // an IF without a span does not change the label of a step
@@ -147,8 +149,6 @@ class BranchFinder {
         ...this.#program,
         definitions: [...definitions.with(id, { ...definition, body: part }), ...added],
       });
-      const goal = { name, after: null, span: body.span };
-      if (this.#named.has(keyOf(goal))) this.found.push({ goal, without: replace(booleanAt(false, body)) });
       return this.walk(body, { action: name, enclosing: [], isConjunct: false, replace });
     }
     if (at.enclosing.includes(id)) return; // a recursive call
@@ -159,6 +159,12 @@ class BranchFinder {
     };
     this.walk(body, { ...at, enclosing: [...at.enclosing, id], replace });
   }
+}
+
+/** Returns the text of a branch; null if only a translation has the branch. A case of Quint's `match` is under a LET. */
+function writtenSpan(e: Expr): Span | null {
+  if (e.span.start < e.span.end) return e.span;
+  return e.kind === "let" ? writtenSpan(e.body) : null;
 }
 
 const booleanAt = (value: boolean, { span }: Expr): Expr => ({ kind: "literal", value, span });

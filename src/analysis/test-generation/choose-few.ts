@@ -2,23 +2,26 @@ import type { Goal } from "./goal.ts";
 import type { Edge } from "./state-graph.ts";
 
 /** A behaviour, and the goals that it covers. */
-interface Choice {
+export interface Choice {
   readonly steps: readonly Edge[];
   readonly covers: readonly Goal[];
 }
 
 /** Selects a few behaviours that together cover all goals, shortest first. `found` has a shortest behaviour for each
  *  goal. This is a greedy set cover: it takes the longest behaviours first, since they cover other goals on their way,
- *  and then drops the redundant ones. */
+ *  and then drops the redundant ones. A behaviour that would take the total beyond `maxSteps` is left out. */
 export function chooseFew(
   found: ReadonlyMap<Goal, readonly Edge[]>,
   coveredBy: (steps: readonly Edge[]) => readonly Goal[],
+  maxSteps: number,
 ): readonly Choice[] {
   const uncovered = new Set(found.keys());
   const chosen: Choice[] = [];
+  let room = maxSteps;
   const longestFirst = [...found].sort(([, a], [, b]) => b.length - a.length);
   for (const [goal, steps] of longestFirst) {
-    if (!uncovered.delete(goal)) continue;
+    if (steps.length > room || !uncovered.delete(goal)) continue;
+    room -= steps.length;
     const covers = coveredBy(steps);
     for (const covered of covers) uncovered.delete(covered);
     chosen.push({ steps, covers });

@@ -1,15 +1,19 @@
-import { type Budget, type Limit, LimitReached, stopwatch } from "../../runtime/index.ts";
 import type { Sources } from "../../core/diagnostic/index.ts";
-import type { Tell } from "../../eval/explicit/index.ts";
-import type { Expr, Problem } from "../../core/ir/ir.ts";
+import { isResumable } from "../../engines/simulation/is-resumable.ts";
 import type { Reporter } from "../../eval/verdict/report.ts";
-import { traverseGraph } from "../../search/traverse-graph.ts";
-import { chooseFew } from "./choose-few.ts";
-import type { CoverGoal, Missing, TestBehaviour } from "./goal.ts";
+import { type Budget, type Limit, tuning } from "../../runtime/index.ts";
+import { type Goal as Formula, problemOfGoals } from "../goals/index.ts";
+import { buildSuite, outcomesOf } from "./build-suite.ts";
+import { type Choice, chooseFew } from "./choose-few.ts";
 import { CoverageTracker } from "./coverage-tracker.ts";
-import { behaviourOf, newNode, type StateNode, type Edge } from "./state-graph.ts";
+import type { Generation } from "./generation.ts";
+import type { CoverGoal, Missing, TestBehaviour, WithNext } from "./goal.ts";
+import { ObservingStepper } from "./observing-stepper.ts";
+import { searchFormulas } from "./search-formulas.ts";
+import { type Levels, searchLevels } from "./search-levels.ts";
+import { searchWalks } from "./search-walks.ts";
+import { nodesOf, statesOf } from "./state-graph.ts";
 import { whyMissing } from "./why-missing.ts";
-import { coverDeepActions } from "./cover-deep-actions.ts";
 
 export interface CoverOptions {
   readonly goal: CoverGoal;
@@ -17,6 +21,13 @@ export interface CoverOptions {
   readonly length: number | null;
   /** The maximum number of states to explore. */
   readonly maxStates: number;
+  /** The maximum number of steps of all behaviours together; null for no limit. */
+  readonly totalSteps: number | null;
+  /** The maximum number of behaviours of the criterion "all". */
+  readonly maxTests: number;
+  /** Further goals, for any criterion. */
+  readonly witnesses: readonly Formula[];
+  readonly seed: number;
   readonly budget: Budget;
   /** The spec's sources, for explanations. */
   readonly sources: Sources;
@@ -29,97 +40,81 @@ export interface CoverReport {
   readonly missing: readonly Missing[];
   /**
    * The limit that ended the search with goals left. Null if all reachable states were explored, so that the missing
-   * goals are impossible.
+   * goals are impossible. "steps": some were found, but the suite has no room for them.
    */
-  readonly cut: "length" | "states" | Limit | null;
-  /** A missing branch may still be possible, because its condition could not be evaluated. */
+  readonly cut: "length" | "states" | "steps" | Limit | null;
+  /** A missing goal may still be possible, because its condition could not be evaluated. */
   readonly isUndecided: boolean;
+  /** With the criterion "all": the number of distinct outcomes of expressions in the behaviours. */
+  readonly outcomes?: number;
   /** The number of distinct states that were found. */
   readonly states: number;
   /** The depth up to which all behaviours were explored. */
   readonly depth: number;
 }
 
-/** A problem with Init and Next. */
-type WithNext = Problem & { readonly init: Expr; readonly next: Expr };
-
 /**
- * Finds a small set of behaviours that covers the goals. The problem's CONSTRAINTs bound the search, and each action or
- * branch within `maxStates` is reached by a shortest path. Keeps those states in memory. Throws an `EvaluationError` if
- * a step cannot be evaluated.
+ * Finds behaviours that cover the goals, within the problem's CONSTRAINTs. Except with the criterion "all", they are
+ * few, and each goal within `maxStates` is reached by a shortest path. Throws an `EvaluationError` if a step cannot be
+ * evaluated.
  */
 export async function cover(problem: WithNext, options: CoverOptions, reporter: Reporter): Promise<CoverReport> {
-  const { program, next } = problem;
-  const tracker = new CoverageTracker(problem, next, options.goal);
-  const { cut, states, depth } = await search(problem, tracker, options, reporter);
-  if (cut === "states" && options.goal === "actions")
-    await coverDeepActions(problem, tracker, options.length ?? Infinity, options.budget);
-  const variables = program.variables.map(({ name }) => name);
-  const missing = tracker.goals.filter((goal) => !tracker.found.has(goal));
-  // explanations take time, and a stopped run has none left
-  const isExplained = options.goal !== "branches" && cut !== "timeout" && cut !== "interrupted";
+  const { goal: criterion, seed, budget, sources } = options;
+  const tracker = new CoverageTracker(problem, criterion, options.witnesses);
+  const stepper = new ObservingStepper(problem, seed, new Set(tracker.goals.map(({ span }) => span)));
+  // each phase leaves some of the time to the later ones, so that a time limit loses no test
+  const phase = (): Generation => ({
+    problem,
+    tracker,
+    stepper,
+    seed,
+    length: options.length ?? Infinity,
+    budget: budget.child({ timeShare: tuning.tests.timeShare }),
+  });
+  const { cut, states, depth } = await search(phase, options, reporter);
+  const tests = await select(phase(), options);
+  const covered = new Set(tests.flatMap(({ covers }) => covers));
+  const missing = tracker.goals.filter((goal) => !covered.has(goal));
+  const reasons = whyMissing(phase(), sources, criterion === "branches" ? [] : tracker.missing, states);
+  const variables = problem.program.variables.map(({ name }) => name);
+  const lacksRoom = missing.some((goal) => tracker.found.has(goal));
   return {
-    behaviours: chooseFew(tracker.found, (steps) => tracker.coveredBy(steps)).map(({ steps, covers }) => ({
-      trace: behaviourOf(steps, variables),
+    behaviours: tests.map(({ steps, covers }) => ({
+      trace: { variables, states: statesOf(steps) },
       covers,
+      ...(criterion === "all" && { routes: nodesOf(steps).map(({ observed }) => observed?.route ?? []) }),
     })),
-    missing: missing.map((goal) => ({
-      ...goal,
-      why: isExplained ? whyMissing(program, next, options.sources, goal, states) : null,
-    })),
-    cut: missing.length === 0 ? null : cut,
+    missing: missing.map((goal) => ({ ...goal, why: reasons.get(goal) ?? null })),
+    cut: missing.length === 0 ? null : lacksRoom ? "steps" : cut,
     isUndecided: missing.some((goal) => tracker.undecided.has(goal)),
+    ...(criterion === "all" && { outcomes: outcomesOf(tests.flatMap(({ steps }) => steps)).size }),
     states: states.length,
     depth,
   };
 }
 
-/** The error callback of the search: any evaluation error ends it. */
-const throwError: Tell = (_, error) => {
-  throw error;
-};
+const canWalk = (problem: WithNext): boolean => isResumable(problemOfGoals(problem, []));
 
-/** Searches breadth-first, and keeps the steps around each state. `cut` is null if no state or no goal is left. */
-async function search(
-  problem: WithNext,
-  tracker: CoverageTracker,
-  options: CoverOptions,
-  reporter: Reporter,
-): Promise<Pick<CoverReport, "cut" | "depth"> & { readonly states: readonly StateNode[] }> {
-  const elapsed = stopwatch();
-  const budget = options.budget.child();
-  const states: StateNode[] = [];
-  let depth = 0;
-  let generated = 0;
-  // Each round has the successors (`arrivals`) of one `source` state. Without a source, they are the initial states.
-  for (const { source, arrivals } of traverseGraph(problem, throwError)) {
-    const from = source === null ? null : states[source.index];
-    if (source !== null && from !== null) {
-      if (tracker.isDone) break;
-      const counts = { generated, distinct: states.length, queue: states.length - source.index };
-      if (from.depth > depth) reporter.step({ depth, done: true, seconds: elapsed(), terms: 0, states: counts });
-      depth = from.depth;
-      if (depth === options.length) return { cut: "length", states, depth };
-      if (states.length > options.maxStates) return { cut: "states", states, depth };
-    }
-    for (const { values, action, index, status } of arrivals) {
-      generated++;
-      if (status === "excluded") continue;
-      if (status === "new") states.push(newNode(values, from === null ? 0 : depth + 1));
-      if (from === null || action === null) continue;
-      const to = states[index];
-      const edge: Edge = { from, action, to };
-      if (status === "new") to.parent = edge;
-      if (!from.after.has(action.name)) from.after.set(action.name, edge);
-      if (!to.before.has(action.name)) to.before.set(action.name, edge);
-      tracker.recordStep(edge);
-    }
-    try {
-      if (budget.due) await budget.pause(0);
-    } catch (error) {
-      if (error instanceof LimitReached) return { cut: error.limit, states, depth };
-      throw error;
-    }
-  }
-  return { cut: null, states, depth };
+/** Runs the searches while goals are missing. Only walks see outcomes, so for the criterion "all" they come first. */
+async function search(phase: () => Generation, { goal, maxStates }: CoverOptions, reporter: Reporter): Promise<Levels> {
+  const { problem, tracker } = phase();
+  const walksFirst = goal === "all" && canWalk(problem);
+  if (walksFirst) await searchWalks(phase(), () => false);
+  const workSeconds = walksFirst ? tuning.tests.levels.seconds : Infinity;
+  const levels = await searchLevels(phase(), { maxStates, workSeconds }, reporter);
+  if ((levels.cut !== "states" && levels.cut !== "timeout") || !canWalk(problem)) return levels;
+  if (!walksFirst) await searchWalks(phase(), () => tracker.isDone);
+  await searchFormulas(phase());
+  return levels;
+}
+
+async function select(
+  generation: Generation,
+  { goal, totalSteps, maxTests }: CoverOptions,
+): Promise<readonly Choice[]> {
+  const { problem, tracker, budget } = generation;
+  const maxSteps = totalSteps ?? Infinity;
+  if (goal === "all" && canWalk(problem))
+    return buildSuite(generation, { maxSteps, maxTests, wantedSteps: totalSteps ?? tuning.tests.suite.steps });
+  return chooseFew(tracker.found, (steps) => tracker.coveredBy(steps, () => budget.spent() === null), maxSteps);
 }

@@ -1,56 +1,105 @@
-import { createLevelled, EvaluationError, type Levelled, type Successor } from "../../eval/explicit/index.ts";
-import type { Expr, Problem } from "../../core/ir/ir.ts";
+import { EvaluationError } from "../../eval/explicit/index.ts";
 import { keyOf, namedActions } from "../../eval/problem/named-actions.ts";
-import { sameState } from "../../core/value/state-map.ts";
-import { type Branch, branchesOf } from "./branches.ts";
-import type { CoverGoal, Goal } from "./goal.ts";
-import { type StateNode, stepsTo, type Edge } from "./state-graph.ts";
+import { actionGoals, type Goal as Formula, premisesOf } from "../goals/index.ts";
+import { branchesOf } from "./branches.ts";
+import { isLimitOfEvaluation } from "./evaluation-limits.ts";
+import type { CoverGoal, Goal, WithNext } from "./goal.ts";
+import { type Edge, type StateNode, stepsTo } from "./state-graph.ts";
+import { branchTest, FormulaTests, type StepTest } from "./step-tests.ts";
 
-/** Tracks the coverage goals during the search of cover.ts, and a shortest behaviour for each goal that is covered so
- *  far. An action or a pair is covered by the labels of steps. A branch is covered by a step that is impossible in a
- *  copy of the program without that branch. */
+type Named = Pick<Edge["action"], "name" | "span">;
+
+/** Holds the coverage goals, and the shortest behaviour that any search has found for each. An action or a pair is
+ *  covered by the labels of steps, and any other goal by a `StepTest`. */
 export class CoverageTracker {
-  readonly goals: Goal[];
+  readonly goals: Goal[] = [];
+  /** The goals that an engine can search for. */
+  readonly formulas = new Map<Goal, Formula>();
   /** The shortest known behaviour for each covered goal. */
   readonly found = new Map<Goal, readonly Edge[]>();
-  /** Branches whose path condition failed to evaluate in some state, so that a covering step may have been missed. */
+  /** The shallowest known step with each outcome. Outcomes are not listed in advance, so none is ever missing. */
+  readonly outcomes = new Map<number, Edge>();
+  /** The goals that may be reachable although no step has covered them, as when a test cannot be evaluated. */
   readonly undecided = new Set<Goal>();
   readonly #criterion: CoverGoal;
   readonly #goalsByKey = new Map<string, Goal>();
-  /** Each branch, with an evaluator for the program without it. */
-  readonly #branches: readonly (Branch & { readonly levelled: Levelled })[];
-  readonly #next: Expr;
-  /** The names of the actions that can label a step. */
-  readonly #actionNames: ReadonlySet<string>;
-  /** For each branch, caches the successors of the last state in the program without that branch. */
-  readonly #remaining = new Map<Levelled, { readonly from: StateNode; readonly steps: readonly Successor[] }>();
+  /** A goal may have several tests. */
+  readonly #tests: (readonly [Goal, StepTest])[] = [];
+  readonly #formulaTests: FormulaTests;
 
-  constructor({ program }: Problem, next: Expr, criterion: CoverGoal) {
+  constructor(problem: WithNext, criterion: CoverGoal, witnesses: readonly Formula[]) {
     this.#criterion = criterion;
-    this.#next = next;
-    const branches = criterion === "branches" ? branchesOf(program, next) : [];
-    this.#branches = branches.map((branch) => ({ ...branch, levelled: createLevelled(branch.without) }));
-    this.goals = [...new Set(branches.map(({ goal }) => goal))];
-    const actions = namedActions(program, next);
-    this.#actionNames = new Set(actions.map(({ name }) => name));
-    if (criterion === "actions") for (const action of actions) this.#goalOf(null, action);
+    this.#formulaTests = new FormulaTests(problem.program);
+    const actions = namedActions(problem.program, problem.next);
     if (criterion === "pairs") for (const second of actions) for (const first of actions) this.#goalOf(first, second);
+    else
+      for (const [i, formula] of actionGoals(problem).entries()) {
+        const goal = this.#goalOf(null, formula);
+        if (actions[i].isPartial) this.#addFormula(goal, formula);
+        else this.formulas.set(goal, formula);
+      }
+    if (criterion === "branches" || criterion === "all") this.#addBranches(problem);
+    for (const formula of [...witnesses, ...(criterion === "all" ? premisesOf(problem) : [])]) {
+      const goal = { kind: formula.kind, name: formula.name, after: null, span: formula.span };
+      this.goals.push(goal);
+      this.#addFormula(goal, formula);
+    }
   }
 
+  #addFormula(goal: Goal, formula: Formula): void {
+    this.formulas.set(goal, formula);
+    this.#tests.push([goal, this.#formulaTests.of(formula)]);
+    if (formula.isPartial === true) this.undecided.add(goal);
+  }
+
+  #addBranches({ program, next }: WithNext): void {
+    const branches = branchesOf(program, next);
+    const labels = new Set(namedActions(program, next).flatMap(({ name, isPartial }) => (isPartial ? [] : name)));
+    this.goals.push(...new Set(branches.map(({ goal }) => goal)));
+    this.goals.sort((a, b) => a.span.start - b.span.start);
+    for (const branch of branches) {
+      const { goal } = branch;
+      const test = branchTest(branch, next);
+      // Only an action's own steps can take its branches. Any step may take a branch of an auxiliary operator.
+      this.#tests.push([goal, (edge) => (edge.action.name === goal.name || !labels.has(goal.name)) && test(edge)]);
+    }
+  }
+
+  get missing(): readonly Goal[] {
+    return this.goals.filter((goal) => !this.found.has(goal));
+  }
+
+  /** A next-state relation without a named action has no goal until its first step is recorded. */
   get isDone(): boolean {
-    return this.found.size === this.goals.length;
+    return this.found.size === this.goals.length && this.goals.length > 0;
   }
 
-  /** Records the goals that a new step covers, alone or paired with an adjacent step. */
+  /** A test has at least one step, so it misses a goal that holds only in an initial state without successors. */
+  recordInitial(node: StateNode): void {
+    for (const [goal, formula] of this.formulas)
+      if (this.#passes(goal, () => this.#formulaTests.holds(formula, null, node))) this.undecided.add(goal);
+  }
+
+  /** Records the outcomes of a new step, and the goals that it covers, alone or paired with an adjacent step. */
   recordStep(edge: Edge): void {
-    if (this.#criterion !== "pairs") return this.#record([edge]);
+    for (const outcome of edge.to.observed?.outcomes ?? [])
+      if (edge.from.depth < (this.outcomes.get(outcome)?.from.depth ?? Infinity)) this.outcomes.set(outcome, edge);
+    this.#record([edge]);
+    if (this.#criterion !== "pairs") return;
     for (const before of edge.from.before.values()) this.#record([before, edge]);
     for (const after of edge.to.after.values()) this.#record([edge, after]);
   }
 
-  /** Returns all goals that a sequence of steps covers. */
-  coveredBy(steps: readonly Edge[]): readonly Goal[] {
-    return [...new Set(steps.flatMap((edge, i) => this.#goalsAt(edge, steps[i - 1] ?? null, () => true)))];
+  /** Returns the goals that a behaviour covers, among those that `mayTest` and those for which its steps were found. */
+  coveredBy(steps: readonly Edge[], mayTest: (goal: Goal) => boolean): readonly Goal[] {
+    const covered = new Set<Goal>();
+    const prefixes = [...this.found].filter(([, own]) => own.every((edge, i) => edge === steps[i]));
+    for (const [i, edge] of steps.entries()) {
+      for (const [goal, own] of prefixes) if (own.length === i + 1) covered.add(goal);
+      for (const goal of this.#goalsAt(edge, steps[i - 1] ?? null, (one) => !covered.has(one) && mayTest(one)))
+        covered.add(goal);
+    }
+    return [...covered];
   }
 
   /** Records one step or two consecutive ones, for each goal that they reach by a shorter behaviour than before. */
@@ -63,48 +112,39 @@ export class CoverageTracker {
 
   /** Returns the wanted goals that a step covers when it follows `before`. */
   #goalsAt(edge: Edge, before: Edge | null, isWanted: (goal: Goal) => boolean): readonly Goal[] {
-    if (this.#criterion === "branches")
-      return this.#branches.flatMap(({ goal, levelled }) =>
-        isWanted(goal) && this.#mayTake(edge, goal) && this.#dependsOnBranch(edge, goal, levelled) ? [goal] : [],
-      );
-    if (this.#criterion === "pairs" && before === null) return [];
-    const goal = this.#goalOf(this.#criterion === "pairs" ? (before?.action ?? null) : null, edge.action);
-    return isWanted(goal) ? [goal] : [];
+    const goals = this.#labelGoals(edge, before).filter(isWanted);
+    for (const [goal, test] of this.#tests)
+      if (isWanted(goal) && this.#passes(goal, () => test(edge))) goals.push(goal);
+    return goals;
   }
 
-  /** Only an action's own steps can take its branches. Any step may take a branch of an auxiliary operator. */
-  #mayTake({ action }: Edge, { name }: Goal): boolean {
-    return action.name === name || !this.#actionNames.has(name);
+  #labelGoals({ action }: Edge, before: Edge | null): readonly Goal[] {
+    if (this.#criterion === "pairs") return before === null ? [] : [this.#goalOf(before.action, action)];
+    // a disjunct without a name is a branch already
+    const isCounted = this.#criterion === "actions" || this.goals.length === 0 || this.#goalsByKey.has(keyOf(action));
+    return isCounted ? [this.#goalOf(null, action)] : [];
   }
 
-  /** Whether the step disappears when the branch is disabled. */
-  #dependsOnBranch({ from, to, action }: Edge, goal: Goal, levelled: Levelled): boolean {
-    let remaining = this.#remaining.get(levelled);
-    if (remaining?.from !== from) {
-      levelled.atLevel(from.depth + 1);
-      try {
-        remaining = { from, steps: levelled.evaluator.successors(this.#next, from.values) };
-      } catch (error) {
-        if (!(error instanceof EvaluationError)) throw error;
-        this.undecided.add(goal);
-        return false;
-      }
-      this.#remaining.set(levelled, remaining);
+  /** An error in a witness is the user's, and is thrown. Any other only leaves its goal undecided. */
+  #passes(goal: Goal, test: () => boolean): boolean {
+    try {
+      return test();
+    } catch (error) {
+      if (!(error instanceof EvaluationError) || (goal.kind === "witness" && !isLimitOfEvaluation(error))) throw error;
+      this.undecided.add(goal);
+      return false;
     }
-    return !remaining.steps.some((step) => step.action.name === action.name && sameState(step.values, to.values));
   }
 
   /** Returns the goal for the action `second`, or for a pair if `first` is given. It creates a goal that is missing,
-   *  since some actions are known only from the label of a step. */
+   *  since a disjunct without a name is known only from the label of a step. */
   #goalOf(first: Named | null, second: Named): Goal {
-    const key = `${first === null ? "" : keyOf(first)} ${keyOf(second)}`;
+    const key = first === null ? keyOf(second) : `${keyOf(first)} ${keyOf(second)}`;
     const known = this.#goalsByKey.get(key);
     if (known !== undefined) return known;
-    const goal = { name: second.name, after: first?.name ?? null, span: second.span };
+    const goal: Goal = { kind: "action", name: second.name, after: first?.name ?? null, span: second.span };
     this.#goalsByKey.set(key, goal);
     this.goals.push(goal);
     return goal;
   }
 }
-
-type Named = Pick<Edge["action"], "name" | "span">;

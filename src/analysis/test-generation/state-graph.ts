@@ -1,5 +1,7 @@
-import type { ActionLabel, Trace } from "../../core/trace/index.ts";
+import type { ActionLabel, TraceState } from "../../core/trace/index.ts";
 import type { Value } from "../../core/value/index.ts";
+import type { Choices } from "../../eval/explicit/index.ts";
+import type { Observations } from "./outcome-probes.ts";
 
 /** A state in the explored graph. */
 export interface StateNode {
@@ -11,7 +13,12 @@ export interface StateNode {
   /** One incoming step (`before`) and one outgoing step (`after`) for each action, by the action's name. */
   readonly before: Map<string, Edge>;
   readonly after: Map<string, Edge>;
+  /** How `parent`, or Init, was evaluated. `wide` has the indices of the chosen values that came from wide sets. */
+  readonly observed?: Observations & { readonly choices: Choices; readonly wide: readonly number[] };
 }
+
+/** A state of a walk. Its only incoming step is `parent`, and its `depth` need not be the least. */
+export type ObservedNode = Required<StateNode>;
 
 /** A step between two states. */
 export interface Edge {
@@ -27,11 +34,20 @@ export function stepsTo(steps: readonly Edge[]): readonly Edge[] {
   return all;
 }
 
-/** Converts consecutive steps to a trace. */
-export function behaviourOf(steps: readonly Edge[], variables: readonly string[]): Trace {
-  const first = { values: steps[0].from.values, action: null };
-  return { variables, states: [first, ...steps.map(({ to, action }) => ({ values: to.values, action }))] };
+/** Returns the states along consecutive steps. */
+export const nodesOf = (steps: readonly Edge[]): readonly StateNode[] => [steps[0].from, ...steps.map(({ to }) => to)];
+
+/** Converts consecutive steps to the states of a trace. */
+export function statesOf(steps: readonly Edge[]): readonly TraceState[] {
+  return nodesOf(steps).map((node, i) => {
+    const witnesses = wideChoices(node);
+    return { values: node.values, action: steps[i - 1]?.action ?? null, ...(witnesses.length > 0 && { witnesses }) };
+  });
 }
+
+/** Returns the values that the step to a state has chosen from sets that are too wide to enumerate. */
+export const wideChoices = ({ observed }: StateNode): readonly Value[] =>
+  observed?.wide.map((index) => observed.choices.values[index]) ?? [];
 
 /** Returns a state without steps. */
 export function newNode(values: StateNode["values"], depth: number): StateNode {

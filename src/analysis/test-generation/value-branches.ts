@@ -37,6 +37,8 @@ interface Scope {
 function armsBelow(scope: Scope, value: Argument): readonly Expr[] {
   return [...reachable(value, (e) => partsOf(scope, e))].flatMap((e) => {
     if (e.kind === "if") return [e.then, e.else];
+    // a CASE whose guard has no text comes from a translation, and only tests that a value is defined
+    if (e.kind === "case" && e.arms.every(({ guard: { span } }) => span.start === span.end)) return [];
     return e.kind === "case" ? [...e.arms.map((arm) => arm.value), ...(e.other === null ? [] : [e.other])] : [];
   });
 }

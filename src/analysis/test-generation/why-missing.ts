@@ -1,28 +1,40 @@
+import { remember } from "../../base/remember.ts";
 import type { Sources } from "../../core/diagnostic/index.ts";
-import type { Expr, Program } from "../../core/ir/ir.ts";
-import { type DisabledAction, disabledActions, makeScene } from "../explain/index.ts";
+import { abandonAfter, tuning, workwatch } from "../../runtime/index.ts";
+import { type DisabledAction, disabledActions, type Label, makeScene } from "../explain/index.ts";
+import type { Generation } from "./generation.ts";
 import type { Goal } from "./goal.ts";
 import type { StateNode } from "./state-graph.ts";
 
 /** The maximum number of states in which an action is examined. */
 const maxStates = 50;
 
-/** Explains why a goal's action is disabled, in the sampled state that satisfies most of its guard. For a pair, only
- *  states after the first action count. Null if no such state exists, or for a branch. */
+/** Explains why the actions among the goals are disabled, each in the sampled state that satisfies most of its guard.
+ *  For a pair, only states after the first action count. The goals take turns, until the work or the time is spent. */
 export function whyMissing(
-  program: Program,
-  next: Expr,
+  { problem: { program, next }, budget }: Generation,
   sources: Sources,
-  { name, after }: Goal,
+  goals: readonly Goal[],
   states: readonly StateNode[],
-): DisabledAction | null {
-  const candidates = after === null ? states : states.filter(({ before }) => before.has(after));
-  const stride = Math.ceil(candidates.length / maxStates);
-  const sample = candidates.filter((_, i) => i % stride === 0);
-  const reasons = sample.flatMap(({ values, depth }) => {
-    const scene = makeScene(program, sources, values, null, depth + 1);
-    return disabledActions(scene, { expr: next, frames: [] }, (label) => label.name === name);
-  });
-  if (reasons.length === 0) return null;
-  return reasons.reduce((best, reason) => (reason.passed > best.passed ? reason : best));
+): ReadonlyMap<Goal, DisabledAction> {
+  const worked = workwatch();
+  const reasons = new Map<Goal, DisabledAction>();
+  const sampleAfter = remember((action: string | null): readonly StateNode[] => {
+    const candidates = action === null ? states : states.filter(({ before }) => before.has(action));
+    const stride = Math.ceil(candidates.length / maxStates);
+    return candidates.filter((_, i) => i % stride === 0);
+  }, new Map<string | null, readonly StateNode[]>());
+  for (let turn = 0; turn < maxStates; turn++)
+    for (const goal of goals.filter(({ kind }) => kind === "action")) {
+      const left = tuning.tests.explanations.seconds - worked();
+      if (left <= 0 || budget.spent() !== null) return reasons;
+      const state = sampleAfter(goal.after).at(turn);
+      if (state === undefined) continue;
+      const scene = makeScene(program, sources, state.values, null, state.depth + 1);
+      // the test of each label is a point at which a long explanation can stop
+      const isWanted = ({ name }: Label): boolean => name === goal.name && budget.spent() === null;
+      const reason = abandonAfter(left, () => disabledActions(scene, { expr: next, frames: [] }, isWanted))?.at(0);
+      if (reason !== undefined && reason.passed > (reasons.get(goal)?.passed ?? -1)) reasons.set(goal, reason);
+    }
+  return reasons;
 }

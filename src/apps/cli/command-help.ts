@@ -167,9 +167,9 @@ export const commandHelp: Readonly<Record<CommandName, CommandHelp>> = {
     about: [
       "Generates a small set of behaviours, shortest first, that cover every action, pair of actions or branch, and",
       "explains each uncovered goal. --out writes each behaviour in the Informal Trace Format (ITF), and as a log",
-      "for `talus trace`.",
+      "for `talus trace`. --cover all gives the strongest suite: it adds premises, outcomes of expressions and walks.",
     ],
-    examples: ["talus gen-tests Spec.tla --out tests", "talus gen-tests Spec.tla --cover pairs --depth 12"],
+    examples: ["talus gen-tests Spec.tla --cover all --out tests", "talus gen-tests Spec.tla --cover pairs --depth 12"],
   },
   explain: {
     group: "find",

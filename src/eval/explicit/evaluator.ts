@@ -3,6 +3,7 @@ import type { Profiler } from "../../core/profile/index.ts";
 import type { ActionLabel } from "../../core/trace/trace.ts";
 import type { Value } from "../../core/value/value.ts";
 import { Analysis } from "./compile/analysis.ts";
+import type { Probes } from "./compile/probes.ts";
 import { CodeBase, type StaticLabel } from "./compile/unit.ts";
 import { CompiledCode, type Purpose } from "./compiled.ts";
 import { withSpecificHint } from "./specific-hint.ts";
@@ -38,6 +39,7 @@ export interface EvaluatorOptions extends Partial<Surroundings> {
   readonly enumerationSeconds?: number;
   /** Called with the outcome of each Boolean operand and a small number that identifies it; must return the outcome. */
   readonly onTest?: (test: number, truth: boolean) => boolean;
+  readonly probes?: Probes;
 }
 
 /** A state that an action leads to. */
@@ -127,6 +129,7 @@ class CompiledEvaluator implements Evaluator {
     }
     this.#machine.sampler = options.sampler ?? null;
     if (options.onTest !== undefined) this.#base.testObserver = this.#base.object(options.onTest);
+    this.#base.probes = options.probes ?? null;
     this.#machine.profiled = this.#base.profiled ?? [];
     this.#code = new CompiledCode(this.#base, this.#machine);
   }

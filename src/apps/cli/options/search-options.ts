@@ -3,7 +3,7 @@ import { engineNames, proverNames } from "../../../answer/engine-names.ts";
 import { choice, readActors, readFields } from "./option-value.ts";
 
 /** The coverage criteria of test generation. */
-const coverGoals = ["actions", "pairs", "branches"] as const;
+const coverGoals = ["actions", "pairs", "branches", "all"] as const;
 
 /** The values of `--solver`. */
 export const solvers = ["auto", "z3", "sat", "portfolio", "z3-native", "cvc5", "cadical", "kissat", "minisat"];
@@ -90,7 +90,8 @@ export const searchOptions = {
     value: "EXPR,...",
     text: "predicates to reach, or actions for Next to take, such as Vote or Vote(ann); prints a trace to each",
     repeatable: true,
-    commands: ["check", "prove", "simulate"],
+    commands: ["check", "prove", "simulate", "tests"],
+    byCommand: { tests: { text: "state predicates or actions that some test must reach" } },
     read: (value) => ({ options: { witnesses: value.list() } }),
   },
   "max-error": {
@@ -139,11 +140,17 @@ export const searchOptions = {
   },
   cover: {
     value: "GOAL",
-    text: "coverage goal (every action, pair of consecutive actions, or branch)",
+    text: "coverage goal (all: actions, branches, premises and outcomes of expressions, plus long walks)",
     default: "actions",
     choices: coverGoals,
     commands: ["tests"],
     read: (value) => ({ options: { goal: value.choice(coverGoals) } }),
+  },
+  steps: {
+    value: "N",
+    text: "limit the suite to N steps in all; with --cover all, walks use up those that the goals leave",
+    commands: ["tests"],
+    read: (value) => ({ options: { totalSteps: value.count(1) } }),
   },
   walks: {
     value: "N",
@@ -192,7 +199,7 @@ export const searchOptions = {
     value: "N",
     text: "random seed",
     default: "1",
-    commands: ["check", "mutate", "explore", "compare", "explain", "simulate", "split"],
+    commands: ["check", "mutate", "explore", "compare", "explain", "simulate", "split", "tests"],
     read: (value) => ({ options: { seed: value.count(0) } }),
   },
   unlogged: {

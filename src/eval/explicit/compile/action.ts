@@ -12,6 +12,7 @@ import { compile, condition, fail } from "./expr.ts";
 import { disjunctBlocks, openChoices } from "./action-choice.ts";
 import { joined } from "./join-paths.ts";
 import { isPrecomputed } from "./precomputed.ts";
+import { callProbe } from "./probes.ts";
 import { selectedAction } from "./action-select.ts";
 import { forAllActions } from "./action-forall.ts";
 import { skippingAction, skipsUndefined } from "./undefined-values.ts";
@@ -19,6 +20,7 @@ import { skippingAction, skipsUndefined } from "./undefined-values.ts";
 /** Generates code that runs `next` once for every way to make the action true: TLC's search, from left to right, with a
  *  partial assignment of the variables of the state that is being built. */
 export function compileAction(e: Expr, context: ActionContext, next: Continuation): void {
+  if (context.target !== "enabled") callProbe(context.unit.base.probes?.action(e), context);
   if (skipsUndefined(context)) skippingAction(e, context, next, compileBranches);
   else compileBranches(e, context, next);
 }

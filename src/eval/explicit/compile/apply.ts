@@ -323,7 +323,11 @@ function definitionFunction(definition: Definition, mode: Mode, context: Compile
     const frame = new FunctionCode(block.child());
     const remembered =
       mode === 0 && isWorthRemembering(definition, unit.analysis) ? remember(name, before, unit) : null;
-    const isKept = !unit.traced && unit.base.profiled === null && isWorthKeeping(definition, unit.analysis);
+    const isKept =
+      !unit.traced &&
+      unit.base.profiled === null &&
+      unit.base.probes === null &&
+      isWorthKeeping(definition, unit.analysis);
     const keepResult = isKept ? keepByArguments(names, definition.body, before, unit) : (code: string) => code;
     const inner: CompileContext = {
       unit,

@@ -33,7 +33,7 @@ export function cacheByLocals(e: Expr, context: CompileContext, generate: (inner
 /** Returns the code of the locals that determine the value; null if anything else may, or if the evaluation is observed. */
 function keysOf(e: Expr, { unit, environment, mode }: CompileContext): readonly string[] | null {
   const { analysis, base } = unit;
-  if (unit.traced || base.profiled !== null || base.testObserver !== null) return null;
+  if (unit.traced || base.profiled !== null || base.testObserver !== null || base.probes !== null) return null;
   if (analysis.mentionsVariable(e) || analysis.mentionsPrime(e) || analysis.isImpure(e)) return null;
   const isConstant = (body: Expr | undefined): boolean =>
     body !== undefined && analysis.isConstant(body) && !analysis.isImpure(body) && unit.cacheCondition(body) === null;

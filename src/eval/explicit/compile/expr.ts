@@ -10,6 +10,7 @@ import { call, type CompileContext, currentValue, forced, keep, type Piece, slot
 import { compileCase, compileChoose, compileIf, compileJunction, compileQuantifier } from "./logic.ts";
 import { compileExcept, compileFunction, compileRecord, compileRecordSet, compileSelect } from "./functions.ts";
 import { compilePrecomputed, isPrecomputed } from "./precomputed.ts";
+import { callProbe } from "./probes.ts";
 import { compileFilter, compileMap } from "./sets.ts";
 import { readVariable } from "./track-reads.ts";
 import type { Unit } from "./unit.ts";
@@ -21,6 +22,11 @@ export function compile(e: Expr, context: CompileContext): Piece {
     unit: { base },
     block,
   } = context;
+  if (base.probes !== null) {
+    const value = compileUnmeasured(e, context);
+    callProbe(base.probes.value(e), context, value.code);
+    return value;
+  }
   if (base.profiled === null || isAtom(e)) return compileUnmeasured(e, context);
   const caller = base.fresh("p");
   block.line(`const ${caller} = R.profiler.enter(R.profiled[${base.profiled.push(e) - 1}]);`);

@@ -16,7 +16,14 @@ const costly: ReadonlySet<Expr["kind"]> = new Set(["forall", "exists", "choose",
 export function isMemoizable(e: Expr, { unit, frame }: CompileContext): boolean {
   const { analysis, base } = unit;
   if (base.tracksReads) return false; // a hit would hide the reads
-  if (!costly.has(e.kind) || unit.traced || frame.open || base.profiled !== null || base.testObserver !== null)
+  if (
+    !costly.has(e.kind) ||
+    unit.traced ||
+    frame.open ||
+    base.profiled !== null ||
+    base.testObserver !== null ||
+    base.probes !== null
+  )
     return false;
   return (
     freeLocals(e).size === 0 && !analysis.isImpure(e) && !analysis.mentionsSearch(e) && !analysis.mentionsUnknown(e)

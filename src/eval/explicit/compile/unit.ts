@@ -9,6 +9,7 @@ import type { Analysis } from "./analysis.ts";
 import type { RecursiveCall } from "../runtime/recursions.ts";
 import { Block } from "./block.ts";
 import type { MemoTable } from "../runtime/memo.ts";
+import type { Probes } from "./probes.ts";
 
 /** The state an expression is evaluated in: 0 the current one, 1 the next one (under a prime, and everything in
  *  Init). */
@@ -40,6 +41,7 @@ export class CodeBase {
   readonly sampled: boolean;
   /** The index among the constants of `EvaluatorOptions.onTest`, if it is given. */
   testObserver: number | null = null;
+  probes: Probes | null = null;
   memoTable: MemoTable | null = null;
   /** Whether the code reports its reads; see NOTE(reads). */
   tracksReads = false;

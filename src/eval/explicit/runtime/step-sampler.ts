@@ -136,7 +136,8 @@ export class StepSampler extends Sampler {
   }
 }
 
-function isMember(value: Value, set: AnySet, site: Site): boolean {
+/** Tests membership; false for a value that cannot be compared with the elements. */
+export function isMember(value: Value, set: AnySet, site: Site): boolean {
   if (set.kind === "set") return set.elements.some((element) => equalValues(element, value));
   return attempt(
     () => set.has(value, site),

@@ -1,0 +1,160 @@
+import type { Span } from "../../base/span.ts";
+import type { TraceState } from "../../core/trace/index.ts";
+import { makeInteger, type Value } from "../../core/value/index.ts";
+import { sameState } from "../../core/value/state-map.ts";
+import { type Choices, createLevelled, Judge, type Levelled, witnessesIn } from "../../eval/explicit/index.ts";
+import { spend, ticks, tuning } from "../../runtime/index.ts";
+import { isLimitOfEvaluation, throwError } from "./evaluation-limits.ts";
+import type { WithNext } from "./goal.ts";
+import { OutcomeProbes } from "./outcome-probes.ts";
+import { CandidateSampler, ScriptedSampler } from "./samplers.ts";
+import { type Edge, newNode, type ObservedNode, type StateNode, stepsTo } from "./state-graph.ts";
+
+/** A successor, before it is observed. */
+interface Found {
+  readonly values: readonly Value[];
+  readonly choices: Choices;
+  readonly action: string;
+}
+
+type IsWanted = (values: readonly Value[], action: string) => boolean;
+
+/**
+ * Takes single steps of the spec's own Next within the constraints, stuttering ones included, and evaluates each again
+ * under `OutcomeProbes`. From the state null, it takes an initial state. The methods return null if they find no step,
+ * and throw `EvaluationError` for an error of the spec. Precondition: `isResumable`.
+ */
+export class ObservingStepper {
+  readonly #problem: WithNext;
+  readonly #sampler: CandidateSampler;
+  readonly #searcher: Levelled;
+  readonly #judge: Judge;
+  readonly #probes: OutcomeProbes;
+  readonly #script = new ScriptedSampler((value) => this.#probes.observed.route.at(-1)?.chosen.push(value));
+  readonly #observer: Levelled;
+  readonly #knownOutcomes = new Set<number>();
+
+  constructor(problem: WithNext, seed: number, watched: ReadonlySet<Span>) {
+    this.#problem = problem;
+    this.#sampler = new CandidateSampler(Math.imul(seed, 0x85ebca6b)); // spreads consecutive seeds
+    this.#searcher = createLevelled(problem.program, { sampler: this.#sampler });
+    this.#judge = new Judge(problem, this.#searcher.evaluator);
+    this.#probes = new OutcomeProbes(watched);
+    this.#observer = createLevelled(problem.program, { sampler: this.#script, probes: this.#probes });
+  }
+
+  /** Returns a random item; undefined if there is none. */
+  pick<T>(items: readonly T[]): T | undefined {
+    return items.at(this.#sampler.below(items.length));
+  }
+
+  /** Takes a random step. Half of those with a wide choice are then moved to the boundary of a comparison. */
+  random(from: StateNode | null): ObservedNode | null {
+    this.#sampler.begin(tuning.tests.maxChoices);
+    const node = this.#step(from, () => true);
+    return (node !== null && this.#sampler.below(2) === 0 && this.#toBoundary(from, node)) || node;
+  }
+
+  /** Takes the steps of a behaviour that another search has found. */
+  retakeAll(states: readonly TraceState[]): readonly Edge[] | null {
+    let last: StateNode | null = null;
+    for (const state of states) {
+      last = this.#retake(last, state);
+      if (last === null) return null;
+    }
+    const edge = last?.parent ?? this.random(last)?.parent; // a test has at least one step
+    return edge ? stepsTo([edge]) : null;
+  }
+
+  #retake(from: StateNode | null, { values, action, witnesses = [] }: TraceState): ObservedNode | null {
+    const isWanted: IsWanted = (state, name) => sameState(state, values) && (action === null || action.name === name);
+    const given = action?.arguments.map(({ value }) => value) ?? [];
+    this.#sampler.begin(Infinity, [...witnesses, ...witnessesIn([...given, ...values])]);
+    const node = this.#step(from, isWanted);
+    this.#sampler.begin(tuning.guided.maxChoices);
+    return node ?? this.#step(from, isWanted);
+  }
+
+  /** Takes a step of guided search, which knows its choices. */
+  repeat(from: StateNode | null, values: readonly Value[], choices: Choices): ObservedNode | null {
+    this.#sampler.repeat(choices, 0);
+    return (
+      this.#step(from, (state) => sameState(state, values)) ??
+      this.#retake(from, { values, action: null, witnesses: choices.values })
+    );
+  }
+
+  /** Shifts an integer from a wide set by the difference in a comparison, give or take one. If that comparison is linear
+   *  in the integer, with a factor of 1 or -1, it then is at its boundary. */
+  #toBoundary(from: StateNode | null, { observed: { choices, wide, gaps } }: ObservedNode): ObservedNode | null {
+    const index = this.pick(wide);
+    if (index === undefined) return null;
+    const [old, gap] = [choices.values[index], this.pick([...gaps])];
+    if (gap === undefined || (typeof old !== "number" && typeof old !== "bigint")) return null;
+    const shift = (this.#sampler.below(2) === 0 ? gap : -gap) + BigInt(this.#sampler.below(3) - 1);
+    const values = choices.values.with(index, makeInteger(BigInt(old) + shift));
+    this.#sampler.imitate({ ...choices, values }, tuning.guided.minChoices);
+    return this.#step(from, () => true);
+  }
+
+  #step(from: StateNode | null, isWanted: IsWanted): ObservedNode | null {
+    try {
+      const found = this.#search(from, isWanted);
+      const node = found && this.#observe(from, found);
+      if (found === null || node === null) return null;
+      const known = this.#knownOutcomes.size;
+      for (const outcome of node.observed.outcomes) this.#knownOutcomes.add(outcome);
+      // the parts of a constant are evaluated only once, and are not outcomes of the step
+      return this.#knownOutcomes.size === known ? node : this.#observe(from, found);
+    } catch (error) {
+      if (isLimitOfEvaluation(error)) return null;
+      throw error;
+    }
+  }
+
+  #search(from: StateNode | null, isWanted: IsWanted): Found | null {
+    const { evaluator, atLevel } = this.#searcher;
+    const level = from === null ? 0 : from.depth + 1;
+    const found: Found[] = []; // an action composition is not sampled, and yields all its states
+    const visit = (state: readonly Value[], label: number): void => {
+      spend(ticks.state + state.length * ticks.variable);
+      const [values, action] = [state.slice(), evaluator.labels[label].name];
+      if (!isWanted(values, action)) return;
+      atLevel(level + 1);
+      const isAllowed = this.#judge.allowsState(values, throwError);
+      atLevel(level);
+      if (!isAllowed || (from !== null && !this.#judge.allowsStep(from.values, values, throwError))) return;
+      found.push({ values, action, choices: this.#sampler.recorded() });
+      this.#sampler.stop();
+    };
+    spend(ticks.state);
+    atLevel(level);
+    if (from === null) evaluator.visitInitial(this.#problem.init, visit);
+    else evaluator.visitSuccessors(this.#problem.next, from.values, visit);
+    return this.pick(found) ?? null;
+  }
+
+  #observe(from: StateNode | null, { values, choices, action }: Found): ObservedNode | null {
+    const { evaluator, atLevel } = this.#observer;
+    const depth = from === null ? 0 : from.depth + 1;
+    spend(ticks.explicitStep);
+    this.#probes.begin(action);
+    this.#script.follow(choices);
+    atLevel(depth);
+    const states =
+      from === null
+        ? evaluator.initialStates(this.#problem.init)
+        : evaluator.successors(this.#problem.next, from.values);
+    const state = states.find((one) => sameState(one.values, values));
+    if (state === undefined) return null;
+    const node = {
+      ...newNode(values, depth),
+      observed: { ...this.#probes.observed, choices, wide: this.#script.wide },
+    };
+    if (from === null || state.action === null) return node;
+    this.#probes.compare(from.values, values);
+    node.parent = { from, action: state.action, to: node };
+    node.before.set(action, node.parent);
+    return node;
+  }
+}

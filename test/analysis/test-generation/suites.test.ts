@@ -1,0 +1,104 @@
+// Suites for wide choices, for the criterion "all", and under limits.
+import { assert, expect, test } from "vitest";
+import { killedWithin } from "../../../src/api/scope.ts";
+import { actionText } from "../../../src/core/trace/index.ts";
+import { replayTrace } from "../../../src/eval/replay/index.ts";
+import { pose } from "../../../src/frontend/model/index.ts";
+import { exitCodeOf, tests, type TestsOptions } from "../../../src/index.ts";
+import { withTuning } from "../../override-tuning.ts";
+import { modelOfLines } from "../../soundness/model-of-lines.ts";
+
+const quick = {
+  "tests.expansion.seconds": 0.02,
+  "tests.walks.minSteps": 300,
+  "tests.guided.seconds": 0.05,
+  "tests.levels.seconds": 0.05,
+};
+
+/** Generates a suite for a spec of the variable x, and replays it. Each step is written as "0 Add(1) 1". */
+async function suiteOf(text: string, options: TestsOptions, config = "") {
+  const model = modelOfLines(["VARIABLE x", "Init == x = 0", text], `INIT Init NEXT Next ${config}`);
+  const answer = await withTuning(quick, () => tests(model, options));
+  assert(answer.kind === "covered", answer.warnings.map(({ message }) => message).join());
+  const traces = answer.report.behaviours.map(({ trace }) => trace);
+  const { problem } = pose(model);
+  for (const trace of traces) expect(problem && replayTrace(problem, trace).kind).toBe("accepted");
+  const steps = traces.flatMap(({ states }) =>
+    states.flatMap(({ action, values }, i) =>
+      action ? `${states[i - 1].values} ${actionText(action)} ${values}` : [],
+    ),
+  );
+  const missing = answer.report.missing.map(({ kind, name }) => `${kind} ${name}`);
+  return { steps, missing, cut: answer.report.cut, exitCode: exitCodeOf(answer) };
+}
+
+const purse = (set: string, more = "") => `Add(k) == x' = x + k
+Spend(k) == k <= x /\\ x' = IF k = 77777 THEN 1 ELSE x - k
+Open(k) == 3 * k = 370368 /\\ x > 0 /\\ x' = 0
+Next == \\E k \\in ${set} : Add(k) \\/ Spend(k) ${more}`;
+const ring = "Up == x < 9 /\\ x' = x + 1  Back == x = 9 /\\ x' = 0  Next == Up \\/ Back";
+
+test.each([
+  ["actions", "1..1000000000"],
+  ["actions", "Nat"],
+  ["pairs", "1..1000000000"],
+  ["branches", "1..1000000000"],
+] as const)("%s are covered with a choice from %s", async (goal, set) => {
+  expect(await suiteOf(purse(set), { goal })).toMatchObject({ missing: [], exitCode: 0 });
+});
+
+test("all: exact data, boundaries and witnesses are reached", async () => {
+  const { steps, missing } = await suiteOf(purse("1000..1000000000", "\\/ Open(k)"), {
+    goal: "all",
+    totalSteps: 60,
+    witnesses: ["Add(4242)"],
+  });
+  expect([missing, steps.length]).toEqual([[], 60]);
+  for (const wanted of [/Open\(123456\)/, /Spend\(77777\)/, /^(\d+) Spend\(\1\) 0$/, /Add\(4242\)/])
+    expect(steps).toContainEqual(expect.stringMatching(wanted));
+});
+
+test("all: the seed determines the suite, which stays within the constraints", async () => {
+  const run = (seed: number) => suiteOf(`${purse("1..9")}  Low == x < 20`, { goal: "all", seed }, "CONSTRAINT Low");
+  const first = await run(1);
+  expect(first).toMatchObject({ missing: ["branch Spend"], cut: null, exitCode: 0 });
+  expect((await run(1)).steps).toEqual(first.steps);
+  expect((await run(2)).steps).not.toEqual(first.steps);
+});
+
+test("all: premises are goals, and a stuttering step has outcomes of its own", async () => {
+  const text = "Set(k) == x' = k  Next == \\E k \\in 0..1 : Set(k)  P == x = 1 => x > 0  Q == x = 2 => x > 0";
+  const { steps, missing } = await suiteOf(text, { goal: "all" }, "INVARIANTS P Q");
+  expect(missing).toEqual(["premise Q"]);
+  expect(steps).toContainEqual(expect.stringMatching(/^(\d) Set\(\1\)/));
+});
+
+test.each(["actions", "all"] as const)(
+  "%s: a goal that does not fit the steps is not called unreachable",
+  async (goal) => {
+    const { steps, ...rest } = await suiteOf(ring, { goal, totalSteps: 5 });
+    expect(rest).toEqual({ missing: ["action Back"], cut: "steps", exitCode: 20 });
+    expect(steps.length).toBeLessThanOrEqual(5);
+  },
+);
+
+test.each([
+  ["actions", "At(n) == x = n /\\ x' = 1  Next == At(7) \\/ (x < 1 /\\ At(0))", ["0 Next 1"]],
+  ["branches", "Up == x' = x + 1  Back == x' = 0  Next == IF x < 1 THEN Up ELSE Back", ["0 Next 1", "1 Next 0"]],
+] as const)("%s: an action under another label is covered", async (goal, text, steps) => {
+  expect(await suiteOf(text, { goal })).toMatchObject({ steps, missing: [] });
+});
+
+test.each(["actions", "pairs", "branches", "all"] as const)("%s: an interrupted run keeps its tests", async (goal) => {
+  const stop = new AbortController();
+  const onProgress: TestsOptions["onProgress"] = ({ depth }) => (depth > 2 ? stop.abort() : undefined);
+  const text = "Up == x' = x + 1  Never == x < 0 /\\ x' = 0  Next == Up \\/ Never";
+  const { steps, cut } = await suiteOf(text, { goal, signal: stop.signal, onProgress });
+  expect([steps[0], cut]).toEqual(["0 Up 1", "interrupted"]);
+});
+
+test("a killed run claims no depth, since it has checked no property", () => {
+  expect(killedWithin(null, { kind: "unknown", depth: 59, reason: "timeout", detail: "" }).verdict).toMatchObject({
+    depth: -1,
+  });
+});
