@@ -79,8 +79,38 @@ test("a trace says so if its last step has the label of another action", async (
   expect(notes).toEqual(["The last step is also a step of Recount."]);
 });
 
+const counter = (text: string, config = "") =>
+  modelOfLines(["VARIABLE x", "Init == x = 0", text], `INIT Init NEXT Next CHECK_DEADLOCK FALSE ${config}`, {
+    "Set.tla": "---- MODULE Set ----\nCONSTANT K  VARIABLE x\nLOCAL To(n) == x' = n\nB == x # K /\\ To(K)\n====",
+  });
+
+test.each([
+  ["A", "A == x' = 1  B == x' = 2  Next == (x = 9 /\\ A) \\/ x' = 2", "CONSTANT A <- B", "unreachable"],
+  ["I(1)!B", "I(K) == INSTANCE Set  Next == x' = 1 \\/ I(2)!B \\/ (x = 9 /\\ I(1)!B)", "", "unreachable"],
+  ["I(2)!B", "I(K) == INSTANCE Set  Next == x' = 1 \\/ I(2)!B", "", 1],
+  ["B", "I == INSTANCE Set WITH K <- 1  B == x = 77  Next == I!B", "", "unreachable"],
+  ['A("ab")', 'A(v) == x\' = Len(ToString(v))  Next == A(1) \\/ A("ab")', "", 1],
+  ["A(2)", "A(v) == x' = (IF x = 0 THEN 1 ELSE v)  Next == A(2 \\div x)", "", 2],
+  ["A(7)", "A(v) == x' = (IF x = 0 THEN 1 ELSE v)  Next == A(2 \\div x)", "", "not reached"],
+  ["A((1 + 1) * (0 + 1))", "A(v) == x' = v  Next == x' \\in 1..2 /\\ A(x')", "", 1],
+  ["x = 2", 'Next == TLCGet("config").mode = "bfs" /\\ x\' = 1', "", "unreachable"],
+])("the witness %s of %s", async (witness, text, config, outcome) => {
+  const answer = await check(counter(text, config), { witnesses: [witness], ...explicit });
+  const exitCode = { unreachable: 10, "not reached": 20 }[outcome] ?? 0;
+  expect([exitCodeOf(answer), outcomes(answer)]).toEqual([exitCode, [outcome]]);
+});
+
+test("a lemma may name a model value", async () => {
+  expect(
+    exitCodeOf(await prove(booth(), { lemmas: ["bo \\notin voted"], strategies: ["houdini", "ic3"], workers: 1 })),
+  ).toBe(0);
+});
+
 test("_POSSIBLE is about the formula of an action, also beside a witness of that name", async () => {
-  const answer = await check(booth("_POSSIBLE Annul", ["Annul == P!Annul"]), { witnesses: ["Annul"], ...explicit });
+  const answer = await check(counter("A == x' = 1  Next == x' = 1 \\/ (x = 9 /\\ A)", "_POSSIBLE A"), {
+    witnesses: ["A"],
+    ...explicit,
+  });
   expect([exitCodeOf(answer), outcomes(answer)]).toEqual([10, ["unreachable", 1]]);
 });
 

@@ -1,5 +1,5 @@
 import { invariant } from "../../base/invariant.ts";
-import { mayHave, mayHaveOther } from "../../core/ir/effects.ts";
+import { mayHaveOther } from "../../core/ir/effects.ts";
 import type { Check, Problem } from "../../core/ir/ir.ts";
 import type { Trace } from "../../core/trace/trace.ts";
 import { isResumable } from "../../engines/simulation/is-resumable.ts";
@@ -10,12 +10,13 @@ import { type Goal, type GoalResult, problemOfGoals } from "./goal.ts";
 import { obstacleIn } from "./obstacle-in.ts";
 
 interface Entry {
+  readonly goal: Goal;
   readonly checks: readonly Check[];
   /** Why no search can look for it; see `obstacleIn`. */
   readonly obstacle: string | null;
   /** Precondition of the short searches, which resume walks: they have no effects. */
   readonly isSearchable: boolean;
-  /** Precondition of any exclusion: the negations fail wherever the goal is reached, in every kind of search. */
+  /** Precondition of any exclusion: the negations fail wherever the goal is reached. */
   readonly isExcludable: boolean;
   /** Precondition of an exclusion by a short search: the behaviours and the negations depend on states alone. */
   readonly isDecidable: boolean;
@@ -27,7 +28,6 @@ interface Entry {
 }
 
 const dependsOnSearch = mayHaveOther(["print", "assert", "outside", "property", "level"]);
-const readsConfig = mayHave(["config"]);
 
 /** The results of all searches for some goals. Searches see the goals as checks, named `Goal1`, `Goal2` and so on. */
 export class GoalTable {
@@ -47,13 +47,12 @@ export class GoalTable {
       const name = `Goal${i + 1}`;
       const checks = goal.negations.map((one): Check => ({ ...one, name, span: goal.span, role: "required" }));
       const alone = problemOfGoals(problem, checks);
-      const uses = (test: typeof readsConfig): boolean =>
-        searchedExpressions(alone).some((e) => test(problem.program, e));
+      const isPure = !searchedExpressions(alone).some((e) => dependsOnSearch(problem.program, e));
       const obstacle = obstacleIn(problem, checks);
       const isSearchable = obstacle === null && isResumable(alone);
-      const isExcludable = goal.isPartial !== true && !uses(readsConfig);
-      const isDecidable = isExact && isExcludable && !uses(dependsOnSearch) && hiddenInput(alone) === null;
-      const entry = { checks, obstacle, isSearchable, isExcludable, isDecidable, excluded: -1 };
+      const isExcludable = goal.isPartial !== true;
+      const isDecidable = isExact && isExcludable && isPure && hiddenInput(alone) === null;
+      const entry = { goal, checks, obstacle, isSearchable, isExcludable, isDecidable, excluded: -1 };
       this.#entries.set(goal, entry);
       this.#byName.set(name, entry);
     }
@@ -78,6 +77,10 @@ export class GoalTable {
     );
   }
 
+  skipsErrors(name: string): boolean {
+    return this.#entryOf(name).goal.skipsErrors === true;
+  }
+
   obstacleOf(goal: Goal): string | null {
     return this.#entryOf(goal).obstacle;
   }
@@ -99,7 +102,7 @@ export class GoalTable {
     if (entry.isDecidable) entry.excluded = Math.max(entry.excluded, depth);
   }
 
-  /** Like `exclude`, for the coverage of an engine. Precondition: it is about all behaviours, and not a sample. */
+  /** Like `exclude`, for the coverage of the run's own engines. Precondition: it is about all behaviours, and not a sample. */
   excludeByEngine(name: string, depth: number): void {
     const entry = this.#entryOf(name);
     if (entry.isExcludable) entry.excluded = Math.max(entry.excluded, depth);

@@ -46,6 +46,11 @@ function searchLevels(table: GoalTable, { problem, evaluator, facts }: SearchToo
   const levelled = { evaluator, atLevel: (level: number): void => void (facts.level = level) };
   const sources = new Map<Arrival, Arrival | null>();
   let open = table.open;
+  /** The goals that could not be evaluated somewhere, and may have been reached there. */
+  const failed = new Set<string>();
+  const excludeOpen = (depth: number): void => {
+    for (const { name } of open) if (!failed.has(name)) table.exclude(name, depth);
+  };
   const replay = (check: Check, source: Arrival | null, last: Arrival) => (): Verdict => {
     const path = [last];
     for (let at = source; at !== null; at = sources.get(at) ?? null) path.unshift(at);
@@ -62,13 +67,15 @@ function searchLevels(table: GoalTable, { problem, evaluator, facts }: SearchToo
       facts.level = isStep ? depth : depth + 1;
       const truth = truthOf(evaluator, check, ((isStep && source) || arrival).values, isStep ? arrival.values : null);
       if (truth === false) table.reach(check.name, depth, replay(check, source, arrival));
-      if (truth !== true) open = open.filter(({ name }) => name !== check.name);
+      else if (truth !== true) failed.add(check.name);
+      const staysOpen = truth === true || (truth !== false && table.skipsErrors(check.name));
+      if (!staysOpen) open = open.filter(({ name }) => name !== check.name);
     }
   };
   let finished = -1;
   try {
     for (const { source, depth, arrivals } of traverseGraph(problem, throwError, levelled)) {
-      if (depth - 1 > finished) for (const { name } of open) table.exclude(name, depth - 1);
+      if (depth - 1 > finished) excludeOpen(depth - 1);
       finished = depth - 1;
       if (depth > table.length) return true;
       for (const arrival of arrivals) {
@@ -83,6 +90,6 @@ function searchLevels(table: GoalTable, { problem, evaluator, facts }: SearchToo
     if (error instanceof EvaluationError) return false;
     throw error;
   }
-  for (const { name } of open) table.exclude(name, Infinity);
+  excludeOpen(Infinity);
   return true;
 }

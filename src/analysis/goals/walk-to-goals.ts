@@ -25,7 +25,7 @@ export async function walkToGoals(table: GoalTable, tools: SearchTools, search: 
   const open = new Set(table.open.map(({ name }) => name));
   const unshortened = new Map<Check, Violation>();
   const onFailure = (check: Check, path: Path, isFalse: boolean): void => {
-    open.delete(check.name);
+    if (isFalse || !table.skipsErrors(check.name)) open.delete(check.name);
     if (!isFalse) return;
     const found: Violation = { kind: "violation", path, claim: { kind: "violated", check } };
     record(check, found);

@@ -162,7 +162,13 @@ class Restriction {
 
   /** Compares the arguments after the action, whose guards may be what gives them a value. */
   #withArguments(e: Apply, scope: Scope): Expr | null {
-    const values = e.arguments.filter((x): x is Expr => x.kind !== "lambda" && !this.#isAction(x, scope));
+    const all = e.arguments.filter((x): x is Expr => x.kind !== "lambda");
+    const unprimed = all.filter((x) => !this.#isAction(x, scope));
+    // a primed argument is usually an action, which a trace omits, but may be a value such as x'
+    return this.#withValues(e, unprimed) ?? this.#withValues(e, all);
+  }
+
+  #withValues(e: Apply, values: readonly Expr[]): Expr | null {
     if (values.length > this.#args.length) return null;
     const choices = this.#args.slice(values.length);
     const operator = this.#withoutCapture(this.#program.definitions[e.definition]);

@@ -7,9 +7,10 @@ import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
 import type { TraceState } from "../../core/trace/index.ts";
 import { nonBooleanKind } from "../../frontend/config/non-boolean.ts";
 import { type Model, resolve } from "../../frontend/model/index.ts";
-import { isPrintable } from "../../frontend/print/index.ts";
+import { printExpression } from "../../frontend/print/index.ts";
 import { statedPredicates } from "../../transforms/predicates/stated-predicates.ts";
 import { runDiagnostic } from "../../task/catalogue.ts";
+import type { Value } from "../../core/value/value.ts";
 
 /**
  * Returns the lemmas that the user has given. Precondition: the model was read with them, and `lemmaErrors` is empty.
@@ -30,13 +31,16 @@ export function statedLemmas(model: Model, problem: Problem, texts?: readonly st
 export function lemmaErrors({ lowered }: Model, texts: readonly string[] = []): readonly Diagnostic[] {
   if (lowered === null) return [];
   const { program, find } = lowered;
+  // a certificate declares the model values that it needs
+  const nameOf = (value: Value): string | null =>
+    typeof value === "object" && value.kind === "model" ? value.name : null;
   return texts.flatMap((name) => {
     const { diagnostics } = resolve(lowered, "lemma", name);
     if (diagnostics.length > 0) return diagnostics;
     const definition = find(name);
     const isPredicate =
       definition !== null && definition.level <= 1 && nonBooleanKind(program, definition.body) === null;
-    if (isPredicate && isPrintable(program, reference(definition))) return [];
+    if (isPredicate && printExpression(program, reference(definition), { nameOf }).kind === "printed") return [];
     return [runDiagnostic("E738", { name }, definition?.span ?? noSpan)];
   });
 }

@@ -59,10 +59,11 @@ function textOf({ expr, about }: Check, program: Program, { lowered }: Model): s
     const namesake = lowered?.find(value.name)?.body;
     return namesake?.kind === "literal" && namesake.value === value ? value.name : null;
   };
-  const printed = printExpression(program, expr, { width: Infinity, nameOf });
-  if (printed.kind !== "printed" || printed.modules.length > 0 || printed.text.includes("\n")) return null;
   // one predicate may be both an invariant and a property, and then needs two names
-  return about === "initial state" ? `((${printed.text}))` : `(${printed.text})`;
+  const [prefix, suffix] = about === "initial state" ? ["((", "))"] : ["(", ")"];
+  const printed = printExpression(program, expr, { width: Infinity, nameOf, prefix });
+  if (printed.kind !== "printed" || printed.modules.length > 0) return null;
+  return printed.text + suffix;
 }
 
 /** Searches a model of goals, and records the results in their table. Returns the answer about their negations. */
@@ -85,8 +86,12 @@ export async function askForGoals(
   recordTraces(answer);
   const hasAllFoldOrders = answer.model.quint !== model.quint;
   if (!table.isExact && !hasAllFoldOrders) return answer;
-  for (const [goal, names] of namesByGoal)
-    table.excludeByEngine(goal, Math.min(...names.map((name) => clearedDepth(answer, name))));
+  for (const [goal, names] of namesByGoal) {
+    const depth = Math.min(...names.map((name) => clearedDepth(answer, name)));
+    // another search than the command's has other settings, which the spec may read
+    if (search === undefined) table.excludeByEngine(goal, depth);
+    else table.exclude(goal, depth);
+  }
   return answer;
 }
 

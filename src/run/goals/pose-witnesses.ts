@@ -6,10 +6,9 @@ import { noSpan } from "../../base/span.ts";
 import { type Diagnostic, hasErrors } from "../../core/diagnostic/index.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
 import type { Check, Problem } from "../../core/ir/ir.ts";
-import { takenAction } from "../../eval/problem/taken-action.ts";
+import { takenAction, takenDefinition } from "../../eval/problem/taken-action.ts";
 import { configDiagnostic } from "../../frontend/config/catalogue.ts";
 import { parseConfig } from "../../frontend/config/parse-config.ts";
-import { isName } from "../../frontend/model/given-expressions.ts";
 import { type Model, type Posed, pose, resolve } from "../../frontend/model/index.ts";
 import { givenFor, including } from "../../frontend/model/read-model.ts";
 import { parseExpression } from "../../frontend/syntax/parse.ts";
@@ -46,7 +45,7 @@ interface Written {
 export function poseWitnesses(model: Model, texts: readonly string[]): PosedWitnesses | Rejection | null {
   const { problem: plain } = poseWith(model, []);
   if (plain === null) return null;
-  const written = [...new Set(texts)].map((text) => classify(text, plain));
+  const written = [...new Set(texts)].map((text) => classify(text, model, plain));
   const expressions = written.map(({ expression }) => expression);
   const scope = including(model, [givenFor("--witness", expressions)]);
   const errors = errorsIn(scope, expressions);
@@ -56,7 +55,11 @@ export function poseWitnesses(model: Model, texts: readonly string[]): PosedWitn
 
   const goalOf = (check: Omit<Check, "role">, source: WitnessGoal["source"], isPartial = false): WitnessGoal => {
     // if the sets of `Gen` omit values, the problem lacks behaviours
-    const unconstrained = { ...predicateGoal(check), isPartial: isPartial || strict !== null };
+    const unconstrained = {
+      ...predicateGoal(check),
+      isPartial: isPartial || strict !== null,
+      skipsErrors: source === "action",
+    };
     const about = check.about === "step" ? "step" : "state";
     return { ...withinConstraints(problem, unconstrained), about, source, unconstrained };
   };
@@ -81,16 +84,25 @@ export function poseWitnesses(model: Model, texts: readonly string[]): PosedWitn
   return { scope, problem, goals, isGenerated: generated };
 }
 
-/** Recognizes `Vote` and `Vote(ann)` as a trace prints them. The name need not be in the scope of the root module. */
-function classify(text: string, problem: Problem): Written {
-  const [, name = "", list = ""] = /^\s*([\w!]+)\s*(?:\((.+)\))?\s*$/s.exec(text) ?? [];
-  // `A(x) /\ B(y)` matches too, but then this does not parse
-  const tuple = `<< ${list} >>`;
-  const isCall = isName(name) && !hasErrors(parseExpression(tuple, "--witness").diagnostics);
-  if (isCall && takenAction(problem, name) !== null) return { text, action: name, expression: tuple };
+/** Recognizes `Vote`, `Vote(ann)` and `I(1)!Vote(ann)`, in which the arguments of the instance come first. */
+function classify(text: string, model: Model, problem: Problem): Written {
+  const { expression: node } = parseExpression(text, "--witness");
+  const path = node?.kind === "name" && !text.trimStart().startsWith("(") ? node.path : [];
+  const action = path.length === 0 ? null : actionNamed(path.map(({ name }) => name.text).join("!"), model, problem);
+  const args = path.flatMap((step) => step.arguments).map(({ span }) => text.slice(span.start, span.end));
+  if (action !== null) return { text, action, expression: `<< ${args.join(", ")} >>` };
   // a configuration can only name definitions
   const isVariable = problem.program.variables.some((variable) => variable.name === text);
   return { text, action: null, expression: isVariable ? `(${text})` : text };
+}
+
+/** Returns the name under which Next has this action; null if it has none. A name of the root module means that
+ *  definition, or its replacement. Any other may be that of an action in an instance. */
+function actionNamed(written: string, { lowered, config }: Model, problem: Problem): string | null {
+  const name = config?.replacements.find((entry) => entry.name.text === written)?.target.text ?? written;
+  const own = lowered?.find(name) ?? null;
+  if (own === null) return takenAction(problem, name) === null ? null : name;
+  return takenDefinition(problem, (definition) => definition.name === own.name) === null ? null : own.name;
 }
 
 function errorsIn({ lowered, diagnostics }: Model, expressions: readonly string[]): readonly Diagnostic[] {

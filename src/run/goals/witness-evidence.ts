@@ -75,7 +75,7 @@ function witnessOf(goal: WitnessGoal, table: GoalTable, isExcluded: boolean): Wi
 
 /** Returns the error in evaluating a goal, under the goal's name and not that of its negation. */
 function errorOf(goal: WitnessGoal, table: GoalTable): Finding | null {
-  const error = table.errorOf(goal);
+  const error = goal.skipsErrors === true ? undefined : table.errorOf(goal);
   if (error?.kind === "assert") return { ...error, check: goal.name };
   return error?.kind === "evaluation-error" ? { ...error, property: goal.name, isWitness: true } : null;
 }
@@ -89,10 +89,20 @@ function findingOf(goal: WitnessGoal, witness: Witness, { table, searched }: Wit
     return { kind: "assumption", name, diagnostic: located };
   }
   const limit = unknownIn(searched);
-  const reason = table.obstacleOf(goal) ?? (limit?.reason === "incomplete" ? limit.detail : undefined);
+  const reason =
+    table.obstacleOf(goal) ??
+    obstacleOfAction(goal, table) ??
+    (limit?.reason === "incomplete" ? limit.detail : undefined);
   const unknown = unknownVerdict(`${name} was not reached${reason === undefined ? "" : `: ${reason}`}`);
   const hasPassedBound = searched !== undefined && isSuccess(searched.verdict) && witness.depth >= 0;
   return hasPassedBound || witness.depth >= table.length ? { ...unknown, cause: "bound" } : unknown;
+}
+
+function obstacleOfAction(goal: WitnessGoal, table: GoalTable): string | null {
+  if (goal.source !== "action") return null;
+  const advice = `write (${goal.name}) to ask for its formula`;
+  if (table.errorOf(goal) !== undefined) return `its arguments cannot be compared on some step; ${advice}`;
+  return goal.isPartial === true ? `recursion, a function or Gen hides some of its steps; ${advice}` : null;
 }
 
 /** Removes all that the engines of the main query have said about _POSSIBLE. */
