@@ -26,7 +26,7 @@ export function sizesLines(proof: Extract<Verdict, { kind: "proved" }>, answer: 
   const { sets, fixed } = claim;
   const subject =
     isOnlySafety(answer) && temporalOf(proof).length === 0 ? "This also holds" : "The invariants also hold";
-  const quorums = claim.quorums.map((name) => `any ${name} whose sets intersect as these do`);
+  const quorums = claim.quorums.map((name) => `any subsets in ${name} that intersect as these do`);
   const generalizations = [`any number of elements in ${list(sets.map(({ name }) => name))}`, ...quorums];
   const mayBeEmpty = quorums.length > 0 || sets.some((set) => sizeCondition(set) === "");
   const conditions = [

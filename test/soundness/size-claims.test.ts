@@ -57,20 +57,44 @@ test.each([
   ["AXIOM N = Cardinality(Node)", "TRUE", "none"],
   ["Slot == 1..3 ASSUME Cardinality(Slot) = Cardinality(Node)", "TRUE", "none"],
   ["Q == {{A}} ASSUME N > Cardinality(Q)", "TRUE", "none"],
+  [
+    "Q == {{A}}",
+    r`\A q \in Q : q \subseteq Node`,
+    "Node, and any subsets in Q that intersect as these do, as long as no set is empty.",
+  ],
   ["INSTANCE Tie", "TRUE", "none"],
   ["T(S) == INSTANCE Tie WITH Node <- S", "T(Node)!Ok", "none"],
   ["T(k) == INSTANCE Tie WITH N <- k", "T(3)!Ok", "none"],
   ["T(k) == INSTANCE Outer", "T(0)!Fine", "none"],
   ["", "LET T == INSTANCE Tie IN T!Ok", "none"],
-  [
-    "T(k) == INSTANCE Tie WITH Node <- 1..3",
-    "T(0)!Ok",
-    "Node, as long as no set is empty, and N and T!Node keep their values.",
-  ],
+  ["T(k) == INSTANCE Tie WITH Node <- 1..3", "T(0)!Ok", "Node, as long as no set is empty, and N keeps its value."],
+  [r`ASSUME Node # {} /\ Cardinality(Node) \in Nat`, "TRUE", "Node, as long as no set is empty."],
+  [r`Size == Cardinality(Node) ASSUME Size \in Nat \ {0, 1}`, "TRUE", "Node, as long as Node has at least 2 elements."],
+  [r`ASSUME Cardinality(Node) \in Nat \ {4}`, "TRUE", "none"],
+  [r`ASSUME Cardinality(Node) \in 1..3`, "TRUE", "none"],
+  ["INSTANCE TLC ASSUME PrintT(Node)", "TRUE", "Node, as long as no set is empty."],
+  ["ASSUME Cardinality(Node) < 20000", "TRUE", "none"],
+  ["", r`Cardinality(Node \union down) < 100`, "none"],
 ])("with %j and the conjunct %s, the claim is: %s", async (text, fact, claim) => {
   const Outer = "CONSTANTS Node, N INSTANCE Tie Fine == TRUE";
   const modules = { Tie: tie, Outer, Root: `CONSTANTS Node, N, A, B ${text}\n${spec(fact)}` };
   expect(claimOf(await inductionOf(modules, `${three} N = 3 A = a B = b`))).toBe(claim);
+});
+
+test.each([
+  [r`ASSUME Node \subseteq STRING /\ "none" \notin Node`, "Node, as long as no set is empty."],
+  [r`Client == {"x", "y"} ASSUME Node \intersect Client = {}`, "Node and Client, as long as no set is empty."],
+  [r`ASSUME Node \intersect {s \in STRING : Len(s) > 1} = {}`, "none"],
+  [r`AXIOM ("" \o "a") \notin Node`, "none"],
+])("for a set of strings with %s, the claim is: %s", async (text, claim) => {
+  const Root = `EXTENDS Naturals, FiniteSets, Sequences Node == {"a", "b"} ${text}\n${spec()}`;
+  expect(claimOf(await inductionOf({ Root }, ""))).toBe(claim);
+});
+
+test("the claim names no constant of the certificate", async () => {
+  const { request, host } = modelOf({ Root: `CONSTANT Node ${spec()}` }, three);
+  const model = readModel({ ...request, invariants: ["Inv", r`c \in Node`] }, host);
+  expect(claimOf(await prove(model, { workers: 1 }))).toBe("Node, as long as Node contains c.");
 });
 
 const common = "CONSTANTS a, b, c Node == {a, b, c}";
@@ -92,6 +116,8 @@ test.each<[string, Modules, string]>([
     { Common: common, Root: `EXTENDS Common ${spec("LET L == INSTANCE Common IN Cardinality(L!Node) < 4")}` },
     abc,
   ],
+  ["a subexpression copies a set", { Root: `${common} ${spec("Cardinality(Node!:) < 4")}` }, abc],
+  ["a subexpression selects an element", { Root: `${common} ${spec("Node!1 = a")}` }, abc],
   [
     "quorums have a copy",
     {

@@ -3,7 +3,7 @@
 import type { Span } from "../../base/span.ts";
 import { stringSets } from "../problem/string-sets.ts";
 import { chosenFrom } from "./chosen-subsets.ts";
-import type { DefId, Expr, Program } from "../../core/ir/ir.ts";
+import type { DefId, Definition, Expr, Program } from "../../core/ir/ir.ts";
 import { perProgram } from "../../core/ir/per-program.ts";
 import { reaches } from "../../core/ir/reaches.ts";
 import {
@@ -51,12 +51,19 @@ export const freeSets = perProgram((program: Program): readonly FreeSet[] => {
   });
 });
 
-/** Whether the same text was lowered again, as when its module is both extended and instantiated. A user who edits it
- *  changes every copy, whereas a proof would resize only one. */
+/** Whether the same text was lowered again, as when its module is both extended and instantiated, or for a
+ *  subexpression such as `Node!1`. A user who edits it changes every copy, whereas a proof would resize only one. */
 function hasCopy({ definitions }: Program, id: DefId): boolean {
   const { span, body } = definitions[id];
-  return definitions.some((other) => other.id !== id && isAt(other.span, span) && isAt(other.body.span, body.span));
+  // a value from the configuration has no subexpressions, and may have no span of its own
+  const isCopy = (other: Definition): boolean =>
+    body.kind === "literal"
+      ? isAt(other.span, span) && isAt(other.body.span, body.span)
+      : isWithin(other.body.span, body.span);
+  return definitions.some((other) => other.id !== id && isCopy(other));
 }
+
+const isWithin = (a: Span, b: Span): boolean => a.start >= b.start && a.end <= b.end && a.file === b.file;
 
 const isAt = (a: Span, b: Span): boolean => a.start === b.start && a.end === b.end && a.file === b.file;
 

@@ -36,6 +36,9 @@ type Builtin = Extract<Expr, { kind: "builtin" }>;
 /** The maximum number of operand combinations for which a built-in operator is evaluated one by one. */
 const maxCombinations = 400;
 
+/** The maximum number of disequalities that encode a bound on a cardinality. */
+const maxDisequalities = 50_000;
+
 /** Whether the operator cannot be evaluated ahead of time: its result may depend on more than its operands, or may be
  *  an element of a parameter set although no operand is. */
 export const isOpaque = ({ operator, arguments: [name] }: Builtin): boolean =>
@@ -191,10 +194,16 @@ export function comparedCount(lifter: Lifter, e: Builtin, scope: Scope): Formula
   const elements = lifter.set(operand(a.arguments[0]), scope);
   // "there are `min` distinct elements", with one quantifier for each
   const atLeast = (min: number): Formula => {
-    const visit = (found: readonly Lifted[]): Formula =>
-      found.length >= min
-        ? "true"
-        : elements.some((v) => all([...found.map((other) => not(same(v, other))), visit([...found, v])]));
+    let disequalities = 0; // quadratic in `min`, and exponential for a union
+    const visit = (found: readonly Lifted[]): Formula => {
+      if (found.length >= min) return "true";
+      return elements.some((v) => {
+        disequalities += found.length;
+        if (disequalities > maxDisequalities) throw new NotLifted("a cardinality is compared with too large a number");
+        const isNew = found.map((other) => not(same(v, other)));
+        return isNew.includes(no) ? no : all([...isNew, visit([...found, v])]);
+      });
+    };
     return visit([]);
   };
   const encodings: Readonly<Record<keyof typeof mirrored, () => Formula>> = {

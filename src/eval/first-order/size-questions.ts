@@ -3,6 +3,7 @@
 import { remember } from "../../base/remember.ts";
 import type { Evaluator } from "../explicit/index.ts";
 import type { Expr, NamedExpr, Problem, VariableId } from "../../core/ir/ir.ts";
+import { encodableAssumption } from "./encodable-assumption.ts";
 import { failures } from "./failures.ts";
 import { hasFiniteStates } from "./finite-states.ts";
 import { all, any, type Formula, no, not, yes } from "./formula.ts";
@@ -83,7 +84,11 @@ export class SizeQuestions {
 
   /** Whether the constant predicate holds. */
   holds(constant: NamedExpr): Promise<boolean> {
-    return this.#isRefuted((lifter) => violates(lifter, constant, emptyScope));
+    const open = this.#open;
+    return this.#isRefuted((lifter) => {
+      const expr = open === "arithmetic" ? constant.expr : encodableAssumption(lifter, constant.expr, open);
+      return violates(lifter, { ...constant, expr }, emptyScope);
+    });
   }
 
   /** Whether the claim holds in all initial states. */

@@ -9,6 +9,7 @@ import { printValue } from "../../core/value/index.ts";
 import { choosesQuorums, type FreeSet, freeSets } from "../../eval/first-order/free-sets.ts";
 import { silentReporter } from "../../eval/verdict/report.ts";
 import { countOpenSets, isCounterexample } from "../../eval/verdict/verdict.ts";
+import type { Lowered } from "../../frontend/lower/lowered.ts";
 import { tuning, workwatch } from "../../runtime/index.ts";
 import { Pipeline } from "../provers/pipeline.ts";
 import type { ProofResult, ProofTask } from "../task.ts";
@@ -133,13 +134,19 @@ export async function sizesOf(
   // invariants as written may spread the types over several conjuncts
   const hasSpreadTypes = report.engine === "induction" && untypedVariables(parsed.program, claims[0]).length > 0;
   const maxSeconds = tuning.prove.generalizing.attempt;
-  return provedSizes(read.model.lowered, parsed, candidate, run, {
+  return provedSizes(withoutConstantsOf(candidate.span.file, read.model.lowered), parsed, candidate, run, {
     posed: problem.program,
     types: hasSpreadTypes ? candidate : claims[0],
     named,
     maxSeconds,
     ...options,
   });
+}
+
+/** Hides the constants by which a certificate names model values: the user's model does not have them. */
+function withoutConstantsOf(file: string, lowered: Lowered): Lowered {
+  const own = lowered.program.definitions.filter(({ span }) => span.file === file).map(({ name }) => name);
+  return { ...lowered, constants: new Map([...lowered.constants].filter(([, name]) => !own.includes(name))) };
 }
 
 /**

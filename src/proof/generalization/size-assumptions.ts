@@ -1,5 +1,6 @@
 // A claim for other sizes covers only models that the spec allows, so its assumptions are proved for these sizes too.
 import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
+import { children } from "../../core/ir/children.ts";
 import { freeLocals } from "../../core/ir/free-locals.ts";
 import { reaches } from "../../core/ir/reaches.ts";
 import { createEvaluator } from "../../eval/explicit/index.ts";
@@ -22,12 +23,23 @@ export function assumptionProblem({ program, instances }: Lowered, problem: Prob
   return { ...problem, program: { ...program, definitions, assumptions }, init: null, next: null, checks: [] };
 }
 
+/** Whether an expression may read a parameter of its instance. Passing it on does not count, since every definition of
+ *  the instance takes it. */
+const mayReadParameter = reaches(
+  (e) => e.kind === "local" || e.kind === "apply-local",
+  (e, { definitions }) => {
+    if (freeLocals(e).size === 0) return [];
+    if (e.kind !== "apply") return children(e);
+    return [definitions[e.definition].body, ...e.arguments.filter(({ kind }) => kind !== "local")];
+  },
+);
+
 /** Returns the conjuncts of the assumptions that may depend on the `open` sets. A parameter of an instance may stand
  *  for any of them. */
 export function assumptionsAbout({ program }: Problem, open: readonly FreeSet[]): readonly NamedExpr[] {
   const resized = resizedWith(program, open);
   const usesSet = reaches((e) => e.kind === "apply" && resized.has(e.definition));
-  const mayDepend = ({ expr }: NamedExpr): boolean => freeLocals(expr).size > 0 || usesSet(program, expr);
+  const mayDepend = ({ expr }: NamedExpr): boolean => mayReadParameter(program, expr) || usesSet(program, expr);
   return program.assumptions.flatMap((assumption) => splitConjuncts(program, assumption)).filter(mayDepend);
 }
 
