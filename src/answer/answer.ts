@@ -12,6 +12,7 @@ import type {
   WhyFair,
 } from "../analysis/explain/index.ts";
 import type { CoverGoal, CoverReport } from "../analysis/test-generation/index.ts";
+import type { Diagnosis, ValueCounts } from "../analysis/growth/index.ts";
 import type { Circuit } from "../analysis/export/index.ts";
 import type { Refusal } from "../analysis/trace-validation/index.ts";
 import type { Obligation as InductionObligation } from "../certificate/induction/obligation.ts";
@@ -29,6 +30,7 @@ import type { Trace } from "../core/trace/index.ts";
 import type { Value } from "../core/value/value.ts";
 import type { Obligation } from "../eval/verdict/obligation.ts";
 import type { Evidence } from "../eval/verdict/evidence.ts";
+import type { FitInstance } from "./fit.ts";
 import type { LemmaTest } from "./lemma-test.ts";
 import type { Stepping, TraceValues } from "./stepped.ts";
 import type { ListedGoal } from "./listed-goal.ts";
@@ -136,6 +138,12 @@ export interface Details {
   readonly isShortest?: boolean;
   /** From an incomplete `check` with several engines and no `length`: how to complete it. */
   readonly completion?: Completion;
+  /** From an undecided `check`, `explore` or `prove`: the parts of the state that grow or are large. */
+  readonly diagnosis?: Diagnosis;
+  /** With `fit`: the instances that were tried, in that order. */
+  readonly fit?: readonly FitInstance[];
+  /** With `countsValues`. */
+  readonly values?: ValueCounts;
   /** For a violated liveness property: why the fairness conditions allow the behaviour. */
   readonly fair?: WhyFair;
   /** With `fair`: the goal that the behaviour misses, and the process that starves. */

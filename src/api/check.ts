@@ -12,17 +12,20 @@ import { refused } from "../run/answer/refused.ts";
 import { boundOf, type Options } from "../task/options.ts";
 import type { OptionsOf, BoundedOptionName } from "./options.ts";
 import type { Diagnostic } from "../core/diagnostic/index.ts";
+import { tuning } from "../runtime/index.ts";
 import { plans } from "../run/plans.ts";
 import { runPlan } from "../run/run-plan.ts";
 
 export type CheckOptions = OptionsOf<
   | BoundedOptionName
   | "engines"
+  | "fit"
   | "keepGoing"
   | "witnesses"
   | "coverage"
   | "beyondLength"
   | "looksBeyond"
+  | "countsValues"
   | "workers"
   | "eagerThreads"
   | "memoryMegabytes"
@@ -36,7 +39,11 @@ export type CheckOptions = OptionsOf<
  *  reachable state, or no error up to `length` steps. `details.engines` has the result of each engine. The policy
  *  decides when the run ends. */
 export async function check(model: Model, options: CheckOptions = {}): Promise<Checked> {
-  return runPlan(plans.check, { name: "check", search, loadEngine: loadStrategy }, model, options);
+  const timeoutSeconds = options.timeoutSeconds ?? (options.fit === true ? tuning.fit.timeout : undefined);
+  return runPlan(plans.check, { name: "check", search, loadEngine: loadStrategy }, model, {
+    ...options,
+    timeoutSeconds,
+  });
 }
 
 /** Answers one query of `check`, with a portfolio or a single engine. */
@@ -75,6 +82,7 @@ async function search(given: Model, options: Options): Promise<Checked> {
 export const needsThisMachine = (options: Options): boolean =>
   givenOptions(options).some(({ name }) => name !== "encoding") ||
   options.keepGoing === true ||
+  options.fit === true ||
   options.witnesses !== undefined;
 
 /** Returns the diagnostics that `check` reports about a model before it starts an engine. */

@@ -12,6 +12,7 @@ export type ExploreOptions = OptionsOf<
   | "depth"
   | "depthFirst"
   | "length"
+  | "countsValues"
   | "workers"
   | "eagerThreads"
   | "seed"

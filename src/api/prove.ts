@@ -17,6 +17,7 @@ export type ProveOptions = OptionsOf<
   | "lemmas"
   | "encoding"
   | "seed"
+  | "countsValues"
   | "workers"
   | "besideOthers"
   | "profile"

@@ -1,9 +1,10 @@
 // A sweep runs one command on several instances of a model, one for each combination of values for its constants, and
 // reports the worst result.
 import type { Checked } from "../answer/index.ts";
-import type { Model, ModelRequest } from "../frontend/model/index.ts";
+import type { Model } from "../frontend/model/index.ts";
 import { readIndependentModel } from "../frontend/model/read-model.ts";
 import { withValueOrderOf } from "../frontend/model/value-order.ts";
+import { withConstants } from "../frontend/model/with-constants.ts";
 import { begin } from "../task/run.ts";
 import { type Strength, strengthOf } from "../portfolio/rank.ts";
 import type { Diagnostic } from "../core/diagnostic/index.ts";
@@ -20,14 +21,7 @@ export interface Swept {
   readonly answer: Checked;
 }
 
-/** Returns the request with these values for the constants. */
-export function withConstants(request: ModelRequest, constants: Combination): ModelRequest {
-  const nameOf = (text: string): string => /\w*/.exec(text.trim())?.[0] ?? "";
-  const names = new Set(constants.map(nameOf));
-  const kept = (request.constants ?? []).filter((text) => !names.has(nameOf(text)));
-  const all = [...kept, ...constants];
-  return all.length === 0 ? request : { ...request, constants: all };
-}
+export { withConstants };
 
 /** Runs `command` on the model with each combination of constants, `atOnce` at a time. Each gets an equal share of the
  *  time that remains when it starts. */

@@ -35,6 +35,10 @@ export function commandLine(command: CommandName, files: readonly string[], opti
   return ["talus", command, ...files, ...words].map(isWindows() ? quoteForWindows : quote).join(" ");
 }
 
+/** Returns the command line that checks a model. */
+export const checkCommand = (request: ModelRequest): string =>
+  commandLine("check", [request.spec], optionsOfRequest(request));
+
 /** Quotes a word for a POSIX shell, unless all its characters are safe. */
 function quote(word: string): string {
   return /^[\w./,:@%+=-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;

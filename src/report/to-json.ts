@@ -38,6 +38,7 @@ import { refusalSentence } from "./refusal-sentence.ts";
 import { type Report, reportOf } from "./report.ts";
 import { trustedProgram } from "./qualifications.ts";
 import { alongFields, steppedFields } from "./step-json.ts";
+import { sizeOfModelFields } from "./size-json.ts";
 import { mutationJson } from "./mutation-json.ts";
 
 /** Returns the JSON report of an answer. A failed Assert is reported as `violated`, with its message as the reason. */
@@ -217,7 +218,7 @@ function detailFields({ details, model }: Checked): Partial<Report> {
     ...(sweep === undefined ? {} : { sweep: sweep.map(sweptJson) }),
     ...(engines === undefined ? {} : { engines: engines.map(engineJson) }),
     ...(details.coverage === undefined ? {} : { coverage: coverageJson(details.coverage) }),
-    ...(details.completion === undefined ? {} : { completion: details.completion }),
+    ...sizeOfModelFields(details, sources),
     ...(isShortest === undefined ? {} : { shortest: isShortest }),
     ...(fair === undefined ? {} : { fairness: fairnessSentences(fair) }),
     ...(details.fairnessTrial === undefined ? {} : { fairnessTrial: details.fairnessTrial }),

@@ -18,6 +18,9 @@ export function auxiliaryQuery(model: Model, options: Options): Query {
       resume: undefined,
       elsewhere: undefined,
       explain: undefined,
+      fit: undefined,
+      countsValues: undefined,
+      diagnoses: false,
     },
   };
 }

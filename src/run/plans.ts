@@ -1,17 +1,31 @@
 import type { Stage } from "./stage.ts";
 import { coverage } from "./stages/coverage.ts";
+import { diagnosis } from "./stages/diagnosis.ts";
 import { explanation } from "./stages/explanation.ts";
 import { fairnessAdvice } from "./stages/fairness-advice.ts";
+import { fit } from "./stages/fit.ts";
 import { foldOrders } from "./stages/fold-orders.ts";
 import { plusCalTexts } from "./stages/pluscal-texts.ts";
 import { undefinedValues } from "./stages/undefined-values.ts";
+import { valueCounts } from "./stages/value-counts.ts";
 import { witnesses } from "./stages/witnesses.ts";
 
 /** The stages of each command. The later ones answer the queries of a stage, so the first one has the last word. */
 export const plans = {
-  check: [fairnessAdvice, coverage, plusCalTexts, witnesses, explanation, undefinedValues, foldOrders],
-  prove: [fairnessAdvice, coverage, plusCalTexts, witnesses, foldOrders],
-  explore: [coverage, plusCalTexts, witnesses, foldOrders],
+  check: [
+    fairnessAdvice,
+    fit,
+    valueCounts,
+    diagnosis,
+    coverage,
+    plusCalTexts,
+    witnesses,
+    explanation,
+    undefinedValues,
+    foldOrders,
+  ],
+  prove: [fairnessAdvice, valueCounts, diagnosis, coverage, plusCalTexts, witnesses, foldOrders],
+  explore: [valueCounts, diagnosis, coverage, plusCalTexts, witnesses, foldOrders],
   simulate: [plusCalTexts, witnesses],
   dfs: [plusCalTexts],
   induct: [plusCalTexts],

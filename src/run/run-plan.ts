@@ -8,7 +8,15 @@ import { begin } from "../task/run.ts";
 import { answerOf } from "./answer/answer-of.ts";
 import { refused } from "./answer/refused.ts";
 import type { Command, Part, Query, Stage, Turn, Work } from "./stage.ts";
-import { limitsBefore, limitsOf, limitsOfMain, type TimeLimits, timeOptions } from "./time-limits.ts";
+import {
+  limitsBefore,
+  limitsOf,
+  limitsOfMain,
+  longRunDeadline,
+  shareOf,
+  type TimeLimits,
+  timeOptions,
+} from "./time-limits.ts";
 
 /** Runs a command through its stages, within the limits of the options, and returns the concluded answer. Partial
  *  results pass through the same stages, so they claim no more than a final answer would. */
@@ -24,7 +32,8 @@ async function runStages(plan: readonly Stage[], command: Command, query: Query,
   if (plan.length === 0 || query.search !== undefined)
     return (query.search ?? command.search)(model, { ...options, ...timeOptions(limits) });
   const [stage, ...later] = plan;
-  const askLater: Answerer = (next, itsLimits) => runStages(later, command, next, itsLimits);
+  const askLater: Answerer = ({ timeShare, ...next }, itsLimits) =>
+    runStages(later, command, next, shareOf(itsLimits, timeShare));
   const part = stage(query, command);
   if (part === null) return askLater(query, limits);
   if ("errors" in part) return refused(command.name, part.model, part.errors, begin(options));
@@ -34,10 +43,12 @@ async function runStages(plan: readonly Stage[], command: Command, query: Query,
 async function runPart(part: Part, query: Query, limits: TimeLimits, askLater: Answerer): Promise<Checked> {
   const { options } = query;
   const concluded = (main: Checked): Checked => answerOf(part.join(main), options.besideOthers);
+  let latest: Checked | undefined;
   /** Returns a listener for partial results of the main query, which passes them on after the join. */
   const joining = (listener: Options["onDraft"]): Options["onFound"] =>
     listener &&
     ((main) => {
+      if (listener === options.onDraft) latest = main;
       const partial = concluded(main);
       if (part.withholds?.(partial) !== true) listener(partial, 1000 * (limits.deadline.left() ?? Infinity));
     });
@@ -58,10 +69,27 @@ async function runPart(part: Part, query: Query, limits: TimeLimits, askLater: A
   const secondsBefore = part.before ? await perform(part.before, limitsBefore(limits), () => {}) : 0;
   const { mainQuery = query } = part;
   const mainLimits = limitsOfMain(limits, part.reserve);
-  const main = await askLater({ ...mainQuery, options: { ...mainQuery.options, ...listeners } }, mainLimits);
+  const answering = askLater({ ...mainQuery, options: { ...mainQuery.options, ...listeners } }, mainLimits);
+  if (part.during !== undefined && (await takesLong(answering, mainLimits))) {
+    await perform(part.during, mainLimits, () => {});
+    if (latest !== undefined) listeners.onDraft?.(latest);
+  }
+  const main = await answering;
   const after = part.after?.(main);
   const secondsAfter = after ? await perform(after, limits, () => listeners.onDraft?.(main)) : 0;
   return withSeconds(concluded(main), main, secondsBefore + secondsAfter, part.statistic);
+}
+
+/** Resolves to true once a query counts as long, or to false if it ends before. */
+function takesLong(answering: Promise<Checked>, limits: TimeLimits): Promise<boolean> {
+  return new Promise((resolve) => {
+    const cancel = longRunDeadline(limits).onExpiry(() => resolve(true));
+    const end = (): void => {
+      cancel();
+      resolve(false);
+    };
+    answering.then(end, end);
+  });
 }
 
 /** Sends the partial results of a stage's own query to that stage, and not to the user. */

@@ -23,6 +23,8 @@ export interface Query {
   readonly model: Model;
   /** The runner replaces the time limits and the listeners for partial results. */
   readonly options: Options;
+  /** The part of the available time that it gets. Default: all. */
+  readonly timeShare?: number | undefined;
   /** Answers this query directly. Default: the later stages do. */
   readonly search?: Search;
 }
@@ -43,6 +45,8 @@ export interface Part {
   readonly mainQuery?: Query;
   /** Gets `tuning.stages.before` of a time limit. The main query gets whatever it leaves. */
   readonly before?: Work | undefined;
+  /** Runs once in this thread if the main query takes long, see `tuning.stages.during`. A `report` follows it. */
+  readonly during?: Work;
   /** Returns the work that the answer to the main query calls for, or null. It gets all the time that is left. */
   readonly after?: (main: Checked) => Work | null;
   /** The time that the main query must leave to `after`. Default: none. */

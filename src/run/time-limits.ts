@@ -38,6 +38,18 @@ export function limitsBefore(limits: TimeLimits): TimeLimits {
   return left === null ? limits : limitsOf({ timeoutSeconds: Math.min(max, share * left) });
 }
 
+/** Returns the limits of a query that gets this part of the remaining time; without a `share`, all of it. */
+export function shareOf(limits: TimeLimits, share: number | undefined): TimeLimits {
+  const left = limits.deadline.left();
+  return share === undefined || left === null ? limits : limitsOf({ timeoutSeconds: share * left });
+}
+
+/** Returns the time from which a main query that starts now counts as long. */
+export function longRunDeadline({ deadline }: TimeLimits): Deadline {
+  const { delay, share, min } = tuning.stages.during;
+  return deadlineIn(Math.min(delay, Math.max(min, share * (deadline.left() ?? Infinity))));
+}
+
 /** Returns the limits of a main query that must leave this reserve. */
 export function limitsOfMain(limits: TimeLimits, reserve: Reserve | undefined): TimeLimits {
   const { timeoutSeconds: left, softTimeoutSeconds: softLeft } = timeOptions(limits);

@@ -484,6 +484,40 @@ export const tuning = {
     coverage: { share: 0.5, max: 5 },
     /** The part that a stage gets before the main query, at most `max` seconds, since it delays any counterexample. */
     before: { share: 0.25, max: 20 },
+    /** Work beside the main query starts after `delay` seconds, or after this share of a time limit, but not before `min`. */
+    during: { delay: 10, share: 0.7, min: 3 },
+  },
+
+  /** The analysis of a model that does not finish. */
+  diagnosis: {
+    /** Work seconds for the walks, and for naming the action of a step. */
+    seconds: 0.6,
+    naming: 0.05,
+    /** Its part of the time that the run has left. */
+    timeShare: 0.5,
+    firstWalks: 12,
+    walkLength: 40,
+    /** A measure keeps growing after `minRaises` new maxima, unless `maxFailures` walks in a row find no further one. */
+    minRaises: 24,
+    maxRaises: 1000,
+    maxFailures: 12,
+    maxListed: 12,
+    /** Work seconds for counting values: if all states may be counted, and otherwise. */
+    counting: { finite: 10, other: 0.25 },
+    maxCountedStates: 300_000,
+  },
+
+  /** The search of `--fit` for an instance that finishes. */
+  fit: {
+    /** The default time limit, in seconds. */
+    timeout: 60,
+    /** Parts of the remaining time: for the configured model, and for an instance that raises all dimensions or one. */
+    shares: { configured: 0.2, joint: 0.25, single: 0.4 },
+    /** Work seconds for finding the actions and premises that a model reaches. */
+    goalSeconds: { configured: 0.75, instance: 0.15 },
+    maxDiagnoses: 4,
+    /** The most that a constraint lets a number or a length grow. */
+    maxRoom: 16,
   },
 
   /** The search for premises, actions and witnesses, in work seconds. */

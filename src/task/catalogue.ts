@@ -203,6 +203,10 @@ export const runCatalogue = {
       `the checkpoint in ${p.folder} contains states from Talus ${p.others}, and this is ${p.own}`,
     hint: "those states are not checked again; if the changelog corrects a verdict, search again with an empty folder",
   },
+  W790: {
+    text: (p: { instance: string; error: string }) => `with ${p.instance}: ${p.error}`,
+    hint: "this error does not replay on the configured model, which may or may not have it; check the instance to see its trace",
+  },
 } as const satisfies Catalogue;
 
 export const runDiagnostic = diagnosticsOf(runCatalogue);

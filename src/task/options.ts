@@ -92,6 +92,11 @@ export interface PlainOptions extends Omit<StorageOptions, "onCheckpoint"> {
   readonly witnesses?: readonly string[];
   /** List every premise and action in `details.goals`. Their search gets more work. Default false. */
   readonly coverage?: boolean;
+  /** Unless `check` soon decides the model, look for the largest instance that finishes within `timeoutSeconds`, by
+   *  default 60. `details.fit` has the instances. A bounded success is then `unknown`, and `length` is ignored. */
+  readonly fit?: boolean;
+  /** Count the distinct values of each variable, in `details.values`. Default false. */
+  readonly countsValues?: boolean;
   /** One of `solverNames`. Default "auto": the embedded solvers. */
   readonly solver?: string;
   /** The integer encoding: "auto", "mixed", "bits" or "integers". Default "auto". */
@@ -169,6 +174,8 @@ export interface PlainOptions extends Omit<StorageOptions, "onCheckpoint"> {
 
   /** Set by the runner of stages: after so many seconds, a portfolio ends as soon as it has an answer up to its bound. */
   readonly softTimeoutSeconds?: number;
+  /** Set by a stage: false if nobody reads why a query does not finish. Default true. */
+  readonly diagnoses?: boolean;
   /** Set by `talus tlc`: no goals are searched, so _POSSIBLE is about the states that the search has seen. */
   readonly answersAsTlc?: boolean;
   /** Set by `talus apalache`, where values are typed: an undefined condition or integer may be any. Default false. */

@@ -209,7 +209,7 @@ test.each([
   const spec = specOf(`VARIABLES ${variables}\nInit == ${init}\nNext == ${next}\nInv == ${invariant}`);
   const report = await withTuning(briefWalks, () => withCircuits(spec, () => expect.unreachable()));
   expect(verdictOf(report)).toMatchObject({
-    detail: `${name} is unbounded; bound it with a guard in Next or a CONSTRAINT`,
+    detail: `${name} keeps growing; bound it with a guard in Next or a CONSTRAINT`,
   });
 });
 

@@ -65,6 +65,7 @@ const layers: readonly (string | readonly string[])[] = [
   "src/analysis/stepping",
   "src/analysis/trace-validation",
   "src/analysis/goals",
+  "src/analysis/growth",
   "src/analysis/test-generation",
   "src/analysis/mutation",
   "src/answer", // above the analyses, whose results an answer contains

@@ -63,6 +63,18 @@ const rules: readonly Rule[] = [
     ignores: ["max-error"],
     reason: "with --keep-going",
   },
+  {
+    commands: ["check"],
+    when: ({ request }) => isQuintSpec(request.spec),
+    ignores: ["fit"],
+    reason: "on the constants of a Quint spec",
+  },
+  {
+    commands: ["check"],
+    when: ({ options, request }) => options.fit === true && !isQuintSpec(request.spec),
+    ignores: ["length"],
+    reason: "with --fit",
+  },
   { commands: ["explain"], when: ({ json }) => json, ignores: ["markdown"], reason: "with --json" },
   {
     commands: ["mutate"],

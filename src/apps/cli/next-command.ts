@@ -6,6 +6,7 @@ import {
   isAboutUndefined,
   isCounterexample,
 } from "../../answer/index.ts";
+import { constraintOn, mainGrowths } from "../../answer/diagnosis.ts";
 import { commandLine, type GivenOption, optionsOfRequest } from "../../report/index.ts";
 import { inDirectory } from "../../base/path.ts";
 import { tuning } from "../../runtime/index.ts";
@@ -73,6 +74,32 @@ function followUp(answer: Answer, settings: AdviceSettings): string {
     return `To re-run one mutant: ${commandLine("mutate", [request.spec], [...given, ["mutant", "N"]])}`;
   if (request.mutation !== undefined) return isCounterexample(answer.verdict) ? afterTrace(answer, given, null) : "";
   if (isCounterexample(answer.verdict)) return afterTrace(answer, given, settings.out);
+  if (answer.details.fit?.length) return "";
+  const advice = [growthAdvice(answer) ?? effortAdvice(answer, given, settings), fitAdvice(answer, settings)];
+  return advice.filter((line) => line !== "").join("\n");
+}
+
+function fitAdvice({ command, model, verdict, details }: Checked, { options }: AdviceSettings): string {
+  const isTooLarge = details.diagnosis !== undefined || (details.completion !== undefined && lacksEffort(verdict));
+  if (!isTooLarge || command !== "check" || options.fit === true || model.quint !== undefined) return "";
+  return "To find an instance that finishes: add --fit";
+}
+
+/** Suggests a constraint on whatever keeps growing, since more time is unlikely to help. Null if nothing does. */
+function growthAdvice({ command, model: { request, quint }, details }: Checked): string | null {
+  const growing = mainGrowths(details.diagnosis?.growing ?? []);
+  if (growing.length === 0) return null;
+  const constraint = quint === undefined ? constraintOn(growing) : null;
+  if (constraint === null) return `To stop the growth: bound ${growing[0].variable} with a guard or --constraint`;
+  const bounded = optionsOfRequest({ ...request, constraints: [...(request.constraints ?? []), constraint] });
+  return `To bound the growth (not tried): ${commandLine(command, [request.spec], bounded)}`;
+}
+
+const lacksEffort = (verdict: Checked["verdict"]): boolean =>
+  verdict.kind === "holds" || (verdict.kind === "unknown" && verdict.reason === "timeout");
+
+/** Suggests more time or another engine. */
+function effortAdvice(answer: Checked, given: readonly GivenOption[], settings: AdviceSettings): string {
   const completion = completionAdvice(answer, given);
   if (completion !== null) return completion;
   if (isWorthMoreTime(answer)) return moreWalksAdvice(answer, given);
@@ -87,8 +114,7 @@ function followUp(answer: Answer, settings: AdviceSettings): string {
 function completionAdvice(answer: Checked, given: readonly GivenOption[]): string | null {
   const { verdict, model, details } = answer;
   const { command = "check", forecast } = details.completion ?? {};
-  const lacksEffort = verdict.kind === "holds" || (verdict.kind === "unknown" && verdict.reason === "timeout");
-  if (command === "check" || !lacksEffort || !takesAll(command, given)) return null;
+  if (command === "check" || !lacksEffort(verdict) || !takesAll(command, given)) return null;
   const line = commandLine(command, [model.request.spec], given);
   return forecast === undefined
     ? `To look for a proof for longer: ${line}`

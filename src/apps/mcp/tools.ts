@@ -23,7 +23,7 @@ const optionTexts = {
   config: "path of the configuration; default: Spec.cfg next to the module",
   const: 'overrides for CONSTANTS, such as "N = 3"',
   inv: "replaces the configured invariants: names, or expressions such as x <= 10",
-  pluscal: "after W216, check only this text of a PlusCal module",
+  pluscal: "after W216, check only this PlusCal text",
   temporal: "temporal properties to check instead of the configured ones",
   "no-deadlock": "do not check for deadlock",
   length: "check behaviours of up to this many steps; an error beyond that bound is only a warning",
@@ -33,6 +33,8 @@ const optionTexts = {
   lemma: "state predicates to try first as lemmas: names or expressions",
   witness: "state predicates or actions to reach; returns their traces",
   "keep-going": "answer every check, also after an error",
+  constraint: "state constraints to add",
+  fit: "find a smaller instance that finishes",
   coverage: "list the premises and actions reached",
   mutant: "check only the mutant with this number, and show its trace",
   state: "number of a state of the trace, from 1",
@@ -40,7 +42,7 @@ const optionTexts = {
   seed: "random seed",
   unlogged: "number of steps that the log may leave out before each line",
   field: 'roles of log fields, such as "event=action"',
-  timeout: "time limit in seconds; undecided checks are reported as unknown",
+  timeout: "time limit in seconds; undecided checks are unknown",
 } as const;
 
 type ToolOption = keyof typeof optionTexts;
@@ -82,6 +84,8 @@ export const tools: Readonly<Record<string, Tool>> = {
       "witness",
       "keep-going",
       "coverage",
+      "constraint",
+      "fit",
       "timeout",
     ],
   },

@@ -62,8 +62,19 @@ export function closingMessages(answer: Checked, isTool: boolean): readonly TlcM
   ];
 }
 
+/** Reports the distinct values of each variable. TLC's form cannot mark a lower bound, so partial counts are left out. */
+function variableMessages({ problem, model, details: { values } }: Checked): readonly TlcMessage[] {
+  if (problem === null || values?.complete !== true) return [];
+  const counts = new Map(values.variables.map((one) => [one.name, one.values]));
+  return problem.program.variables.map((variable) => ({
+    code: messageCodes.coverageOfVariable,
+    text: `<${variable.name} ${actionPlace(variable, model.sources)}>: ${counts.get(variable.name)}`,
+  }));
+}
+
 /** Returns the messages of `-coverage`: the distinct and the generated states of Init and of each action. */
-export function coverageMessages({ problem, model }: Checked, counted: readonly ActionCount[]): readonly TlcMessage[] {
+export function coverageMessages(answer: Checked, counted: readonly ActionCount[]): readonly TlcMessage[] {
+  const { problem, model } = answer;
   if (problem?.next == null) return [];
   const { program } = problem;
   const rows = withUntakenActions(problem, counted).map((action): TlcMessage => {
@@ -78,6 +89,7 @@ export function coverageMessages({ problem, model }: Checked, counted: readonly 
   });
   return [
     { code: messageCodes.coverageStart, text: `The coverage statistics at ${timeText(new Date())}` },
+    ...variableMessages(answer),
     ...rows,
     { code: messageCodes.coverageEnd, text: "End of statistics." },
   ];

@@ -11,7 +11,7 @@ export const supportedFlags = {
   depth: ["N", "steps of a walk (default 100; -1: no limit)"],
   seed: ["N", "random seed (default: a new one for each simulation)"],
   tool: ["", "wrap each message in its code"],
-  coverage: ["MINUTES", "print the counts of each action at the end"],
+  coverage: ["MINUTES", "print the counts of each action and variable at the end"],
   difftrace: ["", "print only the variables that change"],
   nowarning: ["", "print no warnings"],
   dump: ["[dot[,OPTION...]] FILE", "write all states, or the graph: actionlabels, colorize, constrained, strict"],

@@ -30,5 +30,6 @@ export const messageCodes = {
   postconditionFalse: 2404,
   coverageOfAction: 2772,
   coverageOfInit: 2773,
+  coverageOfVariable: 2779,
   parsingFailed: 3002,
 } as const;

@@ -96,6 +96,7 @@ function runOptions({ request, signal, poll, emit, print }: Run): Options {
   let nextProgressAt = Math.min(tuning.tlcProgress.first, progressSeconds);
   return {
     answersAsTlc: true,
+    countsValues: request.flags.has("coverage"),
     timeoutSeconds,
     signal,
     poll,

@@ -31,6 +31,7 @@ import { witnessSections } from "./witnesses-text.ts";
 import { learnedText } from "./learned-text.ts";
 import { mutationText } from "./mutation-text.ts";
 import { essential, plain, type Section, textOf, titled, withLead } from "./section.ts";
+import { sizeSections } from "./size-text.ts";
 import { goalsText } from "./goals-text.ts";
 
 /** Selects the parts of an answer that are shown. */
@@ -116,8 +117,9 @@ function checkedSections(answer: Checked, options: TextOptions): readonly Sectio
     ...witnessSections(answer, options),
   ];
   const goals = options.coverage === true && answer.command !== "explore" ? goalsText(answer, options) : "";
-  if (details.hasKeptGoing !== true) return [...main, plain(checks), plain(goals + profile)];
-  return [essential(`${obligationsTable(answer.obligations ?? [])}\n`), ...main, plain(goals + profile)];
+  const extras = [plain(goals + profile), ...sizeSections(answer)];
+  if (details.hasKeptGoing !== true) return [...main, plain(checks), ...extras];
+  return [essential(`${obligationsTable(answer.obligations ?? [])}\n`), ...main, ...extras];
 }
 
 /** The trial ends last, so it follows the text that a terminal shows early. */

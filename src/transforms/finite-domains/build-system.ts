@@ -128,7 +128,7 @@ async function initialShapes(machine: Machine, problem: Problem): Promise<Growth
 
 /** What is wrong with a variable whose shape does not stop growing, and what would help. */
 export const growsWithoutEnd = (variable: string): string =>
-  `${variable} is unbounded; bound it with a guard in Next or a CONSTRAINT`;
+  `${variable} keeps growing; bound it with a guard in Next or a CONSTRAINT`;
 
 const countAlternatives = (s: Shape): number =>
   s.scalars.length + (s.set === null ? 0 : 1) + (s.function === null ? 0 : 1);

@@ -129,6 +129,7 @@ export const examples: Readonly<Record<string, string>> = {
   "split --engine": "explore",
   "--strategy": "houdini",
   "--lemma": "FALSE",
+  "--fit": "| @/M.tla --engine bounded --length 0",
   "--keep-going": "| --inv Few,Type",
   "--witness": "Few | @/M.tla --no-deadlock",
   "--mutant": "1 | @/M.tla",

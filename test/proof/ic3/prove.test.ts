@@ -395,13 +395,13 @@ test.each([
     "an unbounded counter",
     "n, x",
     ["Init == n = 0 /\\ x = 0", "Next == n' = n + 1 /\\ x' = 1 - x", "Inv == n # 7 \\/ x < 2"],
-    ["unknown: n is unbounded; bound it with a guard in Next or a CONSTRAINT"],
+    ["unknown: n keeps growing; bound it with a guard in Next or a CONSTRAINT"],
   ],
   [
     "an unbounded sequence",
     "q",
     ["Init == q = <<>>", "Next == q' = Append(q, 1)", "Inv == Len(q) >= 0"],
-    ["unknown: q is unbounded; bound it with a guard in Next or a CONSTRAINT"],
+    ["unknown: q keeps growing; bound it with a guard in Next or a CONSTRAINT"],
   ],
 ])("%s", async (_, variables, definitions, expected) => {
   expect(await check(variables, definitions, undefined, 0, shortTurns)).toEqual(expected);

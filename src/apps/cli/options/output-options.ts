@@ -26,9 +26,9 @@ export const outputOptions = {
   },
   coverage: {
     value: null,
-    text: "list every premise and action with the depth at which it was seen; explore counts the states per action",
+    text: "list every premise and action with the depth at which it was seen, and count the values of each variable; explore counts the states per action",
     commands: ["check", "prove", "explore"],
-    read: () => ({ coverage: true, options: { coverage: true } }),
+    read: () => ({ coverage: true, options: { coverage: true, countsValues: true } }),
   },
   profile: {
     value: null,

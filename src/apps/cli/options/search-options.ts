@@ -80,6 +80,12 @@ export const searchOptions = {
     commands: ["check", "prove"],
     read: () => ({ options: { keepGoing: true } }),
   },
+  fit: {
+    value: null,
+    text: "find the largest instance that finishes within --timeout (default 60), by lower constants and constraints",
+    commands: ["check"],
+    read: () => ({ options: { fit: true } }),
+  },
   "require-complete": {
     value: null,
     text: "exit with 20 if a success is bounded, sampled or limited by Gen",

@@ -154,7 +154,7 @@ export class Widening {
 
   /** Widens the domains by these shapes and by the sample. `#shapes` stays the same array unless they grow. */
   #adopt(shapes: readonly Shape[]): void {
-    const { machine, problem, reporter } = this.#proof;
+    const { machine, problem } = this.#proof;
     const { isTooLarge, isComplete, history } = this.#sample;
     const sampled = isTooLarge ? [] : [this.#sample.shapes(machine.m)];
     const joined = shapes.map((_, v) => joinAll([this.#shapes, shapes, ...sampled].map((all) => all[v])));
@@ -164,8 +164,6 @@ export class Widening {
     if (!this.#sample.seemsUnbounded || this.unbounded !== undefined) return;
     const variable = steadiestVariable(history, this.#sample.shapes(machine.m));
     this.unbounded = this.#growing(variable);
-    const { name } = problem.program.variables[variable];
-    reporter.note(`${name} keeps growing in the sampled states: a CONSTRAINT on it may make the model finite.`);
   }
 
   #growing(variable: number): Obstacle {

@@ -1,0 +1,24 @@
+import type { ModelRequest } from "../frontend/model/index.ts";
+
+/** The result for a smaller or constrained instance of a model. It is advice: it has no coverage and no verdict, so no
+ *  conclusion can rest on it. */
+export interface FitInstance {
+  /** Its differences from the configured model, as values of `--const` and `--constraint`. */
+  readonly constants: readonly string[];
+  readonly constraint: string | null;
+  readonly request: ModelRequest;
+  /** "invalid": it cannot be read, or an ASSUME is false. */
+  readonly status: "complete" | "error" | "unfinished" | "invalid";
+  /** The result in a few words. */
+  readonly result: string;
+  /** For a complete one: the actions and premises that were reached in the configured model, but not here. */
+  readonly lost: readonly string[];
+}
+
+/** Returns the largest complete instance. Each instance is larger than the complete ones before it. */
+export const largestComplete = (instances: readonly FitInstance[]): FitInstance | undefined =>
+  instances.findLast(({ status }) => status === "complete");
+
+/** Lists the differences of an instance from the configured model. */
+export const instanceText = ({ constants, constraint }: FitInstance): string =>
+  [...constants, ...(constraint === null ? [] : [constraint])].join(", ");

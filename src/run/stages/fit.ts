@@ -1,0 +1,62 @@
+import { type FitInstance, instanceText } from "../../answer/fit.ts";
+import type { Checked } from "../../answer/index.ts";
+import { noSpan } from "../../base/span.ts";
+import { isComplete, isError, isSuccess, unknownVerdict } from "../../eval/verdict/verdict.ts";
+import { isEndedBySpec } from "../../portfolio/rank.ts";
+import { tuning } from "../../runtime/index.ts";
+import { runDiagnostic } from "../../task/catalogue.ts";
+import type { Unconcluded } from "../answer/answer-of.ts";
+import type { Stage, Turn } from "../stage.ts";
+
+/** With the option `fit`, looks for the largest instance that finishes, unless the model itself soon does. Nothing of
+ *  an instance joins the evidence, except a trace that replays on the configured model. */
+export const fit: Stage = (query) => {
+  if (query.options.fit !== true || query.model.quint !== undefined) return null;
+  const options = { ...query.options, length: undefined };
+  const instances: FitInstance[] = [];
+  let decided: Checked | null = null;
+  const search = async (main: Checked, turn: Turn): Promise<void> => {
+    const { growInstances } = await import("../fit/grow-instances.ts");
+    const { replayError } = await import("../fit/replay-error.ts");
+    for await (const { instance, answer } of growInstances(main, options, turn)) {
+      instances.push(instance);
+      options.onNote?.(`With ${instanceText(instance)}: ${instance.result}.`);
+      decided = answer && replayError(main, answer);
+      turn.report();
+      if (decided !== null) return;
+    }
+    const mayFinish = instances.every(({ status, constraint }) => status !== "unfinished" && constraint === null);
+    if (!mayFinish || turn.budget.spent() !== null) return;
+    const keep = (answer: Checked): void => {
+      decided = isDecided(answer) ? answer : null;
+    };
+    keep(await turn.ask({ ...query, options: { ...options, diagnoses: false } }, keep));
+  };
+  return {
+    mainQuery: { ...query, options, timeShare: tuning.fit.shares.configured },
+    after: (main) => (isDecided(main) || options.signal?.aborted === true ? null : (turn) => search(main, turn)),
+    join: (main) => (isDecided(main) ? main : withInstances(decided ?? undecided(main), instances, decided)),
+  };
+};
+
+const isDecided = ({ verdict, problem }: Checked): boolean =>
+  isComplete(verdict) || isError(verdict) || isEndedBySpec(verdict) || problem?.init === null;
+
+/** Next to a table of complete instances, a bounded success would be taken for a complete one. */
+function undecided(main: Checked): Unconcluded {
+  const open = unknownVerdict("the configured model did not finish", main.depth);
+  return isSuccess(main.verdict) ? { ...main, findings: [open] } : main;
+}
+
+function withInstances(answer: Unconcluded, instances: readonly FitInstance[], decided: Checked | null): Unconcluded {
+  const failed =
+    decided !== null && isError(decided.verdict) ? [] : instances.filter(({ status }) => status === "error");
+  const warnings = failed
+    .filter((one) => failed.findLast(({ result }) => result === one.result) === one)
+    .map((one) => runDiagnostic("W790", { instance: instanceText(one), error: one.result }, noSpan));
+  return {
+    ...answer,
+    warnings: [...answer.warnings, ...warnings],
+    details: { ...answer.details, fit: [...instances] },
+  };
+}

@@ -1,0 +1,104 @@
+// An explicit search of limited depth stands for a time limit, so that no result depends on the clock.
+import { expect, test } from "vitest";
+import { largestComplete } from "../../src/answer/fit.ts";
+import { type Checked, exitCodeOf } from "../../src/answer/index.ts";
+import { loadStrategy, strategies } from "../../src/portfolio/strategies.ts";
+import { toJson, toText } from "../../src/report/index.ts";
+import { plans } from "../../src/run/plans.ts";
+import { runRow } from "../../src/run/run-alone.ts";
+import { runPlan } from "../../src/run/run-plan.ts";
+import type { Search } from "../../src/run/stage.ts";
+import { modelOf } from "../frontend/model/project.ts";
+import { withTuning } from "../override-tuning.ts";
+
+async function fitted(body: string, config: string, depth = 5): Promise<Checked> {
+  const model = await modelOf({
+    "Inner.tla": "---- MODULE Inner ----\nEXTENDS Integers\nCONSTANT K\nASSUME K >= 3\n====",
+    "M.tla": `---- MODULE M ----\nEXTENDS Integers\nCONSTANT N\nVARIABLE x\nInit == x = 0\n${body}\n====`,
+    "M.cfg": `INIT Init NEXT Next CONSTANTS ${config}`,
+  });
+  const search: Search = (one, options) =>
+    runRow(strategies.explore, one, { ...options, depth: options.diagnoses === false ? depth : 2 });
+  const drafts: Checked[] = [];
+  const options = { fit: true, workers: 1, onDraft: (draft: Checked) => void drafts.push(draft) };
+  const answer = await withTuning({ "diagnosis.seconds": 0.02 }, () =>
+    runPlan(plans.check, { name: "check", search, loadEngine: loadStrategy }, model, options),
+  );
+  if (exitCodeOf(answer) !== 0) expect(drafts.map(exitCodeOf)).not.toContain(0);
+  return answer;
+}
+
+const ring = "Next == x' = (x + 1) % N";
+const tried = ({ details }: Checked): readonly string[] =>
+  (details.fit ?? []).map(({ constants }) => constants.join(" "));
+
+test("complete instances do not count for the configured model", async () => {
+  const answer = await fitted(ring, "N = 100");
+  expect(exitCodeOf(answer)).toBe(20);
+  expect(answer.details.fit?.at(-1)?.status).toBe("unfinished");
+  expect(toText(answer, { color: false, width: 120 })).toMatch(
+    /Largest complete instance: talus check \S+ --const N=5\n/,
+  );
+  expect(toJson(answer)).toMatchObject({ verdict: "unknown", complete: false });
+});
+
+test("the configured model counts, whether it finishes first or last", async () => {
+  const first = await fitted(ring, "N = 2");
+  const last = await fitted(ring, "N = 4");
+  expect([first, last].map(exitCodeOf)).toEqual([0, 0]);
+  expect([first, last].map(tried)).toEqual([[], ["N=1", "N=2", "N=3"]]);
+});
+
+test("bounds a variable that grows", async () => {
+  const { details } = await fitted("Next == x' = x + 1", "N = 1");
+  expect(largestComplete(details.fit ?? [])?.constraint).toBe("x <= 4");
+});
+
+test.each([
+  ["ASSUME N % 2 = 0", "N = 100", "N=2"],
+  ["I == INSTANCE Inner WITH K <- N", "N = 100", "N=3"],
+  ["CONSTANT F ASSUME N = 3 * F + 1 Low == x > 0 - F", "N = 100 F = 33 CONSTRAINT Low", "N=4 F=1"],
+  ["CONSTANT Tag", "N = 100 Tag = 7", "N=1"],
+  [
+    "CONSTANTS S, a, b const_1 == {a, b} const_2 == 100 ASSUME S # {}",
+    "a = a b = b S <- const_1 N <- const_2",
+    "S={a} N=1",
+  ],
+  ["CONSTANTS S, Root ASSUME Root \\in S", "N = 100 S = {a, b, c} Root = c", "S={c} N=1"],
+  [
+    "CONSTANTS S, Q ASSUME \\A p, q \\in Q : p \\subseteq S /\\ p \\cap q # {}",
+    "N = 100 S = {a, b, c} Q = {{a, b}, {a, c}, {b, c}}",
+    "S={a} Q={{a}} N=1",
+  ],
+])("under %s and %s, it starts at %s", async (text, config, smallest) => {
+  const answer = await fitted(`${text}\n${ring}`, config);
+  expect(tried(answer)[0].split(" ").sort()).toEqual(smallest.split(" ").sort());
+  expect(answer.details.fit?.map(({ status }) => status)).not.toContain("invalid");
+});
+
+test("an error that replays is the verdict", async () => {
+  const { verdict, warnings } = await fitted(`${ring}\nInv == x # 4`, "N = 100 INVARIANT Inv");
+  expect(verdict).toMatchObject({ kind: "violated", property: "Inv" });
+  expect(warnings).toEqual([]);
+});
+
+test.each([
+  [`${ring}\nInv == x # N - 1`, "INVARIANT Inv"],
+  ["Next == x < N /\\ x' = x + 1", ""],
+  [`${ring}\nSpec == <>(N > 50 \\/ x = 9)`, "PROPERTY Spec"],
+  [
+    "Next == x # 4 /\\ x' \\in {x + 1} \\cup (IF N > 50 THEN {x + 5} ELSE {})\nLow == N < 50 \\/ x # 4",
+    "CONSTRAINT Low",
+  ],
+])("an error of the instance alone is a warning: %s", async (body, config) => {
+  const answer = await fitted(body, `N = 100 ${config}`);
+  expect(exitCodeOf(answer)).toBe(20);
+  expect(answer.warnings.find(({ code }) => code === "W790")?.message).toMatch(/^with N=\d/);
+});
+
+test("names the actions and premises that are lost", async () => {
+  const body = "Step == x' = (x + 1) % N\nJump == x = 9 /\\ x' = 0\nNext == Step \\/ Jump\nInv == x = 8 => x > 0";
+  const { details } = await fitted(body, "N = 100 INVARIANT Inv");
+  expect(largestComplete(details.fit ?? [])?.lost).toEqual(["Jump", "a premise of Inv"]);
+  expect(largestComplete(details.fit ?? [])?.result).toBe("no error, 5 states, 1 of 2 actions");
+});
