@@ -208,6 +208,7 @@ test.each<[call: string, fileContents: string]>([
   ['CSVWrite("%2$s,%1$2s%%", <<x, y>>, "d/f")', '"a", 0%\n"a", 1%\n"a", 2%\n'],
   ['CSVWriteRecord([a |-> x, b |-> 7], ";", x = 0, "d/f")', "a;b\n0;7\n1;7\n2;7\n"],
   [`Serialize(ToString(x), "d/f", ${appending}).exitValue = 0`, "012"],
+  [`Serialize(<<x>>, "d/f", ${appending.replace("TXT", "NDJSON")})`, "0\n1\n2\n"],
 ])("%s writes once for each state, also on the way to a violation", async (call, text) => {
   enterFolder(ring("INVARIANT P", `P == ${call} /\\ x < 2`));
   expect((await tlc("-workers 2 Ring")).code).toBe(12);

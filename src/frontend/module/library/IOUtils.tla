@@ -18,7 +18,9 @@ IOSerialize(val, absoluteFilename, compress) == TRUE
 LOCAL IsWritten(value, dest, options) == WriteFile("Serialize", <<value, dest, options>>, FALSE)
 \* Writes text if the run allows writing. A failure is an evaluation error.
 Serialize(value, dest, options) ==
-  IF IsWritten(value, dest, options) THEN [exitValue |-> 0, stdout |-> "", stderr |-> ""] ELSE Skipped("Serialize")
+  IF options.format = "NDJSON" THEN IsWritten(value, dest, options) \in BOOLEAN \* TRUE, like ndJsonSerialize
+  ELSE IF IsWritten(value, dest, options) THEN [exitValue |-> 0, stdout |-> "", stderr |-> ""]
+  ELSE Skipped("Serialize")
 
 \* No program is started.
 IOExec(command) == Skipped("IOExec")
