@@ -133,7 +133,7 @@ function valueOf(cx: Context, e: Expr): Sym {
         m.lazy({ kind: "records", fields: sets.map((set, i) => ({ name: e.fields[i].name, set })) });
       return onParts(
         cx,
-        e.fields.map((f) => evaluateSet(cx, f.value)),
+        e.fields.map((f) => evaluateFactor(cx, f.value)),
         (_, sets) => named(sets),
       );
     }
@@ -146,7 +146,7 @@ function valueOf(cx: Context, e: Expr): Sym {
     case "product":
       return onParts(
         cx,
-        e.factors.map((f) => evaluateSet(cx, f)),
+        e.factors.map((f) => evaluateFactor(cx, f)),
         (_, factors) => m.lazy({ kind: "product", factors }),
       );
     case "select":
@@ -186,6 +186,14 @@ export function evaluateSet(cx: Context, e: Expr): Sym {
   const value = evaluate(cx, e);
   requireSet(cx, value, e.span);
   return value;
+}
+
+/** Evaluates a factor of a set of records or tuples. `{x}` keeps one cell, so that the possible values of x do not
+ *  multiply those of the other factors. */
+function evaluateFactor(cx: Context, e: Expr): Sym {
+  if (e.kind !== "set" || e.elements.length !== 1) return evaluateSet(cx, e);
+  const cell = { guard: TRUE, value: evaluate(cx, e.elements[0]) };
+  return cell.value.kind === "choice" ? cx.m.set([cell]) : setOfCells(cx, [cell], e.span);
 }
 
 /** The condition under which `e` is TRUE; a value that is not a boolean is a failure. */

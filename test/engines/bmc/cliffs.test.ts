@@ -274,3 +274,15 @@ test.each([
   expect(named).toMatch(costliest);
   expect(worked()).toBeLessThan(0.3);
 });
+
+test("a stored set of records costs about as much as its comprehension", async () => {
+  const mail = (sent: string): string => String.raw`VARIABLES mail, now
+Init == mail = {} /\ now = 1
+Next == \/ \E n \in 1..4, k \in 1..8 : mail' = mail \cup ${sent} /\ now' = now + 1
+        \/ \E m \in mail : mail' = mail \ {m} /\ UNCHANGED now
+Inv == \A m \in mail : m.at < now`;
+  const product = await search(mail(String.raw`[src : {n}, dst : (1..4) \ {n}, key : {k}, at : {now}]`));
+  const listed = await search(mail(String.raw`{[src |-> n, dst |-> d, key |-> k, at |-> now] : d \in (1..4) \ {n}}`));
+  expect(product.summary).toBe("holds");
+  expect(product.stats.terms).toBeLessThan(2 * listed.stats.terms);
+});

@@ -27,6 +27,7 @@ import { withinSizeGuard } from "./size-guard.ts";
 import { wantsPick } from "./wants-pick.ts";
 import { mentionsVariable, unknownPlace } from "../static.ts";
 import type { Guarded, Sym } from "../values/sym.ts";
+import { listSmallProducts } from "../values/list-sets.ts";
 import { assignmentTo } from "../../../core/ir/positive-binders.ts";
 import { skippingWalk, pickDefined } from "./action-skip.ts";
 
@@ -352,7 +353,7 @@ function assignment(ax: ActionContext, e: Extract<Expr, { kind: "builtin" }>, st
   if (variable === null || start.values[variable] !== null) return guard(ax, e, start);
   const o = named(ax, start);
   const cx = at(ax, o);
-  if (e.operator === "=") return [withValue(o, variable, evaluate(cx, right))];
+  if (e.operator === "=") return [withValue(o, variable, listSmallProducts(cx, evaluate(cx, right)))];
   const set: Expr =
     e.operator === "\\in" ? right : { kind: "builtin", operator: "SUBSET", arguments: [right], span: e.span };
   if (
