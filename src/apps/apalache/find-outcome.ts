@@ -37,8 +37,8 @@ export interface Failed extends Output {
 
 /**
  * Checks the properties within the bound, and then checks for deadlock. Apalache's deadlock is not TLC's: it means that
- * no behaviour is as long as the bound. So it is decided by a separate search for a longest behaviour, which also
- * supplies the example trace of `check`.
+ * no behaviour is as long as the bound. Unless the first search has met such a behaviour, a separate one looks for a
+ * longest one, which also supplies the example trace of `check`.
  */
 export async function findOutcome(model: Model, request: SearchRequest, given: Options): Promise<Outcome> {
   const options: Options = { ...given, undefinedValues: "skip" };
@@ -78,7 +78,8 @@ function withOriginalName(verdict: Verdict, model: Model, filteredModel: Model):
 
 /** Runs `check` without its provers, and stops it once the properties hold up to the bound, which is all that Apalache
  *  checks. */
-async function search(model: Model, { length, maxErrors, view }: SearchRequest, options: Options): Promise<Outcome> {
+async function search(model: Model, request: SearchRequest, options: Options): Promise<Outcome> {
+  const { length, maxErrors, view, outputTraces } = request;
   const decided = new AbortController();
   let earlySuccess: Checked | undefined;
   const problem = pose(model, { traceInvariants: true }).problem;
@@ -108,7 +109,9 @@ async function search(model: Model, { length, maxErrors, view }: SearchRequest, 
   const success = noErrorIn(result);
   invariant(success !== null, "a result that holds has no omissions");
   const caveat = verdict.sampled === undefined ? "" : ` (not checked: states that depend on ${verdict.sampled})`;
-  return { kind: "passed", success, warnings, caveat, examples: [] };
+  // a walk of the cross-check is a behaviour, so one that reaches the bound saves the search for another
+  const isLongEnough = !outputTraces && (result.stats.longestSample ?? 0) > length;
+  return { kind: "passed", success, warnings, caveat, examples: [], ...(isLongEnough && { isTooShort: false }) };
 }
 
 function holdsUpTo(success: NoError | null, length: number): boolean {

@@ -166,8 +166,8 @@ export class BoundedCrossCheck {
   }
 
   /** Throws `Disagreement` if the search found no error and the sample contradicts it. Returns the counts to report:
-   *  the states in which the checks were evaluated, those found in the encoding, and the compared predicates.
-   *  The verdict is not about the `violated` checks. */
+   *  the states in which the checks were evaluated, those found in the encoding, those of the longest walk, and the
+   *  compared predicates. The verdict is not about the `violated` checks. */
   confirm(verdict: Verdict, violated: readonly string[]): Record<string, number> {
     if (verdict.kind !== "holds") return {};
     const { temporal, complete, depth } = verdict;
@@ -180,7 +180,13 @@ export class BoundedCrossCheck {
       }),
     );
     if (this.#disagreement !== null) throw this.#disagreement;
-    return { crossCheckedStates, admittedStates: this.#admittedStates, comparedPredicates: this.#observations };
+    const longestSample = Math.max(0, ...this.#walks.map(({ states }) => states.length));
+    return {
+      longestSample,
+      crossCheckedStates,
+      admittedStates: this.#admittedStates,
+      comparedPredicates: this.#observations,
+    };
   }
 }
 

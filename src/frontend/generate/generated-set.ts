@@ -1,6 +1,6 @@
 import { invariant } from "../../base/invariant.ts";
 import type { Span } from "../../base/span.ts";
-import { bind, call, chain, literal, local } from "../../core/ir/build.ts";
+import { bind, call, chain, conditional, literal, local } from "../../core/ir/build.ts";
 import type { BoundVariable, Expr, Program } from "../../core/ir/ir.ts";
 import { modelType } from "../../core/value/construct.ts";
 import { makeSet, makeTuple, printValue, type Value } from "../../core/value/index.ts";
@@ -40,6 +40,10 @@ const isTypedModelValue = (value: Value): boolean =>
 export interface Extent {
   /** The scalars that are limited to those which the spec uses with their type. "atoms" are strings and keys. */
   readonly narrows?: "atoms" | "all";
+  /** With "all": the values of every integer, in place of those that the spec uses with it. */
+  readonly integers?: ReadonlySet<number>;
+  /** The only domain of a function, then that of the functions in its range, and so on. */
+  readonly domains?: readonly Expr[];
   /** Bounds the size of each set, sequence and function. */
   readonly size: Expr | null;
   /** Further model values for each type of strings. */
@@ -52,13 +56,16 @@ export interface Extent {
 export function generatedSet({ shape }: Unknown, extent: Extent): Expr {
   invariant(shape !== null && shape.kind !== "several", "the type is known");
   const { narrows, span } = extent;
-  const set = (part: Unknown): Expr => generatedSet(part, extent);
+  const [domain, ...inner] = shape.kind === "function" ? (extent.domains ?? []) : [];
+  const set = (part: Unknown): Expr => generatedSet(part, { ...extent, domains: inner });
   const records = (fields: readonly (readonly [Value, Expr])[]): Expr => {
     return { kind: "record-set", fields: fields.map(([name, value]) => ({ name: String(name), value })), span };
   };
   switch (shape.kind) {
-    case "integers":
-      return narrows === "all" && shape.seen?.size ? literal(makeSet(shape.seen)) : { ...call("Int"), span };
+    case "integers": {
+      const values = extent.integers ?? shape.seen;
+      return narrows === "all" && values?.size ? literal(makeSet(values)) : { ...call("Int"), span };
+    }
     case "finite":
       return isBoolean(shape.values) ? finiteSet(shape.values) : atoms(shape.values.elements, extent);
     case "set":
@@ -79,9 +86,13 @@ export function generatedSet({ shape }: Unknown, extent: Extent): Expr {
       return factors.length === 1 ? call("->", literal(makeSet([1])), factors[0]) : { kind: "product", factors, span };
     }
     case "function": {
-      const keys = generatedSet(shape.keys, { ...extent, narrows: narrows && "all" });
+      const keys = generatedSet(shape.keys, { ...extent, narrows: narrows && "all", domains: [] });
       const variable = { ...extent.fresh(), name: "d" };
       const domains = bounded("Cardinality", call("SUBSET", keys), extent);
+      if (domain !== undefined) {
+        const functions = { ...call("->", domain, set(shape.range)), span };
+        return { ...conditional({ ...call("\\in", domain, domains), span }, functions, literal(makeSet([]))), span };
+      }
       const sets = bind("map", [{ variable, set: domains }], {
         ...call("->", local(variable), set(shape.range)),
         span,
@@ -92,6 +103,12 @@ export function generatedSet({ shape }: Unknown, extent: Extent): Expr {
       return { kind: "builtin", operator: "UNION", arguments: [sets], ...(isListed ? {} : { isLazy: true }), span };
     }
   }
+}
+
+/** Returns the integers that the spec uses with any part of a type. Precondition: `whyNotGenerated` is null. */
+export function integersIn({ shape }: Unknown): readonly number[] {
+  if (shape === null) return [];
+  return shape.kind === "integers" ? [...(shape.seen ?? [])] : partsOfShape(shape).flatMap(integersIn);
 }
 
 /** The strings and model values of a type with which the spec uses `seen`. */

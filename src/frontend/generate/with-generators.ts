@@ -7,10 +7,12 @@ import { throughNames } from "../../core/ir/through-names.ts";
 import { formulasOf } from "../config/assemble.ts";
 import type { Annotations } from "./annotations.ts";
 import { generateDiagnostic } from "./catalogue.ts";
-import { type Extent, generatedSet, generatedText, whyNotGenerated } from "./generated-set.ts";
+import { type Extent, generatedSet, generatedText, integersIn, whyNotGenerated } from "./generated-set.ts";
 import { generatorTypes } from "./generator-types.ts";
 import { type Generator, isGenerator, keyOf } from "./generator.ts";
 import { hoistChoices } from "./hoist-choices.ts";
+import type { Unknown } from "./shape.ts";
+import { statedDomains } from "./stated-domains.ts";
 import { partsUnderEnabled } from "./parts-under-enabled.ts";
 
 /** A problem in which `Gen` is a choice from a set. */
@@ -58,15 +60,16 @@ export function withGenerators(problem: Problem, annotations?: () => Annotations
     const target = equal && onlyInInit.has(keyOf(generator)) ? throughNames(program, equal) : null;
     if (target?.kind !== "variable") return generatedSet(type, extent);
     const whole = generatedText(program, type, { ...extent, size: null });
-    for (const narrows of ["all", "atoms"] as const) {
-      const anySize = { ...extent, narrows, size: null };
+    const domains = statedDomains(problem, target);
+    for (const narrowing of narrowingsOf(type)) {
+      const anySize = { ...extent, ...narrowing, size: null };
       const text = generatedText(program, type, anySize);
       const name = `${program.variables[target.variable].name} \\in ${text}`;
-      if (holding.some((range) => range.name === name)) return generatedSet(type, { ...extent, narrows });
+      if (holding.some((range) => range.name === name)) return generatedSet(type, { ...extent, ...narrowing, domains });
       const expr = { ...call("\\in", target, generatedSet(type, anySize)), span };
       if (text !== whole) ranges.set(name, { name, expr, span, about: "state", role: "required" });
     }
-    return generatedSet(type, extent);
+    return generatedSet(type, { ...extent, domains });
   };
   const within = (holding: readonly Check[]): Problem => replaced(problem, (...call) => setOf(holding, ...call));
   const all = within([]);
@@ -79,6 +82,12 @@ export function withGenerators(problem: Problem, annotations?: () => Annotations
     strict: areExact ? null : replaced(problem, exactOnly),
     diagnostics: [...notes.values()],
   };
+}
+
+/** Returns the candidate ranges of a type, the narrowest first. A computed integer, such as an index, often stays among
+ *  those that the spec uses with the other parts. */
+function narrowingsOf(type: Unknown): readonly Pick<Extent, "narrows" | "integers">[] {
+  return [{ narrows: "all" }, { narrows: "all", integers: new Set(integersIn(type)) }, { narrows: "atoms" }];
 }
 
 /** Returns the keys of the generators that only Init evaluates. */

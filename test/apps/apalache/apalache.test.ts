@@ -319,3 +319,12 @@ test("--solver selects the solver", async () => {
     /Configuration error.*kissat/,
   );
 });
+
+test.each([
+  [2, "NoError"],
+  [3, "Deadlock"],
+])("behaviours from Gen that end after two steps, with the bound %i", async (length, outcome) => {
+  const lines = ["VARIABLE x", "Init == x = Gen(1) /\\ x \\in 0..2", "Next == x < 2 /\\ x' = x + 1"];
+  enterFolder({ "G.tla": module("G", "EXTENDS Apalache, Integers", ...lines) });
+  expect((await apalache(`check --length=${length} G.tla`)).output).toContain(`The outcome is: ${outcome}`);
+});
