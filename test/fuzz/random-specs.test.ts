@@ -166,3 +166,17 @@ test.each([
   const problem = problemOf(spec, "INIT Init NEXT Next");
   expect(lines(await symbolicLayers(problem, 2, 100, {}))).toEqual(lines(explicitLayers(problem, 2, 100)));
 });
+
+test.each([
+  ["[a : {x}]", '[a |-> "s"]'],
+  ["{[a |-> x]}", '[a |-> "s"]'],
+  ["[a : {x}]", "<<1>>"],
+  ["{x} \\X {1}", '<<1, "s">>'],
+  ["{x} \\X {1}", '<<5, "s">>'],
+  ["[a : {x} \\ 0..2]", "1"],
+])("both engines compare the elements of a stored %s with %s alike", async (set, element) => {
+  const next = `Next == x' = x /\\ v' = ${set} /\\ ${element} \\notin v`;
+  const spec = `---- MODULE Spec ----\nEXTENDS Integers\nVARIABLES x, v\nInit == x \\in 0..2 /\\ v = {}\n${next}\n====`;
+  const problem = problemOf(spec, "INIT Init NEXT Next");
+  expect(lines(await symbolicLayers(problem, 2, 100, {}))).toEqual(lines(explicitLayers(problem, 2, 100)));
+});

@@ -22,6 +22,7 @@ import {
   partsOf,
   sortOf,
 } from "../values/parts.ts";
+import { requireAlikeElement } from "../values/mixed.ts";
 import { length } from "./sequences.ts";
 import { listed } from "./pointwise.ts";
 import type { FunctionCell, Ground, Guarded, Lazy, PlainSym, Pointwise, Sym } from "../values/sym.ts";
@@ -113,7 +114,7 @@ function memberGround(cx: Context, x: Ground, set: PlainSym, cells: readonly Gua
       const inside = under(cx, c.guard);
       if (inside !== null) found.push(cx.m.terms.and(c.guard, equal(inside, x, c.value, span)));
     }
-  }
+  } else if (!isScalar(x)) requireAlikeElement(cx, x, not(found[0]), cells, span);
   return cx.m.terms.any(found);
 }
 

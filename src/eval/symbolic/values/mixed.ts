@@ -33,6 +33,39 @@ export function requireAlike(cx: Context, cells: readonly Guarded<Sym>[], span: 
   );
 }
 
+/** Fails where `x` is absent from a set, and cannot be compared with its least or its greatest element, as [v |-> "a"]
+ *  and {[v |-> 1]}. Precondition: the cells are ground and ascend. Cost: logarithmic, unless there are such cells. */
+export function requireAlikeElement(
+  cx: Context,
+  x: Ground,
+  isAbsent: Term,
+  cells: readonly Guarded<Sym>[],
+  span: Span,
+): void {
+  const { terms } = cx.m;
+  if (!meetsIncomparable(x, cells)) return;
+  for (const fromOneEnd of [cells, cells.toReversed()]) {
+    let isNext = isAbsent;
+    for (const { guard, value } of fromOneEnd) {
+      if (value.kind === "ground" && refuses(value.value, x.value)) fail(cx, terms.and(isNext, guard), "compare", span);
+      isNext = terms.and(isNext, not(guard));
+    }
+  }
+}
+
+/** Searches for `x` by bisection. Incomparable cells agree with it up to the mismatch, so they are its neighbours. */
+function meetsIncomparable(x: Ground, cells: readonly Guarded<Sym>[]): boolean {
+  for (let low = 0, high = cells.length; low < high; ) {
+    const middle = (low + high) >> 1;
+    const { value } = cells[middle];
+    if (value.kind !== "ground") return false;
+    if (refuses(value.value, x.value)) return true;
+    if (compareValues(value.value, x.value) < 0) low = middle + 1;
+    else high = middle;
+  }
+  return false;
+}
+
 /** Throws `IncomparableRecords` unless the cells that `requireAlike` skips can be compared with all others, whatever
  *  their values are; see NOTE(rich records). Records of different shapes are unequal without an error. */
 export function requireAlikeSymbolic(m: SymTable, cells: readonly Guarded<Sym>[]): void {
