@@ -104,7 +104,7 @@ test.each<[name: string, change: Change, differences: readonly string[]]>([
       "Lock.tla:13: fewer states were checked: 0, previously 10",
       "Lock.tla:11: the action Audit is no longer taken",
       "Lock.tla:9: the action Free is no longer taken",
-      "the action Reset is no longer taken", // no location: its LET hides it until it is taken
+      "Lock.tla:10: the action Reset is no longer taken",
       "Lock.tla:8: the action Take is no longer taken",
     ],
   ],
