@@ -46,7 +46,12 @@ test("the configured model counts, whether it finishes first or last", async () 
   const first = await fitted(ring, "N = 2");
   const last = await fitted(ring, "N = 4");
   expect([first, last].map(exitCodeOf)).toEqual([0, 0]);
+  expect(toText(last, { color: false, width: 120 })).not.toContain("instance");
   expect([first, last].map(tried)).toEqual([[], ["N=1", "N=2", "N=3"]]);
+});
+
+test("a second attempt at the configured model counts as far as it gets", async () => {
+  expect(await fitted("Next == x' = (x + 1) % 20", "N = 1")).toMatchObject({ verdict: { kind: "unknown" }, depth: 5 });
 });
 
 test("bounds a variable that grows", async () => {

@@ -7,11 +7,11 @@ import { checkCommand } from "../command-line.ts";
 import { essential, plain, type Section } from "./section.ts";
 
 /** Returns the sections about the size of the model. */
-export function sizeSections({ details: { values, diagnosis, fit }, model }: Checked): readonly Section[] {
+export function sizeSections({ details: { values, diagnosis, fit }, model, verdict }: Checked): readonly Section[] {
   return [
     ...(values ? [plain(paragraph(valueLines(values)))] : []),
     ...(diagnosis ? [essential(paragraph(diagnosisLines(diagnosis, model.sources)))] : []),
-    ...(fit ? fitSections(fit) : []),
+    ...(fit && verdict.kind === "unknown" ? fitSections(fit) : []),
   ];
 }
 

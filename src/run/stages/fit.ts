@@ -15,6 +15,8 @@ export const fit: Stage = (query) => {
   const options = { ...query.options, length: undefined };
   const instances: FitInstance[] = [];
   let decided: Checked | null = null;
+  /** An undecided second attempt at the configured model that got further than the first. */
+  let deeper: Checked | undefined;
   const search = async (main: Checked, turn: Turn): Promise<void> => {
     const { growInstances } = await import("../fit/grow-instances.ts");
     const { replayError } = await import("../fit/replay-error.ts");
@@ -29,13 +31,15 @@ export const fit: Stage = (query) => {
     if (!mayFinish || turn.budget.spent() !== null) return;
     const keep = (answer: Checked): void => {
       decided = isDecided(answer) ? answer : null;
+      const details = { ...answer.details, diagnosis: main.details.diagnosis };
+      if (decided === null && answer.depth > main.depth) deeper = { ...answer, details };
     };
     keep(await turn.ask({ ...query, options: { ...options, diagnoses: false } }, keep));
   };
   return {
     mainQuery: { ...query, options, timeShare: tuning.fit.shares.configured },
     after: (main) => (isDecided(main) || options.signal?.aborted === true ? null : (turn) => search(main, turn)),
-    join: (main) => (isDecided(main) ? main : withInstances(decided ?? undecided(main), instances, decided)),
+    join: (main) => (isDecided(main) ? main : withInstances(decided ?? undecided(deeper ?? main), instances, decided)),
   };
 };
 
