@@ -93,7 +93,8 @@ function findingOf(goal: WitnessGoal, witness: Witness, { table, searched }: Wit
     table.obstacleOf(goal) ??
     obstacleOfAction(goal, table) ??
     (limit?.reason === "incomplete" ? limit.detail : undefined);
-  const unknown = unknownVerdict(`${name} was not reached${reason === undefined ? "" : `: ${reason}`}`);
+  const detail = `${name} was not reached${reason === undefined ? "" : `: ${reason}`}`;
+  const unknown = { ...unknownVerdict(detail), ...(source === "_POSSIBLE" && { span }) };
   const hasPassedBound = searched !== undefined && isSuccess(searched.verdict) && witness.depth >= 0;
   return hasPassedBound || witness.depth >= table.length ? { ...unknown, cause: "bound" } : unknown;
 }
