@@ -1,7 +1,8 @@
 // The queries that only Quint's command line needs.
+import { checksOf } from "../core/ir/checks-of.ts";
 import type { Trace } from "../core/trace/index.ts";
 import { createEvaluator, truthOf } from "../eval/explicit/index.ts";
-import { type Model, resolve } from "../frontend/model/index.ts";
+import { type Model, pose, resolve } from "../frontend/model/index.ts";
 import { wrongWith } from "../eval/verdict/check-assumptions.ts";
 import { metered, ticksPerSecond } from "../runtime/index.ts";
 
@@ -26,4 +27,14 @@ export function isTrueAtEnd({ lowered }: Model, name: string, trace: Trace): boo
   const [state, next = null] = trace.states.slice(-count).map(({ values }) => columns.map((i) => values[i]));
   const truth = truthOf(createEvaluator(lowered.program), formula, state, next);
   return typeof truth === "boolean" ? truth : null;
+}
+
+/** Returns the invariants that are false, or cannot be evaluated, in some state of a trace. */
+export function violatedIn(model: Model, { states }: Trace): readonly string[] {
+  const { problem } = pose(model);
+  if (problem === null) return [];
+  const evaluator = createEvaluator(problem.program);
+  return checksOf(problem, "required", "state")
+    .filter((check) => states.some(({ values }) => truthOf(evaluator, check, values, null) !== true))
+    .map(({ name }) => name);
 }

@@ -12,6 +12,7 @@ import { exportFiles } from "./export-files.ts";
 import { isNew, type OutFile } from "./out-file.ts";
 import { witnessItf } from "./counterexamples-json.ts";
 import { pageFiles } from "./page-files.ts";
+import { testItf } from "./test-itf.ts";
 import { recordOf } from "./record.ts";
 import { type TraceFileContext, traceFiles } from "./trace-files.ts";
 import { strykerReport } from "./mutation-json.ts";
@@ -186,12 +187,12 @@ function steppedFiles({ model, trace }: Stepped): readonly OutFile[] {
 
 /** Returns each generated behaviour as ITF, and as a log that `talus trace` reads. */
 function testFiles({ model, report }: Covered): readonly OutFile[] {
-  return report.behaviours.flatMap(({ trace }, i) => {
+  return report.behaviours.flatMap((behaviour, i) => {
     const name = `${model.name}_Test${i + 1}`;
-    const itf = toItf(trace, { source: model.request.spec }, model);
+    const itf = testItf(behaviour, model);
     return [
       { name: `${name}.itf.json`, text: `${JSON.stringify(itf, null, 2)}\n` },
-      { name: `${name}.ndjson`, text: logOfTrace(trace) },
+      { name: `${name}.ndjson`, text: logOfTrace(behaviour.trace) },
     ];
   });
 }

@@ -30,6 +30,7 @@ import type {
   Replayed,
 } from "../answer/answer.ts";
 import { counterexamplesJson, traceJson, witnessJson, goalJson } from "./counterexamples-json.ts";
+import { testItf } from "./test-itf.ts";
 import { cutText, goalText, needsText } from "./cover-words.ts";
 import { explanationJson, starvationJson } from "./explain-json.ts";
 import { fairnessSentences } from "./fairness.ts";
@@ -359,9 +360,9 @@ function coveredFields({ report, model, sampled, goal: criterion }: Covered): Pa
     complete: cut === null && sampled === undefined,
     ...(sampled === undefined ? {} : { sampled }),
     reason: cut === null ? null : cutText(report),
-    tests: behaviours.map(({ trace, covers }) => ({
-      covers: covers.map((goal) => goalText(goal, model, criterion === "all" && needsText(goal))),
-      trace: toItf(trace, { source: model.request.spec }, model),
+    tests: behaviours.map((behaviour) => ({
+      covers: behaviour.covers.map((goal) => goalText(goal, model, criterion === "all" && needsText(goal))),
+      trace: testItf(behaviour, model),
     })),
     ...(outcomes === undefined ? {} : { outcomes }),
     uncovered: missing.map((goal) => ({ goal: goalText(goal, model), place: describePlace(goal.span, model.sources) })),

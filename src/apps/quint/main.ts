@@ -12,6 +12,8 @@ import type { Terminal } from "../cli/terminal.ts";
 import { UsageError } from "../cli/usage-error.ts";
 import { OutputError, writeOutput } from "../cli/write-output.ts";
 import { quintHelp, readQuintArguments, type VerifyRequest } from "./arguments.ts";
+import { readMbtArguments } from "./mbt-arguments.ts";
+import type { MbtResult } from "./run-mbt.ts";
 import type { Report } from "./run-verify.ts";
 
 /** Quint has one exit code for violations and for all errors. */
@@ -20,6 +22,7 @@ const failureCode = 1;
 /** Runs a Quint command line, and returns Quint's exit code. */
 export const main: DropInMain = async (args, terminal, signals) => {
   try {
+    if (process.env.TALUS_QUINT_CONNECT !== undefined) return await standIn(args, terminal, signals);
     const request = readQuintArguments(args, terminal.columns());
     if (request === "other") return await forward(args, signals);
     if (request !== "help") return await verify(request, terminal, signals);
@@ -46,6 +49,19 @@ async function verify(request: VerifyRequest, terminal: Terminal, signals: Signa
     for (const line of lines) terminal.tell(`${line}\n`);
   } else writeOutput(request.out, [reportJson(report)]);
   return report.status === "ok" || report.status === "observed" ? 0 : failureCode;
+}
+
+/** Runs a command line of `bin/quint-connect/quint`, which leaves everything but `run --mbt` to Quint. */
+async function standIn(args: readonly string[], terminal: Terminal, signals: Signals): Promise<number> {
+  const request = readMbtArguments(args);
+  if (request === null) return forward(args, signals);
+  const supervision = { ...signals, megabytes: null, timeoutSeconds: null, onEvent: terminal.print };
+  const ending = await supervise<string, MbtResult>("quint-worker", request, supervision);
+  const { traces, failure }: MbtResult =
+    ending.kind === "done" ? ending.result : { traces: [], failure: `error: ${whyUnknown(cutCauses[ending.reason])}` };
+  for (const [i, text] of traces.entries()) writeOutput(request.outItf.replaceAll("{seq}", `${i}`), [text]);
+  if (failure !== null) terminal.tell(`${failure}\n`);
+  return failure === null ? 0 : failureCode;
 }
 
 /** Returns the file of `--out`, whose integers may have any number of digits. */

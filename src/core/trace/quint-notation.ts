@@ -16,9 +16,16 @@ export interface QuintSpec {
   /** The places where Quint's simulator may have behaviours that the translation lacks. */
   readonly omissions?: readonly Omission[];
   readonly partialCalls?: readonly PartialCall[];
+  readonly decisionPoints?: readonly DecisionPoint[];
   /** Replaces the generated files, by path, with a translation whose folds take every order and which omits nothing. */
   readonly everyOrder?: Readonly<Record<string, string>>;
 }
+
+/** The body of an action, an arm of an `any`, or the set of a `nondet` with the type of its elements. */
+export type DecisionPoint =
+  | { readonly kind: "action"; readonly name: string; readonly span: Span }
+  | { readonly kind: "arm"; readonly span: Span }
+  | { readonly kind: "nondet"; readonly name: string; readonly type: Type; readonly span: Span };
 
 /** A call of a built-in operator of Quint that can fail. */
 export interface PartialCall {

@@ -14,7 +14,7 @@ export type SourceMark = readonly [start: number, end: number, source: Span];
 
 /** Relates a generated module to its Quint spec. It is stored as a file of the host, so that jobs carry it along. */
 export interface Translation
-  extends Pick<QuintSpec, "uncheckedAssumptions" | "omissions" | "partialCalls" | "everyOrder"> {
+  extends Pick<QuintSpec, "uncheckedAssumptions" | "omissions" | "partialCalls" | "decisionPoints" | "everyOrder"> {
   /** The path of the Quint spec. */
   readonly source: string;
   readonly files: { readonly spec: string; readonly config: string };
@@ -50,6 +50,7 @@ export function readTranslation(path: string, host: FileHost): ReadTranslation |
       omissions,
       partialCalls,
       everyOrder,
+      decisionPoints: translation.decisionPoints,
       types: new Map(variables.map(({ name, type }) => [name, type])),
       names: new Map(variables.map(({ name, original }) => [name, original])),
     },

@@ -39,7 +39,7 @@ function translateBody(params: readonly Named[], body: QuintExpr, scope: Scope):
   const evaluation = open(listed("Len(<<", values, ">>)").doc, ` = ${values.length}`);
   const type = typeOf(output, body.id);
   return type.kind === "name" && type.name === "Bool"
-    ? junction("/\\", [evaluation, piece])
+    ? open(scope.target.located(junction("/\\", [evaluation, piece]).doc, body.id))
     : open("CASE ", evaluation.doc, " ->", line(2), piece.doc);
 }
 

@@ -7,6 +7,7 @@ import { concat, type Doc, group, line, mark, render } from "../print/doc.ts";
 import { branchingGuards } from "./branching-guards.ts";
 import { type PassedArguments, passedArguments } from "./calls.ts";
 import { quintDiagnostic, Rejection } from "./catalogue.ts";
+import { decisionPoints } from "./decision-points.ts";
 import { type Eagerness, eagerness, type Formulas } from "./eagerness.ts";
 import { freshName, globalNames } from "./names.ts";
 import { instances, partialOperators } from "./operators.ts";
@@ -32,7 +33,9 @@ export interface Entry {
   readonly isInvariant?: true;
 }
 
-export interface TranslatedModule extends Pick<Translation, "marks" | "variables" | "partialCalls">, Differences {
+export interface TranslatedModule
+  extends Pick<Translation, "marks" | "variables" | "partialCalls" | "decisionPoints">,
+    Differences {
   readonly name: string;
   readonly text: string;
   /** The TLA+ name of each entry. */
@@ -62,7 +65,14 @@ export function translateModule(
     entries.map(({ expr }) => expr),
     entries.flatMap(({ expr, isInitial }) => (isInitial ? expr : [])),
   );
-  return { ...writer.finish(name), ...differences, name, entries: names, partialCalls: partialCallsOf(writer) };
+  return {
+    ...writer.finish(name),
+    ...differences,
+    name,
+    entries: names,
+    partialCalls: partialCallsOf(writer),
+    decisionPoints: decisionPoints(writer),
+  };
 }
 
 function partialCallsOf({ reached, places }: Target): readonly PartialCall[] {
