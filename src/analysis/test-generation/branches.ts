@@ -24,6 +24,8 @@ interface Position {
   readonly enclosing: readonly DefId[];
   /** Inside a conjunction, where a definition no longer names the step. */
   readonly isConjunct: boolean;
+  /** No conjunction or conditional lies between Next and here, so an action here labels its steps, and is a goal. */
+  readonly mayLabel: boolean;
   readonly replace: Replace;
 }
 
@@ -31,7 +33,7 @@ interface Position {
  *  arms of IF and CASE in it and in its values. A disjunct that is itself an action is left out. */
 export function branchesOf(program: Program, next: Expr): readonly Branch[] {
   const finder = new BranchFinder(program, next);
-  finder.walk(next, { action: null, enclosing: [], isConjunct: false, replace: () => program });
+  finder.walk(next, { action: null, enclosing: [], isConjunct: false, mayLabel: true, replace: () => program });
   return finder.found;
 }
 
@@ -55,18 +57,18 @@ class BranchFinder {
     const childPosition = (rebuild: (part: Expr) => Expr): Position => ({
       ...at,
       isConjunct: at.isConjunct || e.kind === "and",
+      mayLabel: at.mayLabel && !["and", "if", "case"].includes(e.kind),
       replace: (part, added) => at.replace(rebuild(part), added),
     });
     const visitOperands = (elements: readonly Expr[], isAfter = false): void =>
       this.#values({ kind: "tuple", elements, span: e.span }, e, at, isAfter);
-    const visitArm = (arm: Expr, rebuild: (part: Expr) => Expr): void =>
-      this.#branch(arm, childPosition(rebuild), false);
+    const visitArm = (arm: Expr, rebuild: (part: Expr) => Expr): void => this.#branch(arm, childPosition(rebuild));
     switch (e.kind) {
       case "and":
       case "or":
         for (const [i, item] of e.items.entries()) {
           const position = childPosition((part) => ({ ...e, items: e.items.with(i, part) }));
-          if (e.kind === "or" && e.items.length > 1) this.#branch(item, position, !at.isConjunct);
+          if (e.kind === "or" && e.items.length > 1) this.#branch(item, position);
           else this.walk(item, position);
         }
         return;
@@ -99,11 +101,10 @@ class BranchFinder {
     }
   }
 
-  /** Records a disjunct or an arm as a branch, which is disabled by replacing it with FALSE, and walks into it.
-   *  `mayLabel`: an action in this place labels its steps, and so is a goal already. */
-  #branch(part: Expr, at: Position, mayLabel: boolean): void {
+  /** Records a disjunct or an arm as a branch, which is disabled by replacing it with FALSE, and walks into it. */
+  #branch(part: Expr, at: Position): void {
     const span = writtenSpan(part);
-    if (at.action !== null && span !== null && !(mayLabel && isAction(this.#program, part)))
+    if (at.action !== null && span !== null && !(at.mayLabel && isAction(this.#program, part)))
       this.found.push({
         goal: { kind: "branch", name: at.action, after: null, span },
         without: at.replace(booleanAt(false, part)),
@@ -149,7 +150,7 @@ class BranchFinder {
         ...this.#program,
         definitions: [...definitions.with(id, { ...definition, body: part }), ...added],
       });
-      return this.walk(body, { action: name, enclosing: [], isConjunct: false, replace });
+      return this.walk(body, { ...at, action: name, enclosing: [], isConjunct: false, replace });
     }
     if (at.enclosing.includes(id)) return; // a recursive call
     // Change a copy, because other actions apply the operator as well.
