@@ -51,6 +51,7 @@ export {
   trace,
   translate,
 } from "./api/library.ts";
+export { type HintStore, hintsInFile, hintsInMemory } from "./api/hint-stores.ts";
 export type { Obligation } from "./eval/verdict/obligation.ts";
 export type { Diagnostic } from "./core/diagnostic/index.ts";
 export type { Verdict } from "./eval/verdict/verdict.ts";

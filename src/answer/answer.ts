@@ -37,6 +37,7 @@ import type { ListedGoal } from "./listed-goal.ts";
 import type { Witness } from "./witness.ts";
 import type { MutationReport } from "./mutation.ts";
 import type { Conclusion } from "../eval/verdict/conclude.ts";
+import type { Changes } from "./changes.ts";
 
 export type ExportFormat = "aiger" | "smtlib";
 
@@ -132,6 +133,8 @@ export interface Details {
   readonly goals?: readonly ListedGoal[];
   /** The result for each of the option `witnesses`, and for _POSSIBLE. */
   readonly witnesses?: readonly Witness[];
+  /** With the option `hints`: the differences from the earlier runs, if there are any. */
+  readonly changes?: Changes;
   /** From `check` with several engines: the result of each. */
   readonly engines?: readonly EngineSummary[];
   /** From `check` with several engines: whether the counterexample is known to be a shortest one. */

@@ -22,6 +22,7 @@ export type CheckOptions = OptionsOf<
   | "fit"
   | "keepGoing"
   | "witnesses"
+  | "hints"
   | "coverage"
   | "beyondLength"
   | "looksBeyond"

@@ -11,6 +11,7 @@ import type { Search } from "../run/stage.ts";
 export type SimulateOptions = OptionsOf<
   | "walks"
   | "witnesses"
+  | "hints"
   | "length"
   | "seed"
   | "uniform"

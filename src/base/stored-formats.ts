@@ -8,6 +8,8 @@ export const formatVersions = {
   results: 1,
   /** Links to the playground. */
   link: 1,
+  /** The file of `--hints`. */
+  hints: 1,
 } as const;
 
 /** Returns why this build cannot read the parsed file, as a phrase that follows its name; null if it can. A file

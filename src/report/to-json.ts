@@ -41,6 +41,7 @@ import { trustedProgram } from "./qualifications.ts";
 import { alongFields, steppedFields } from "./step-json.ts";
 import { sizeOfModelFields } from "./size-json.ts";
 import { mutationJson } from "./mutation-json.ts";
+import { changesJson } from "./changes-json.ts";
 
 /** Returns the JSON report of an answer. A failed Assert is reported as `violated`, with its message as the reason. */
 export function toJson(answer: Answer): Report {
@@ -103,6 +104,7 @@ function checkedFields(answer: Checked): Partial<Report> {
     ...(details.beyond === undefined ? {} : { beyond: counterexampleJson(details.beyond, answer) }),
     ...searchFields(answer),
     ...(details.witnesses && { witnesses: details.witnesses.map((witness) => witnessJson(witness, answer)) }),
+    ...(details.changes && { changes: changesJson(details.changes, answer.model.sources) }),
     ...(details.goals && { goals: details.goals.map((goal) => goalJson(goal, answer)) }),
     within: ("within" in verdict ? (verdict.within ?? []) : []).map((r) => restrictionText([r])),
     ...(details.induction === undefined ? {} : notInductive(details.induction)),

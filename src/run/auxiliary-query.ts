@@ -21,6 +21,7 @@ export function auxiliaryQuery(model: Model, options: Options): Query {
       fit: undefined,
       countsValues: undefined,
       diagnoses: false,
+      reportsRarePaths: undefined,
     },
   };
 }

@@ -5,6 +5,8 @@ import { explanation } from "./stages/explanation.ts";
 import { fairnessAdvice } from "./stages/fairness-advice.ts";
 import { fit } from "./stages/fit.ts";
 import { foldOrders } from "./stages/fold-orders.ts";
+import { hintsFirst } from "./stages/hints-first.ts";
+import { history } from "./stages/history.ts";
 import { plusCalTexts } from "./stages/pluscal-texts.ts";
 import { undefinedValues } from "./stages/undefined-values.ts";
 import { valueCounts } from "./stages/value-counts.ts";
@@ -13,6 +15,7 @@ import { witnesses } from "./stages/witnesses.ts";
 /** The stages of each command. The later ones answer the queries of a stage, so the first one has the last word. */
 export const plans = {
   check: [
+    history,
     fairnessAdvice,
     fit,
     valueCounts,
@@ -22,11 +25,12 @@ export const plans = {
     witnesses,
     explanation,
     undefinedValues,
+    hintsFirst,
     foldOrders,
   ],
   prove: [fairnessAdvice, valueCounts, diagnosis, coverage, plusCalTexts, witnesses, foldOrders],
   explore: [valueCounts, diagnosis, coverage, plusCalTexts, witnesses, foldOrders],
-  simulate: [plusCalTexts, witnesses],
+  simulate: [history, plusCalTexts, witnesses, hintsFirst],
   dfs: [plusCalTexts],
   induct: [plusCalTexts],
   /** The bounded search as a part of another command, and as all of `check` in a browser. */

@@ -69,7 +69,10 @@ async function runPart(part: Part, query: Query, limits: TimeLimits, askLater: A
   const secondsBefore = part.before ? await perform(part.before, limitsBefore(limits), () => {}) : 0;
   const { mainQuery = query } = part;
   const mainLimits = limitsOfMain(limits, part.reserve);
-  const answering = askLater({ ...mainQuery, options: { ...mainQuery.options, ...listeners } }, mainLimits);
+  const early = part.early?.();
+  if (early?.isFinal === false) listeners.onDraft?.(early.answer);
+  const listening = { ...mainQuery, options: { ...mainQuery.options, ...listeners } };
+  const answering = early?.isFinal === true ? Promise.resolve(early.answer) : askLater(listening, mainLimits);
   if (part.during !== undefined && (await takesLong(answering, mainLimits))) {
     await perform(part.during, mainLimits, () => {});
     if (latest !== undefined) listeners.onDraft?.(latest);

@@ -47,6 +47,8 @@ export interface Part {
   readonly before?: Work | undefined;
   /** Runs once in this thread if the main query takes long, see `tuning.stages.during`. A `report` follows it. */
   readonly during?: Work;
+  /** Returns the answer to the main query that `before` has come upon, if any. */
+  readonly early?: () => EarlyAnswer | undefined;
   /** Returns the work that the answer to the main query calls for, or null. It gets all the time that is left. */
   readonly after?: (main: Checked) => Work | null;
   /** The time that the main query must leave to `after`. Default: none. */
@@ -58,6 +60,12 @@ export interface Part {
   readonly withholds?: (partial: Checked) => boolean;
   /** The name under which `stats` has the seconds of its work. */
   readonly statistic?: string;
+}
+
+export interface EarlyAnswer {
+  readonly answer: Checked;
+  /** The main query is not asked. Otherwise this is its first partial result. */
+  readonly isFinal: boolean;
 }
 
 export interface Reserve {

@@ -482,6 +482,8 @@ export const tuning = {
     /** A stage's share of the remaining reserve: if the verdict depends on it, and for coverage, at most `max` seconds. */
     required: 0.9,
     coverage: { share: 0.5, max: 5 },
+    /** The same for saving hints. */
+    history: { share: 0.2, max: 1 },
     /** The part that a stage gets before the main query, at most `max` seconds, since it delays any counterexample. */
     before: { share: 0.25, max: 20 },
     /** Work beside the main query starts after `delay` seconds, or after this share of a time limit, but not before `min`. */
@@ -658,6 +660,28 @@ export const tuning = {
     /** Coverage grows if doubling the walks has multiplied the cells by `factor`, or those in small groups.
      *  They are counted every 5 % of the walks. */
     growth: { factor: 1.005, resolution: 1.05, smallGroup: 64 },
+  },
+
+  /** The use of earlier runs. */
+  hints: {
+    /** The work for each phase of a search, for shortening a hit, and for converting or comparing one trace. */
+    seconds: { phase: 0.5, lassoPhase: 0.1, shorten: 0.2, record: 0.3 },
+    /** The counterexamples and witnesses, the paths of guided search, and the results of checks or goals to keep. */
+    maxTraces: 16,
+    maxPaths: 800,
+    maxResults: 2000,
+    /** Guided search reports its paths whenever its work has grown by this factor. */
+    reportGrowth: 2,
+    /** An edited action stands for up to so many, whose similarity is at least this fraction of the best. */
+    matching: { maxActions: 3, tolerance: 0.7 },
+    variation: {
+      /** The random steps inside a trace, and after its end. */
+      detour: 3,
+      tail: 8,
+      /** The rounds of variations for each step of the longest trace, and those between two guided walks. */
+      roundsPerStep: 30,
+      guidedEvery: 8,
+    },
   },
 
   /** Shortening a counterexample. */

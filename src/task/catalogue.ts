@@ -203,6 +203,14 @@ export const runCatalogue = {
       `the checkpoint in ${p.folder} contains states from Talus ${p.others}, and this is ${p.own}`,
     hint: "those states are not checked again; if the changelog corrects a verdict, search again with an empty folder",
   },
+  W784: {
+    text: (p: { name: string; reason: string }) => `cannot read hints from ${p.name}: ${p.reason}`,
+    hint: "the run goes without hints and leaves the file unchanged; name another file, or delete this one",
+  },
+  W785: {
+    text: (p: { name: string; reason: string }) => `cannot write hints to ${p.name}: ${p.reason}`,
+    hint: "the result is not affected, but the next run cannot use its traces",
+  },
   W790: {
     text: (p: { instance: string; error: string }) => `with ${p.instance}: ${p.error}`,
     hint: "this error does not replay on the configured model, which may or may not have it; check the instance to see its trace",

@@ -9,6 +9,7 @@ import type { FieldRole } from "../core/log/index.ts";
 import type { StorageOptions } from "../engines/bfs/disk/storage.ts";
 import type { StepProgress } from "../eval/verdict/report.ts";
 import type { StartEngine } from "../portfolio/index.ts";
+import type { Hints, HintStore } from "./hints.ts";
 
 /** The options of all commands. They are passed whole from the client to the code that honours an option, which also
  *  applies its default. A command ignores the options of other commands. */
@@ -37,6 +38,10 @@ export interface Options extends PlainOptions, StorageOptions {
   readonly elsewhere?: StartEngine;
   /** Lets `induct` reuse the results of earlier runs. */
   readonly keptResults?: KeptResults | undefined;
+  /** Lets `check` and `simulate` try the traces of earlier runs first, and report `details.changes`. */
+  readonly hints?: HintStore | undefined;
+  /** Set by the stage `history`: the contents of `hints`. */
+  readonly knownHints?: Hints;
   /** Resolves when this machine is free to run the engines. Default: they start at once. */
   readonly turn?: Promise<void>;
 }
@@ -176,6 +181,8 @@ export interface PlainOptions extends Omit<StorageOptions, "onCheckpoint"> {
   readonly softTimeoutSeconds?: number;
   /** Set by a stage: false if nobody reads why a query does not finish. Default true. */
   readonly diagnoses?: boolean;
+  /** Set by the stage `history`: some progress reports of guided search have `rarePaths`. */
+  readonly reportsRarePaths?: boolean;
   /** Set by `talus tlc`: no goals are searched, so _POSSIBLE is about the states that the search has seen. */
   readonly answersAsTlc?: boolean;
   /** Set by `talus apalache`, where values are typed: an undefined condition or integer may be any. Default false. */
@@ -208,7 +215,13 @@ export interface PlainOptions extends Omit<StorageOptions, "onCheckpoint"> {
 type LiveOption = Exclude<keyof Options, keyof PlainOptions | `on${Capitalize<string>}` | "poll" | "elsewhere">;
 
 /** The options that are neither plain data nor functions. The type forces an entry for each of them. */
-const liveOptions: Readonly<Record<LiveOption, true>> = { signal: true, keptResults: true, turn: true };
+const liveOptions: Readonly<Record<LiveOption, true>> = {
+  signal: true,
+  keptResults: true,
+  hints: true,
+  knownHints: true,
+  turn: true,
+};
 
 /** Returns the options without callbacks, signals and absent values. Any function is dropped, since a caller in
  *  JavaScript may pass an object with further members. */

@@ -75,6 +75,12 @@ const rules: readonly Rule[] = [
     ignores: ["length"],
     reason: "with --fit",
   },
+  {
+    commands: ["check"],
+    when: ({ sweep, cluster }) => sweep.length > 0 || cluster !== null,
+    ignores: ["hints"],
+    reason: "with --sweep or --cluster",
+  },
   { commands: ["explain"], when: ({ json }) => json, ignores: ["markdown"], reason: "with --json" },
   {
     commands: ["mutate"],

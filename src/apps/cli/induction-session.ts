@@ -1,16 +1,22 @@
 import { WarmChild } from "../../runtime/warm-child.node.ts";
 import { tuning } from "../../runtime/tuning.ts";
 
-/** The state that an editor, an MCP server or `--watch` keeps between runs of `induct`. The results are stored in the
+/** The state that an editor, an MCP server or `--watch` keeps between runs. The results are stored in the
  *  parent process, because the child may be killed at any time. */
 export interface InductionSession {
   /** The cached results of proof obligations. */
   readonly results: ResultStore;
+  /** The hints of each model. */
+  readonly hints: ResultStore;
   /** A child process that stays alive between runs, to save its start-up time. */
   readonly child: WarmChild;
 }
 
-export const newInductionSession = (): InductionSession => ({ results: new ResultStore(), child: new WarmChild() });
+export const newInductionSession = (): InductionSession => ({
+  results: new ResultStore(),
+  hints: new ResultStore(),
+  child: new WarmChild(),
+});
 
 /** A cache for the results of `induct`, which a long-lived client keeps between runs; see `KeptResults`. Invariant:
  *  keys and texts together have at most `maxCharacters`. The oldest entries are dropped first. */

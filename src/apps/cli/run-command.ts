@@ -102,6 +102,7 @@ async function runOnce(
       onWarnings: (text) => terminal.tell(wrapWords(text, terminal.errorColumns())),
       onInput: (path, stamp) => watch?.files.add(path, stamp),
       session: watch?.session,
+      hints: watch?.session.hints,
     });
     quiet();
     if (watch?.files.stale.aborted === true) return exitCodes.unknown.code;

@@ -20,6 +20,7 @@ import { messagesOf, type Outcome, outcomeOf } from "./outcome.ts";
 import type { Settings } from "./settings.ts";
 import { type OutFile, profileFiles, profileJson, profileText } from "../../report/index.ts";
 import type { Model } from "../../frontend/model/index.ts";
+import { type HintStore, hintsInFile } from "../../api/hint-stores.ts";
 
 interface Supervisor extends Pick<Options, "signal" | "poll"> {
   readonly emit: (message: RunMessage) => void;
@@ -54,12 +55,21 @@ export async function runOrder(order: RunOrder, { emit, signal, poll }: Supervis
     onNote: (text) => emit({ kind: "note", text }),
     onProfile: (profile) => emit({ kind: "profile", forms: profileForms(profile, model, order) }),
     keptResults: kept && { entries: kept, digest: hashOf, onResult: (key, text) => emit({ kind: "keep", key, text }) },
+    hints: hintStoreOf(order, emit),
     onDraft: (draft) => emit({ kind: "draft", outcome: format(draft) }),
   });
   const answer = await row.ask(model, currentOptions(), settings);
   if (!settings.explain || answer.kind !== "checked") return format(answer);
   const { explainAnswer } = await import("../../api/explain-with.ts");
   return format(await explainAnswer(answer, currentOptions()));
+}
+
+/** Returns the file of `--hints`, or else the client's memory. Hints are about one model, checked on this machine. */
+function hintStoreOf({ settings, hints }: RunOrder, emit: Supervisor["emit"]): HintStore | undefined {
+  if (settings.sweep.length > 0 || settings.cluster !== null) return undefined;
+  if (settings.hints !== null) return hintsInFile(settings.hints);
+  if (hints === undefined) return undefined;
+  return { name: "memory", read: () => hints, write: (text) => emit({ kind: "hints", text }) };
 }
 
 /** Returns the file system of a run: the disk, overlaid with an editor's unsaved texts. */
@@ -97,6 +107,8 @@ export interface RunOrder {
   readonly texts?: Readonly<Record<string, string>>;
   /** Set if the client keeps the results of `induct`: those that it has. */
   readonly kept?: ReadonlyMap<string, string>;
+  /** Set if the client keeps hints in memory: those that it has for this model, or else empty. */
+  readonly hints?: string | undefined;
   /** Absent: the spec may read any data. */
   readonly access?: DataAccess;
   /** The warnings that need no search are emitted before it, and left out of the outcome's messages. */
@@ -114,6 +126,7 @@ export type RunMessage =
   /** The partial result to show if the run is cut short. */
   | { readonly kind: "draft"; readonly outcome: Outcome }
   | { readonly kind: "keep"; readonly key: string; readonly text: string }
+  | { readonly kind: "hints"; readonly text: string }
   /** Quint's compiler has started. It has ended when the scope is reported. */
   | { readonly kind: "compiling" }
   | { readonly kind: "scope"; readonly scope: Scope | null }

@@ -6,7 +6,7 @@ import type { Outcome } from "./outcome.ts";
 import type { RunMessage, RunOrder } from "./run-order.ts";
 import type { Signals } from "./signals.ts";
 import type { Reporter } from "../../api/options.ts";
-import type { InductionSession } from "./induction-session.ts";
+import type { InductionSession, ResultStore } from "./induction-session.ts";
 
 interface RunHooks {
   /** Receives each partial result. */
@@ -16,6 +16,8 @@ interface RunHooks {
   readonly onInput?: (path: string, stamp: string) => void;
   /** Lets `induct` reuse the results and the child process of earlier runs. Other commands ignore it. */
   readonly session?: InductionSession | undefined;
+  /** Keeps the hints of `check` and `simulate`, for each spec and configuration. Other commands ignore it. */
+  readonly hints?: ResultStore | undefined;
   /** Keeps the child process for the next run. */
   readonly warm?: WarmChild | undefined;
 }
@@ -29,12 +31,18 @@ export async function runSupervised(
   order: RunOrder,
   reporter: Reporter,
   signals: Signals,
-  { onDraft, onWarnings, onInput, session: givenSession, warm }: RunHooks = {},
+  { onDraft, onWarnings, onInput, session: givenSession, hints, warm }: RunHooks = {},
 ): Promise<Outcome> {
   let known: KnownSoFar = { depth: -1, terms: 0, states: null, solver: null, profile: null };
-  const { options } = order.settings;
+  const { options, request } = order.settings;
   const session = order.command === "induct" ? givenSession : undefined;
-  const input = session === undefined ? order : { ...order, kept: session.results.entries };
+  const hintsKey = JSON.stringify([request.spec, request.config]);
+  const keepsHints = hints !== undefined && (order.command === "check" || order.command === "simulate");
+  const input: RunOrder = {
+    ...order,
+    ...(session && { kept: session.results.entries }),
+    ...(keepsHints && { hints: hints.entries.get(hintsKey) ?? "" }),
+  };
   const ending = await supervise<RunMessage, Outcome>("run-worker", input, {
     ...signals,
     warm: session?.child ?? warm,
@@ -47,6 +55,7 @@ export async function runSupervised(
       if (message.kind === "warnings") return onWarnings?.(message.text);
       if (message.kind === "input") return onInput?.(message.path, message.stamp);
       if (message.kind === "keep") return session?.results.add(message.key, message.text);
+      if (message.kind === "hints") return hints?.add(hintsKey, message.text);
       if (message.kind === "compiling") reporter.note(`compiling ${order.settings.request.spec} with Quint`);
       if (message.kind === "step") reporter.step(message.progress);
       if (message.kind === "draft") onDraft?.(message.outcome);
@@ -61,7 +70,7 @@ export async function runSupervised(
 /** Adds a message of the child to the record from which the outcome of a killed run is built. */
 function withMessage(
   known: KnownSoFar,
-  message: Exclude<RunMessage, { kind: "note" | "keep" | "warnings" | "input" }>,
+  message: Exclude<RunMessage, { kind: "note" | "keep" | "hints" | "warnings" | "input" }>,
 ): KnownSoFar {
   if (message.kind === "profile") return { ...known, profile: message.forms };
   if (message.kind === "compiling") return { ...known, isCompiling: true };

@@ -39,6 +39,7 @@ interface ClientSettings {
   /** Further directories whose data files the specs of `mcp` may read. */
   readonly allowRead: readonly string[];
   readonly allowEnvironment: boolean;
+  readonly hints: string | null;
   readonly out: string | null;
   readonly junit: string | null;
   readonly update: boolean;
@@ -71,6 +72,7 @@ export const noSettings: Settings = {
   writable: [],
   allowRead: [],
   allowEnvironment: false,
+  hints: null,
   out: null,
   junit: null,
   update: false,

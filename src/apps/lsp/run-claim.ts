@@ -73,7 +73,9 @@ export async function runClaim(
   };
   const job = { command, settings, color: false, width: 100, startedAt: epochMilliseconds(), texts };
   try {
-    return answerOf(await runSupervised(job, reporter, { soon: signal, now: signal }, { session }));
+    return answerOf(
+      await runSupervised(job, reporter, { soon: signal, now: signal }, { session, hints: session.hints }),
+    );
   } catch (error) {
     const headline = systemRefusal(error) ?? reportBug(error, ["lsp", command, claim.path]).message.trim();
     return resultWithoutRun("unknown", headline);

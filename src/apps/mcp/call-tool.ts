@@ -70,10 +70,11 @@ export async function callTool(
     folders: [...withoutDiskRoots([".", dirname(path)]), ...server.allowRead, ...roots],
     environment: server.allowEnvironment,
   });
+  const hooks = { session, hints: input["hints"] === true ? session.hints : undefined };
   const outcome =
     command === "test"
       ? await testOutcome(withPaths(settings, roots), accessFor, reporter, signal)
-      : await runSupervised({ ...job, access: accessFor(spec) }, reporter, { soon: signal, now: signal }, { session });
+      : await runSupervised({ ...job, access: accessFor(spec) }, reporter, { soon: signal, now: signal }, hooks);
   const sections = [...outcome.sections, essential(replacedChecksText(outcome, settings))];
   return answerOf({ ...outcome, sections }, folder, results);
 }
@@ -124,6 +125,7 @@ function isEmptyList(value: ToolInput[string]): boolean {
 /** Reads the arguments of a call as a command line, with `--out folder` if the command can write files. */
 function settingsOfCall({ command, options }: Tool, input: ToolInput, folder: string): Settings {
   const entries = options.flatMap((option) => {
+    if (option === "hints") return []; // the server keeps them in memory, and takes no path
     const value = input[option];
     if (value === undefined || value === false || isEmptyList(value)) return [];
     return [[option, typeof value === "number" ? String(value) : value]];

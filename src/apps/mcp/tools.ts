@@ -20,7 +20,7 @@ const listOperands = ["steps", "logs", "paths"] as const;
 
 /** The options of the tools. An agent reads all descriptions before it starts, so they are few and short. */
 const optionTexts = {
-  config: "path of the configuration; default: Spec.cfg next to the module",
+  config: "configuration file; default: Spec.cfg beside the spec",
   const: 'overrides for CONSTANTS, such as "N = 3"',
   inv: "replaces the configured invariants: names, or expressions such as x <= 10",
   pluscal: "after W216, check only this PlusCal text",
@@ -36,6 +36,7 @@ const optionTexts = {
   constraint: "state constraints to add",
   fit: "find a smaller instance that finishes",
   coverage: "list the premises and actions reached",
+  hints: "retry old traces; list changes",
   mutant: "check only the mutant with this number, and show its trace",
   state: "number of a state of the trace, from 1",
   walks: "number of random walks",
@@ -86,6 +87,7 @@ export const tools: Readonly<Record<string, Tool>> = {
       "coverage",
       "constraint",
       "fit",
+      "hints",
       "timeout",
     ],
   },
@@ -153,7 +155,7 @@ export const tools: Readonly<Record<string, Tool>> = {
     about: "Search for deep errors with random walks. Finding none is the verdict unknown.",
     operands: { spec },
     needs: ["spec"],
-    options: [...model, "no-deadlock", "walks", "length", "seed", "timeout"],
+    options: [...model, "no-deadlock", "walks", "length", "seed", "hints", "timeout"],
     texts: { length: "maximum number of steps of a walk" },
   },
   trace: {
@@ -212,7 +214,7 @@ export function inputSchema(tool: Tool): Readonly<Record<string, unknown>> {
 function optionSchema(name: ToolOption, description: string = optionTexts[name]): ArgumentSchema {
   const { value, repeatable }: OptionEntry = options[name];
   if (repeatable === true) return { ...strings, description };
-  if (value === null) return { type: "boolean", description };
+  if (value === null || name === "hints") return { type: "boolean", description };
   const isNumeric = value === "K" || value === "N" || value === "SECONDS"; // the placeholders of the help
   return { type: isNumeric ? "number" : "string", description };
 }

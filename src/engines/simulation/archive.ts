@@ -108,6 +108,17 @@ export class Archive<Entry extends { readonly depth: number }> {
     return best;
   }
 
+  /** Yields the entries of all cells, those with few visits and small groups first. The families take turns. */
+  *rarestFirst(): Iterable<Entry> {
+    const rankings = this.#families.map((groups) =>
+      groups
+        .flatMap(({ cells }) => cells.map(({ entry, visits }) => ({ entry, score: visits * cells.length })))
+        .sort((a, b) => a.score - b.score),
+    );
+    for (let rank = 0; rankings.some(({ length }) => rank < length); rank++)
+      for (const ranking of rankings) if (rank < ranking.length) yield ranking[rank].entry;
+  }
+
   /** Drops the cells of a family, when its features change their meaning. */
   forget(family: number): void {
     for (const { cells } of this.#families[family]?.splice(0) ?? []) this.size -= cells.length;

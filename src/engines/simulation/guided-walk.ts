@@ -76,6 +76,17 @@ export class GuidedWalker {
     return current;
   }
 
+  /** Adds the path that the stepper has just returned to the archive. `before` is the entry of its prefix. */
+  adopt(path: Path, before: Entry | null): Entry {
+    if (before === null) this.#features.focus(this.#isWatched);
+    return this.#record(path, before?.weights ?? this.#weights(null), before);
+  }
+
+  /** Takes one step with new action weights, and does not record it. */
+  randomStep(path: Path): Stepped {
+    return this.#step(path, this.#weights(null));
+  }
+
   /** Excludes a path that ends in an error, and its extensions, from restarts. */
   close(path: Path): void {
     this.#closed.add(path);

@@ -28,8 +28,8 @@ export class Minimizer {
   }
 
   /** Cuts loops and drops steps. */
-  reduce(): Promise<void> {
-    return this.#run(this.#reduce(this.best), tuning.minimize.reduce);
+  reduce(workSeconds: number = tuning.minimize.reduce): Promise<void> {
+    return this.#run(this.#reduce(this.best), workSeconds);
   }
 
   /** Searches below the best length, until many walks and mutations in a row have found no shorter trace. */

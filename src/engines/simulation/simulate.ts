@@ -7,7 +7,7 @@ import { type WalkCoverage, noCoverage } from "../../eval/verdict/walk-coverage.
 import { noStates } from "../../eval/verdict/no-states.ts";
 import type { GoesOn, Reporter, StepProgress } from "../../eval/verdict/report.ts";
 import { isCounterexample, type Verdict, unknownVerdict } from "../../eval/verdict/verdict.ts";
-import { type Budget, type Limit, LimitReached, tuning, workwatch } from "../../runtime/index.ts";
+import { type Budget, type Limit, LimitReached, tuning, uncounted, workwatch } from "../../runtime/index.ts";
 import { dependsOnOrder, mayFailByOrder } from "../../search/hidden-input.ts";
 import { type SearchTools, searchTools } from "../../search/search-tools.ts";
 import { SharedSearch } from "../../search/shared-search.ts";
@@ -36,6 +36,8 @@ export interface SimulateOptions {
   readonly mode?: "bfs" | "generate";
   /** An error must be one that a breadth-first search would find too. Default false. */
   readonly replacesSearch?: boolean;
+  /** Add `rarePaths` to some progress reports, and to a last one. Default false. */
+  readonly reportsRarePaths?: boolean | undefined;
   /** Everything random follows from it: the same seed gives the same walks. */
   readonly seed: number;
   readonly budget: Budget;
@@ -83,11 +85,14 @@ export async function simulate(
   const guided = options.uniform !== true && isResumable(problem) ? guidedSimulation(settings) : null;
   const simulation: Simulation = guided ?? uniformSimulation(settings);
   const goesOn = budgetFor(options, guided);
+  const progress = progressReporter(reporter, options, simulation, () =>
+    walksProgress(coverage(), tools.facts.duration()),
+  );
   const endings = takeWalks<Verdict | "no initial state">(count, {
     budget,
     goesOn: () => goesOn(count.walks),
     walk: () => simulation.walk(options.length),
-    onProgress: () => reporter.step(walksProgress(coverage(), tools.facts.duration())),
+    onProgress: progress.report,
   });
   let limit: Limit | null = null;
   try {
@@ -114,10 +119,31 @@ export async function simulate(
   } catch (error) {
     if (!(error instanceof LimitReached)) throw error;
     limit = error.limit;
+  } finally {
+    progress.end();
   }
   if (errors.length === 0) return missReport(problem, limit, coverage(), warnings);
   const found = report([], count.walks);
   return { ...found, details: { ...found.details, isMiss: true } };
+}
+
+/** Reports the progress of walks. A portfolio may cancel them at any time, so the rare paths do not wait for the end. */
+function progressReporter(
+  reporter: Reporter,
+  { reportsRarePaths }: SimulateOptions,
+  { hints }: Simulation,
+  current: () => StepProgress,
+): { readonly report: () => void; readonly end: () => void } {
+  if (reportsRarePaths !== true || hints === undefined)
+    return { report: () => reporter.step(current()), end: () => {} };
+  const worked = workwatch();
+  let due = 0;
+  const reportPaths = (): void => {
+    due = worked() * tuning.hints.reportGrowth;
+    // uncounted, so that a run takes the same walks with and without hints
+    reporter.step({ ...current(), rarePaths: uncounted(hints) });
+  };
+  return { report: () => (worked() >= due ? reportPaths() : reporter.step(current())), end: reportPaths };
 }
 
 /** The random operators draw new values in each walk. */

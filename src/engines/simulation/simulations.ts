@@ -12,6 +12,8 @@ import { minimizeVerdict } from "./minimize-verdict.ts";
 import { prefixesOf, type Violation } from "./path.ts";
 import { RandomWalker } from "./random-walk.ts";
 import { type Stepped, Stepper } from "./stepper.ts";
+import type { HintPath } from "../../core/trace/hint-path.ts";
+import { rarePaths } from "./hints/rare-paths.ts";
 
 /** A strategy for taking walks: uniform or guided. */
 export interface Simulation {
@@ -21,6 +23,8 @@ export interface Simulation {
   readonly isGrowing: () => boolean;
   /** Stops evaluating the checks of this name; absent if the simulation cannot. */
   readonly dropCheck?: (name: string) => void;
+  /** Returns hints for the next run; absent if the simulation has no archive. */
+  readonly hints?: () => readonly HintPath[];
   /** Describes the walks so far, without the work of minimization. */
   readonly coverage: () => Omit<WalkCoverage, "walks">;
 }
@@ -128,5 +132,6 @@ export function guidedSimulation({ tools, budget, minimize, known, onFound }: Si
     dropped.add(name);
     stepper.checker.watch = { isOpen: (check) => !dropped.has(check.name) };
   };
-  return { walk, isGrowing: () => walker?.isGrowing ?? false, dropCheck, coverage };
+  const hints = (): readonly HintPath[] => (walker === null ? [] : rarePaths(stepper, walker));
+  return { walk, isGrowing: () => walker?.isGrowing ?? false, dropCheck, coverage, hints };
 }

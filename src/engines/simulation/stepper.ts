@@ -1,6 +1,7 @@
 // The successor function of guided search and of trace minimization.
 import { invariant } from "../../base/invariant.ts";
-import type { Expr } from "../../core/ir/ir.ts";
+import type { Expr, Program } from "../../core/ir/ir.ts";
+import type { Value } from "../../core/value/value.ts";
 import { EvaluationError, type Evaluator, StepSampler } from "../../eval/explicit/index.ts";
 import type { Untaken } from "../../eval/verdict/untaken.ts";
 import { spend, ticks, tuning, workwatch } from "../../runtime/index.ts";
@@ -25,6 +26,8 @@ export class Stepper {
   readonly checker: StepChecker;
   readonly replayer: Replayer;
   readonly actions: readonly Expr[];
+  /** The problem's program, with the definitions that the actions need. */
+  readonly program: Program;
   /** States evaluated so far, including the rejected ones. */
   generated = 0;
   readonly #init: Expr;
@@ -44,6 +47,7 @@ export class Stepper {
     this.checker = new StepChecker(tools);
     this.replayer = new Replayer(tools, init, next);
     this.actions = split.actions;
+    this.program = split.program;
     this.#init = init;
     this.#goal = goal;
     this.#evaluator = tools.evaluatorFor(split.program, { sampler: this.sampler });
@@ -67,15 +71,21 @@ export class Stepper {
   }
 
   /** Takes a step from another path again, as closely as this state allows. */
-  imitate(path: Path, { action, choices }: Step): Stepped {
+  imitate(path: Path | null, { action, choices }: Step): Stepped {
     this.sampler.imitate(choices, tuning.guided.minChoices);
     return this.#extend(path, action);
   }
 
-  /** Looks for a step to `target`, or for an error of Next if `target` is null. */
-  towards(path: Path | null, target: State | null): Stepped {
+  /** Looks for a step to `target`, or for an error of Next if `target` is null. Each action gets `limit` choices,
+   *  which begin with `first`. */
+  towards(
+    path: Path | null,
+    target: State | null,
+    limit: number = tuning.guided.maxChoices,
+    first: readonly Value[] = [],
+  ): Stepped {
     for (let action = 0; action < (path === null ? 1 : this.actions.length); action++) {
-      this.sampler.begin(tuning.guided.maxChoices);
+      this.sampler.imitate({ values: first, branches: [] }, limit);
       const stepped = this.#extend(path, action, (state) => target !== null && equalStates(state, target));
       if (stepped !== null) return stepped;
     }

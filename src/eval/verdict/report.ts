@@ -3,6 +3,7 @@ import type { Expr, NamedExpr, Program } from "../../core/ir/ir.ts";
 import type { Profiler } from "../../core/profile/index.ts";
 import type { WalkCoverage } from "./walk-coverage.ts";
 import type { Evidence } from "./evidence.ts";
+import type { HintPath } from "../../core/trace/hint-path.ts";
 
 /**
  * Takes a replayed violation of an invariant or action property. If it returns true, the engine drops all checks of that
@@ -79,6 +80,8 @@ export interface StepProgress {
   readonly diagram?: { readonly states: number; readonly nodes: number };
   /** Of walks: how much they have seen. */
   readonly coverage?: WalkCoverage;
+  /** From guided search, on request: hints for the next run, which replace those of its earlier reports. */
+  readonly rarePaths?: readonly HintPath[] | undefined;
   /** True when the step is finished: no violation up to and including `depth`. */
   readonly done?: boolean;
   /** Of a proof: Next alone has not bounded the variables so far. */

@@ -115,7 +115,8 @@ class ParallelWalks {
         return reporter.note(event.text);
       case "progress":
         this.#recordCoverage(thread, event.progress.coverage);
-        if (thread === mainThread) reporter.step(walksProgress(this.#coverage(), this.#elapsed()));
+        if (thread === mainThread)
+          reporter.step({ ...event.progress, ...walksProgress(this.#coverage(), this.#elapsed()) });
         return;
       case "bound":
         return this.#receivePartialResult(event.answer, thread);

@@ -42,7 +42,8 @@ async function walk(task: Task, replacesSearch: boolean): Promise<Result> {
   // walks use neither the VIEW nor the POSTCONDITION
   const isSerial = needsOneThread({ ...problem, view: null, postcondition: null }) || model.host.shared === undefined;
   const threads = isSerial ? 1 : threadsFor(options);
-  const own = { walks, length, seed, mode, uniform, minimize, maxErrors, onFound, goesOn } as const;
+  const { reportsRarePaths } = options;
+  const own = { walks, length, seed, mode, uniform, minimize, maxErrors, onFound, goesOn, reportsRarePaths } as const;
   const report = await run.engine(problem.program, async (common) =>
     threads > 1
       ? (await import("./simulate-in-parallel.ts")).walkInParallel(task, { ...common, ...own }, threads)

@@ -33,6 +33,7 @@ import { mutationText } from "./mutation-text.ts";
 import { essential, plain, type Section, textOf, titled, withLead } from "./section.ts";
 import { sizeSections } from "./size-text.ts";
 import { goalsText } from "./goals-text.ts";
+import { changesSections } from "./changes-text.ts";
 
 /** Selects the parts of an answer that are shown. */
 export interface TextOptions extends Style {
@@ -63,7 +64,7 @@ function answerSections(answer: Answer, options: TextOptions): readonly Section[
       ? errors > 0
       : answer.kind === "checked" && answer.problem === null && answer.verdict.kind === "error";
   if (hasNoResult) return [essential(refusalText(answer, errors, options))];
-  if (answer.kind === "checked") return checkedSections(answer, options);
+  if (answer.kind === "checked") return [...checkedSections(answer, options), ...changesSections(answer, options)];
   if (answer.kind === "stepped") return stepSections(answer, options);
   const isListing = answer.kind === "evaluated" || answer.kind === "written" || answer.kind === "parsed";
   return isListing ? [plain(otherText(answer, options))] : withLead(otherText(answer, options));
@@ -186,6 +187,8 @@ function explainCommandSections(answer: Checked, explanation: Explanation, optio
 function searchSummary(answer: Checked, options: TextOptions): string {
   const { model, verdict, others } = answer;
   const { engines, search, walks, coverage, learned, liveness = [] } = answer.details;
+  if (answer.engine === "hints" && answer.details.isShortest === false)
+    return `${paintFor(options.color).faint("Found with hints from an earlier run. A shorter counterexample may exist.")}\n`;
   if (engines !== undefined) return enginesText(engines, answer, options);
   if (search !== undefined) {
     const reportOptions = { coverage: options.coverage === true, whole: search.whole, sources: model.sources };

@@ -2,7 +2,7 @@ import { noSpan } from "../../base/span.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import { runDiagnostic } from "../../task/catalogue.ts";
 
-/** Runs a search for goals or advice, which must not cost the answer that precedes it. A value that outgrows
+/** Runs a search for goals or advice, or along hints, which must not cost the main answer. A value that outgrows
  *  the runtime only ends the search. A bug becomes W712, except in tests. */
 export async function orBugReport(search: () => Promise<void>, engine = "goals"): Promise<readonly Diagnostic[]> {
   try {

@@ -35,7 +35,8 @@ export function premiseReport({ answer, problem, depth, listsAll }: GoalSubject)
   return { goals, addTo };
 }
 
-function textOf({ span: { file, start, end }, isSet }: Premise, sources: Sources): string {
+/** Returns the source text of a premise, on one line. */
+export function textOf({ span: { file, start, end }, isSet }: Premise, sources: Sources): string {
   const text = (sources.get(file) ?? "").slice(start, end).replaceAll(/\s+/g, " ");
   return isSet ? `${text} is not empty` : text;
 }

@@ -130,6 +130,7 @@ export const examples: Readonly<Record<string, string>> = {
   "--strategy": "houdini",
   "--lemma": "FALSE",
   "--fit": "| @/M.tla --engine bounded --length 0",
+  "--hints": "@/scratch/hints.json",
   "--keep-going": "| --inv Few,Type",
   "--witness": "Few | @/M.tla --no-deadlock",
   "--mutant": "1 | @/M.tla",

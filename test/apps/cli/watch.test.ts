@@ -33,6 +33,7 @@ test("check --watch cancels a run, survives an error, and follows every file of 
   });
   const headlines = stdout.match(/^(?:1 error|No error|Invariant Low|Unknown)/gm);
   expect(headlines).toEqual(["1 error", "No error", "Invariant Low", "No error"]);
+  expect(stdout).toContain("Low: proved (was violated).");
   expect(code).toBe(0);
 });
 

@@ -92,6 +92,10 @@ test("a code lens checks an invariant and remembers the verdict until the text c
   expect(await lenses()).toContain("8 violated after 3 steps · check again");
   await editor.change("Count.tla", count.replace("n < 3", "n < 9"));
   expect(await lenses()).toContain("8 check");
+  const again = { command: "talus.run", arguments: [{ command: "check", uri, name: "Small" }] };
+  expect(await editor.connection.sendRequest(ExecuteCommandRequest.type, again)).toMatchObject({
+    text: expect.stringContaining("Small: proved (was violated)."),
+  });
 });
 
 test("a run marks a premise that is never true, until the text changes", async () => {

@@ -104,6 +104,14 @@ test.each([
   expect((await call("check", input)).verdict).toBe("violated");
 });
 
+test("hints are kept on request, and never in a file", async () => {
+  const input = { spec: "Count.tla", inv: ["Small"] };
+  await call("check", { ...input, hints: true });
+  expect((await call("simulate", { ...input, hints: true })).text).toContain("Found with hints");
+  expect((await call("check", input)).text).not.toContain("hints");
+  expect((await call("check", { ...input, hints: "h.json" })).isError).toBe(true);
+});
+
 test("an answer names the configured checks that an argument has replaced", async () => {
   const { text } = await call("check", { spec: "Rises.tla", inv: ["Fine", "n < 9"], temporal: ["[][n' # 9]_n"] });
   expect(text.match(/^Not checked.*/gm)).toEqual(["Not checked: the configured Rises, which 'temporal' replaces."]);

@@ -86,6 +86,12 @@ export const searchOptions = {
     commands: ["check"],
     read: () => ({ options: { fit: true } }),
   },
+  hints: {
+    value: "FILE",
+    text: "keep traces in FILE, try them first in the next run, and report what has changed",
+    commands: ["check", "simulate"],
+    read: (value) => ({ hints: value.text }),
+  },
   "require-complete": {
     value: null,
     text: "exit with 20 if a success is bounded, sampled or limited by Gen",

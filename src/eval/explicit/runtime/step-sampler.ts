@@ -11,6 +11,8 @@ import { elementsOf, isNarrow, Sampler } from "./sampler.ts";
 export interface Choices {
   readonly values: readonly Value[];
   readonly branches: readonly number[];
+  /** They were made in another version of the spec, whose records may have other fields. */
+  readonly isFromOtherSpec?: boolean;
 }
 
 const noChoices: Choices = { values: [], branches: [] };
@@ -20,6 +22,8 @@ const noChoices: Choices = { values: [], branches: [] };
 export class StepSampler extends Sampler {
   /** The choices since `repeat` that were from sets too large to enumerate. */
   readonly witnesses = new Set<Value>();
+  /** Values to try before any random draw from a wide set. */
+  candidates: readonly Value[] = [];
   /** The choices on the current path. Both are stacks, which shrink when the search backtracks. */
   #values: Value[] = [];
   #branches: number[] = [];
@@ -95,7 +99,8 @@ export class StepSampler extends Sampler {
     if (this.#isExact && !isNarrow(set)) this.witnesses.add(given);
     if (isMember(given, set, site)) return [given];
     if (this.#isExact || !isNarrow(set)) return [];
-    const ranked = elementsOf(set, site).map((value) => ({ value, shared: sharedParts(value, given) }));
+    const similarity = this.#given.isFromOtherSpec === true ? sharedFields : sharedParts;
+    const ranked = elementsOf(set, site).map((value) => ({ value, shared: similarity(value, given) }));
     const best = ranked.reduce((max, { shared }) => Math.max(max, shared), 0);
     return ranked.filter(({ shared }) => shared === best).map(({ value }) => value);
   }
@@ -129,6 +134,7 @@ export class StepSampler extends Sampler {
   /** Chooses from a wide set. A few random draws usually succeed. Enumeration follows if it is affordable, for guards
    *  that few elements satisfy. */
   *#sample(set: AnySet, site: Site): Iterable<Value> {
+    yield* this.#record(this.candidates.filter((value) => isMember(value, set, site)));
     yield* this.#record(this.draws(set, site));
     if (this.#isStopped) return;
     if (set.kind === "set" || set.size <= this.#choicesLeft) yield* this.#shuffle(elementsOf(set, site));
@@ -143,6 +149,14 @@ export function isMember(value: Value, set: AnySet, site: Site): boolean {
     () => set.has(value, site),
     () => false, // a value of another kind
   );
+}
+
+/** Like `sharedParts`, but matches the fields of records by name. */
+function sharedFields(a: Value, b: Value): number {
+  if (typeof a !== "object" || typeof b !== "object" || a.kind !== "record" || b.kind !== "record")
+    return sharedParts(a, b);
+  const positions = a.fields.map((field) => b.fields.indexOf(field));
+  return positions.filter((at, i) => at >= 0 && equalValues(a.values[i], b.values[at])).length;
 }
 
 /** Counts the equal fields of two records or tuples, such as two messages that differ only in their term. */

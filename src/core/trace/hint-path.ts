@@ -1,0 +1,22 @@
+// A behaviour in a form that survives edits of the spec: it has no states, locations or indices into a program. It is
+// JSON, so it crosses threads and is stored as it is.
+
+/** A TLA+ value. A number is a safe integer, and a record is a function on strings. */
+export type HintValue =
+  | boolean
+  | number
+  | string
+  | readonly [kind: "integer" | "model", text: string]
+  | readonly [kind: "set" | "tuple", elements: readonly HintValue[]]
+  | readonly [kind: "function", keys: readonly HintValue[], values: readonly HintValue[]];
+
+export interface HintStep {
+  /** The signature of an action; see `ActionIndex`. It is empty for Init. */
+  readonly action: readonly string[];
+  /** The elements and the disjuncts that the action has chosen, outermost first. */
+  readonly values: readonly HintValue[];
+  readonly branches: readonly number[];
+}
+
+/** The first step is one of Init. The last step of a lasso closes its loop, unless that stutters. */
+export type HintPath = readonly HintStep[];

@@ -1,0 +1,109 @@
+import type { BlockedTrace, Changes, GoalName } from "../../answer/changes.ts";
+import type { Checked } from "../../answer/index.ts";
+import { groupBy } from "../../base/group-by.ts";
+import type { Problem } from "../../core/ir/ir.ts";
+import type { HintPath } from "../../core/trace/hint-path.ts";
+import { abandonAfter, tuning } from "../../runtime/index.ts";
+import type { CheckResult, Hints, HintTrace } from "../../task/hints.ts";
+import { acceptsHints } from "./accepts-hints.ts";
+import { blockedStep } from "./blocked-step.ts";
+import { reachedGoals, unreachableGoals } from "./known-goals.ts";
+import { plainStepper, recordTraces, tracesOf } from "./record-traces.ts";
+import { errorIn, isPastAssumptions } from "../../eval/verdict/evidence.ts";
+
+/** The outcome of a run, as far as hints record it. */
+export interface Finished {
+  readonly answer: Checked;
+  readonly problem: Problem;
+  readonly rarePaths: readonly HintPath[];
+  /** Nobody may see the answer of a cancelled run, so its changes are left for the next run to report. */
+  readonly isCancelled: boolean;
+}
+
+/** Compares a run with its hints, and returns the differences and the hints for the next run. A check or a goal that
+ *  the run has not decided keeps its earlier result. */
+export function updateHints(given: Hints, run: Finished): { readonly hints: Hints; readonly changes: Changes } {
+  const { answer, problem } = run;
+  const old = forModule(given, answer.model.name);
+  const { traces, blocked } = updateTraces(old.traces, run);
+  const paths = interleave(run.rarePaths, old.paths).slice(0, tuning.hints.maxPaths);
+  if (run.isCancelled) return { hints: { ...old, traces, paths }, changes: { checks: [], blocked: [], lost: [] } };
+
+  const { checks, changed } = updateChecks(old.checks, answer);
+  const seen = reachedGoals(answer, problem);
+  // namesakes, such as two equal premises of one property, are lost only together
+  const unreachable = new Set(unreachableGoals(answer).map(keyOf));
+  for (const goal of seen) unreachable.delete(keyOf(goal));
+  const lost = old.reached.filter((goal) => unreachable.has(keyOf(goal)));
+  const kept = old.reached.filter((goal) => !lost.includes(goal));
+  const reached = distinct([...seen, ...kept], keyOf).slice(0, tuning.hints.maxResults);
+  return { hints: { ...old, traces, paths, checks, reached }, changes: { checks: changed, blocked, lost } };
+}
+
+/** The results of another module say nothing about an edit. */
+function forModule(hints: Hints, module: string): Hints {
+  if (hints.module === module) return hints;
+  const traces = hints.traces.map((trace) => ({ ...trace, isOpen: false }));
+  return { ...hints, module, traces, checks: [], reached: [] };
+}
+
+function updateChecks(
+  old: readonly CheckResult[],
+  { obligations = [] }: Checked,
+): { readonly checks: readonly CheckResult[]; readonly changed: Changes["checks"] } {
+  const earlier = new Map(old.map((check) => [keyOf(check), check.status]));
+  // a witness counts as a goal
+  const decided = obligations.filter(({ kind, result }) => kind !== "possible" && result.status !== "unchecked");
+  const changed = decided.flatMap((now) => {
+    const before = earlier.get(keyOf(now));
+    return before === undefined || before === now.result.status ? [] : [{ before, now }];
+  });
+  const results = decided.flatMap(({ kind, name, result: { status } }) =>
+    status === "unchecked" ? [] : [{ kind, name, status }],
+  );
+  return { checks: distinct([...results, ...old], keyOf).slice(0, tuning.hints.maxResults), changed };
+}
+
+function updateTraces(
+  old: readonly HintTrace[],
+  { answer, problem, isCancelled }: Finished,
+): { readonly traces: readonly HintTrace[]; readonly blocked: readonly BlockedTrace[] } {
+  const { obligations = [], model } = answer;
+  const error = errorIn(answer);
+  const hasFailedAtStart = error !== undefined && !isPastAssumptions(error);
+  if (hasFailedAtStart || !acceptsHints(problem)) return { traces: old, blocked: [] };
+  const stepper = plainStepper(problem);
+  const fresh = recordTraces(stepper, tracesOf(answer));
+  const isAsked = ({ name }: HintTrace): boolean => name === null || obligations.some((one) => one.name === name);
+  const open = isCancelled ? [] : old.filter((trace) => trace.isOpen && isAsked(trace));
+  // after a renaming, the same choices still lead to the error
+  const isFoundAgain = (trace: HintTrace): boolean => fresh.some((one) => choicesOf(one) === choicesOf(trace));
+  const latest = distinct(open, ({ name }) => name).filter((trace) => !isFoundAgain(trace));
+  const blocked = latest.flatMap(
+    (trace) =>
+      abandonAfter(tuning.hints.seconds.record, () => blockedStep(stepper, problem, model.sources, trace)) ?? [],
+  );
+  const closed = new Set([
+    ...blocked.map(({ check }) => check),
+    ...fresh.filter(({ isOpen }) => isOpen).map(({ name }) => name),
+    ...obligations.filter(({ result }) => !isCancelled && result.status === "proved").map(({ name }) => name),
+  ]);
+  const kept = old.map((trace) => (closed.has(trace.name) ? { ...trace, isOpen: false } : trace));
+  const traces = distinct([...fresh, ...kept], ({ kind, name, labels }) => JSON.stringify([kind, name, labels]));
+  return { traces: traces.slice(0, tuning.hints.maxTraces), blocked };
+}
+
+const choicesOf = ({ name, path }: HintTrace): string => JSON.stringify([name, path.map(({ values }) => values)]);
+
+const keyOf = ({ kind, name, text }: Omit<GoalName, "kind"> & { readonly kind: string }): string =>
+  JSON.stringify([kind, name, text]);
+
+/** Keeps the first item for each key. */
+const distinct = <T>(items: readonly T[], key: (item: T) => string | null): readonly T[] =>
+  [...groupBy(items, key).values()].map(([first]) => first);
+
+/** Alternates between the lists, so that a short run does not displace the paths of a long one. */
+const interleave = <T>(a: readonly T[], b: readonly T[]): readonly T[] => [
+  ...a.flatMap((item, i) => [item, ...b.slice(i, i + 1)]),
+  ...b.slice(a.length),
+];

@@ -1,0 +1,41 @@
+import type { GoalName } from "../answer/changes.ts";
+import type { HintPath } from "../core/trace/hint-path.ts";
+
+/** Keeps the hints of `check` and `simulate` between runs, as text. An exception of either function becomes a warning. */
+export interface HintStore {
+  /** Names the store in warnings. */
+  readonly name: string;
+  /** Returns null if nothing is stored yet. */
+  readonly read: () => string | null;
+  readonly write: (text: string) => void;
+}
+
+/** The record of earlier runs. None of it is trusted. */
+export interface Hints {
+  /** The root module that the results are about. The paths may be of use to any. */
+  readonly module: string;
+  /** The latest first. */
+  readonly traces: readonly HintTrace[];
+  /** The paths of guided search, the rarest first. */
+  readonly paths: readonly HintPath[];
+  /** The last known result of each check. */
+  readonly checks: readonly CheckResult[];
+  readonly reached: readonly GoalName[];
+}
+
+export interface HintTrace {
+  readonly kind: "counterexample" | "lasso" | "witness";
+  /** The check or the witness; null for an error of Init or Next. */
+  readonly name: string | null;
+  /** It is the latest counterexample of its check, and no run has reported that it is blocked. */
+  readonly isOpen: boolean;
+  readonly path: HintPath;
+  /** The action of each step, as a trace prints it: `Send(n1)`. */
+  readonly labels: readonly string[];
+}
+
+export interface CheckResult {
+  readonly kind: string;
+  readonly name: string;
+  readonly status: "violated" | "holds" | "proved";
+}
