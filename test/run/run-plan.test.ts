@@ -101,6 +101,16 @@ test.each(Object.entries(variants))(
   },
 );
 
+test("`fit` does not report the end of the configured model's share as the time limit", async () => {
+  const clock = fakeClock();
+  const search: Search = (model, own) => {
+    clock.seconds += own.timeoutSeconds ?? Infinity;
+    return engine(model, { ...own, timeoutSeconds: 0 });
+  };
+  const answer = await run(await read(ring, "Inv"), { fit: true, timeoutSeconds: 100 }, search);
+  expect(answer.verdict).toMatchObject({ kind: "unknown", detail: "the configured model did not finish" });
+});
+
 test("a witness is reached although the checks use up the time", async () => {
   const clock = fakeClock();
   const search: Search = (model, own) => {

@@ -7,6 +7,7 @@ import { tuning } from "../../runtime/index.ts";
 import { runDiagnostic } from "../../task/catalogue.ts";
 import type { Unconcluded } from "../answer/answer-of.ts";
 import type { Stage, Turn } from "../stage.ts";
+import { mapFindings } from "../../eval/verdict/evidence.ts";
 
 /** With the option `fit`, looks for the largest instance that finishes, unless the model itself soon does. Nothing of
  *  an instance joins the evidence, except a trace that replays on the configured model. */
@@ -46,10 +47,12 @@ export const fit: Stage = (query) => {
 const isDecided = ({ verdict, problem }: Checked): boolean =>
   isComplete(verdict) || isError(verdict) || isEndedBySpec(verdict) || problem?.init === null;
 
-/** Next to a table of complete instances, a bounded success would be taken for a complete one. */
+/** Next to a table of complete instances, a bounded success would be taken for a complete one. A timeout was only
+ *  that of a share of the time limit. */
 function undecided(main: Checked): Unconcluded {
   const open = unknownVerdict("the configured model did not finish", main.depth);
-  return isSuccess(main.verdict) ? { ...main, findings: [open] } : main;
+  if (isSuccess(main.verdict)) return { ...main, findings: [open] };
+  return mapFindings(main, (finding) => (finding.kind === "unknown" && finding.reason === "timeout" ? open : finding));
 }
 
 function withInstances(answer: Unconcluded, instances: readonly FitInstance[], decided: Checked | null): Unconcluded {
