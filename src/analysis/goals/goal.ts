@@ -16,7 +16,7 @@ export interface Goal {
   readonly negations: readonly Negation[];
   /** It may also be reached where the negations hold, so it is never reported as unreachable. */
   readonly isPartial?: boolean;
-  /** A negation that cannot be evaluated on one step is no error of the user's, and is tried on the others. */
+  /** A negation that cannot be evaluated on one step is still tried on the others, and is not reported. */
   readonly skipsErrors?: boolean;
 }
 
