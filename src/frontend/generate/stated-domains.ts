@@ -1,4 +1,3 @@
-import { mayHaveOther } from "../../core/ir/effects.ts";
 import { freeLocals } from "../../core/ir/free-locals.ts";
 import type { Argument, Expr, Problem, Program, VariableId } from "../../core/ir/ir.ts";
 import { mentionedVariables } from "../../core/ir/mentioned-variables.ts";
@@ -26,7 +25,7 @@ export function statedDomains(
   if (generator === null || !isGenerator(generator, program)) return [];
   for (const conjunct of uses.slice(1)) {
     const domain = domainIn(conjunct, f, domains);
-    if (domain === null || !isConstant(program, domain)) break;
+    if (domain === null || !isPlainConstant(program, domain)) break;
     domains.push(domain);
   }
   return domains;
@@ -58,10 +57,27 @@ function equalTo(side: Expr, e: Expr): Expr | null {
 const isSame = (a: Expr, b: Expr): boolean =>
   sameExpression(a, b, new Map([...freeLocals(a).keys()].map((id) => [id, id])));
 
-const hasEffect = mayHaveOther([]);
-const mayGenerate = reaches(isGenerator);
+const plainKinds: readonly Argument["kind"][] = [
+  "literal",
+  "local",
+  "apply",
+  "and",
+  "or",
+  "if",
+  "set",
+  "filter",
+  "map",
+  "tuple",
+  "product",
+  "record",
+  "record-set",
+];
+const plainOperators = ["+", "-", "-.", "*", "..", "=", "#", "\\union", "\\intersect", "\\", "SUBSET", "BOOLEAN"];
 
-function isConstant(program: Program, e: Argument): boolean {
-  const isClosed = freeLocals(e).size === 0 && mentionedVariables(program, e).size === 0;
-  return isClosed && !hasEffect(program, e) && !mayGenerate(program, e);
-}
+const mayFailOrVary = reaches((e, program) =>
+  e.kind === "builtin" ? !plainOperators.includes(e.operator) : !plainKinds.includes(e.kind) || isGenerator(e, program),
+);
+
+/** Whether `e` is a constant that has a finite value if it is well typed. `Gen` evaluates a domain before the conjuncts
+ *  and quantifiers that guard it in Init. */
+const isPlainConstant = (program: Program, e: Expr): boolean => freeLocals(e).size === 0 && !mayFailOrVary(program, e);

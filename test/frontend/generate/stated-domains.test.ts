@@ -31,6 +31,8 @@ test.each([
   ["DOMAIN f = S /\\ (\\A a \\in {3} : DOMAIN f[a] = S)", "f", "Square", "violated 0"],
   ["DOMAIN f = S /\\ (\\A a \\in S : DOMAIN f[a] = {a})", "f", "Square", "violated 0"],
   ["DOMAIN f = S /\\ (\\A a \\in S, b \\in {} : DOMAIN f[a] = S)", "f", "Square", "violated 0"],
+  ["7 \\in S /\\ DOMAIN f = {CHOOSE a \\in S : a > 5}", "f", "Square", "holds"],
+  ["DOMAIN f = {} /\\ (\\A a \\in {} : DOMAIN f[a] = 1..(1 \\div 0))", "f", "Square", "violated 0"],
   ["f[3] = f[5] /\\ Square", "f", "Square", "evaluation-error -1"],
 ])("%s, with the step %s and the invariant %s", async (init, next, invariant, expected) => {
   const { verdict } = await search(init, next, invariant);
