@@ -8,19 +8,20 @@ import { plans } from "../../src/run/plans.ts";
 import { runRow } from "../../src/run/run-alone.ts";
 import { runPlan } from "../../src/run/run-plan.ts";
 import type { Search } from "../../src/run/stage.ts";
+import type { Options } from "../../src/task/options.ts";
 import { modelOf } from "../frontend/model/project.ts";
 import { withTuning } from "../override-tuning.ts";
 
-async function fitted(body: string, config: string, depth = 5): Promise<Checked> {
+async function fitted(body: string, config: string, given: Options = {}): Promise<Checked> {
   const model = await modelOf({
     "Inner.tla": "---- MODULE Inner ----\nEXTENDS Integers\nCONSTANT K\nASSUME K >= 3\n====",
     "M.tla": `---- MODULE M ----\nEXTENDS Integers\nCONSTANT N\nVARIABLE x\nInit == x = 0\n${body}\n====`,
     "M.cfg": `INIT Init NEXT Next CONSTANTS ${config}`,
   });
   const search: Search = (one, options) =>
-    runRow(strategies.explore, one, { ...options, depth: options.diagnoses === false ? depth : 2 });
+    runRow(strategies.explore, one, { ...options, depth: options.diagnoses === false ? 5 : 2 });
   const drafts: Checked[] = [];
-  const options = { fit: true, workers: 1, onDraft: (draft: Checked) => void drafts.push(draft) };
+  const options = { ...given, fit: true, workers: 1, onDraft: (draft: Checked) => void drafts.push(draft) };
   const answer = await withTuning({ "diagnosis.seconds": 0.02 }, () =>
     runPlan(plans.check, { name: "check", search, loadEngine: loadStrategy }, model, options),
   );
@@ -99,6 +100,14 @@ test.each([
   const answer = await fitted(body, `N = 100 ${config}`);
   expect(exitCodeOf(answer)).toBe(20);
   expect(answer.warnings.find(({ code }) => code === "W790")?.message).toMatch(/^with N=\d/);
+});
+
+test.each([
+  ["error", 76],
+  ["skip", 20],
+] as const)("with undefined values as %s, one in a replay gives the exit code %i", async (undefinedValues, code) => {
+  const body = "Next == x' = (x + 1) % (N + 4)\nInv == x = 4 => <<FALSE>>[N] \\/ N > 1";
+  expect(exitCodeOf(await fitted(body, "N = 100 INVARIANT Inv", { undefinedValues }))).toBe(code);
 });
 
 test("names the actions and premises that are lost", async () => {

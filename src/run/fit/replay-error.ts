@@ -1,5 +1,5 @@
 import { verdictOfTrace } from "../../analysis/explain/index.ts";
-import type { Checked } from "../../answer/index.ts";
+import { type Checked, isAboutUndefined } from "../../answer/index.ts";
 import { reviveTrace } from "../../core/trace/revive-trace.ts";
 import { canSample } from "../../analysis/growth/index.ts";
 import { isResumable } from "../../engines/simulation/is-resumable.ts";
@@ -9,13 +9,14 @@ import { checkAssumptions } from "../../eval/verdict/check-assumptions.ts";
 import { evidenceOf } from "../../eval/verdict/evidence.ts";
 import { isCounterexample } from "../../eval/verdict/verdict.ts";
 import { pose } from "../../frontend/model/index.ts";
+import type { Options } from "../../task/options.ts";
 import { begin } from "../../task/run.ts";
 import { checked } from "../answer/checked.ts";
 import { checkAbilities } from "../answer/merge-attempts.ts";
 
 /** Replays the trace of an instance on the configured model, and returns the answer if it shows an error there.
  *  Precondition, or else null: the ASSUMEs hold, and evaluation depends on nothing but the trace. */
-export function replayError(main: Checked, { verdict, engine, solver }: Checked): Checked | null {
+export function replayError(main: Checked, { verdict, engine, solver }: Checked, options: Options): Checked | null {
   const { model, problem } = main;
   if (problem === null || !isCounterexample(verdict)) return null;
   if (!canSample(problem) || !isResumable(problem) || checkAssumptions(problem) !== null) return null;
@@ -23,6 +24,7 @@ export function replayError(main: Checked, { verdict, engine, solver }: Checked)
   const replayed = trace && verdictOfTrace(problem, trace);
   if (replayed?.kind !== "error") return null;
   const error = replayed.verdict;
+  if (options.undefinedValues === "skip" && isAboutUndefined(error)) return null;
   const states = error.trace.states.map(({ values }) => values);
   const depth = states.length - 1;
   // a replay accepts a last state outside the constraints, which a search checks but does not expand

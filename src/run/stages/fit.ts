@@ -24,7 +24,7 @@ export const fit: Stage = (query) => {
     for await (const { instance, answer } of growInstances(main, options, turn)) {
       instances.push(instance);
       options.onNote?.(`With ${instanceText(instance)}: ${instance.result}.`);
-      decided = answer && replayError(main, answer);
+      decided = answer && replayError(main, answer, options);
       turn.report();
       if (decided !== null) return;
     }
