@@ -2,6 +2,7 @@
 import { checksOf } from "../core/ir/checks-of.ts";
 import type { Trace } from "../core/trace/index.ts";
 import { createEvaluator, truthOf } from "../eval/explicit/index.ts";
+import { fitTrace, replayTrace } from "../eval/replay/index.ts";
 import { type Model, pose, resolve } from "../frontend/model/index.ts";
 import { wrongWith } from "../eval/verdict/check-assumptions.ts";
 import { metered, ticksPerSecond } from "../runtime/index.ts";
@@ -27,6 +28,14 @@ export function isTrueAtEnd({ lowered }: Model, name: string, trace: Trace): boo
   const [state, next = null] = trace.states.slice(-count).map(({ values }) => columns.map((i) => values[i]));
   const truth = truthOf(createEvaluator(lowered.program), formula, state, next);
   return typeof truth === "boolean" ? truth : null;
+}
+
+/** Whether a trace violates no check of a model. The trace may order its variables differently. */
+export function satisfiesChecks(model: Model, trace: Trace): boolean {
+  const { problem } = pose(model);
+  if (problem === null) return false;
+  const fitted = fitTrace(problem.program, trace).trace;
+  return fitted !== null && replayTrace(problem, fitted).violations.length === 0;
 }
 
 /** Returns the invariants that are false, or cannot be evaluated, in some state of a trace. */

@@ -1,5 +1,6 @@
 // The supervised half of `talus quint verify`. Scripts match Quint's lines, so their wording is fixed.
 import { headline, isCounterexample, type Verdict } from "../../answer/index.ts";
+import { satisfiesChecks } from "../../api/quint-queries.ts";
 import { plural } from "../../base/format-count.ts";
 import { type Diagnostic, renderDiagnostics, type Sources } from "../../core/diagnostic/index.ts";
 import { toItf, type Trace } from "../../core/trace/index.ts";
@@ -121,6 +122,8 @@ async function verify(run: Run): Promise<Report> {
   const own = spec.invariants.filter((invariant) => violated.includes(invariant));
   if (reached.length === 0 || !spec.invariants.every((invariant) => satisfied.includes(invariant)))
     return reportFailure(verdict, own, outcome.model, run);
+  if (temporal !== undefined && !satisfiesChecks(spec.translate({ properties: [temporal] }).model, verdict.trace))
+    return reportFailure(verdict, [], outcome.model, run);
   const trace = showTrace(verdict.trace, outcome.model, run);
   announce(`[observed] Observed ${reached.join(", ")}, which stopped the run`);
   return { status: "observed", trace, reached };

@@ -27,6 +27,7 @@ module ring {
 module declared {
   import ring.*
   invariant belowFive = n < 5
+  temporal skipsFour = always(next(n) != 4)
   observation two = n == 2
   observation four = n == 4
   observation nine = n == 9

@@ -69,6 +69,8 @@ describe.runIf(hasQuint)("verify", () => {
     ["declared --invariant true", "ok", ""],
     ["declared --observation four", "observed", "Observed four, which stopped the run"],
     ["declared --observation four --invariant small", "violation", "❌ small"],
+    ["declared --observation four --temporal alwaysGrows,reachesFive", "observed", ""],
+    ["declared --observation four --temporal skipsFour", "violation", "[State 4] { n: 4 }"],
     ["declared --observation four --max-steps 3", "not observed", "No trace of up to 3 steps reached four"],
     ["declared --search-observations --max-steps 3", "ok", "two was observed\nfour was not observed"],
     [
