@@ -3,7 +3,7 @@ import type { Model } from "../frontend/model/index.ts";
 import { runBounded } from "../run/run-alone.ts";
 import { bounded as boundedStrategy } from "../portfolio/strategies/bounded.ts";
 import type { Options } from "./options.ts";
-import { plans } from "../run/plans.ts";
+import { browserPlans } from "../run/browser-plans.ts";
 import { runPlan } from "../run/run-plan.ts";
 import type { Command } from "../run/stage.ts";
 
@@ -11,8 +11,8 @@ const command: Command = { name: "check", search: runBounded, loadEngine: async 
 
 /** Runs the bounded search alone. */
 export const bounded = (model: Model, options: Options = {}): Promise<Checked> =>
-  runPlan(plans.bounded, command, model, options);
+  runPlan(browserPlans.bounded, command, model, options);
 
 /** Runs the bounded search, and decides its goals. This is all of `check` in a browser. */
 export const boundedWithGoals = (model: Model, options: Options = {}): Promise<Checked> =>
-  runPlan(plans.checkInBrowser, command, model, options);
+  runPlan(browserPlans.check, command, model, options);

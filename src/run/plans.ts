@@ -33,9 +33,6 @@ export const plans = {
   simulate: [history, plusCalTexts, witnesses, hintsFirst],
   dfs: [plusCalTexts],
   induct: [plusCalTexts],
-  /** The bounded search as a part of another command, and as all of `check` in a browser. */
-  bounded: [explanation],
-  checkInBrowser: [coverage, witnesses, explanation],
   /** A query for Apalache's notion of deadlock. */
   longestBehaviour: [undefinedValues],
   /** `talus test` tries engines for a model, and then completes the answer of the one that it has chosen. */
