@@ -134,7 +134,7 @@ export function readsDeadlockFlag(problem: Problem): boolean {
 }
 
 /** Whether an expression may read `TLCGet("config").deadlock`. */
-export const mayReadDeadlockFlag = mayHave(["config"], (e, program) => {
+const mayReadDeadlockFlag = mayHave(["config"], (e, program) => {
   const isOtherField =
     e.kind === "select" &&
     effectOf(e.function) === "config" &&

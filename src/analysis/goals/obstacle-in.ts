@@ -1,5 +1,5 @@
 import { checksOf } from "../../core/ir/checks-of.ts";
-import { mayHave, mayHaveOther, writesRegister } from "../../core/ir/effects.ts";
+import { mayHaveOther, mayReadRegister, writesRegister } from "../../core/ir/effects.ts";
 import type { Check, NamedExpr, Problem } from "../../core/ir/ir.ts";
 import { isResumable } from "../../engines/simulation/is-resumable.ts";
 import { searchedExpressions } from "../../search/aspect.ts";
@@ -7,7 +7,6 @@ import { readsDeadlockFlag } from "../../search/hidden-input.ts";
 import { problemOfGoals } from "./goal.ts";
 
 const isUnrepeatable = mayHaveOther(["print", "assert", "outside", "write-file", "config", "property", "level"]);
-const mayReadRegister = mayHave(["register", "other"]);
 
 /** Says why a search for a goal with these negations could see other behaviours than the run does; null if it cannot.
  *  That search evaluates the constraints twice and the checks never, and does not check for deadlock. */

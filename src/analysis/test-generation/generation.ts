@@ -3,7 +3,7 @@ import type { CoverageTracker } from "./coverage-tracker.ts";
 import type { WithNext } from "./goal.ts";
 import type { ObservingStepper } from "./observing-stepper.ts";
 
-/** What the searches for goals and the selection of tests share. */
+/** The shared state of the searches for goals and the selection of tests. */
 export interface Generation {
   readonly problem: WithNext;
   readonly tracker: CoverageTracker;

@@ -16,7 +16,7 @@ export interface Passage {
   readonly chosen: Value[];
 }
 
-/** What the evaluation of one step has done. */
+/** The record of the evaluation of one step. */
 export interface Observations {
   /** Each outcome is a number that stands for an action, an expression and a class. */
   readonly outcomes: Set<number>;

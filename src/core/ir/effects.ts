@@ -78,6 +78,9 @@ export const mayHaveOther = (allowed: readonly Effect[], next?: Parameters<typeo
 /** Whether evaluating the expression may call a random operator, other than through its free locals. */
 export const mayDraw = mayHave(["random"]);
 
+/** Whether evaluating the expression may read a register, also by a computed key. */
+export const mayReadRegister = mayHave(["register", "other"]);
+
 /** Whether evaluating the expression may call TLCSet. */
 export const writesRegister = mayHave(["write-register", "exit"]);
 

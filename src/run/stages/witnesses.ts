@@ -3,7 +3,7 @@
 import { GoalTable, hidingConstraints, searchGoals } from "../../analysis/goals/index.ts";
 import type { Checked, CommandName } from "../../answer/index.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
-import { mayHave } from "../../core/ir/effects.ts";
+import { mayReadRegister } from "../../core/ir/effects.ts";
 import { errorIn, isAboutSearch, isPastAssumptions } from "../../eval/verdict/evidence.ts";
 import { omitsBehaviours } from "../../eval/verdict/omission.ts";
 import { tuning } from "../../runtime/index.ts";
@@ -33,12 +33,10 @@ const countingCommands: readonly CommandName[] = ["explore", "merge", "test"];
 /** They answer whether one given engine reaches a witness. */
 const fixedEngineCommands: readonly CommandName[] = ["simulate", "test"];
 
-const mayReadCounts = mayHave(["register", "other"]);
-
 /** Whether the main query can do without _POSSIBLE: nothing reads its counts, and a search of its own can decide it. */
 function canOmitPossible({ problem, goals, isGenerated }: PosedWitnesses, table: GoalTable): boolean {
   const { program, postcondition } = problem;
-  if (isGenerated || (postcondition !== null && mayReadCounts(program, postcondition.expr))) return false;
+  if (isGenerated || (postcondition !== null && mayReadRegister(program, postcondition.expr))) return false;
   const possible = goals.filter(({ source }) => source === "_POSSIBLE");
   return possible.length > 0 && possible.every((goal) => table.obstacleOf(goal) === null);
 }
@@ -70,13 +68,8 @@ function partFor(posed: PosedWitnesses, { model, options }: Query, { name, loadE
     const missed = goals.filter((goal) => table.resultOf(goal).status !== "reached");
     if (missed.length === 0) return;
     turn.report();
-    warnings.push(
-      ...(await hidingConstraints(
-        problem,
-        missed.map((goal) => goal.unconstrained),
-        turn.budget,
-      )),
-    );
+    const unconstrained = missed.map((goal) => goal.unconstrained);
+    warnings.push(...(await hidingConstraints(problem, unconstrained, turn.budget)));
   };
   const guarded = async (work: () => Promise<void>): Promise<void> => void warnings.push(...(await orBugReport(work)));
   const join = (main: Checked): Unconcluded => {
