@@ -6,6 +6,7 @@ import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { readSample } from "./read-sample.ts";
 import { cached, hasVerdict, isAccepted, type Run, runLimited } from "./run-limited.ts";
+import { tlcCommand, tlcOption } from "../tlc-jar.ts";
 
 interface Row {
   readonly name: string;
@@ -13,7 +14,7 @@ interface Row {
   readonly talus: Run;
 }
 
-const usage = `usage: node bench/run.js conformance --checkouts DIR --tlc COMMAND [--talus FILE] [--label NAME] [--seconds N] [--only REGEX]
+const usage = `usage: node bench/run.js conformance --checkouts DIR --tlc CLASSPATH [--talus FILE] [--label NAME] [--seconds N] [--only REGEX]
 DIR holds each repository as OWNER+NAME.`;
 
 /** The differences that docs/conformance.md explains, with Talus's result. They still count as differences. */
@@ -26,7 +27,7 @@ const explained: Readonly<Record<string, string>> = {
  *  wrong usage. */
 export async function main(args: readonly string[], root: string): Promise<number> {
   const text = { type: "string" } as const;
-  const options = { checkouts: text, tlc: text, talus: text, label: text, seconds: text, only: text };
+  const options = { checkouts: text, tlc: tlcOption, talus: text, label: text, seconds: text, only: text };
   const { values } = parseArgs({ args: [...args], options });
   const { checkouts, tlc, talus = join(root, "bin/talus.js"), label = "talus", seconds = "5", only = "" } = values;
   if (checkouts === undefined || tlc === undefined || !(Number(seconds) > 0)) {
@@ -41,11 +42,11 @@ export async function main(args: readonly string[], root: string): Promise<numbe
         runLimited(command, directory, Number(seconds)),
       );
     const scratch = mkdtempSync(join(tmpdir(), "talus-conformance-"));
-    const tlcOptions = ["-workers", "1", "-metadir", scratch, "-teSpecOutDir", scratch, "-config", config];
+    const tlcOptions = ["-workers", "1", "-metadir", scratch, "-config", config];
     const talusOptions = ["--workers", "1", "--config", config];
     const row = {
       name,
-      tlc: await run("tlc", [...tlc.split(" "), ...tlcOptions, spec]),
+      tlc: await run("tlc", [...tlcCommand(tlc), ...tlcOptions, spec]),
       talus: await run(label, [process.execPath, resolve(talus), "explore", ...talusOptions, spec]),
     };
     rmSync(scratch, { recursive: true, force: true });

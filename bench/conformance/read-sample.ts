@@ -1,6 +1,6 @@
-import { readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { outputOf } from "../run-process.ts";
+import { readTable } from "../read-table.ts";
 
 export interface SampledModel {
   /** The repository and the path of the configuration. */
@@ -14,9 +14,7 @@ export interface SampledModel {
 /** Returns the models of `folder`/models.tsv whose names match the regular expression `only`. `checkouts` holds each
  *  repository as OWNER+NAME. Throws if one is at another revision. */
 export function readSample(folder: string, checkouts: string, only: string): readonly SampledModel[] {
-  const lines = readFileSync(join(folder, "models.tsv"), "utf8").trim().split("\n").slice(1);
-  return lines.flatMap((line) => {
-    const [repository, revision, config, spec] = line.split("\t");
+  return readTable(join(folder, "models.tsv")).flatMap(({ repository, revision, config, spec }) => {
     const name = `${repository}/${config}`;
     if (!new RegExp(only).test(name)) return [];
     const checkout = join(checkouts, repository.replace("/", "+"));

@@ -4,7 +4,7 @@ import { existsSync, mkdirSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { type Ran, runCase } from "../corpus/run-case.ts";
-import { readTable } from "../corpus/table.ts";
+import { readTable } from "../read-table.ts";
 
 const usage = `usage: npm run bench -- consensus --checkouts DIR [--held-out] [--only REGEX] [--timeout 120] [--talus FILE]
   Repositories are cloned as OWNER+NAME; bench/consensus lists their revisions.`;

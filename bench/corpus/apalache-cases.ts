@@ -1,7 +1,7 @@
 import { basename, join } from "node:path";
 import type { Case, Expected } from "./case.ts";
 import { knownAnswers, needsLibrary } from "./apalache-answers.ts";
-import { readTable } from "./table.ts";
+import { readTable } from "../read-table.ts";
 
 const passedOn: ReadonlySet<string> = new Set([
   "init",

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import type { Case, Expected } from "./case.ts";
-import { readTable } from "./table.ts";
+import { readTable } from "../read-table.ts";
 
 /** A row of a manifest, or of the table of models: what the authors of the TLA+ Examples say about one model. */
 interface Model {

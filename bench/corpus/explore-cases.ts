@@ -1,6 +1,6 @@
 import { basename, dirname, join } from "node:path";
 import type { Case } from "./case.ts";
-import { readTable } from "./table.ts";
+import { readTable } from "../read-table.ts";
 
 /** Depths that the table has from a run with two workers, with which TLC's depth is not exact: those of one worker. */
 const depths: Readonly<Record<string, number>> = { "specifications/byzpaxos/VoteProof.cfg": 14 };

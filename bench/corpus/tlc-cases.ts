@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Case, Expected } from "./case.ts";
-import { readTable } from "./table.ts";
+import { readTable } from "../read-table.ts";
 import { knownTlcAnswers } from "./tlc-answers.ts";
 
 /** Flags of TLC that change how it searches or what it prints, not what is true; the number of values that each

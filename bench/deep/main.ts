@@ -7,8 +7,9 @@ import { median } from "../median.ts";
 import { checkClaims } from "./check-claims.ts";
 import { type DeepModel, prepareModel, readModels } from "./models.ts";
 import { runTool } from "./run-tool.ts";
+import { tlcCommand, tlcOption } from "../tlc-jar.ts";
 
-const usage = `usage: node bench/run.js deep --checkouts DIR [--only REGEX] [--seeds 5] [--seconds 30] [--tlc COMMAND] PART...
+const usage = `usage: node bench/run.js deep --checkouts DIR [--only REGEX] [--seeds 5] [--seconds 30] [--tlc CLASSPATH] PART...
   guided   simulate in one thread, for --seconds of processor time on each seed
   uniform  the same with --uniform, on one seed
   tlc      the same with TLC's -simulate, on one seed
@@ -38,7 +39,7 @@ interface Outcome {
 /** The command line. Returns the exit code: 0, 1 for a false claim, or 64 for wrong usage. */
 export async function main(args: readonly string[], root: string): Promise<number> {
   const text = { type: "string" } as const;
-  const options = { checkouts: text, only: text, seeds: text, seconds: text, tlc: text };
+  const options = { checkouts: text, only: text, seeds: text, seconds: text, tlc: tlcOption };
   const { values, positionals: parts } = parseArgs({ args: [...args], options, allowPositionals: true });
   const sets = parts.join() === "claims" ? "development|held-out|unreachable|data" : "development|held-out";
   const only = new RegExp(values.only ?? sets);
@@ -51,7 +52,7 @@ export async function main(args: readonly string[], root: string): Promise<numbe
   }
   const settings: Settings = {
     talus: [process.execPath, join(root, "bin/talus.js")],
-    tlc: values.tlc?.split(" ") ?? [],
+    tlc: values.tlc === undefined ? [] : tlcCommand(values.tlc, "one worker"),
     out: join(root, "bench/results/deep"),
     seconds: Number(values.seconds ?? 30),
   };
@@ -149,7 +150,7 @@ async function runTalus(model: DeepModel, part: string, seed: number, settings: 
 }
 
 async function runTlc({ name, module, config }: DeepModel, seed: number, settings: Settings): Promise<Outcome> {
-  const words = ["-simulate", "-workers", "1", "-seed", `${seed}`, "-deadlock", "-noGenerateSpecTE", "-config", config];
+  const words = ["-simulate", "-workers", "1", "-seed", `${seed}`, "-deadlock", "-config", config];
   const run = await runTool([...settings.tlc, ...words, module], join(settings.out, name), {
     cpuSeconds: settings.seconds,
   });

@@ -1,5 +1,6 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
+import { readTable } from "../read-table.ts";
 
 /** A row of `models.tsv`, in which "-" stands for none and ";" separates items. */
 export interface DeepModel {
@@ -29,10 +30,9 @@ export interface DeepModel {
 
 export function readModels(file: string): readonly DeepModel[] {
   const list = (cell: string): readonly string[] => (cell === "-" ? [] : cell.split(";"));
-  const [, ...rows] = readFileSync(file, "utf8").trim().split("\n");
-  return rows.map((row) => {
-    const [name, set, repository, revision, folder, module, config, constants, property, depth, guard] =
-      row.split("\t");
+  return readTable(file).map((row) => {
+    const { name, set, repository, revision, folder, module, config, constants, property } = row;
+    const { published_depth: depth, removed_guard: guard } = row;
     return {
       name,
       set,

@@ -1,8 +1,8 @@
 // Runs `check` on some models, and reports their premises: the warnings, the open ones, and the time that they add.
-import { readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { median } from "../median.ts";
 import { runProcess } from "../run-process.ts";
+import { readTable } from "../read-table.ts";
 
 const usage = `usage: npm run bench -- goals DIR LIST [OPTION...]
   LIST is a table like bench/goals/small.tsv. DIR holds its repositories as OWNER+NAME. The options go to check.`;
@@ -21,8 +21,8 @@ export async function main([checkouts, list, ...options]: readonly string[], roo
   }
   const costs: number[] = [];
   const total = { premises: 0, open: 0 };
-  for (const row of readFileSync(list, "utf8").trim().split(/\r?\n/).slice(1)) {
-    const [repository, , ...paths] = row.split("\t");
+  for (const { repository, ...row } of readTable(list)) {
+    const paths = [row.spec, row.config];
     const [spec, config] = paths.map((path) => resolve(checkouts, repository.replace("/", "+"), path));
     const talus = [process.execPath, join(root, "bin/talus.js")];
     const { stdout } = await runProcess([...talus, "check", spec, "--config", config, "--json", ...options]);

@@ -9,6 +9,7 @@ import { parseArgs } from "node:util";
 import { type PublicLog, publicLogs } from "./logs.ts";
 import { measureMemory } from "./memory.ts";
 import { runProcessSync } from "../run-process.ts";
+import { tlcCommand, tlcOption } from "../tlc-jar.ts";
 
 interface Run {
   readonly code: number | null; // null if the time limit was reached
@@ -21,7 +22,7 @@ export function main(args: readonly string[], root: string): number {
   const text = { type: "string" } as const;
   const { values } = parseArgs({
     args: [...args],
-    options: { checkouts: text, tlc: text, library: text, only: text, seconds: text, memory: text },
+    options: { checkouts: text, tlc: tlcOption, library: text, only: text, seconds: text, memory: text },
   });
   if (Number(values.memory) > 0) return measureMemory(root, Number(values.memory), new RegExp(values.only ?? ""));
   if (values.checkouts === undefined || values.tlc === undefined) {
@@ -33,7 +34,7 @@ export function main(args: readonly string[], root: string): number {
   const checkout = join(resolve(values.checkouts), "specula-org+specula-case-studies");
   const seconds = Number(values.seconds ?? "60");
   const library = values.library === undefined ? [] : [`-DTLA-Library=${resolve(values.library)}`];
-  const tlc = ["java", "-XX:+UseSerialGC", "-Xmx2g", ...library, "-cp", values.tlc, "tlc2.TLC"];
+  const tlc = tlcCommand(values.tlc, "one worker", ["-Xmx2g", ...library]);
   console.log("| log | TLC | Talus | states | | seconds | |\n|---|--:|--:|--:|--:|--:|--:|");
   const ratios: number[] = [];
   let [agreed, ended] = [0, 0];

@@ -1,10 +1,10 @@
 // manual: runs the benchmarks of docs/benchmarks.md in turn, and lists those that it skips. Output: Markdown.
-import { existsSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { existsSync, mkdtempSync, rmSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { delimiter, join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { runProcess } from "../run-process.ts";
-import { tlcJar } from "../tlc-jar.ts";
+import { tlcOption } from "../tlc-jar.ts";
 import { partsOf } from "./parts.ts";
 import { type PlannedRun, planParts, type Resources } from "./plan-parts.ts";
 
@@ -14,12 +14,12 @@ const usage = `usage: npm run bench -- manual [--checkouts DIR]... [--tlc CLASSP
 /** The command line. Returns the exit code: 0, or 1 if a part failed or none could run; 64 for wrong usage. */
 export async function main(args: readonly string[], root: string): Promise<number> {
   const text = { type: "string" } as const;
-  const options = { checkouts: { ...text, multiple: true }, tlc: text, apalache: text, minutes: text } as const;
+  const options = { checkouts: { ...text, multiple: true }, tlc: tlcOption, apalache: text, minutes: text } as const;
   const { values } = parseArgs({
     args: [...args],
     options: { ...options, build: text, only: text, "dry-run": { type: "boolean" } },
   });
-  const { checkouts = [], tlc = tlcJar, apalache, build, only = "" } = values;
+  const { checkouts = [], tlc, apalache, build, only = "" } = values;
   const resources = { checkouts, tlc, apalache, build, minutes: Number(values.minutes ?? 60) };
   const parts = partsOf(root).filter(({ name }) => new RegExp(only).test(name));
   const classPath = tlc?.split(delimiter).map((path) => resolve(path.replace(/\*$/, ""))) ?? [];
@@ -56,16 +56,11 @@ async function measure(
   const folder = mkdtempSync(join(tmpdir(), "talus-bench-"));
   try {
     for (const [name, path] of run.checkouts) symlinkSync(path, join(folder, name), "junction");
-    const paths = tlc.split(delimiter).map((path) => resolve(path));
-    const classPath = paths.join(delimiter);
     const inputs: Readonly<Record<string, string>> = {
       $DIR: folder,
       $APALACHE: resolve(apalache),
       $BUILD: resolve(build),
-      $TLC_CLASSPATH: classPath,
-      $TLC_SERIAL: writeTlcScript(join(folder, "tlc-serial"), classPath, "-XX:+UseSerialGC"),
-      $TLC_PARALLEL: writeTlcScript(join(folder, "tlc-parallel"), classPath, "-XX:+UseParallelGC"),
-      $TLC_QUICK: writeTlcScript(join(folder, "tlc-quick"), classPath, "-XX:+UseSerialGC -XX:TieredStopAtLevel=1"),
+      $TLC: tlc,
     };
     const args = run.line.split(" ").map((word) => word.replace(/^\$[A-Z_]+/, (name) => inputs[name]));
     console.log(`\n## ${run.name}\n\n    npm run bench -- ${run.line}\n`);
@@ -75,11 +70,4 @@ async function measure(
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
-}
-
-/** Returns the path of a script that starts TLC with action composition, which some of the Examples use. */
-function writeTlcScript(path: string, classPath: string, javaOptions: string): string {
-  const options = `${javaOptions} -Dtlc2.tool.impl.Tool.cdot=true -cp '${classPath.replaceAll("'", "'\\''")}'`;
-  writeFileSync(path, `#!/bin/sh\nexec java ${options} tlc2.TLC "$@"\n`, { mode: 0o755 });
-  return path;
 }

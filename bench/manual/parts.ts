@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { readTable } from "../corpus/table.ts";
+import { readTable } from "../read-table.ts";
 import { readModels } from "../deep/models.ts";
 import { models as integerModels } from "../integers/models.ts";
 import { groups } from "../invariants/rows.ts";
@@ -14,7 +14,7 @@ export interface Part {
   /** Estimated wall time on two fast cores, without Apalache. */
   readonly minutes: number;
   /** Arguments of `run.js`, separated by spaces. `$DIR` stands for the checkouts, `$APALACHE` for Apalache's launcher,
-   *  and `$TLC_CLASSPATH`, `$TLC_SERIAL`, `$TLC_PARALLEL` and `$TLC_QUICK` for TLC: its class path, and scripts that start it. */
+   *  and `$TLC` for TLC's class path. */
   readonly line: string;
   /** The folders or files that it reads below `$DIR`. */
   readonly folders: readonly string[];
@@ -50,7 +50,7 @@ export function partsOf(root: string): readonly Part[] {
     readTable(join(root, "bench", benchmark, "models.tsv")).map(({ repository }) => repository.replace("/", "+"));
   // `reach` verifies the revisions of both sets
   const reach = (name: string, minutes: number, set: string): Part =>
-    part(name, minutes, `reach --checkouts $DIR --tlc $TLC_SERIAL --part ${set}`, repositoriesOf("survey"));
+    part(name, minutes, `reach --checkouts $DIR --tlc $TLC --part ${set}`, repositoriesOf("survey"));
   const consensus = (name: string, minutes: number, table: string, ...options: readonly string[]): Part => {
     const rows = readTable(join(root, "bench/consensus", table));
     const folders = rows.map(({ repository, folder }) => join(repository.replace("/", "+"), folder));
@@ -63,7 +63,7 @@ export function partsOf(root: string): readonly Part[] {
   const policyRepositories = readTable(join(root, "bench/policy/models.tsv"))
     .filter((row) => row.part === "held-out")
     .map(({ repository }) => repository.replace("/", "+"));
-  const scaling = "scaling --checkouts $DIR --tlc $TLC_CLASSPATH --workers 1,2,16";
+  const scaling = "scaling --checkouts $DIR --tlc $TLC --workers 1,2,16";
   const scalingSpecs = scalingModels.map(({ spec }) => spec);
   const integers = integerModels.flatMap(({ folder }) => folder ?? []);
   const invariants = Object.values(groups).flatMap((rows) => rows.map(({ folder }) => folder));
@@ -71,12 +71,12 @@ export function partsOf(root: string): readonly Part[] {
   const quintSpecs = protocols.map(({ args }) => join(quint, args[0]));
   return [
     // TLC is too fast or too slow for these three models to count
-    speed("tlc", 13, "tlc --chart --peer $TLC_PARALLEL --only ^(?!.*(Slush|MCBoulanger))"),
-    withApalache(speed("users", 4, "users"), 5, "--chart --peer-below 40 --peer"),
-    part("conformance", 5, "conformance --checkouts $DIR --tlc $TLC_QUICK", repositoriesOf("conformance")),
-    deep("deep", 17, "development", "--tlc $TLC_SERIAL guided check tlc"),
+    speed("tlc", 13, "tlc --chart --tlc $TLC --only ^(?!.*(Slush|MCBoulanger))"),
+    withApalache(speed("users", 4, "users"), 5, "--chart --peer-below 40 --apalache"),
+    part("conformance", 5, "conformance --checkouts $DIR --tlc $TLC", repositoriesOf("conformance")),
+    deep("deep", 17, "development", "--tlc $TLC guided check tlc"),
     consensus("consensus", 14, "models.tsv"),
-    withApalache(speed("apalache", 5, "apalache"), 15, "--peer"),
+    withApalache(speed("apalache", 5, "apalache"), 15, "--apalache"),
     inCheckout("endive", 3, "protocols --checkout", "will62794+endive"),
     speed("industry", 3, "bounded"),
     part("policy", 1, "policy --held-out"),
@@ -92,7 +92,7 @@ export function partsOf(root: string): readonly Part[] {
     inCheckout("recomp", 6, "protocols --checkout", "cmu-soda+recomp-verify"),
     part("integer-proofs", 6, "integer-proofs --only induct|prove|broken --timeout 40"),
     part("invariants", 8, "invariants --checkouts $DIR", invariants),
-    part("logs", 5, "logs --checkouts $DIR --tlc $TLC_CLASSPATH", ["specula-org+specula-case-studies"]),
+    part("logs", 5, "logs --checkouts $DIR --tlc $TLC", ["specula-org+specula-case-studies"]),
     deep("deep-held-out", 11, "held-out", "guided check"),
     deep("deep-hard", 12, "hard-blind", "guided"),
     part("best-engine", 8, "policy measure --checkouts $DIR --held-out", policyRepositories),

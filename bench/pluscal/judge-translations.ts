@@ -13,6 +13,7 @@ import { filesOf, readModel, translate } from "../../src/index.ts";
 import { translationSum } from "../../test/fuzz/translation-sum.ts";
 import { outputOf, runProcessSync } from "../run-process.ts";
 import { referenceTranslation } from "./reference-translation.ts";
+import { readTable } from "../read-table.ts";
 
 interface Module {
   readonly repository: string;
@@ -55,9 +56,7 @@ export async function judgeTranslations(
 
 /** Returns the different modules with an algorithm, without the Toolbox's copies. */
 function publicModules(root: string, checkouts: string): readonly Module[] {
-  const table = readFileSync(join(root, "bench/pluscal/repositories.tsv"), "utf8").trim().split("\n").slice(1);
-  const all = table.flatMap((line) => {
-    const [repository, revision] = line.split("\t");
+  const all = readTable(join(root, "bench/pluscal/repositories.tsv")).flatMap(({ repository, revision }) => {
     const git = ["git", "-C", join(checkouts, repository.replace("/", "+"))];
     const listed = outputOf([...git, "grep", "-lzE", "-e", "--(fair +)?algorithm", revision, "--", "*.tla"]);
     return listed

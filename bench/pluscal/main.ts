@@ -9,11 +9,12 @@ import { translationSum } from "../../test/fuzz/translation-sum.ts";
 import { modulesOf } from "../modules-of.ts";
 import { judgeTranslations } from "./judge-translations.ts";
 import { referenceTranslation } from "./reference-translation.ts";
+import { tlcOption } from "../tlc-jar.ts";
 
 /** The command line. Returns the exit code: 0, or 1 if the translators differ; 64 for wrong usage. */
 export async function main(args: readonly string[], root: string): Promise<number> {
   const options = {
-    tlc: { type: "string" },
+    tlc: tlcOption,
     checkouts: { type: "string" },
     older: { type: "string", multiple: true },
   } as const;

@@ -11,11 +11,12 @@ import { record, recordAgain } from "./record.ts";
 import { type Recording, readRecordings, recordingsFile } from "./recording.ts";
 import { bestAlone, replay } from "./replay.ts";
 import { cell, printScore, type Recorded } from "./report.ts";
+import { tlcOption } from "../tlc-jar.ts";
 
 const usage = `usage: npm run bench -- policy [replay] [--held-out] [--only REGEX] [--cores 2]
        npm run bench -- policy record --checkouts DIR [--held-out] [--only REGEX] [--engine NAME]
        npm run bench -- policy measure --checkouts DIR [--held-out] [--only REGEX] [--rounds 1] [--build OTHER/bin/talus.js]
-         [--tlc COMMAND]
+         [--tlc CLASSPATH]
        npm run bench -- policy undecided --checkouts DIR [--held-out] [--only REGEX] [--build OTHER/bin/talus.js]
   Repositories are cloned as OWNER+NAME. Set TALUS_TUNING to replay other constants.`;
 
@@ -29,7 +30,7 @@ export async function main(args: readonly string[], root: string): Promise<numbe
     rounds: text,
     build: text,
     engine: text,
-    tlc: text,
+    tlc: tlcOption,
     "held-out": { type: "boolean" },
   } as const;
   const { values, positionals } = parseArgs({ args: [...args], options, allowPositionals: true });
@@ -50,7 +51,7 @@ export async function main(args: readonly string[], root: string): Promise<numbe
   else if ((action === "measure" || action === "undecided") && checkouts !== undefined) {
     const builds = [join(root, "bin/talus.js"), ...(build === undefined ? [] : [resolve(build)])];
     const print = action === "measure" ? printMeasured : printUndecided;
-    await print(recorded, { checkouts, builds, tlc: values.tlc?.split(" "), rounds: Number(rounds) });
+    await print(recorded, { checkouts, builds, tlc: values.tlc, rounds: Number(rounds) });
   } else {
     console.error(usage);
     return 64;

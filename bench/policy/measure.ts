@@ -6,13 +6,14 @@ import { median } from "../median.ts";
 import { runProcess } from "../run-process.ts";
 import { bestAlone, type Replayed } from "./replay.ts";
 import { cell, printScore, type Recorded } from "./report.ts";
+import { tlcCommand } from "../tlc-jar.ts";
 
 interface Settings {
   readonly checkouts: string;
   /** Paths of `bin/talus.js`; the first is this build. */
   readonly builds: readonly string[];
-  /** The command that starts TLC. */
-  readonly tlc: readonly string[] | undefined;
+  /** The class path of TLC. */
+  readonly tlc: string | undefined;
   readonly rounds: number;
 }
 
@@ -69,11 +70,11 @@ async function timed(line: readonly string[], limit = maxSeconds): Promise<Repla
   return { seconds, winner: complete === true || trace !== null ? engine : undefined };
 }
 
-async function tlcCell(tlc: readonly string[], spec: string, config: string, limit: number): Promise<string> {
+async function tlcCell(tlc: string, spec: string, config: string, limit: number): Promise<string> {
   const states = mkdtempSync(join(tmpdir(), "talus-bench-"));
   try {
-    const words = ["-workers", "2", "-noGenerateSpecTE", "-metadir", states, "-config", config, spec];
-    const { stdout, seconds } = await runProcess([...tlc, ...words], {
+    const words = ["-workers", "2", "-metadir", states, "-config", config, spec];
+    const { stdout, seconds } = await runProcess([...tlcCommand(tlc, "several workers"), ...words], {
       cwd: dirname(spec),
       isOver: (used) => used.seconds > limit,
     });

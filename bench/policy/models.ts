@@ -1,5 +1,5 @@
-import { readFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
+import { readTable } from "../read-table.ts";
 
 export interface PolicyModel {
   /** Its line of `models.tsv`, from 1. */
@@ -12,9 +12,7 @@ export interface PolicyModel {
 
 /** Returns the public models on which the policy is recorded. They are halved by repository; both halves have guided it. */
 export function policyModels(root: string): readonly PolicyModel[] {
-  const [, ...lines] = readFileSync(join(root, "bench/policy/models.tsv"), "utf8").trim().split("\n");
-  return lines.map((line, i) => {
-    const [repository, , path, spec, part] = line.split("\t");
+  return readTable(join(root, "bench/policy/models.tsv")).map(({ repository, config: path, spec, part }, i) => {
     const filesIn: PolicyModel["filesIn"] = (checkouts) => {
       const config = resolve(checkouts, repository.replace("/", "+"), path);
       return { spec: join(dirname(config), spec), config };

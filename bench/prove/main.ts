@@ -5,7 +5,7 @@ import { appendFileSync, existsSync, mkdirSync, readFileSync, rmSync } from "nod
 import { basename, dirname, join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { type Ran, runCase } from "../corpus/run-case.ts";
-import { readTable } from "../corpus/table.ts";
+import { readTable } from "../read-table.ts";
 
 /** What is kept of one proof. */
 interface Row {

@@ -1,6 +1,6 @@
 // reach: the share of the survey's models on which the bounded search answers within a limit of processor time.
 // Output: Markdown. Each run is kept in bench/results/reach/{tlc,LABEL} and is not repeated; delete it to run again.
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
@@ -8,8 +8,10 @@ import { readSample, type SampledModel } from "../conformance/read-sample.ts";
 import { cached, isAccepted, type Run, runLimited } from "../conformance/run-limited.ts";
 import { runProcess, type Usage } from "../run-process.ts";
 import { initialStatesLine } from "../survey/compare.ts";
+import { readTable } from "../read-table.ts";
+import { tlcCommand, tlcOption } from "../tlc-jar.ts";
 
-const usage = `usage: node bench/run.js reach --checkouts DIR --tlc COMMAND [--part development|reserved]
+const usage = `usage: node bench/run.js reach --checkouts DIR --tlc CLASSPATH [--part development|reserved]
   [--talus COMMAND] [--label NAME] [--only REGEX]
 DIR holds each repository as OWNER+NAME. The reserved part is for reporting only: no repair may be guided by it.`;
 
@@ -29,7 +31,7 @@ const tlcSeconds = 10;
 /** The command line. Returns the exit code: 0, or 64 for wrong usage. */
 export async function main(args: readonly string[], root: string): Promise<number> {
   const text = { type: "string" } as const;
-  const options = { checkouts: text, part: text, tlc: text, talus: text, label: text, only: text };
+  const options = { checkouts: text, part: text, tlc: tlcOption, talus: text, label: text, only: text };
   const { values } = parseArgs({ args: [...args], options });
   const { checkouts, tlc, part = "development", label = "talus", only = "" } = values;
   const [survey, results] = [join(root, "bench/survey"), join(root, "bench/results/reach")];
@@ -43,7 +45,7 @@ export async function main(args: readonly string[], root: string): Promise<numbe
   const rows: (readonly (string | null)[])[] = [];
   console.log(`| model | ${short.length} steps | ${long.length} steps |\n|---|---|---|`);
   for (const model of models) {
-    const loaded = await cached(join(results, "tlc"), model.name, () => load(tlc.split(" "), model));
+    const loaded = await cached(join(results, "tlc"), model.name, () => load(tlcCommand(tlc, "one worker"), model));
     if (!isAccepted(loaded) && !initialStatesLine.test(loaded.output)) continue;
     const runTo = (goal: Goal): Promise<MeasuredRun> =>
       cached(join(results, label, String(goal.length)), model.name, () => search(talus, model, goal));
@@ -63,14 +65,14 @@ export async function main(args: readonly string[], root: string): Promise<numbe
 
 /** The names of the models in one part of the survey. */
 function namesOf(survey: string, part: string): ReadonlySet<string> {
-  const rows = readFileSync(join(survey, "models.tsv"), "utf8").trim().split("\n").slice(1);
-  return new Set(rows.map((row) => row.split("\t")).flatMap((row) => (row[4] === part ? `${row[0]}/${row[2]}` : [])));
+  const rows = readTable(join(survey, "models.tsv")).filter((row) => row.part === part);
+  return new Set(rows.map(({ repository, config }) => `${repository}/${config}`));
 }
 
 /** Runs TLC until it has computed the initial states. */
 async function load(tlc: readonly string[], { directory, config, spec }: SampledModel): Promise<Run> {
   const scratch = mkdtempSync(join(tmpdir(), "talus-reach-"));
-  const line = [...tlc, "-noGenerateSpecTE", "-workers", "1", "-metadir", scratch, "-config", config, spec];
+  const line = [...tlc, "-workers", "1", "-metadir", scratch, "-config", config, spec];
   try {
     return await runLimited(line, directory, tlcSeconds, initialStatesLine);
   } finally {

@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { basename, dirname, join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { processors } from "../../src/base/platform.node.ts";
-import { tlcJar } from "../tlc-jar.ts";
+import { tlcOption } from "../tlc-jar.ts";
 import { comparisons, type Figures, figuresOf, startOfLastLevels, tableHead, tableRow } from "./figures.ts";
 import { coresFor, type Extent, type Measurement, measureTalus, type Search } from "./measure-talus.ts";
 import { measureTlc } from "./measure-tlc.ts";
@@ -29,10 +29,10 @@ interface Settings {
 /** The command line. Returns the exit code: 0, or 1 if a count of states depends on the threads; 64 for wrong usage. */
 export async function main(args: readonly string[], root: string): Promise<number> {
   const [text, flag] = [{ type: "string" }, { type: "boolean" }] as const;
-  const texts = { checkouts: text, only: text, workers: text, seconds: text, depth: text, tlc: text, build: text };
+  const texts = { checkouts: text, only: text, workers: text, seconds: text, depth: text, tlc: tlcOption, build: text };
   const options = { ...texts, "held-out": flag, json: flag };
   const { values, positionals } = parseArgs({ args: [...args], options, allowPositionals: true });
-  const { checkouts, only = "", depth, seconds = "60", tlc = tlcJar, build = join(root, "bin/talus.js") } = values;
+  const { checkouts, only = "", depth, seconds = "60", tlc, build = join(root, "bin/talus.js") } = values;
   const workers = (values.workers ?? "1,2,8,16").split(",").map(Number);
   const isChosen = ({ name, isHeldOut }: ScalingModel): boolean =>
     new RegExp(only).test(name) && isHeldOut === values["held-out"];

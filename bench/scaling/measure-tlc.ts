@@ -1,11 +1,12 @@
 // TLC has no limit on the depth of its search, and a CONSTRAINT would make it check invariants in more states. So it is
 // stopped once it has generated as many states as Talus, and its clocks are interpolated between its progress lines.
 import { readdirSync, readFileSync } from "node:fs";
-import { delimiter, dirname, join, resolve } from "node:path";
+import { dirname, join } from "node:path";
 import { processors } from "../../src/base/platform.node.ts";
 import { runProcess, type Usage } from "../run-process.ts";
 import { coresFor, type Measurement, type Search } from "./measure-talus.ts";
 import type { Point } from "./replay.ts";
+import { tlcCommand } from "../tlc-jar.ts";
 
 /** The name and the processor seconds of a thread. */
 export type ThreadClock = readonly [name: string, seconds: number];
@@ -29,11 +30,10 @@ export async function measureTlc(
   const total = Math.max(...counts);
   // with the one optimizing compiler of a small machine, many workers would stay in cold code
   const compilers = coresFor(workers) > processors() ? [`-XX:CICompilerCount=${workers < 16 ? 4 : 12}`] : [];
-  const paths = classPath.split(delimiter).map((path) => resolve(path));
-  const java = ["java", "-XX:+UseParallelGC", "-Duser.language=en", "-Dtlc2.TLC.progressInterval=1", ...compilers];
-  const options = ["-workers", String(workers), "-noGenerateSpecTE", "-metadir", join(folder, `states-${workers}`)];
+  const javaOptions = ["-Duser.language=en", "-Dtlc2.TLC.progressInterval=1", ...compilers];
+  const options = ["-workers", String(workers), "-metadir", join(folder, `states-${workers}`)];
   const run = await runProcess(
-    [...java, "-cp", paths.join(delimiter), "tlc2.TLC", ...options, "-config", config, spec],
+    [...tlcCommand(classPath, "several workers", javaOptions), ...options, "-config", config, spec],
     {
       cwd: dirname(spec),
       isOver: (usage, stdout, pid) => {

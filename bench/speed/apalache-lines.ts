@@ -1,14 +1,13 @@
-import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Run } from "../case.ts";
 import type { Pair } from "./suites.ts";
+import { readTable } from "../read-table.ts";
 
 /** Returns one suite of apalache-lines.tsv: command lines from the scripts, workflows and texts of Apalache's users, without
  *  their output directories. `exit` and `cpu` are Apalache's exit code and processor seconds, or `-`. */
 export function apalacheLines(suite: string, root: string): readonly Pair[] {
-  const lines = readFileSync(join(root, "bench/speed/apalache-lines.tsv"), "utf8").trimEnd().split("\n");
-  const rows = lines.map((line) => line.split("\t")).filter(([name]) => name === suite);
-  return rows.map(([, source, folder, line, , exit, cpu], i) => {
+  const rows = readTable(join(root, "bench/speed/apalache-lines.tsv")).filter((row) => row.suite === suite);
+  return rows.map(({ repository: source, folder, arguments: line, exit, cpu }, i) => {
     const [repository] = source.split("@");
     const [command, ...rest] = line.split(" ");
     const peerArgs = (out: string): readonly string[] => [command, `--out-dir=${out}`, ...rest];

@@ -2,7 +2,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Run } from "../case.ts";
-import { readTable } from "../corpus/table.ts";
+import { readTable } from "../read-table.ts";
 import { isApalacheDeadlock } from "./apalache-lines.ts";
 
 export type Peer = "TLC" | "Apalache";

@@ -9,21 +9,23 @@ import { type Comparison, cellOf, hasVerdict, medianRun, type OtherRun, speedUpO
 import { type Figure, figureOf, type Peer } from "./chart-figures.ts";
 import { renewChart } from "./renew-chart.ts";
 import { type Pair, type Suite, suites } from "./suites.ts";
+import { tlcCommand, tlcOption } from "../tlc-jar.ts";
 
 const usage = [
-  "usage: npm run bench -- speed SUITE --checkouts DIR [--peer PROGRAM] [--peer-below SECONDS]",
+  "usage: npm run bench -- speed SUITE --checkouts DIR [--tlc CLASSPATH | --apalache FILE] [--peer-below SECONDS]",
   "         [--build 'bin/talus.js OPTIONS']... [--rounds N] [--only REGEX] [--chart]",
   ...Object.entries(suites).map(([name, { about }]) => `  ${name.padEnd(10)}${about}`),
-  "The peer's recorded answer stands in without --peer, and where its recorded processor time exceeds --peer-below.",
+  "The peer's recorded answer stands in without --apalache, and where its recorded processor time exceeds --peer-below.",
   "--build names another build of Talus, or this one with further options. Figures are medians over the rounds.",
-  "--chart, for tlc and users with --peer, also runs plain check. On two cores it redraws the README's chart.",
+  "--chart, for tlc and users with their peer, also runs plain check. On two cores it redraws the README's chart.",
 ].join("\n");
 
 interface Settings {
   readonly suite: Suite;
   readonly checkouts: string;
   readonly talus: string;
-  readonly peer: string | undefined;
+  /** The command that starts the peer. */
+  readonly peer: readonly string[] | undefined;
   readonly peerBelow: number;
   /** Each is a path to `bin/talus.js`, and options. */
   readonly builds: readonly (readonly string[])[];
@@ -44,18 +46,20 @@ export async function main(args: readonly string[], root: string): Promise<numbe
   const text = { type: "string" } as const;
   const build = { type: "string", multiple: true } as const;
   const chart = { type: "boolean" } as const;
-  const options = { checkouts: text, peer: text, "peer-below": text, only: text, rounds: text, build, chart };
+  const peers = { tlc: tlcOption, apalache: text, "peer-below": text };
+  const options = { checkouts: text, ...peers, only: text, rounds: text, build, chart };
   const { values, positionals } = parseArgs({ args: [...args], options, allowPositionals: true });
-  const { checkouts, peer, only = "" } = values;
+  const { checkouts, tlc, apalache, only = "" } = values;
   const [peerBelow, rounds] = [Number(values["peer-below"] ?? Infinity), Number(values.rounds ?? 1)];
   if (checkouts === undefined || Number.isNaN(peerBelow) || !(rounds >= 1) || !Object.hasOwn(suites, positionals[0]))
     return reject(usage);
   const suite = suites[positionals[0]];
+  const peer = peerCommand(suite, tlc, apalache);
   const charted = values.chart === true ? suite.charted : undefined;
   if (values.chart === true && (charted === undefined || peer === undefined)) return reject(usage);
   const builds = (values.build ?? []).map((line) => line.split(" "));
   const pairs = suite.pairs(root).filter(({ name }) => new RegExp(only).test(name));
-  const paths = [peer, ...builds.map(([path]) => path), ...pairs.map(({ folder }) => resolve(checkouts, folder))];
+  const paths = [apalache, ...builds.map(([path]) => path), ...pairs.map(({ folder }) => resolve(checkouts, folder))];
   const missing = paths.find((path) => path !== undefined && !existsSync(path));
   if (missing !== undefined) return reject(`${missing} does not exist`);
 
@@ -91,6 +95,11 @@ export async function main(args: readonly string[], root: string): Promise<numbe
   return rows.flat().every(({ isCounted, isSame }) => isSame || !isCounted) ? 0 : 1;
 }
 
+function peerCommand(suite: Suite, tlc: string | undefined, apalache: string | undefined): Settings["peer"] {
+  if (suite === suites.tlc) return tlc === undefined ? undefined : tlcCommand(tlc, "several workers");
+  return apalache === undefined ? undefined : [resolve(apalache)];
+}
+
 /** Runs all programs in turn. */
 async function compare(pair: Pair, settings: Settings): Promise<Row> {
   const { suite, peer, builds, charted } = settings;
@@ -105,8 +114,7 @@ async function compare(pair: Pair, settings: Settings): Promise<Row> {
   const ofCheck: Run[] = [];
   const ofBuilds = commands.map((): Run[] => []);
   for (let round = 0; round < settings.rounds; round++) {
-    if (runsPeer && ofPeer.every(hasVerdict))
-      ofPeer.push(await run(pair.peerArgs, cwd, suite.maxSeconds, resolve(peer)));
+    if (runsPeer && ofPeer.every(hasVerdict)) ofPeer.push(await run(pair.peerArgs, cwd, suite.maxSeconds, peer));
     for (const [i, command] of commands.entries()) ofBuilds[i].push(await talus(command));
     if (charted !== undefined && runsPeer && ofPeer.every(hasVerdict))
       ofCheck.push(await talus([settings.talus], check));
@@ -129,10 +137,15 @@ function reject(message: string): number {
   return 64;
 }
 
-async function run(args: Pair["args"], cwd: string, seconds: number, program?: string): Promise<Run> {
+async function run(
+  args: Pair["args"],
+  cwd: string,
+  seconds: number,
+  [program, ...words]: readonly string[] = [process.execPath],
+): Promise<Run> {
   const out = mkdtempSync(join(tmpdir(), "talus-bench-"));
   try {
-    return await runCommand(args(out), cwd, seconds, program);
+    return await runCommand([...words, ...args(out)], cwd, seconds, program);
   } finally {
     rmSync(out, { recursive: true, force: true });
   }

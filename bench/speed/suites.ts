@@ -97,13 +97,13 @@ export const suites: Readonly<Record<string, Suite>> = {
   users: { ...ofApalacheUsers("25 command lines of Apalache's users", "users"), charted: "Apalache" },
   hard: ofApalacheUsers("13 harder ones", "hard"),
   tlc: {
-    about: "the checkout Examples; the peer is a script that starts TLC",
+    about: "the checkout Examples; the peer is TLC",
     pairs: () =>
       exampleModels.map(([spec, config]) => ({
         name: join(dirname(spec), config),
         folder: join("Examples/specifications", dirname(spec)),
         args: () => ["explore", basename(spec), `--config=${config}`, "--workers=2"],
-        peerArgs: (out) => ["-workers", "2", "-noGenerateSpecTE", "-metadir", out, "-config", config, basename(spec)],
+        peerArgs: (out) => ["-workers", "2", "-metadir", out, "-config", config, basename(spec)],
         checkArgs: () => [basename(spec), `--config=${config}`],
       })),
     charted: "TLC",

@@ -7,8 +7,9 @@ import { parseArgs } from "node:util";
 import { readSample, type SampledModel } from "../conformance/read-sample.ts";
 import { cached, runLimited } from "../conformance/run-limited.ts";
 import { aspects, compare, initialStatesLine, type Outcome, outcomeOf } from "./compare.ts";
+import { tlcCommand, tlcOption } from "../tlc-jar.ts";
 
-const usage = `usage: node bench/run.js survey --checkouts DIR --tlc COMMAND [--talus COMMAND] [--label NAME] [--only REGEX]
+const usage = `usage: node bench/run.js survey --checkouts DIR --tlc CLASSPATH [--talus COMMAND] [--label NAME] [--only REGEX]
 DIR holds each repository as OWNER+NAME.`;
 
 /** Processor seconds. Talus gets more, since the survey compares answers and not speed, unless it only has to load. */
@@ -17,20 +18,19 @@ const limits = { tlc: 10, talus: 30, loading: 3 };
 /** The command line. Returns the exit code: 0, or 1 if the checkers differ; 64 for wrong usage. */
 export async function main(args: readonly string[], root: string): Promise<number> {
   const text = { type: "string" } as const;
-  const options = { checkouts: text, tlc: text, talus: text, label: text, only: text };
+  const options = { checkouts: text, tlc: tlcOption, talus: text, label: text, only: text };
   const { values } = parseArgs({ args: [...args], options });
   const { checkouts, label = "talus", only = "" } = values;
   if (checkouts === undefined || values.tlc === undefined) {
     console.log(usage);
     return 64;
   }
-  const tlcCommand = [...values.tlc.split(" "), "-noGenerateSpecTE"];
   const talusCommand = values.talus?.split(" ") ?? [process.execPath, join(root, "bin/talus.js"), "tlc"];
   const results = join(root, "bench/results/survey");
   const rows: ReturnType<typeof compare>[] = [];
   console.log("| model | TLC | Talus | differences |\n|---|---|---|---|");
   for (const model of readSample(join(root, "bench/survey"), checkouts, only)) {
-    const tlc = await run(tlcCommand, model, join(results, "tlc"), limits.tlc);
+    const tlc = await run(tlcCommand(values.tlc), model, join(results, "tlc"), limits.tlc);
     // a model that TLC rejects is run to its end too, so that a false success would show
     const until = tlc.exit === "limit" ? initialStatesLine : undefined;
     const seconds = tlc.exit !== "limit" || tlc.initialStates !== null ? limits.talus : limits.loading;

@@ -1,4 +1,3 @@
-import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { Diagnostic } from "../../src/core/diagnostic/index.ts";
 import { diskHost } from "../../src/frontend/model/disk-host.ts";
@@ -8,6 +7,7 @@ import { readModel } from "../../src/frontend/model/read-model.ts";
 import { valueFlowCatalogue } from "../../src/frontend/value-flow/catalogue.ts";
 import { trivialEventualities } from "../../src/run/answer/trivial-eventualities.ts";
 import { outputOf } from "../run-process.ts";
+import { readTable } from "../read-table.ts";
 
 /** A row of models.tsv. The rules were made with the `known` models, and without the `held-out` ones. */
 export interface PublicModel {
@@ -19,9 +19,7 @@ export interface PublicModel {
 
 /** Lists the models; throws if a checkout is at another revision. */
 export function publicModels(root: string, checkouts: string): readonly PublicModel[] {
-  const rows = readFileSync(join(root, "bench/warnings/models.tsv"), "utf8").trim().split("\n").slice(1);
-  return rows.map((row) => {
-    const [group, repository, revision, config, spec] = row.split("\t");
+  return readTable(join(root, "bench/warnings/models.tsv")).map(({ group, repository, revision, config, spec }) => {
     const checkout = join(checkouts, repository.replace("/", "+"));
     if (!outputOf(["git", "-C", checkout, "rev-parse", "HEAD"]).startsWith(revision))
       throw new Error(`${checkout} is not at revision ${revision}`);

@@ -76,7 +76,7 @@ test.each([
   const old = `model\tpeer\tcheck\n${models.map((model) => `${model}\t200\t1\n`).join("")}`;
   const line = (cpu: number) => `users\to/r@1\t.\tcheck --features=no-rows --inv=Inv A.tla\t-\t0\t${cpu}\n`;
   const copy = temporaryFolder({
-    "bench/speed/apalache-lines.tsv": line(1) + line(99),
+    "bench/speed/apalache-lines.tsv": `suite\trepository\tfolder\targuments\tadaptation\texit\tcpu\n${line(1)}${line(99)}`,
     "bench/speed/figures/tlc.tsv": old,
     "bench/speed/figures/apalache.tsv": old,
     "bin/talus.js": `require("node:fs").appendFileSync("calls", process.argv.slice(2).join(" ") + "\\n");
@@ -89,7 +89,7 @@ test.each([
   vi.mocked(availableParallelism).mockReturnValue(cores);
   const log = vi.spyOn(console, "log").mockImplementation(() => undefined);
   onTestFinished(() => log.mockRestore());
-  const args = ["users", "--checkouts", copy, "--peer", join(copy, "peer"), "--peer-below", "40", "--chart"];
+  const args = ["users", "--checkouts", copy, "--apalache", join(copy, "peer"), "--peer-below", "40", "--chart"];
   expect(await main(args, copy)).toBe(exit === 0 ? 0 : 1);
   const read = (path: string) => readFileSync(join(copy, path), "utf8");
   expect(read("o+r/calls").match(/^check.*/gm)).toEqual(["check --inv=Inv A.tla --length=10 --no-deadlock --json"]);

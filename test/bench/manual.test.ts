@@ -11,13 +11,13 @@ const root = fileURLToPath(new URL("../..", import.meta.url));
 const read = (path: string): string => readFileSync(join(root, path), "utf8");
 
 const parts: readonly Part[] = [
-  { name: "a", minutes: 5, line: "a $TLC_SERIAL", folders: [] },
+  { name: "a", minutes: 5, line: "a $TLC", folders: [] },
   { name: "b", minutes: 2, line: "b", folders: [], apalache: { line: "$APALACHE", minutes: 2 } },
 ];
 
 test.each([
-  [{ minutes: 9, tlc: "t", apalache: "p" }, ["a $TLC_SERIAL", "b $APALACHE"], []],
-  [{ minutes: 8, tlc: "t", apalache: "p" }, ["a $TLC_SERIAL"], ["b: its 4 min do not fit --minutes"]],
+  [{ minutes: 9, tlc: "t", apalache: "p" }, ["a $TLC", "b $APALACHE"], []],
+  [{ minutes: 8, tlc: "t", apalache: "p" }, ["a $TLC"], ["b: its 4 min do not fit --minutes"]],
   [{ minutes: 2 }, ["b"], ["a: needs --tlc", "b, Apalache's times: needs --apalache"]],
 ])("the plan for %j", (resources, lines, skipped) => {
   const plan = planParts(parts, { ...resources, checkouts: [] });

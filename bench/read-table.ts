@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
  *  quotes. */
 export function readTable(path: string): readonly Readonly<Record<string, string>>[] {
   const [head, ...lines] = readFileSync(path, "utf8")
-    .split("\n")
+    .split(/\r?\n/)
     .filter((line) => line !== "");
   const names = head.split("\t");
   return lines.map((line) => {
