@@ -17,7 +17,10 @@ export interface QuintSpec {
   readonly omissions?: readonly Omission[];
   readonly partialCalls?: readonly PartialCall[];
   readonly decisionPoints?: readonly DecisionPoint[];
-  /** Replaces the generated files, by path, with a translation whose folds take every order and which omits nothing. */
+  /** Replaces the generated files, by path, with a translation that omits nothing: a fold is an evaluation error where
+   *  its order may change its value. */
+  readonly checkedFolds?: Readonly<Record<string, string>>;
+  /** The same, but the folds take every order where the translation can choose one. */
   readonly everyOrder?: Readonly<Record<string, string>>;
 }
 

@@ -14,7 +14,10 @@ export type SourceMark = readonly [start: number, end: number, source: Span];
 
 /** Relates a generated module to its Quint spec. It is stored as a file of the host, so that jobs carry it along. */
 export interface Translation
-  extends Pick<QuintSpec, "uncheckedAssumptions" | "omissions" | "partialCalls" | "decisionPoints" | "everyOrder"> {
+  extends Pick<
+    QuintSpec,
+    "uncheckedAssumptions" | "omissions" | "partialCalls" | "decisionPoints" | "checkedFolds" | "everyOrder"
+  > {
   /** The path of the Quint spec. */
   readonly source: string;
   readonly files: { readonly spec: string; readonly config: string };
@@ -49,6 +52,7 @@ export function readTranslation(path: string, host: FileHost): ReadTranslation |
       uncheckedAssumptions,
       omissions,
       partialCalls,
+      checkedFolds: translation.checkedFolds,
       everyOrder,
       decisionPoints: translation.decisionPoints,
       types: new Map(variables.map(({ name, type }) => [name, type])),

@@ -7,7 +7,7 @@
 // of the spec, and maybe more: two folds of one set may disagree, and the set of an unused `val` is evaluated.
 //
 // Precondition: the fold is not in an operator argument, which may run several times, and the action around it is
-// taken, not tested as by `enabled`, fairness or `then`. Any other fold is left as it is, and so keeps its W293.
+// taken, not tested as by `enabled`, fairness or `then`. Any other fold is left as it is, and must not depend on the order.
 import { passedArguments, spread } from "./calls.ts";
 import { app, define, lambda, named, text } from "./make-expression.ts";
 import type { Application, Declaration, Definition, Named, QuintExpr, QuintOutput } from "./quint-ir.ts";
@@ -38,6 +38,8 @@ export type Role = "action" | "invariant";
 
 /** Rewrites the formulas of one flat module, and collects the definitions that they need. */
 export class EveryOrder {
+  /** Whether some fold has been rewritten. */
+  hasChoice = false;
   readonly #output: QuintOutput;
   readonly #reached: Reached;
   readonly #folds: ReadonlySet<QuintExpr>;
@@ -145,6 +147,7 @@ export class EveryOrder {
   }
 
   #fold(e: Application, at: Position): QuintExpr {
+    this.hasChoice = true;
     const set = this.#hoist(e.args[0], at);
     const evaluated = at.conditions.reduceRight(
       (inner, [name, value]) => app("ite", value ? named(name) : app("not", named(name)), inner, app("Set")),

@@ -18,6 +18,10 @@ export interface Target {
   readonly guards: ReadonlySet<QuintExpr>;
   readonly passed: PassedArguments;
   readonly eager: Eagerness;
+  /** The folds whose steps are not known to commute. */
+  readonly folds: readonly QuintExpr[];
+  /** Whether each evaluation of these folds checks that the order does not matter. Otherwise they get W293. */
+  readonly checksFolds: boolean;
   readonly globals: ReadonlyMap<string, Declaration>;
   /** Returns the TLA+ name of a declaration, which is translated on first use. */
   nameOf(declaration: Declaration, isInitial: boolean): string;

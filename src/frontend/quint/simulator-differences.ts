@@ -3,7 +3,6 @@ import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import type { Omission } from "../../core/diagnostic/omission.ts";
 import { quintDiagnostic } from "./catalogue.ts";
 import { abandonedCompositions, competingActions, initialReads, sampledConditions } from "./early-actions.ts";
-import { orderedFolds } from "./fold-order.ts";
 import { negativeDivisions } from "./negative-division.ts";
 import { lastSegment, type QuintExpr } from "./quint-ir.ts";
 import { reentrantCalls } from "./reentrant-calls.ts";
@@ -12,14 +11,12 @@ import type { Target } from "./scope.ts";
 export interface Differences {
   readonly warnings: readonly Diagnostic[];
   readonly omissions: readonly Omission[];
-  /** The folds that have W293. */
-  readonly folds: readonly QuintExpr[];
 }
 
 /** Returns W292 to W299 for the reached expressions whose value may differ in Quint's simulator. W293 to W298 may hide a
  *  violation that the simulator finds, and so are omissions too. `formulas` are those of the run, with its `inits`. */
 export function simulatorDifferences(
-  { reached, passed, eager, output, places, globals }: Target,
+  { reached, passed, eager, output, places, globals, folds, checksFolds }: Target,
   formulas: readonly QuintExpr[],
   inits: readonly QuintExpr[],
 ): Differences {
@@ -33,16 +30,15 @@ export function simulatorDifferences(
   );
   // such a spec is written for `quint verify`, which reads it as Talus does
   const reads = warn(initialReads(reached, inits), (name, span) => quintDiagnostic("W299", { name }, span));
-  const folds = orderedFolds(reached, passed, eager.partial);
   const others = [
-    ...warn(folds, (_, span) => quintDiagnostic("W293", {}, span)),
+    ...warn(checksFolds ? [] : folds, (_, span) => quintDiagnostic("W293", {}, span)),
     ...warn(reentrantCalls(reached, output), (name, span) => quintDiagnostic("W294", { name }, span)),
     ...warn(competingActions(reached, globals), (name, span) => quintDiagnostic("W295", { name }, span)),
     ...warn(sampledConditions(reached, passed, formulas), (_, span) => quintDiagnostic("W296", {}, span)),
     ...warn(abandonedCompositions(reached, passed), (_, span) => quintDiagnostic("W297", {}, span)),
     ...warn(eager.skippedActions, (_, span) => quintDiagnostic("W298", {}, span)),
   ];
-  return { warnings: [...divisions, ...reads, ...others], omissions: others.map(omissionOf), folds };
+  return { warnings: [...divisions, ...reads, ...others], omissions: others.map(omissionOf) };
 }
 
 /** Returns the omission for a warning about a difference from the simulator. */

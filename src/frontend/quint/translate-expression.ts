@@ -186,6 +186,8 @@ function translateBuiltIn(e: Application, scope: Scope): Piece {
         "]",
       );
     }
+    case "fold":
+      return translateFold(e, scope);
     case "Map":
       return mapping(args.map((pair) => [component(pair, 1, scope), component(pair, 2, scope)]));
     case "Rec":
@@ -219,6 +221,13 @@ function translateBuiltIn(e: Application, scope: Scope): Piece {
         ? fillTemplate({ text: "$0 =\n  $1" }, e, scope)
         : fromTable(e, scope);
   }
+}
+
+/** Folds are compared by id, since the translation of `then` copies expressions. */
+function translateFold(e: Application, scope: Scope): Piece {
+  const { checksFolds, folds } = scope.target;
+  const isChecked = checksFolds && (e.id === noId || folds.some(({ id }) => id === e.id));
+  return fromTable(isChecked ? { ...e, opcode: "#checkedFold" } : e, scope);
 }
 
 function fromTable(e: Application, scope: Scope): Piece {

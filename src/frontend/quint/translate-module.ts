@@ -9,6 +9,7 @@ import { type PassedArguments, passedArguments } from "./calls.ts";
 import { quintDiagnostic, Rejection } from "./catalogue.ts";
 import { decisionPoints } from "./decision-points.ts";
 import { type Eagerness, eagerness, type Formulas } from "./eagerness.ts";
+import { orderedFolds } from "./fold-order.ts";
 import { freshName, globalNames } from "./names.ts";
 import { instances, partialOperators } from "./operators.ts";
 import { bodyOf, type Declaration, declarationsOf, lastSegment, type Named, noId } from "./quint-ir.ts";
@@ -35,6 +36,7 @@ export interface Entry {
 
 export interface TranslatedModule
   extends Pick<Translation, "marks" | "variables" | "partialCalls" | "decisionPoints">,
+    Pick<Target, "folds">,
     Differences {
   readonly name: string;
   readonly text: string;
@@ -47,11 +49,12 @@ export function translateModule(
   output: QuintOutput,
   entries: readonly Entry[],
   places: SourceLocations,
+  checksFolds = false,
 ): TranslatedModule {
   const [module] = output.modules;
   const assumptions = declarationsOf(module).filter(({ kind }) => kind === "assume");
   const facts = assumptions.flatMap((item) => bodyOf(item) ?? []);
-  const writer = new ModuleWriter(output, module, places, {
+  const writer = new ModuleWriter(output, module, places, checksFolds, {
     invariants: [...entries.flatMap(({ expr, isInvariant }) => (isInvariant ? expr : [])), ...facts],
     others: entries.flatMap(({ expr, isInvariant }) => (isInvariant ? [] : expr)),
   });
@@ -70,6 +73,7 @@ export function translateModule(
     ...differences,
     name,
     entries: names,
+    folds: writer.folds,
     partialCalls: partialCallsOf(writer),
     decisionPoints: decisionPoints(writer),
   };
@@ -92,6 +96,8 @@ class ModuleWriter implements Target {
   readonly guards: ReadonlySet<QuintExpr>;
   readonly passed: PassedArguments;
   readonly eager: Eagerness;
+  readonly folds: readonly QuintExpr[];
+  readonly checksFolds: boolean;
   /** The TLA+ name of each declaration, by its Quint name. */
   readonly #names: ReadonlyMap<string, string>;
   /** All top-level TLA+ names. */
@@ -108,7 +114,13 @@ class ModuleWriter implements Target {
   /** The source map of the unit being rendered, which the marks of `located` fill. */
   readonly #marks: SourceMark[] = [];
 
-  constructor(output: QuintOutput, module: QuintModule, places: SourceLocations, formulas: Formulas) {
+  constructor(
+    output: QuintOutput,
+    module: QuintModule,
+    places: SourceLocations,
+    checksFolds: boolean,
+    formulas: Formulas,
+  ) {
     this.output = output;
     this.places = places;
     this.globals = new Map(
@@ -117,6 +129,8 @@ class ModuleWriter implements Target {
     this.reached = reach([...formulas.others, ...formulas.invariants], this.globals);
     this.passed = passedArguments(this.reached);
     this.eager = eagerness(this.reached, this.passed, output, formulas);
+    this.folds = orderedFolds(this.reached, this.passed, this.eager.partial);
+    this.checksFolds = checksFolds;
     this.#variableTypes = variableTypes([...formulas.others, ...formulas.invariants], this.reached, output);
     this.guards = branchingGuards(this.reached, output);
     const declared = [...this.reached.declarations];

@@ -10,8 +10,8 @@ import { quintDiagnostic, Rejection } from "./catalogue.ts";
 import { type Compiled, compileSpec, readCompiled, selectFormulas } from "./compile-spec.ts";
 import { EveryOrder } from "./every-order.ts";
 import type { QuintExpr } from "./quint-ir.ts";
-import { type Differences, omissionOf } from "./simulator-differences.ts";
-import { type Entry, header, translateModule } from "./translate-module.ts";
+import { omissionOf } from "./simulator-differences.ts";
+import { type Entry, header, type TranslatedModule, translateModule } from "./translate-module.ts";
 
 /** The arguments with which `readModel` reads a Quint spec. */
 export interface TranslatedSpec {
@@ -61,12 +61,16 @@ export function toTranslatedSpec(
   const sorted = generate(compiled, request);
   const { spec, config } = sorted.translation.files;
   const translation = `<translation of ${request.spec}>`;
-  const filesOf = (one: Generated, everyOrder?: Translation["everyOrder"]): Record<string, string> => ({
+  const filesOf = (one: Generated, variants?: Partial<Translation>): Record<string, string> => ({
     ...one.texts,
-    [translation]: translationText({ ...one.translation, everyOrder }),
+    [translation]: translationText({ ...one.translation, ...variants }),
   });
-  const unsorted = inEveryOrder(compiled, request, sorted);
-  const files = filesOf(sorted, unsorted && filesOf(unsorted));
+  const checked = sorted.folds.length === 0 ? undefined : withCheckedFolds(compiled, request, sorted);
+  const unsorted = checked && inEveryOrder(compiled, request, sorted);
+  const files = filesOf(sorted, {
+    checkedFolds: checked && filesOf(checked),
+    everyOrder: unsorted && filesOf(unsorted),
+  });
   // these options are now part of the generated configuration, and must not be read again as TLA+
   const { main, init, next, invariants, properties, ...rest } = request;
   const consumed = Object.entries({
@@ -89,7 +93,7 @@ export function toTranslatedSpec(
   };
 }
 
-interface Generated extends Pick<Differences, "warnings" | "folds"> {
+interface Generated extends Pick<TranslatedModule, "warnings" | "folds"> {
   /** The module and its configuration, by path. */
   readonly texts: Readonly<Record<string, string>>;
   readonly translation: Translation;
@@ -97,7 +101,7 @@ interface Generated extends Pick<Differences, "warnings" | "folds"> {
   readonly further: readonly string[];
 }
 
-function generate(compiled: Compiled, request: ModelRequest): Generated {
+function generate(compiled: Compiled, request: ModelRequest, checksFolds = false): Generated {
   const numbered = (all: readonly QuintExpr[], prefix: string): readonly Entry[] =>
     all.map((expr, i) => ({ expr, preferredName: `${prefix}${i + 1}` }));
   const asInvariants = (all: readonly Entry[]): readonly Entry[] => all.map((one) => ({ ...one, isInvariant: true }));
@@ -112,6 +116,7 @@ function generate(compiled: Compiled, request: ModelRequest): Generated {
     compiled.output,
     [...Object.values(sections).flat(), ...further],
     compiled.places,
+    checksFolds,
   );
   const lines = Object.entries(sections)
     .filter(([, section]) => section.length > 0)
@@ -132,11 +137,11 @@ function generate(compiled: Compiled, request: ModelRequest): Generated {
   };
 }
 
-/** Returns the translation whose folds take every order, if it omits nothing and has the same names for the options. */
+/** Returns the translation whose folds take every order where they can, and are checked elsewhere. */
 function inEveryOrder(compiled: Compiled, request: ModelRequest, sorted: Generated): Generated | undefined {
   // inlining could hide another difference from its analysis
   const hasOthers = sorted.warnings.some(({ code }) => code !== "W292" && code !== "W293");
-  if (sorted.folds.length === 0 || hasOthers) return undefined;
+  if (hasOthers) return undefined;
   const { output, init, next, invariants } = compiled;
   const orders = new EveryOrder(output, [init, next, ...invariants], sorted.folds);
   const formulas = {
@@ -144,8 +149,14 @@ function inEveryOrder(compiled: Compiled, request: ModelRequest, sorted: Generat
     next: orders.formula(next, "action"),
     invariants: invariants.map((e) => orders.formula(e, "invariant")),
   };
+  if (!orders.hasChoice) return undefined;
+  return withCheckedFolds({ ...compiled, ...formulas, output: orders.finish() }, request, sorted);
+}
+
+/** Returns the translation with checked folds, if it omits nothing and has the same names for the options. */
+function withCheckedFolds(compiled: Compiled, request: ModelRequest, sorted: Generated): Generated | undefined {
   try {
-    const all = generate({ ...compiled, ...formulas, output: orders.finish() }, request);
+    const all = generate(compiled, request, true);
     return all.translation.omissions?.length === 0 && `${all.further}` === `${sorted.further}` ? all : undefined;
   } catch (error) {
     if (error instanceof Rejection) return undefined;

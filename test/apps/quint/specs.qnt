@@ -51,10 +51,40 @@ module assuming {
   assume wrong = 1 > 2
 }
 
+module seats {
+  var taken: Set[{ seat: int, guest: str }]
+  var last: str
+
+  // At most one element matches, so the order cannot matter.
+  pure def guestAt(s, n) = s.fold("nobody", (found, t) => if (t.seat == n) t.guest else found)
+
+  action init = all { taken' = Set(), last' = "nobody" }
+  action step = {
+    nondet n = 1.to(2).oneOf()
+    nondet g = Set("a", "b").oneOf()
+    all {
+      last' = guestAt(taken, n),
+      taken' = taken.filter(t => t.seat != n).union(Set({ seat: n, guest: g })),
+    }
+  }
+  val fits = taken.size() <= 2
+  val seated = taken.forall(t => guestAt(taken, t.seat) == t.guest)
+  action overbook = {
+    nondet g = Set("a", "b").oneOf()
+    all { last' = last, taken' = taken.union(Set({ seat: 1, guest: g })) }
+  }
+  val isLastGuest = taken.forall(t => t.guest == "b" implies guestAt(taken, t.seat) == "b")
+  action confirm = all { isLastGuest, last' = last, taken' = taken }
+  temporal canConfirm = always(enabled(confirm))
+  temporal settles = eventually(always(isLastGuest))
+  val indexed = taken.forall(t => taken.fold(Map(), (m, u) => m.put(u.seat, u.guest)).keys().contains(t.seat))
+}
+
 module folding {
   var last: int
   action init = last' = 0
   action step = last' = Set(1, 2).fold(0, (_, e) => e)
+  action mapped = last' = Set(1).map(i => Set(i, 2).fold(0, (_, e) => e)).size()
   val notOne = last != 1
   val bounded = last.in(0.to(2))
   val even = last.in(Set(0, 2))

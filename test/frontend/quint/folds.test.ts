@@ -118,7 +118,22 @@ const unsupported = rows`
   action a = pick  a ;; all { { nondet v = S.oneOf()  v == last(S) }, move(0) }
   def f(v) = last(S)  x' = applied(f, 0) ;; action f(v) = x' = last(S)  f(0)`;
 
-const texts = [...commuting, ...ordered, ...unsupported, ...[...steps, ...invariants].map(([text]) => text)];
+/** Folds that only an evaluation can decide, with their value if all orders agree. */
+const checked = rows`
+  last(Set()) --> 0 ;; last(T) --> 3 ;; last(S) --> error ;; S.map(v => last(Set(v))) --> {1, 2}
+  1.to(40).fold(0, (a, i) => if (i == 7) i else a) --> 7 ;; 1.to(40).fold(0, (a, i) => if (i % 20 == 7) i else a) --> error
+  1.to(40).fold(0, (a, i) => if (i / 10 > a / 10) i else a) --> 40 ;; 1.to(3).fold(0, (_, i) => i % 2) --> error
+  1.to(10).fold(Map(), (a, i) => a.put(i + 1, i)).get(3) --> 2 ;; 1.to(11).fold(Map(), (a, i) => a.put(i + 1, i)) --> error
+  1.to(4).fold(0, (a, i) => if (a == 6 and i == 1) 0 else a + i) --> error ;; S.fold([], (a, i) => a.append(0)) --> <<0, 0>>
+  1.to(3).fold(0, (a, i) => if (a == 0 or i == a % 3 + 1) i else a) --> error ;; S.fold(true, (a, i) => a and at(i) > 9) --> error
+  x == 2 or last(S) == 1 --> TRUE`.map((row) => row.split(" --> "));
+
+const texts = [
+  ...commuting,
+  ...ordered,
+  ...unsupported,
+  ...[...steps, ...invariants, ...checked].map(([text]) => text),
+];
 const { evaluate, warnings } = compileFormulas(prelude, texts);
 
 test.each(commuting)("%s is the same in every order", (text) => {
@@ -130,14 +145,21 @@ test.each(ordered)("%s may depend on the order", (text) => {
 });
 
 test.each(steps)("in every order, %s gives %s", (text, expected) => {
-  const values = new Set(evaluate(text, "step", true).split(" "));
-  expect([[...values].join(" "), warnings(text, "step", true)]).toEqual([expected, []]);
+  const values = new Set(evaluate(text, "step", "every order").split(" "));
+  expect([[...values].join(" "), warnings(text, "step", "every order")]).toEqual([expected, []]);
 });
 
 test.each(invariants)("in every order, %s is %s", (text, expected) => {
-  expect([evaluate(text, "invariant", true), warnings(text, "invariant", true)]).toEqual([expected, []]);
+  expect([evaluate(text, "invariant", "every order"), warnings(text, "invariant", "every order")]).toEqual([
+    expected,
+    [],
+  ]);
 });
 
-test.each(unsupported)("%s keeps its warning", (text) => {
-  expect(warnings(text, "step", true)).toContain("W293");
+test.each(unsupported)("%s fails, since its orders cannot be searched", (text) => {
+  expect(evaluate(text, "step", "every order")).toBe("error");
+});
+
+test.each(checked)("when checked, %s is %s", (text, expected) => {
+  expect([evaluate(text, "invariant", "checked"), warnings(text, "invariant", "checked")]).toEqual([expected, []]);
 });

@@ -14,6 +14,7 @@ import { definitionOf } from "../../core/ir/lowered-program.ts";
 import { evaluatorOf, parseModules, quintLibrary, type Untyped } from "./quint.ts";
 
 export type Role = "invariant" | "init" | "step";
+type Folds = "sorted" | "checked" | "every order";
 
 /** Returns the means to translate and evaluate each text. The prelude declares one variable, `x`, which is 2. */
 export function compileFormulas(prelude: string, texts: readonly string[]) {
@@ -35,22 +36,23 @@ export function compileFormulas(prelude: string, texts: readonly string[]) {
   );
   const nameOf = (text: string): string => `e${texts.indexOf(text)}`;
 
-  function translate(text: string, role: Role, isEveryOrder = false) {
+  function translate(text: string, role: Role, folds: Folds = "sorted") {
     const instantiation = new Instantiation(output, output.modules[0], noLocations);
     const expr = instantiation.formula(named(nameOf(text)));
     const flat = { ...output, modules: [instantiation.finish()] };
     const flags = ({ invariant: { isInvariant: true }, init: { isInitial: true }, step: {} } as const)[role];
     const entry: Entry = { expr, preferredName: "E", ...flags };
     const sorted = translateModule(flat, [entry], noLocations);
-    if (!isEveryOrder) return sorted;
+    if (folds === "sorted") return sorted;
+    if (folds === "checked") return translateModule(flat, [entry], noLocations, true);
     const orders = new EveryOrder(flat, [expr], sorted.folds);
     const rewritten = orders.formula(expr, role === "invariant" ? role : "action");
-    return translateModule(orders.finish(), [{ ...entry, expr: rewritten }], noLocations);
+    return translateModule(orders.finish(), [{ ...entry, expr: rewritten }], noLocations, true);
   }
 
   /** Returns the value of an invariant, the values of x after an action with their repetitions, or "error". */
-  function evaluate(text: string, role: Role, isEveryOrder = false): string {
-    const translated = translate(text, role, isEveryOrder);
+  function evaluate(text: string, role: Role, folds: Folds = "sorted"): string {
+    const translated = translate(text, role, folds);
     const { lowered, diagnostics } = readModel(
       { spec: "Root.tla" },
       memoryHost({ "Root.tla": translated.text, "Root.cfg": "" }),

@@ -3,6 +3,7 @@
 // arities and meaning are those of the published modules.
 
 import possible from "./_Possible.tla";
+import quintFolds from "./_QuintFolds.tla";
 import apalache from "./Apalache.tla";
 import bags from "./Bags.tla";
 import bagsExt from "./BagsExt.tla";
@@ -50,6 +51,7 @@ import wellFoundedInduction from "./WellFoundedInduction.tla";
 export const libraryModules: ReadonlyMap<string, string> = new Map(
   Object.entries({
     _Possible: possible,
+    _QuintFolds: quintFolds,
     Apalache: apalache,
     Bags: bags,
     BagsExt: bagsExt,
