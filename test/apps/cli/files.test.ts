@@ -1,6 +1,8 @@
+import { execFileSync } from "node:child_process";
 import { chmodSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { buildSync } from "esbuild";
 import { afterAll, expect, test } from "vitest";
 import { findModel } from "../../../src/frontend/model/find-model.ts";
 import { prepareDirectory, writeFiles } from "../../../src/apps/cli/write-files.ts";
@@ -102,13 +104,23 @@ test("a file in the way of the directory", () => {
   });
 });
 
+/** Root may write anywhere, so this runs in a process that gives up root's rights. */
+function prepareWithoutPrivileges(path: string): unknown {
+  const contents = `import { prepareDirectory } from "../../../src/apps/cli/write-files.ts";
+    if (process.getuid?.() === 0) process.setuid("nobody");
+    console.log(JSON.stringify(prepareDirectory(".")));`;
+  const stdin = { contents, resolveDir: import.meta.dirname };
+  const [script] = buildSync({ stdin, bundle: true, platform: "node", format: "esm", write: false }).outputFiles;
+  return JSON.parse(
+    execFileSync(process.execPath, ["--input-type=module"], { cwd: path, input: script.text, encoding: "utf8" }),
+  );
+}
+
 test("a directory that cannot be written to, and one that goes away", () => {
   const out = join(directory, "locked");
   expect(prepareDirectory(out)).toBeNull();
   chmodSync(out, 0o555);
-  const mayWriteAnyway = process.getuid?.() === 0;
-  if (!mayWriteAnyway)
-    expect(prepareDirectory(out)).toMatchObject({ message: expect.stringContaining("permission denied") });
+  expect(prepareWithoutPrivileges(out)).toMatchObject({ message: expect.stringContaining("permission denied") });
   chmodSync(out, 0o755);
   expect(writeFiles(join(directory, "gone"), [{ name: "x.txt", text: "x" }])).toMatchObject({ code: "E704" });
 });

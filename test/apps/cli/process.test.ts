@@ -165,11 +165,16 @@ test("Ctrl-C ends with what is known so far", async () => {
 });
 
 test("a second Ctrl-C takes what is known without waiting", async () => {
-  const endless = module("Spec", "EXTENDS Integers", "ASSUME \\A s \\in SUBSET (1..40) : s # {0}");
+  const endless = module(
+    "Spec",
+    "EXTENDS Integers, TLC",
+    'ASSUME PrintT("started")',
+    "ASSUME \\A s \\in SUBSET (1..40) : s # {0}",
+  );
   const run = await talus.run(
     ["check", "Spec.tla"],
     { "Spec.tla": endless },
-    { interruptAfter: 4, interruptAt: "Stopping;" },
+    { interruptAt: "started", signals: ["SIGINT", "SIGINT"] },
   );
   expect(run.stdout).toContain("Unknown: interrupted. No depth was fully checked.");
   expect(run.code).toBe(20);

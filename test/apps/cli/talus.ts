@@ -1,7 +1,7 @@
 import { spawn } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, openSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
+import { dirname, join, resolve as resolvePath } from "node:path";
 import { expect, inject } from "vitest";
 import { afterEachFile } from "../../after-each-file.ts";
 import { isLong } from "../../long-checks.ts";
@@ -17,7 +17,7 @@ export interface Settings {
   readonly interruptAt?: string;
   /** Called in order, each when stderr has said its text since the one before; Ctrl-C follows the last. */
   readonly reactions?: readonly (readonly [text: string, react: (directory: string) => void])[];
-  /** Ctrl-C when a file of this path exists. */
+  /** Ctrl-C when a file of this path exists; it may be relative to the run's directory. */
   readonly interruptOnFile?: string;
   /** What to send then in place of one Ctrl-C, and how many milliseconds later. */
   readonly signals?: readonly NodeJS.Signals[];
@@ -149,7 +149,7 @@ function launch(args: readonly string[], directory: string, settings: Settings):
       interruptOnFile === undefined
         ? undefined
         : setInterval(() => {
-            if (existsSync(interruptOnFile)) interrupt();
+            if (existsSync(resolvePath(directory, interruptOnFile))) interrupt();
           }, 20);
     if (settings.closeOutput === true) child.stdout?.destroy();
     if (settings.interruptAfter !== undefined) setTimeout(() => child.kill("SIGINT"), settings.interruptAfter * 1000);

@@ -1,4 +1,5 @@
 // Interrupting multi-threaded runs. Each spec keeps one command busy.
+import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { module, talus } from "./talus.ts";
 
@@ -39,15 +40,21 @@ const grid = module(
   "Inv == a >= 0",
 );
 
+const markThread = fileURLToPath(new URL("mark-thread.cjs", import.meta.url));
+const onceAThreadRuns = {
+  environment: { NODE_OPTIONS: `--require ${JSON.stringify(markThread)}` },
+  interruptOnFile: "thread",
+};
+
 test.each<[command: string, spec: string, options: readonly string[]]>([
   ["prove", register, []],
-  ["induct", pigeons, ["--safety", "First,Second,Third"]],
-  ["explore", grid, []],
+  ["induct", pigeons, ["--safety", "First,Second,Third", "--solver", "z3"]], // the SAT solver has no thread of its own
+  ["explore", grid, ["--eager-threads"]],
 ])("Ctrl-C and --timeout end all threads of %s", async (command, spec, more) => {
   const files = { "Spec.tla": spec, "Spec.cfg": "INIT Init\nNEXT Next\nINVARIANT Inv\nCHECK_DEADLOCK FALSE\n" };
   const line = [command, "Spec.tla", "--inv", "Inv", "--workers", "3", ...more];
   // the process exits only after its last thread
-  const interrupted = await talus.run(line, files, { interruptAfter: 6 });
+  const interrupted = await talus.run(line, files, onceAThreadRuns);
   expect(interrupted.stdout).toContain("Unknown: interrupted.");
   expect(interrupted.code).toBe(20);
   const limited = await talus.run([...line, "--timeout", "5", "--json"], files);
