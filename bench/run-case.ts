@@ -26,9 +26,10 @@ export async function runCommand(
   root: string,
   limitSeconds: number,
   program: string = process.execPath,
+  env?: NodeJS.ProcessEnv,
 ): Promise<Run> {
   const isOver = ({ seconds }: { readonly seconds: number }): boolean => seconds > limitSeconds;
-  const run = await runProcess([program, ...command], { cwd: root, isOver });
+  const run = await runProcess([program, ...command], { cwd: root, env, isOver });
   const { exit, seconds, cpuSeconds, stdout } = run;
   const report = reportOf(stdout);
   const megabytes = report?.stats?.peakMegabytes ?? run.megabytes;

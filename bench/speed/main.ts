@@ -105,17 +105,23 @@ async function compare(pair: Pair, settings: Settings): Promise<Row> {
   const { suite, peer, builds, charted } = settings;
   const cwd = resolve(settings.checkouts, pair.folder);
   const { recorded = null } = pair;
-  const runsPeer = peer !== undefined && (recorded === null || (recorded.cpuSeconds ?? Infinity) <= settings.peerBelow);
-  const talus = ([path, ...options]: readonly string[], args = pair.args): Promise<Run> =>
-    run((out) => [resolve(path), ...args(out), ...options], cwd, suite.ownSeconds ?? 2 * suite.maxSeconds);
+  const isQuick = recorded === null || (recorded.cpuSeconds ?? Infinity) <= settings.peerBelow;
+  let runsPeer = peer !== undefined && pair.lacksPeer !== true && isQuick;
+  const talus = async ([path, ...options]: readonly string[], args = pair.args): Promise<Run> => {
+    const command: Pair["args"] = (out) => [process.execPath, resolve(path), ...args(out), ...options];
+    const ours = await run(command, cwd, suite.ownSeconds ?? 2 * suite.maxSeconds);
+    return { ...ours, exit: pair.exitOf?.(ours) ?? ours.exit };
+  };
+  const peerLine: Pair["args"] = (out) => [...(pair.peerPrefix?.(out) ?? []), ...(peer ?? []), ...pair.peerArgs(out)];
   const check = (): readonly string[] => ["check", ...(pair.checkArgs?.(ofPeer[0]) ?? []), "--json"];
   const commands = [[settings.talus], ...builds];
   const ofPeer: Run[] = [];
   const ofCheck: Run[] = [];
   const ofBuilds = commands.map((): Run[] => []);
   for (let round = 0; round < settings.rounds; round++) {
-    if (runsPeer && ofPeer.every(hasVerdict)) ofPeer.push(await run(pair.peerArgs, cwd, suite.maxSeconds, peer));
     for (const [i, command] of commands.entries()) ofBuilds[i].push(await talus(command));
+    runsPeer &&= suite.skipsUnanswered !== true || hasVerdict(ofBuilds[0][0]);
+    if (runsPeer && ofPeer.every(hasVerdict)) ofPeer.push(await run(peerLine, cwd, suite.maxSeconds));
     if (charted !== undefined && runsPeer && ofPeer.every(hasVerdict))
       ofCheck.push(await talus([settings.talus], check));
   }
@@ -137,15 +143,15 @@ function reject(message: string): number {
   return 64;
 }
 
-async function run(
-  args: Pair["args"],
-  cwd: string,
-  seconds: number,
-  [program, ...words]: readonly string[] = [process.execPath],
-): Promise<Run> {
+const cacheHome = join(tmpdir(), "talus-bench-cache");
+
+/** Each run pays for Quint's compiler, as after an edit of the spec. */
+async function run(command: Pair["args"], cwd: string, seconds: number): Promise<Run> {
   const out = mkdtempSync(join(tmpdir(), "talus-bench-"));
   try {
-    return await runCommand([...words, ...args(out)], cwd, seconds, program);
+    rmSync(join(cacheHome, "talus/quint"), { recursive: true, force: true });
+    const [program, ...args] = command(out);
+    return await runCommand(args, cwd, seconds, program, { ...process.env, XDG_CACHE_HOME: cacheHome });
   } finally {
     rmSync(out, { recursive: true, force: true });
   }

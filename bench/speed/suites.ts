@@ -12,6 +12,11 @@ export interface Pair {
   readonly folder: string;
   readonly args: (scratchFolder: string) => readonly string[];
   readonly peerArgs: (scratchFolder: string) => readonly string[];
+  /** A command that prepares the peer's input, and then runs the peer's command line, which follows it. */
+  readonly peerPrefix?: (scratchFolder: string) => readonly string[];
+  readonly lacksPeer?: boolean;
+  /** Translates Talus's exit code to the peer's. */
+  readonly exitOf?: (ours: Run) => Run["exit"];
   /** The same question for plain `check`, without the command's name, given the peer's run. */
   readonly checkArgs?: (theirs: Run) => readonly string[];
   /** An earlier run of the peer. Talus runs on such a pair even if the peer has no answer. */
@@ -26,6 +31,8 @@ export interface Suite {
   readonly maxSeconds: number;
   /** Talus's limit; by default twice `maxSeconds`. */
   readonly ownSeconds?: number;
+  /** The peer runs only where Talus has a verdict. */
+  readonly skipsUnanswered?: boolean;
   /** The peer in the README's chart, if this suite is a part of it. Its pairs then have `checkArgs`. */
   readonly charted?: Peer;
   /** The part of an answer that must agree, besides the exit code. */
@@ -96,6 +103,13 @@ export const suites: Readonly<Record<string, Suite>> = {
   },
   users: { ...ofApalacheUsers("25 command lines of Apalache's users", "users"), charted: "Apalache" },
   hard: ofApalacheUsers("13 harder ones", "hard"),
+  mixed: {
+    ...ofApalacheUsers("30 lines of Apalache and Quint, with quint on the PATH", "mixed"),
+    maxSeconds: 60,
+    ownSeconds: 60,
+    skipsUnanswered: true,
+    resultOf: () => undefined,
+  },
   tlc: {
     about: "the checkout Examples; the peer is TLC",
     pairs: () =>
