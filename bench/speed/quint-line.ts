@@ -16,7 +16,7 @@ export function quintLine(words: readonly string[]): Omit<Pair, "name" | "folder
   return {
     args: () => ["quint", "verify", ...words],
     peerPrefix: (out) => ["sh", "-c", compileAndCheck, "sh", join(out, "spec.qnt.json"), flags],
-    peerArgs: (out) => ["check", `--out-dir=${out}`, ...entries],
+    peerArgs: (out) => ["check", `--out-dir=${join(out, "runs")}`, ...entries],
     lacksPeer: valueOf("backend") === "tlc" || valueOf("inductive-invariant") !== undefined,
     exitOf: ({ exit, stdout }) => (exit === 1 && stdout.includes("[violation]") ? 12 : exit),
   };
