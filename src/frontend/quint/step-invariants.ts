@@ -19,7 +19,7 @@ export function withStepInvariants(compiled: Compiled): Compiled {
       .filter(({ kind }) => kind !== "assume")
       .map((item) => [item.name, item]),
   );
-  const rewriter = new Rewriter(reach(compiled.properties, globals), new Set(globals.keys()));
+  const rewriter = new Rewriter(reach(compiled.properties, globals));
   const invariants = [...compiled.invariants];
   const properties = compiled.properties.flatMap((property) => {
     const conjuncts = rewriter.conjunctsOf(property);
@@ -40,23 +40,31 @@ class Rewriter {
   /** The definitions that the actions refer to, by name. */
   readonly definitions = new Map<string, Definition>();
   readonly #binders: Reached["binders"];
-  readonly #globals: ReadonlySet<string>;
+  readonly #locals: Reached["locals"];
 
-  constructor({ binders }: Reached, globals: ReadonlySet<string>) {
+  constructor({ binders, locals }: Reached) {
     this.#binders = binders;
-    this.#globals = globals;
+    this.#locals = locals;
   }
 
-  conjunctsOf(e: QuintExpr): readonly QuintExpr[] {
-    if (e.kind === "app" && e.opcode === "and") return e.args.flatMap((item) => this.conjunctsOf(item));
-    const body = e.kind === "name" ? definedAs(this.#binders.get(e)) : null;
+  /** Under a local definition, which could capture a name of its body, no definition is expanded. */
+  conjunctsOf(e: QuintExpr, expands = true): readonly QuintExpr[] {
+    if (e.kind === "app" && e.opcode === "and") return e.args.flatMap((item) => this.conjunctsOf(item, expands));
+    if (e.kind === "let" && e.opdef.qualifier !== "nondet")
+      return this.conjunctsOf(e.expr, false).map((expr) => (this.#mentions(expr, e.opdef) ? { ...e, expr } : expr));
+    const body = e.kind === "name" && expands ? definedAs(this.#binders.get(e)) : null;
     const conjuncts = body === null ? [] : this.conjunctsOf(body);
     return conjuncts.length > 1 ? conjuncts : [e];
   }
 
   /** Returns the action A such that `e` is equivalent to `always(A)`; null if it has no such form. */
   actionOf(e: QuintExpr): QuintExpr | null {
-    if (e.kind === "lambda" || e.kind === "let") {
+    if (e.kind === "let") {
+      const expr = e.opdef.qualifier === "nondet" ? null : this.actionOf(e.expr);
+      // an action cannot use a temporal definition, so that is replaced under its own name
+      return expr && { ...e, opdef: { ...e.opdef, expr: this.actionOf(e.opdef.expr) ?? e.opdef.expr }, expr };
+    }
+    if (e.kind === "lambda") {
       const expr = this.actionOf(e.expr);
       return expr && { ...e, expr };
     }
@@ -79,15 +87,20 @@ class Rewriter {
     return opcode === null ? null : { ...e, opcode };
   }
 
-  /** Defines the action of the global definition that `e` refers to, and returns its name. */
+  /** Defines the action of the definition that `e` refers to, and returns its name. */
   #definitionFor(e: QuintExpr): string | null {
     const binder = this.#binders.get(e);
-    if (binder === undefined || !("expr" in binder) || !this.#globals.has(binder.name)) return null;
+    if (binder === undefined || !("expr" in binder)) return null;
     const expr = this.actionOf(binder.expr);
     if (expr === null) return null;
+    if (this.#locals.has(binder)) return binder.name;
     const name = `#step::${binder.name}`;
     this.definitions.set(name, { ...binder, name, expr });
     return name;
+  }
+
+  #mentions(e: QuintExpr, definition: Definition): boolean {
+    return this.#binders.get(e) === definition || childrenOf(e).some((part) => this.#mentions(part, definition));
   }
 
   #isAction(e: QuintExpr): boolean {

@@ -21,6 +21,8 @@ module ring {
   temporal leaves(k) = always(n == k implies next(n) != k)
   temporal moves = 0.to(5).forall(k => leaves(k))
   temporal leavesStart = Set(n).forall(k => leaves(k))
+  temporal movesLocally = 0.to(5).forall(k => { temporal from(j) = leaves(j)  temporal own = from(k)  own })
+  temporal localParts = { temporal own = always(next(n) != n)  temporal later = reachesNine  own and later }
   temporal movesToNine = and { moves, reachesNine }
 }
 
