@@ -40,6 +40,8 @@ export interface SampleOptions extends Options {
   readonly mode: "simulate" | "generate";
   /** The interval at which `_PERIODIC` is evaluated, between two walks. Default: that of TLC's progress reports. */
   readonly periodicSeconds?: number | undefined;
+  /** Called if `_PERIODIC` is FALSE. As in TLC, that ends the walks without failing the run. */
+  readonly onPeriodicFalse?: (diagnostic: Diagnostic) => void;
   /** Called with each walk that has no error, numbered from 0. */
   readonly onWalk?: (trace: Trace, index: number) => void;
 }
@@ -121,12 +123,13 @@ async function firstError(
   const { problem, evaluator, facts } = tools;
   if (problem.init === null) return null;
   const testLassos = lassoTest(problem, options.seed ?? 1);
-  const checkPeriodic =
-    periodic && periodicCheck(periodic, options.periodicSeconds ?? tuning.tlcProgress.interval, tools);
+  const interval = options.periodicSeconds ?? tuning.tlcProgress.interval;
+  const checkPeriodic = periodic && periodicCheck({ ...periodic, first: interval, interval }, tools);
+  let isPeriodicFalse = false;
   const labelled = (): Trace => ({ variables: facts.variables, states: labelPath(walker.way(), tools) });
   const errors = takeWalks<Verdict>(counts, {
     budget,
-    goesOn: () => counts.walks < options.walks && !isExitRequested(evaluator),
+    goesOn: () => counts.walks < options.walks && !isExitRequested(evaluator) && !isPeriodicFalse,
     walk: () => {
       const found = walker.walk(options.length);
       if (walker.starts === 0) return unknownVerdict("no initial state satisfies the constraints");
@@ -136,7 +139,11 @@ async function firstError(
         counts.violations.push(verdict);
       else return minimizeVerdict(problem, verdict, budget, facts, "quick");
       counts.longest = Math.max(counts.longest, walker.steps);
-      return checkPeriodic?.() ?? null;
+      const failure = checkPeriodic?.() ?? null;
+      if (failure?.kind !== "assumption" || failure.diagnostic.code !== "E534") return failure;
+      isPeriodicFalse = true;
+      options.onPeriodicFalse?.(failure.diagnostic);
+      return null;
     },
     onProgress: () => {
       const states = { generated: walker.expander.generated, distinct: 0, queue: 0 };

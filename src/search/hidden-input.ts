@@ -49,6 +49,13 @@ export function mayFailByOrder(problem: Problem): boolean {
   return searched.some((e) => mentionsStatistic(program, e) || (changesRegisters && mentionsRegister(program, e)));
 }
 
+/** Whether an expression outside the search may write a register that the search reads. */
+export function mayInfluenceSearch(problem: Problem, e: Expr): boolean {
+  const { program, fairness, liveness } = problem;
+  const all = [...searchedExpressions(problem), ...fairness, ...liveness.map(({ expr }) => expr)];
+  return setsRegister(program, e) && all.some((one) => readsRegister(program, one));
+}
+
 const mentionsStatistic = mayHave(["queue", "statistic", "other"]);
 const mentionsRegister = mayHave(["register"]);
 const setsRegister = mayHave(["write-register"]);

@@ -4,20 +4,25 @@ import { EvaluationError } from "../eval/explicit/index.ts";
 import type { Verdict } from "../eval/verdict/verdict.ts";
 import type { SearchTools } from "./search-tools.ts";
 
+/** The operator of `_PERIODIC`, with the seconds until its first evaluation and between two. */
+export interface Periodic extends NamedExpr {
+  readonly first: number;
+  readonly interval: number;
+}
+
 /**
- * Returns a function that evaluates the operator of `_PERIODIC` without a state, if `seconds` have passed since it last
- * did. As in TLC, FALSE counts as a false assumption and any other value is ignored: the operator usually just writes
+ * Returns a function that evaluates the operator of `_PERIODIC` without a state, if that is due.
+ * As in TLC, FALSE counts as a false assumption and any other value is ignored: the operator usually just writes
  * statistics or calls `TLCSet("exit", ...)`.
  */
 export function periodicCheck(
-  { name, expr }: NamedExpr,
-  seconds: number,
+  { name, expr, first, interval }: Periodic,
   { evaluator, facts }: SearchTools,
 ): () => Verdict | null {
-  let dueAt = seconds;
+  let dueAt = first;
   return () => {
     if (facts.duration() < dueAt) return null;
-    dueAt = facts.duration() + seconds;
+    dueAt = facts.duration() + interval;
     try {
       if (evaluator.constant(expr) !== false) return null;
       return { kind: "assumption", name, diagnostic: evaluationDiagnostic("E534", { name }, expr.span) };

@@ -185,6 +185,8 @@ export interface PlainOptions extends Omit<StorageOptions, "onCheckpoint"> {
   readonly reportsRarePaths?: boolean;
   /** Set by `talus tlc`: no goals are searched, so _POSSIBLE is about the states that the search has seen. */
   readonly answersAsTlc?: boolean;
+  /** Set by `talus tlc`: the interval at which `_PERIODIC` is evaluated. */
+  readonly periodicSeconds?: number | undefined;
   /** Set by `talus apalache`, where values are typed: an undefined condition or integer may be any. Default false. */
   readonly choosesUndefined?: boolean;
   /** Set by `talus apalache`: the number of symbolic runs of the bounded search, each with a random action per step. */

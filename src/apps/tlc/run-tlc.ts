@@ -5,7 +5,8 @@ import { join, resolve } from "node:path";
 import { processors } from "../../base/platform.node.ts";
 import { type Checked, isCounterexample } from "../../answer/index.ts";
 import { version } from "../../report/version.ts";
-import { hasErrors } from "../../core/diagnostic/index.ts";
+import { type Diagnostic, hasErrors } from "../../core/diagnostic/index.ts";
+import { actionPlace } from "../../core/trace/index.ts";
 import { finishedMessage, timeText, type TlcMessage, tlcText } from "../../core/trace/tlc-message.ts";
 import type { Model } from "../../frontend/model/index.ts";
 import { explore } from "../../api/explore.ts";
@@ -96,6 +97,7 @@ function runOptions({ request, signal, poll, emit, print }: Run): Options {
   let nextProgressAt = Math.min(tuning.tlcProgress.first, progressSeconds);
   return {
     answersAsTlc: true,
+    periodicSeconds: progressSeconds,
     countsValues: request.flags.has("coverage"),
     timeoutSeconds,
     signal,
@@ -111,8 +113,6 @@ function runOptions({ request, signal, poll, emit, print }: Run): Options {
 
 async function search(model: Model, run: Run): Promise<Sampled> {
   const { flags, dump, workers, isDepthFirst } = run.request;
-  if (model.config?.periodic != null)
-    run.print({ code: messageCodes.general, text: "Note: _PERIODIC is evaluated only with -simulate or -generate." });
   const answer = await explore(model, {
     ...runOptions(run),
     ...checkpointOptions(run),
@@ -157,7 +157,10 @@ function walk(model: Model, { mode, walksPerWorker, length, prefix }: Simulation
     walks,
     length,
     seed: run.seed,
-    periodicSeconds: run.request.progressSeconds,
+    onPeriodicFalse: (diagnostic: Diagnostic) => {
+      const text = `Assumption ${actionPlace(diagnostic, model.sources)} is false.`;
+      run.print({ code: messageCodes.assumptionFalse, kind: "error", text });
+    },
     continue: run.request.flags.has("continue"),
   };
   if (prefix === undefined) return sampleWalks(model, options);

@@ -296,7 +296,7 @@ export interface Problem {
   readonly alias: NamedExpr | null;
   readonly symmetry: NamedExpr | null;
   readonly postcondition: NamedExpr | null;
-  /** The name of _PERIODIC, which depends on the clock. Only the simulation of `talus tlc` evaluates it. */
+  /** The name of _PERIODIC, which depends on the clock. Only `talus tlc` evaluates it. */
   readonly periodic: string | null;
   readonly checkDeadlock: boolean;
 }

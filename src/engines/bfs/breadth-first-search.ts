@@ -9,6 +9,7 @@ import { type Checkpoint, type Checkpoints, restoreStore, saveStore } from "./di
 import type { BreadthFirstSettings } from "./explore-options.ts";
 import { exitVerdict, isExitRequested } from "../../search/exit-request.ts";
 import type { Finding } from "../../search/finding.ts";
+import { periodicCheck } from "../../search/periodic-check.ts";
 import { rebuildTrace } from "../../search/rebuild-trace.ts";
 import { LevelSizes } from "./level-sizes.ts";
 import { type AtomPlan, planAtoms } from "./liveness/atom-plan.ts";
@@ -81,9 +82,14 @@ export class BreadthFirstSearch {
       problem.program.variables.length,
       this.atoms ?? {},
     );
+    const checkPeriodic = settings.periodic && periodicCheck(settings.periodic, tools);
     this.#threads = new SearchThreads(tools, this.#store, settings, this.atoms, {
       bytes: () => this.#bytes,
       progress: () => this.#tell(false),
+      betweenStates: () => {
+        const failure = checkPeriodic?.() ?? null;
+        if (failure !== null) throw new Ended(failure);
+      },
       note,
       violations: (found) => (settings.goesOn === undefined ? this.#record(found) : this.#dropViolated(found)),
     });

@@ -1,3 +1,4 @@
+import type { Periodic } from "../../search/periodic-check.ts";
 import { type Budget, type ThreadGrant, tuning } from "../../runtime/index.ts";
 import type { LearningOptions } from "./learned/learner.ts";
 import type { Profiler } from "../../core/profile/index.ts";
@@ -40,6 +41,8 @@ export interface ExploreOptions {
   readonly now: () => number;
   /** Called with the number of distinct initial states, once all are known. */
   readonly onInitialStates?: (count: number) => void;
+  /** The first thread evaluates it between two states. */
+  readonly periodic?: Periodic | undefined;
   /** False: drop SYMMETRY at any choice among symmetric values, without comparing its results; only with one worker. */
   readonly comparesOrders?: boolean;
   /** Use a symmetry that the model does not declare: in a long search, or for tests after the first level. */

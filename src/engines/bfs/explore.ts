@@ -1,5 +1,6 @@
 import { invariant } from "../../base/invariant.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
+import { writesRegister } from "../../core/ir/effects.ts";
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import { Asymmetry, EvaluationError } from "../../eval/explicit/index.ts";
 import type { Problem } from "../../core/ir/ir.ts";
@@ -88,6 +89,7 @@ function withSafeWorkers(problem: Problem, options: ExploreOptions): ExploreOpti
     if (!needsLevels) return { ...options, workers: 1, detectsSymmetry: undefined };
     return withSafeWorkers(problem, { ...options, depthFirst: false });
   }
+  if (options.periodic && writesRegister(problem.program, options.periodic.expr)) return { ...options, workers: 1 };
   return options.workers > 1 && needsOneThread(problem) ? { ...options, workers: 1 } : options;
 }
 
@@ -316,6 +318,7 @@ export async function checkLiveness(
     workers,
     onState: undefined,
     onInitialStates: undefined,
+    periodic: undefined,
     aspect,
     wantsGraph: true,
   } as const;

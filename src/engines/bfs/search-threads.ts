@@ -35,6 +35,8 @@ export interface SearchHooks {
   /** Returns the memory of the whole search. */
   readonly bytes: () => number;
   readonly progress: () => void;
+  /** Called now and then while this thread evaluates nothing. It may throw to end the search. */
+  readonly betweenStates: () => void;
   readonly note: (text: string) => void;
   /** Called with new violations, after the coordinator has finished a state. */
   readonly violations: (found: readonly Violation[]) => void;
@@ -273,6 +275,7 @@ export class SearchThreads {
     if (this.rate !== null) this.#startHelpers();
     if (this.limit !== null || checkpoints?.isDue() === true || this.#mayGainThreads) this.#shared.endRound();
     this.#hooks.progress();
+    this.#hooks.betweenStates();
   }
 
   /** Checks the budget while the successors of one state, or the initial states, are enumerated. */

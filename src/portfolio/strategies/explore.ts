@@ -10,7 +10,7 @@ import { hasErrors } from "../../core/diagnostic/index.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
 import { type Evidence, mapFindings, withOmissions } from "../../eval/verdict/evidence.ts";
 import type { Problem } from "../../core/ir/ir.ts";
-import { pose } from "../../frontend/model/index.ts";
+import { type Model, type Posed, pose, resolve } from "../../frontend/model/index.ts";
 import { noSpan } from "../../base/span.ts";
 import { runDiagnostic } from "../../task/catalogue.ts";
 import { defaultMegabytes, startExploreHelper } from "../../task/machine.node.ts";
@@ -21,15 +21,34 @@ import { verdictOf, verdictsOf } from "../../eval/verdict/conclude.ts";
 import { outlookOfSearch } from "../outlook.ts";
 import { violatesLiveness } from "../rank.ts";
 import { rejection, type Result, type Strategy, type Task } from "../strategy.ts";
+import { mayInfluenceSearch } from "../../search/hidden-input.ts";
 import { skipChecks } from "../../task/skip-checks.ts";
 
 /** An explicit-state breadth-first search, as in TLC. `details.search` has TLC's counts. With `continue`, it emits the
  *  violations so far. */
 export const explore = {
-  pose: (model) => pose(model, { checks: ["POSTCONDITION", "_POSSIBLE"] }),
+  pose: poseSearch,
   run: searchStates,
   outlook: outlookOfSearch,
 } satisfies Strategy;
+
+/** Under `talus tlc`, `_PERIODIC` is no obligation: a search may finish before it is first evaluated. One that
+ *  may change the behaviours stays in the problem, and is not evaluated. */
+function poseSearch(model: Model, options: Options = {}): Posed {
+  const periodic = periodicOf(model, options);
+  if (periodic !== undefined) {
+    const { problem, ...posed } = pose(model, { checks: ["POSTCONDITION", "_POSSIBLE", "_PERIODIC"] });
+    if (problem !== null && !mayInfluenceSearch(problem, periodic.expr))
+      return { ...posed, problem: { ...problem, periodic: null } };
+  }
+  return pose(model, { checks: ["POSTCONDITION", "_POSSIBLE"] });
+}
+
+function periodicOf({ lowered, config }: Model, { periodicSeconds: interval }: Options): ExploreOptions["periodic"] {
+  if (interval === undefined || lowered === null) return undefined;
+  const operator = resolve(lowered, "_PERIODIC", config?.periodic?.text ?? null).expr;
+  return operator === null ? undefined : { ...operator, first: Math.min(tuning.tlcProgress.first, interval), interval };
+}
 
 async function searchStates(task: Task): Promise<Result> {
   const { model, posed, problem, options } = task;
@@ -83,6 +102,7 @@ async function searchWithStorage(
       ...common,
       ...settings,
       ...resources,
+      periodic: problem.periodic === null ? periodicOf(model, options) : undefined,
       workers: common.profiler === undefined && startHelper !== undefined ? workers : 1,
       budget: run.budget.child({ memoryBytes: bytes(grant === undefined ? 1 : converging) }),
       detectsSymmetry: options.detectsSymmetry === true ? "late" : undefined,

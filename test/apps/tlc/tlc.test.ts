@@ -50,7 +50,14 @@ test.each<[line: string, config: string, definitions: string, exitCode: number, 
   ["Ring", "", "P == z", 150, "Error: Parsing or semantic analysis failed."],
   ["Ring", "INVARIANT Q", "", 151, "E320"],
   ["-config None Ring", "", "", 255, "None.cfg"],
-  ["Ring", "_PERIODIC P", "P == TRUE", 20, "Error: Unknown: P was not checked"],
+  ["Ring", "_PERIODIC P", "P == FALSE", 0, "No error has been found"],
+  [
+    "Ring",
+    "_PERIODIC P CONSTRAINT Q",
+    "ASSUME TLCSet(1, 9) P == TLCSet(1, 0) Q == x < TLCGet(1)",
+    20,
+    "P was not checked",
+  ],
   ["-simulate num=2 Ring", "_PERIODIC P", "P == FALSE", 0, "2 traces generated"],
   [
     "-Dtlc2.TLC.progressInterval=1 -simulate Ring",
@@ -63,8 +70,8 @@ test.each<[line: string, config: string, definitions: string, exitCode: number, 
     "-Dtlc2.TLC.progressInterval=1 -simulate Ring",
     "_PERIODIC P",
     "P == 1 = 2",
-    10,
-    "Assumption line 10, col 6 to line 10, col 10 of module Ring is false",
+    0,
+    /Assumption line 10, col 6 to line 10, col 10 of module Ring is false.*not a proof/s,
   ],
   ["-Dtlc2.TLC.progressInterval=1 -simulate Ring", "_PERIODIC P", "P == x = 0", 10, "Evaluating assumption"],
   ["Ring", "", "P == z", 150, "*** Errors: 1\n\nline 10, col 6 to line 10, col 6 of module Ring\n\nE"],
@@ -84,7 +91,7 @@ test.each<[line: string, config: string, definitions: string, exitCode: number, 
     10,
     "Postcondition Q",
   ],
-  ["Ring", "CONSTRAINT P _PERIODIC Q", 'P == TLCSet("exit", x = 1) Q == TRUE', 20, "Q was not checked"],
+  ["Ring", "CONSTRAINT P _PERIODIC Q", 'P == TLCSet("exit", x = 1) Q == TRUE', 0, "not a proof"],
   ["-simulate Ring", "CONSTRAINT P", 'P == TLCSet("exit", x = 2)', 0, " 1 traces generated"],
   [
     "-generate num=4 Ring",
@@ -198,6 +205,18 @@ test.each(["", "PROPERTY P POSTCONDITION Q", "_PERIODIC Q"])("stopAfter prints n
   enterFolder(ring(`INIT Init NEXT Grow ${config}`, ...more));
   const { code, output } = await tlc("-Dtlc2.TLC.stopAfter=1 Ring");
   expect([code, output.match(/^(Error|Unknown: the time limit)/gm)]).toEqual([20, ["Unknown: the time limit"]]);
+});
+
+test.each([
+  ['TLCGet("distinct") < 2', 10, /Error: Assumption .* is false/],
+  ['TLCSet("exit", TLCGet("distinct") > 1)', 0, /not a proof/],
+])("_PERIODIC %s ends an endless search", async (body, exitCode, shown) => {
+  enterFolder(
+    ring("INIT Init NEXT Grow _PERIODIC P", "Grow == x' \\in {2 * x, 2 * x + 1} /\\ y' = y", `P == ${body}`),
+  );
+  const { code, output } = await tlc("-Dtlc2.TLC.progressInterval=1 -workers 2 Ring");
+  expect([code, output]).toEqual([exitCode, expect.stringMatching(shown)]);
+  expect(output).not.toMatch(/No error has been found|W304/);
 });
 
 const appending = '[format |-> "TXT", charset |-> "UTF-8", openOptions |-> <<"WRITE", "CREATE", "APPEND">>]';
