@@ -7,6 +7,7 @@ export const benchmarks = {
   speed: { about: "time beside an earlier release, Apalache and TLC" },
   large: { about: "plain check on large finite models, with decision diagrams and detected symmetry" },
   deep: { about: "guided search and chained layers for deep bugs" },
+  edits: { about: "check after an edit, with and without hints; the memory of --watch" },
   integers: { about: "bounded search over wide integers, beside Apalache" },
   quint: { about: "verdicts on Quint's examples and on public projects, and wall time beside Apalache" },
   generate: { about: "accountable safety of Ethereum's 3SF, with Gen" },
