@@ -72,9 +72,12 @@ export function optionHead(name: string, entry: OptionEntry): string {
   return `${alias}--${name}${entry.value === null ? "" : ` ${entry.value}`}`;
 }
 
-/** What it does, its choices and its default, on one line. */
+/** Describes an option on one line, with its choices, its default and its other name. */
 export function optionText(entry: OptionEntry): string {
-  return `${entry.text}${entry.choices === undefined ? "" : `: ${entry.choices.join(", ")}`}${entry.default === undefined ? "" : ` (default ${entry.default})`}`;
+  const choices = entry.choices === undefined ? "" : `: ${entry.choices.join(", ")}`;
+  const byDefault = entry.default === undefined ? "" : ` (default ${entry.default})`;
+  const synonym = entry.synonym === undefined ? "" : ` (alias: --${entry.synonym})`;
+  return `${entry.text}${choices}${byDefault}${synonym}`;
 }
 
 /** A two-column table under a heading; nothing if it has no rows. `left`: the width of the first column. */
