@@ -42,11 +42,12 @@ export function actionSentences(fair: WhyFair): readonly ActionSentence[] {
 const kindOf = ({ action, declaration }: UnfairAction): string =>
   declaration ?? action.replace(/(?<=^[\w!]+)\(.*\)$/, "");
 
-function unfairSentence({ action, condition, state, declaration }: UnfairAction): string {
+function unfairSentence({ action, condition, state, declaration, exemptLabel }: UnfairAction): string {
+  const label = exemptLabel === undefined ? "" : `, and remove the minus of \`${exemptLabel}:-\``;
   const remedy =
     declaration === undefined
       ? `${condition} would exclude this behaviour.`
-      : `${condition} would exclude this behaviour. In PlusCal, write \`${declaration.replace(/^fair algorithm$/, "--$&")}\`.`;
+      : `${condition} would exclude this behaviour. In PlusCal, write \`${declaration.replace(/^fair algorithm$/, "--$&")}\`${label}.`;
   return `${action} is enabled in state ${state + 1} but never taken, and no fairness condition forces it: ${remedy}`;
 }
 

@@ -68,9 +68,13 @@ function underChoice(scene: Scene, bindings: readonly Binding[], action: SubActi
   return { ...action, parameters: [...used, ...action.parameters], body: bind("exists", others, action.body) };
 }
 
+/** Keeps the definitions that the action needs. Each gets a LET of its own, since only that prints on one line. */
 function underLet(e: Extract<Expr, { kind: "let" }>, action: SubAction): SubAction {
-  const isUsed = e.definitions.some(({ id }) => freeLocals(action.body).has(id));
-  return isUsed ? { ...action, body: { ...e, body: action.body } } : action;
+  const groups = e.definitions.some(({ recursive }) => recursive) ? [e.definitions] : e.definitions.map((one) => [one]);
+  let { body } = action;
+  for (const definitions of groups.toReversed())
+    if (definitions.some(({ id }) => freeLocals(body).has(id))) body = { ...e, definitions, body };
+  return { ...action, body };
 }
 
 /** Whether a set is constant, small and not empty. A choice from it can move out of any guard or other choice. */

@@ -8,6 +8,7 @@ import { inReadingOrder, shorten, type Trace } from "../../core/trace/index.ts";
 import { printValue } from "../../core/value/index.ts";
 import { close, type Part, unfold } from "../../frontend/config/part.ts";
 import { readAlgorithm } from "../../frontend/pluscal/translate.ts";
+import { allStatements } from "../../frontend/pluscal/tree.ts";
 import { inlineText } from "../../frontend/print/inline-text.ts";
 import { metered, ticksPerSecond, tuning } from "../../runtime/index.ts";
 import { exitToGoal } from "./exit-to-goal.ts";
@@ -27,6 +28,8 @@ export interface UnfairAction {
   readonly state: number;
   /** For a step of a PlusCal algorithm, the declaration that implies the condition: `fair process client`. */
   readonly declaration?: string;
+  /** The label of that step, if its `:-` exempts it from the declaration. */
+  readonly exemptLabel?: string;
   /** Whether it is an action of the process that starves; absent if no such process is known. */
   readonly starves?: boolean;
 }
@@ -107,7 +110,7 @@ export function remedyOf(loop: Loop, { parameters, body, core }: SubAction, inst
   if (condition === null) return null;
   const declaration = declarationOf(scene, call, isStrong);
   const unfair = { action: name, condition, isStrong, state: loop.start + at };
-  return { unfair: declaration === null ? unfair : { ...unfair, declaration }, formula, action, call };
+  return { unfair: { ...unfair, ...declaration }, formula, action, call };
 }
 
 function mayTake({ steps }: Loop, action: Expr): boolean {
@@ -176,14 +179,21 @@ function textOf(scene: Scene, part: Part): string {
 
 /** Returns the PlusCal declaration that makes a step fair. Null if the action is not a step of a process or of an
  *  algorithm without processes, or if that is declared fair already. */
-function declarationOf(scene: Scene, { expr }: Part, isStrong: boolean): string | null {
+function declarationOf(
+  scene: Scene,
+  { expr }: Part,
+  isStrong: boolean,
+): Pick<UnfairAction, "declaration" | "exemptLabel"> | null {
   if (expr.kind !== "apply") return null;
   const { file, start } = scene.program.definitions[expr.definition].body.span;
   const found = algorithmAt(scene, file, start);
   const algorithm = found && readAlgorithm(scene.sources.get(file) ?? "", file, found);
   if (algorithm === null) return null;
-  if (algorithm.processes === null) return algorithm.fair || isStrong ? null : "fair algorithm";
-  const { span } = scene.program.definitions[expr.definition];
+  if (algorithm.processes === null) return algorithm.fair || isStrong ? null : { declaration: "fair algorithm" };
+  const { name: step, span } = scene.program.definitions[expr.definition];
   const process = algorithm.processes.findLast(({ name }) => name.span.start <= span.start);
-  return process?.fairness === "none" ? `${isStrong ? "fair+" : "fair"} process ${process.name.text}` : null;
+  if (process?.fairness !== "none") return null;
+  const declaration = `${isStrong ? "fair+" : "fair"} process ${process.name.text}`;
+  const label = allStatements(process.body).find((one) => one.label?.name === step.replace(/^.*!/, ""))?.label;
+  return label?.fairness === "-" ? { declaration, exemptLabel: label.name } : { declaration };
 }

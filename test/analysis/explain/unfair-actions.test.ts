@@ -63,6 +63,11 @@ test.each<[condition: string, body: string]>([
     "WF_vars(Add(1 + 1))",
     spec("Of(1)", "WF_vars(Next) /\\ TRUE", "x = 2", "Of(n) == LET z == 0 IN Tick \\/ Add(n + 1)"),
   ],
+  [
+    "WF_vars(LET d == 2 IN LET Do(k) == Add(k) IN Do(d))",
+    spec("LET d == 2 z == 0 Do(k) == Add(k) IN Tick \\/ Do(d)", "WF_vars(Tick) /\\ TRUE", "x = 2"),
+  ],
+  ["WF_vars(LET d == 2 IN Add(d))", spec("LET d == 2 z == 0 IN Tick \\/ Add(d)", "WF_vars(Tick) /\\ TRUE", "x = 2")],
 ])("%s comes first, and repairs the spec", async (condition, body) => {
   const [first] = await sentences(body);
   expect(first).toContain(`no fairness condition forces it: ${condition} would exclude this behaviour.`);
@@ -122,4 +127,9 @@ test.each<[declaration: string, declarations: string]>([
 test("a process that is fair already gets no such advice", async () => {
   const [first] = await sentences(algorithm('fair process p = "p" begin Wait:- n := 3; end process;'));
   expect(first).toMatch(/^Wait is enabled .* would exclude this behaviour\.$/);
+});
+
+test("a label that is exempt from fairness is named", async () => {
+  const [first] = await sentences(algorithm('process p = "p" begin Wait:- n := 3; end process;'));
+  expect(first).toContain("write `fair process p`, and remove the minus of `Wait:-`.");
 });
