@@ -4,7 +4,12 @@ import type { Obligation } from "../eval/verdict/obligation.ts";
 /** The differences between a run and the earlier runs that its hints record. They have no part in the verdict. */
 export interface Changes {
   /** The checks that this run has decided, with another result than before. */
-  readonly checks: readonly { readonly before: "violated" | "holds" | "proved"; readonly now: Obligation }[];
+  readonly checks: readonly {
+    readonly before: "violated" | "holds" | "proved";
+    /** The restrictions of that result, such as "CONSTRAINT Bound". */
+    readonly beforeWithin: readonly string[];
+    readonly now: Obligation;
+  }[];
   readonly blocked: readonly BlockedTrace[];
   /** The goals that were reached, and that a proof or a complete search now shows to be unreachable. */
   readonly lost: readonly GoalName[];

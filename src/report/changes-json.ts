@@ -6,7 +6,13 @@ import { disabledJson } from "./explain-json.ts";
 /** Returns the field `changes` of a report. */
 export function changesJson({ checks, blocked, lost }: Changes, sources: Sources): Readonly<Record<string, unknown>> {
   return {
-    checks: checks.map(({ before, now: { kind, name, result } }) => ({ kind, name, before, now: result.status })),
+    checks: checks.map(({ before, beforeWithin, now: { kind, name, result } }) => ({
+      kind,
+      name,
+      before,
+      beforeWithin,
+      now: result.status,
+    })),
     blocked: blocked.map(({ guard, ...step }) => ({
       ...step,
       ...(guard && { guard: disabledJson(guard, sources, printValue) }),

@@ -32,10 +32,14 @@ export interface HintTrace {
   readonly path: HintPath;
   /** The action of each step, as a trace prints it: `Send(n1)`. */
   readonly labels: readonly string[];
+  /** A hash of these variables after each step, by which an edited spec recognizes the old states. */
+  readonly states?: { readonly variables: readonly string[]; readonly hashes: readonly number[] };
 }
 
 export interface CheckResult {
   readonly kind: string;
   readonly name: string;
   readonly status: "violated" | "holds" | "proved";
+  /** The restrictions of a success, such as "CONSTRAINT Bound". */
+  readonly within?: readonly string[];
 }

@@ -175,6 +175,45 @@ describe("changes", () => {
     expect(answer.details.changes?.blocked).toEqual([]);
   });
 
+  const counter = (next: string, bad: number, init = "x = 0"): Version => ({
+    spec: `VARIABLE x Init == ${init} Inc == x < 2 /\\ x' = x + 1 Up == x < 2 /\\ x' = x + 1
+      Next == ${next} Safe == x # ${bad}`,
+    config: "INIT Init NEXT Next INVARIANT Safe CHECK_DEADLOCK FALSE",
+  });
+  const twoSteps = "(x = 0 /\\ x' = 1) \\/ (x = 1 /\\ x' = 2)";
+
+  test.each([
+    ["a new disjunct", twoSteps, `(x = 7 /\\ x' = 8) \\/ ${twoSteps}`],
+    [
+      "joined quantifiers",
+      "\\E a \\in 1..2 : \\E b \\in 1..2 : a < b /\\ x' = b",
+      "\\E a, b \\in 1..2 : a < b /\\ x' = b",
+    ],
+    ["a renaming", "Inc", "Up"],
+  ])("call no step blocked after %s", async (_, before, after) => {
+    expect((await last(counter(before, 2), counter(after, 99))).details.changes?.blocked).toEqual([]);
+  });
+
+  test.each<[string, (set: string) => Version, string]>([
+    ["a quantifier", (set) => counter(`\\E a \\in ${set} : x' = a`, 2), "blocked at step 1"],
+    ["an assignment", (set) => counter(`x' \\in ${set}`, 2), "blocked at step 1"],
+    ["Init", (set) => counter("x' = -x", -2, `x \\in ${set}`), "its initial state: Init no longer allows it"],
+  ])("name a choice that has left the set of %s", async (_, version, text) => {
+    expect(changesText(await last(version("{1, 2}"), version("{1, 3}")))).toContain(text);
+  });
+
+  test("claim no repair after a search that ends before the old counterexample", async () => {
+    expect((await last({}, { length: 3 })).details.changes).toBeUndefined();
+    const deepEnough: Version = { spec: guarded("free > 0"), engines: ["bounded"], length: 4 };
+    expect(changesText(await last({}, { length: 3 }, deepEnough))).toContain("(was violated)");
+  });
+
+  test("keep the scope of a result", async () => {
+    const constrained = { spec: `${seats} None == quoted = {}`, config: `${safe} CONSTRAINT None` };
+    expect(changesText(await last({}, constrained))).toContain("is now unreachable within the constraints.");
+    expect(changesText(await last(constrained, {}))).toContain("violated (was proved within CONSTRAINT None)");
+  });
+
   test("show a fix that disables the protocol", async () => {
     const options = { witnesses: ["sold = 1"], keepGoing: true };
     const answer = await last(options, { ...options, spec: guarded("free > 1") });
@@ -211,6 +250,27 @@ describe("changes", () => {
   test("show a regression, which the old trace finds", async () => {
     const answer = await last({}, { spec: guarded("free > 0") }, {});
     expect([answer.engine, changesText(answer).trim()]).toEqual(["hints", "Safe: violated (was proved)."]);
+  });
+});
+
+describe("a Toolbox model, whose formulas get new names at each launch,", () => {
+  const launched = (time: number, spec: string, formula: string, section = "INVARIANT"): Version => {
+    const name = `${section === "INVARIANT" ? "inv" : "prop"}_${1700000000000 + time}000`;
+    return {
+      ...behindInstance(spec),
+      spec: `CONSTANT Clerk VARIABLES free, quoted, sold, open INSTANCE Seats ${name} == ${formula}`,
+      config: `${base} CHECK_DEADLOCK FALSE ${section} ${name}`,
+    };
+  };
+
+  test("has its changes reported", async () => {
+    const answer = await last(launched(1, seats, "sold < 2"), launched(2, guarded("free # 0"), "sold < 2"));
+    expect(changesText(answer)).toMatch(/inv_\d+2000: proved \(was violated\).*inv_\d+2000 is blocked at step 4/s);
+  });
+
+  test("keeps its lasso", async () => {
+    const versions = [1, 2].map((time) => launched(time, seats, "open ~> sold = 1", "PROPERTY"));
+    expect((await last(...versions)).engine).toBe("hints");
   });
 });
 

@@ -1,6 +1,7 @@
 // The runner with the real stages of `check` and a real engine, but with a fake clock.
 import { afterEach, expect, test, vi } from "vitest";
 import { type Checked, exitCodeOf } from "../../src/answer/index.ts";
+import { hintsInMemory } from "../../src/api/hint-stores.ts";
 import type { Model } from "../../src/frontend/model/index.ts";
 import { errorsOf } from "../../src/portfolio/further-errors.ts";
 import { loadStrategy, strategies } from "../../src/portfolio/strategies.ts";
@@ -10,7 +11,8 @@ import { runRow } from "../../src/run/run-alone.ts";
 import { runPlan } from "../../src/run/run-plan.ts";
 import { softLimitOf } from "../../src/run/soft-limit.ts";
 import type { Search } from "../../src/run/stage.ts";
-import { Budget } from "../../src/runtime/index.ts";
+import { Budget, workwatch } from "../../src/runtime/index.ts";
+import { observeWork } from "../../src/runtime/work.ts";
 import type { Options } from "../../src/task/options.ts";
 import { modelOf } from "../frontend/model/project.ts";
 import { translated, withoutChecksums } from "../frontend/pluscal/translated.ts";
@@ -120,6 +122,31 @@ test("a witness is reached although the checks use up the time", async () => {
   };
   const answer = await run(await read(ring, "Inv"), { witnesses: ["x = 2"], timeoutSeconds: 100 }, search);
   expect([exitCodeOf(answer), answer.details.witnesses?.[0].status]).toEqual([20, "reached"]);
+});
+
+test("hints that miss leave the search most of the time, and outlast its timeout", async () => {
+  const options = { hints: hintsInMemory(), timeoutSeconds: 100 };
+  const [failing, passing] = [await read(ring, "Low"), await read(ring, "Three")];
+  await run(failing, options);
+  // a machine so slow that the time limit ends the variations
+  const clock = fakeClock();
+  const worked = workwatch();
+  const stopClock = observeWork(() => void (clock.seconds = 1000 * worked()));
+  const given: number[] = [];
+  const search: Search = (model, own) => {
+    given.push(own.timeoutSeconds ?? Infinity);
+    stopClock();
+    clock.seconds += own.timeoutSeconds ?? Infinity;
+    return engine(model, { ...own, timeoutSeconds: 0 });
+  };
+  const manyVariations = { "hints.variation.roundsPerStep": 480, "scheduler.slice": 0.002 };
+  const answer = await withTuning(manyVariations, () => run(passing, options, search));
+  expect(answer.verdict).toMatchObject({ kind: "unknown", reason: "timeout" });
+  expect(answer.stats["hintSeconds"]).toBeGreaterThan(15);
+  expect(given[0]).toBeGreaterThan(70);
+  expect(clock.seconds).toBeGreaterThan(90);
+  expect(clock.seconds).toBeLessThan(100.1);
+  expect((await run(failing, options, search)).engine).toBe("hints");
 });
 
 test("a soft limit ends a search only once it is due and has an answer", async () => {

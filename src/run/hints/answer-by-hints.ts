@@ -12,6 +12,7 @@ import { begin } from "../../task/run.ts";
 import { checked } from "../answer/checked.ts";
 import type { EarlyAnswer, Query } from "../stage.ts";
 import { acceptsHints } from "./accepts-hints.ts";
+import { withGeneratedNames } from "./generated-names.ts";
 import { hintedErrors } from "./hinted-errors.ts";
 
 /** Returns the answer that the hints give to a query; undefined if they lead to no error. It is final unless the
@@ -19,7 +20,7 @@ import { hintedErrors } from "./hinted-errors.ts";
 export async function answerByHints(
   command: CommandName,
   { model, options }: Query,
-  hints: Hints,
+  stored: Hints,
   budget: Budget,
 ): Promise<EarlyAnswer | undefined> {
   const { keepGoing = false, maxErrors = 1, seed = 1 } = options;
@@ -27,6 +28,7 @@ export async function answerByHints(
   const { problem, diagnostics } = pose(model, { checks: ["_POSSIBLE", "POSTCONDITION"] });
   // the files that a spec writes would be missing after a hit
   if (problem === null || model.host.write !== undefined || !acceptsHints(problem)) return undefined;
+  const hints = withGeneratedNames(stored, problem, model);
   const bound = command === "check" ? boundOf(options) : undefined;
   const length = command === "check" ? (bound ?? Infinity) : (options.length ?? tuning.simulate.length);
   const asked = listObligations(command, model, problem).filter((one) => one.required && one.kind !== "assumption");

@@ -13,7 +13,7 @@ import { abandonAfter, LimitReached, tuning } from "../../runtime/index.ts";
 import { aspectOf } from "../../search/aspect.ts";
 import { type SearchTools, searchTools } from "../../search/search-tools.ts";
 import { SharedSearch } from "../../search/shared-search.ts";
-import type { Hints } from "../../task/hints.ts";
+import type { Hints, HintTrace } from "../../task/hints.ts";
 import { symmetryError } from "../../transforms/symmetry/symmetry.ts";
 
 interface Limits extends Pick<HintSearch, "length" | "budget"> {
@@ -40,8 +40,9 @@ async function* findings(problem: Problem, hints: Hints, { seed, ...limits }: Li
     checkAssumptions(problem, tools.evaluator) === null && symmetryError(problem)?.kind !== "error";
   if (abandonAfter(phase, isWellFormed) !== true) return;
 
-  const traces = hints.traces.filter(({ kind }) => kind !== "lasso").map(({ path }) => path);
-  yield* searchHints(new Stepper(tools, seed), { ...limits, traces, paths: hints.paths, workSeconds: phase });
+  const finite = hints.traces.filter(({ kind }) => kind !== "lasso");
+  const traces = tracesToSearch(finite, hints);
+  yield* searchHints(new Stepper(tools, seed), { ...limits, ...traces, paths: hints.paths, workSeconds: phase });
 
   const behaviours = aspectOf(problem, "behaviours");
   if (!hasResumableLassos(behaviours)) return;
@@ -49,9 +50,19 @@ async function* findings(problem: Problem, hints: Hints, { seed, ...limits }: Li
     const lassos = hints.traces.filter(({ kind, name }) => kind === "lasso" && name === property);
     if (lassos.length === 0) continue;
     const own = toolsOf(behaviours);
-    const search = { ...limits, traces: lassos.map(({ path }) => path), paths: [], workSeconds: lassoPhase };
+    const search = { ...limits, ...tracesToSearch(lassos, hints), paths: [], workSeconds: lassoPhase };
     yield* searchHints(new Stepper(own, seed, lassoGoal(own, conjuncts)), search);
   }
+}
+
+/** A proof shows that a fix was complete, so the traces of its check are only replayed, in case the fix is undone. */
+function tracesToSearch(traces: readonly HintTrace[], { checks }: Hints): Pick<HintSearch, "traces" | "varied"> {
+  const isRepaired = ({ name }: HintTrace): boolean => {
+    const results = checks.filter((check) => check.name === name);
+    return results.length > 0 && results.every(({ status }) => status === "proved");
+  };
+  const unrepaired = traces.filter((trace) => !isRepaired(trace));
+  return { traces: traces.map(({ path }) => path), varied: unrepaired.map(({ path }) => path) };
 }
 
 /** A set that the explicit evaluator cannot enumerate is no obstacle to other engines. */

@@ -92,20 +92,27 @@ function stepOf(action: Reader<HintStep["action"]>, value: Reader<HintValue>): R
 
 function traceOf(steps: Reader<HintPath>): Reader<HintTrace> {
   return (json) => {
-    const { kind, name, isOpen, path, labels } = object(json);
+    const { kind, name, isOpen, path, labels, states } = object(json);
     return {
       kind: oneOf(kind, ["counterexample", "lasso", "witness"]),
       name: name === null ? null : string(name),
       isOpen: oneOf(isOpen, [true, false]),
       path: steps(path),
       labels: array(labels).length === array(path).length ? listOf(string)(labels) : malformed(),
+      ...(states !== undefined && { states: hashedStates(states) }),
     };
   };
 }
 
+function hashedStates(json: unknown): NonNullable<HintTrace["states"]> {
+  const { variables, hashes } = object(json);
+  return { variables: listOf(string)(variables), hashes: listOf(integer)(hashes) };
+}
+
 function checkResult(json: unknown): CheckResult {
-  const { kind, name, status } = object(json);
-  return { kind: string(kind), name: string(name), status: oneOf(status, ["violated", "holds", "proved"]) };
+  const { kind, name, status, within } = object(json);
+  const check = { kind: string(kind), name: string(name), status: oneOf(status, ["violated", "holds", "proved"]) };
+  return within === undefined ? check : { ...check, within: listOf(string)(within) };
 }
 
 function goalName(json: unknown): GoalName {

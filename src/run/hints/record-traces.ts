@@ -13,6 +13,7 @@ import { aspectOf } from "../../search/aspect.ts";
 import { searchTools } from "../../search/search-tools.ts";
 import { SharedSearch } from "../../search/shared-search.ts";
 import type { HintTrace } from "../../task/hints.ts";
+import { stateHash } from "./state-hash.ts";
 
 type NamedTrace = Pick<HintTrace, "kind" | "name"> & { readonly trace: Trace };
 
@@ -37,11 +38,16 @@ export function plainStepper(problem: Problem): Stepper {
 /** Turns the traces of any engine into hints. A hint ends early if the choices of a step cannot be recovered. */
 export function recordTraces(stepper: Stepper, traces: readonly NamedTrace[]): readonly HintTrace[] {
   const index = new ActionIndex(stepper);
+  const variables = stepper.program.variables.map(({ name }) => name);
+  const hashOf = stateHash(stepper.program, variables);
   return traces.flatMap(({ kind, name, trace }) => {
     const states = withClosingStep(trace);
     const path = index.hintOf(retrace(stepper, states));
     const labels = states.slice(0, path.length).map(labelOf);
-    return path.length === 0 ? [] : [{ kind, name, isOpen: kind !== "witness", path, labels }];
+    const hashes = states.slice(0, path.length).map(({ values }) => hashOf(values));
+    return path.length === 0
+      ? []
+      : [{ kind, name, isOpen: kind !== "witness", path, labels, states: { variables, hashes } }];
   });
 }
 

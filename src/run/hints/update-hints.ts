@@ -3,10 +3,12 @@ import type { Checked } from "../../answer/index.ts";
 import { groupBy } from "../../base/group-by.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import type { HintPath } from "../../core/trace/hint-path.ts";
+import type { Obligation } from "../../eval/verdict/obligation.ts";
 import { abandonAfter, tuning } from "../../runtime/index.ts";
 import type { CheckResult, Hints, HintTrace } from "../../task/hints.ts";
 import { acceptsHints } from "./accepts-hints.ts";
 import { blockedStep } from "./blocked-step.ts";
+import { withFormulas, withGeneratedNames } from "./generated-names.ts";
 import { reachedGoals, unreachableGoals } from "./known-goals.ts";
 import { plainStepper, recordTraces, tracesOf } from "./record-traces.ts";
 import { errorIn, isPastAssumptions } from "../../eval/verdict/evidence.ts";
@@ -24,12 +26,14 @@ export interface Finished {
  *  the run has not decided keeps its earlier result. */
 export function updateHints(given: Hints, run: Finished): { readonly hints: Hints; readonly changes: Changes } {
   const { answer, problem } = run;
-  const old = forModule(given, answer.model.name);
+  const { model } = answer;
+  const old = forModule(withGeneratedNames(given, problem, model), model.name);
+  const stored = (fresh: Partial<Hints>): Hints => withFormulas({ ...old, ...fresh }, problem, model);
   const { traces, blocked } = updateTraces(old.traces, run);
   const paths = interleave(run.rarePaths, old.paths).slice(0, tuning.hints.maxPaths);
-  if (run.isCancelled) return { hints: { ...old, traces, paths }, changes: { checks: [], blocked: [], lost: [] } };
+  if (run.isCancelled) return { hints: stored({ traces, paths }), changes: { checks: [], blocked: [], lost: [] } };
 
-  const { checks, changed } = updateChecks(old.checks, answer);
+  const { checks, changed } = updateChecks(old, answer);
   const seen = reachedGoals(answer, problem);
   // namesakes, such as two equal premises of one property, are lost only together
   const unreachable = new Set(unreachableGoals(answer).map(keyOf));
@@ -37,7 +41,7 @@ export function updateHints(given: Hints, run: Finished): { readonly hints: Hint
   const lost = old.reached.filter((goal) => unreachable.has(keyOf(goal)));
   const kept = old.reached.filter((goal) => !lost.includes(goal));
   const reached = distinct([...seen, ...kept], keyOf).slice(0, tuning.hints.maxResults);
-  return { hints: { ...old, traces, paths, checks, reached }, changes: { checks: changed, blocked, lost } };
+  return { hints: stored({ traces, paths, checks, reached }), changes: { checks: changed, blocked, lost } };
 }
 
 /** The results of another module say nothing about an edit. */
@@ -48,19 +52,27 @@ function forModule(hints: Hints, module: string): Hints {
 }
 
 function updateChecks(
-  old: readonly CheckResult[],
+  { checks: old, traces }: Hints,
   { obligations = [] }: Checked,
 ): { readonly checks: readonly CheckResult[]; readonly changed: Changes["checks"] } {
-  const earlier = new Map(old.map((check) => [keyOf(check), check.status]));
+  const earlier = new Map(old.map((check) => [keyOf(check), check]));
+  /** A search that ends before the old counterexample does is no sign of a repair. */
+  const isTooShallow = ({ kind, name, result }: Obligation): boolean =>
+    result.status === "holds" &&
+    earlier.get(keyOf({ kind, name }))?.status === "violated" &&
+    result.depth < (traces.find((trace) => trace.name === name)?.path.length ?? Infinity) - 1;
   // a witness counts as a goal
-  const decided = obligations.filter(({ kind, result }) => kind !== "possible" && result.status !== "unchecked");
+  const decided = obligations
+    .filter(({ kind, result }) => kind !== "possible" && result.status !== "unchecked")
+    .filter((now) => !isTooShallow(now));
   const changed = decided.flatMap((now) => {
-    const before = earlier.get(keyOf(now));
-    return before === undefined || before === now.result.status ? [] : [{ before, now }];
+    const { status: before, within: beforeWithin = [] } = earlier.get(keyOf(now)) ?? {};
+    return before === undefined || before === now.result.status ? [] : [{ before, beforeWithin, now }];
   });
-  const results = decided.flatMap(({ kind, name, result: { status } }) =>
-    status === "unchecked" ? [] : [{ kind, name, status }],
-  );
+  const results = decided.flatMap(({ kind, name, result }): readonly CheckResult[] => {
+    const within = "within" in result ? result.within : [];
+    return result.status === "unchecked" ? [] : [{ kind, name, status: result.status, within }];
+  });
   return { checks: distinct([...results, ...old], keyOf).slice(0, tuning.hints.maxResults), changed };
 }
 

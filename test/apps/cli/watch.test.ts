@@ -37,6 +37,35 @@ test("check --watch cancels a run, survives an error, and follows every file of 
   expect(code).toBe(0);
 });
 
+test("check --watch follows a Toolbox model, and compares its invariants by their formulas", async () => {
+  const config = "M.toolbox/M___Small.launch";
+  // an invariant that starts with 0 is switched off
+  const launch = (...invariants: readonly string[]): string =>
+    `<launchConfiguration type="org.lamport.tla.toolbox.tool.tlc.modelCheck">
+      <intAttribute key="modelBehaviorSpecType" value="2"/>
+      <stringAttribute key="modelBehaviorInit" value="x = 0"/>
+      <stringAttribute key="modelBehaviorNext" value="Next"/>
+      <listAttribute key="modelCorrectnessInvariants">
+        ${invariants.map((entry) => `<listEntry value="${entry}"/>`).join("")}
+      </listAttribute>
+    </launchConfiguration>`;
+  const files = { "M.tla": module("M", "EXTENDS Step"), "Step.tla": step("x' = 1 - x"), [config]: launch("1x # 1") };
+  const { stdout } = await talus.run(["check", "M.tla", "--config", config, "--watch"], files, {
+    reactions: [
+      ["Watching", save(config, launch("0x # 1", "1x # 7"))],
+      ["Watching", save(config, launch("1x # 7", "1x # 1"))],
+      ["Watching", save("Step.tla", step("x' = 2 - x"))],
+      ["Watching", () => {}],
+    ],
+  });
+  expect(stdout.match(/^Invariant|^No error|^Found with hints|\w+ \(was \w+\)/gm)).toEqual([
+    "Invariant",
+    "No error",
+    ...["Invariant", "Found with hints"],
+    ...["No error", "proved (was violated)"],
+  ]);
+});
+
 test("the imports of a Quint spec are found despite errors and cycles", () => {
   const host = memoryHost({
     "a.qnt": 'module a { import b.* from "./lib/b"',

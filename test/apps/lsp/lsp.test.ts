@@ -96,6 +96,10 @@ test("a code lens checks an invariant and remembers the verdict until the text c
   expect(await editor.connection.sendRequest(ExecuteCommandRequest.type, again)).toMatchObject({
     text: expect.stringContaining("Small: proved (was violated)."),
   });
+  await editor.change("Count.tla", count);
+  expect(await editor.connection.sendRequest(ExecuteCommandRequest.type, again)).toMatchObject({
+    text: expect.stringContaining("Found with hints"),
+  });
 });
 
 test("a run marks a premise that is never true, until the text changes", async () => {

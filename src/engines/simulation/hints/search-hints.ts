@@ -7,8 +7,10 @@ import type { Stepper } from "../stepper.ts";
 import { HintedWalker } from "./hinted-walker.ts";
 
 export interface HintSearch {
-  /** Counterexamples and witnesses, the latest first. They are replayed and then varied. */
+  /** Counterexamples and witnesses, the latest first. */
   readonly traces: readonly HintPath[];
+  /** Those of them to search around, after the replay. */
+  readonly varied: readonly HintPath[];
   /** Paths to rare states. They are only replayed. */
   readonly paths: readonly HintPath[];
   /** The greatest number of steps; it may be `Infinity`. */
@@ -53,7 +55,7 @@ export async function* searchHints(stepper: Stepper, search: HintSearch): AsyncG
 
 /** Yields variations of the traces, half of them of the latest, and some guided walks from the replayed states. Their
  *  number follows the length of the traces, so a small model is not held up. */
-function* walksAround(walker: HintedWalker, { traces, length }: HintSearch): Iterable<Walk> {
+function* walksAround(walker: HintedWalker, { varied: traces, length }: HintSearch): Iterable<Walk> {
   const { roundsPerStep, guidedEvery } = tuning.hints.variation;
   const longest = Math.max(0, ...traces.map((trace) => trace.length));
   for (let round = 1; round <= roundsPerStep * longest; round++) {
