@@ -6,7 +6,8 @@ import { outputOf } from "../run-process.ts";
 /** Successive versions of one model: a row of `histories.tsv`. */
 export interface History {
   readonly name: string;
-  readonly isHeldOut: boolean;
+  /** "held-out"; "development": chosen because hints help; "passing": unchanged models, for the head start. */
+  readonly set: string;
   /** The path of a clone with all the revisions. */
   readonly clone: string;
   readonly revisions: readonly string[];
@@ -24,7 +25,7 @@ export function readHistories(root: string, checkouts: string): readonly History
   const optionsIn = (cell: string): readonly string[] => (cell === "" ? [] : cell.split(/ (?=--)/));
   return readTable(join(root, "bench/edits/histories.tsv")).map(({ name, spec, config, edit, ...row }) => ({
     name,
-    isHeldOut: row.set === "held-out",
+    set: row.set,
     clone: join(checkouts, row.repository.replace("/", "+")),
     revisions: row.revisions.split(" "),
     spec,

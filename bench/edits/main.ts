@@ -8,7 +8,7 @@ import { readHistories } from "./histories.ts";
 import { measurePair, type Pair, type Timed } from "./measure-pair.ts";
 import { measureSaves } from "./measure-saves.ts";
 
-const usage = `usage: npm run bench -- edits --checkouts DIR [--held-out] [--only REGEX] [--timeout 20]
+const usage = `usage: npm run bench -- edits --checkouts DIR [--set held-out|development|passing] [--only REGEX] [--timeout 20]
        npm run bench -- edits --saves N
   Repositories are cloned as OWNER+NAME, with their history. REGEX selects pairs, such as "vsr 45fe3f0".`;
 
@@ -18,9 +18,9 @@ const slow = 10;
 /** The command line. Returns the exit code: 0, or 64 for wrong usage. */
 export async function main(args: readonly string[], root: string): Promise<number> {
   const text = { type: "string" } as const;
-  const options = { checkouts: text, only: text, timeout: text, saves: text, "held-out": { type: "boolean" } } as const;
+  const options = { checkouts: text, only: text, timeout: text, saves: text, set: text } as const;
   const { values } = parseArgs({ args: [...args], options });
-  const { checkouts = "", only = "", timeout = "20", saves, "held-out": isHeldOut = false } = values;
+  const { checkouts = "", only = "", timeout = "20", saves, set = "held-out" } = values;
   const talus = [process.execPath, join(root, "bin/talus.js")];
   const results = join(root, "bench/results/edits");
   if (Number(saves) > 0) {
@@ -28,7 +28,7 @@ export async function main(args: readonly string[], root: string): Promise<numbe
     return 0;
   }
   const selected = readHistories(root, resolve(checkouts))
-    .filter((history) => history.isHeldOut === isHeldOut)
+    .filter((history) => history.set === set)
     .flatMap((history) => history.revisions.map((id, version) => ({ name: `${history.name} ${id}`, history, version })))
     .filter(({ name, version }) => version > 0 && new RegExp(only).test(name));
   const missing = selected.map(({ history }) => history.clone).find((clone) => !existsSync(clone));
@@ -37,12 +37,14 @@ export async function main(args: readonly string[], root: string): Promise<numbe
     return 64;
   }
   const setup = { talus, results: join(results, `${timeout}s`), timeout: Number(timeout) };
-  console.log("| version | earlier | cold | seconds | warm | seconds | engine |\n|---|---|---|---:|---|---:|---|");
+  console.log("| version | earlier | cold | seconds | warm | seconds | engine | winner alone |");
+  console.log("|---|---|---|---:|---|---:|---|---:|");
   const pairs: Pair[] = [];
   for (const { name, history, version } of selected) {
     const pair = await measurePair(history, version, setup);
+    const alone = pair.alone?.seconds.toFixed(1);
     const cells = [pair.cold, pair.warm].flatMap((run) => [outcomeOf(run), run.seconds.toFixed(1)]);
-    console.log(`| ${[name, outcomeOf(pair.earlier), ...cells, pair.warm.engine].join(" | ")} |`);
+    console.log(`| ${[name, outcomeOf(pair.earlier), ...cells, pair.warm.engine, alone].join(" | ")} |`);
     pairs.push(pair);
   }
   printSummary(pairs);
@@ -65,6 +67,11 @@ function printSummary(pairs: readonly Pair[]): void {
   console.log(`\nPairs in which the bug survives: ${speedUp(surviving)}.`);
   console.log(`Those with a cold run over ${slow} s: ${speedUp(surviving.filter(({ cold }) => cold.seconds > slow))}.`);
   console.log(`The greatest loss of a warm run: ${loss.toFixed(1)} s.`);
+  for (const start of ["cold", "warm"] as const) {
+    const ratios = pairs.flatMap((pair) => (pair.alone === null ? [] : pair[start].seconds / pair.alone.seconds));
+    if (ratios.length > 0)
+      console.log(`A ${start} run, relative to the winner alone: ${geometricMean(ratios).toFixed(2)}.`);
+  }
 }
 
 function printMemory(megabytes: readonly number[]): void {

@@ -1,4 +1,4 @@
-import { copyFileSync, existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type Command, runProcess } from "../run-process.ts";
 import { type History, writeVersion } from "./histories.ts";
@@ -24,34 +24,35 @@ export interface Pair {
   readonly cold: Timed;
   /** It has the hints of `earlier`, and no older ones. */
   readonly warm: Timed;
+  /** For a passing model: only the engine that has won the cold run, without hints. */
+  readonly alone: Timed | null;
 }
 
 /** Checks a version without hints and with them. A run that has a stored result is not repeated. */
 export async function measurePair(history: History, version: number, setup: Setup): Promise<Pair> {
-  return {
-    earlier: await measure(history, version - 1, "cold", setup),
-    cold: await measure(history, version, "cold", setup),
-    warm: await measure(history, version, "warm", setup),
-  };
-}
-
-async function measure(history: History, version: number, start: "cold" | "warm", setup: Setup): Promise<Timed> {
   const folderOf = (index: number): string => join(setup.results, `${history.name}-${index}`);
-  const cwd = folderOf(version);
-  const stored = join(cwd, `${start}.json`);
-  if (existsSync(stored)) return JSON.parse(readFileSync(stored, "utf8"));
-  const model = writeVersion(history, version, cwd);
-  const hints = join(cwd, `${start}.hints`);
-  rmSync(hints, { force: true });
-  if (start === "warm") copyFileSync(join(folderOf(version - 1), "cold.hints"), hints);
-  const command =
-    version === 0 && history.first.length > 0
-      ? ["simulate", ...history.first, "--workers=1"]
-      : ["check", ...history.options, `--timeout=${setup.timeout}`];
-  const line = [...setup.talus, ...command, ...model, "--no-deadlock", "--hints", hints, "--json"];
-  const { seconds, stdout, stderr } = await runProcess(line, { cwd });
-  if (!existsSync(hints)) throw new Error(`${line.join(" ")} wrote no hints:\n${stdout}${stderr}`);
-  const timed: Timed = { ...JSON.parse(stdout), seconds };
-  writeFileSync(stored, JSON.stringify(timed));
-  return timed;
+  const coldHints = (index: number): string => readFileSync(join(folderOf(index), "cold.hints"), "utf8");
+  /** `hints` is the text that the hints file starts with. */
+  const measure = async (index: number, name: string, command: Command, hints?: string): Promise<Timed> => {
+    const cwd = folderOf(index);
+    const stored = join(cwd, `${name}.json`);
+    if (existsSync(stored)) return JSON.parse(readFileSync(stored, "utf8"));
+    const line = [...setup.talus, ...command, ...writeVersion(history, index, cwd), "--no-deadlock", "--json"];
+    if (hints !== undefined) {
+      writeFileSync(join(cwd, `${name}.hints`), hints);
+      line.push(`--hints=${name}.hints`);
+    }
+    const { seconds, stdout } = await runProcess(line, { cwd });
+    const timed: Timed = { ...JSON.parse(stdout), seconds };
+    writeFileSync(stored, JSON.stringify(timed));
+    return timed;
+  };
+  const check = ["check", ...history.options, `--timeout=${setup.timeout}`];
+  const simulate = ["simulate", ...history.first, "--workers=1"];
+  const earlier = await measure(version - 1, "cold", version === 1 && history.first.length > 0 ? simulate : check, "");
+  const cold = await measure(version, "cold", check, "");
+  const warm = await measure(version, "warm", check, coldHints(version - 1));
+  const winner: string | undefined = history.set === "passing" ? JSON.parse(coldHints(version)).winner : undefined;
+  const alone = winner === undefined ? null : await measure(version, "alone", [...check, `--engine=${winner}`]);
+  return { earlier, cold, warm, alone };
 }

@@ -9,6 +9,8 @@ export interface Allotment {
   readonly weight: number;
   /** The second before which it does not start, unless nothing else runs; default 0. */
   readonly delay?: number;
+  /** The second until which its weight is raised, since it has decided an earlier version of the model. */
+  readonly headStart?: number;
   /** It counts as stalled while this strategy is running, whose answer is preferred. */
   readonly yieldsTo?: string;
   /** Its weight is relative to all others of its thread together. */
@@ -62,13 +64,14 @@ const sum = (numbers: readonly number[]): number => numbers.reduce((total, numbe
 /** Returns the weight of a runner's allotment, scaled by its outlook. */
 function weightOf(runner: Runner, runners: readonly Runner[], seconds: number): number {
   const { factors } = tuning.policy;
-  const { weight, outlook, yieldsTo, isRelative, isFavoured } = runner;
+  const { weight, outlook, yieldsTo, isRelative, isFavoured, headStart = 0 } = runner;
   const rivals = runners.filter((other) => other !== runner && other.heap === undefined);
   if (isRelative) return weight * Math.max(1, sum(rivals.map((rival) => weightOf(rival, runners, seconds))));
   if (isFavoured) return weight * factors.finishing;
   if (runners.some((other) => other.name === yieldsTo)) return weight * factors.stalled;
   const { trend, openUntil = 0 } = outlook;
-  return trend === "open" || trend === "concluding" || seconds < openUntil ? weight : weight * factors[trend];
+  const raised = seconds < headStart ? weight * factors.finishing : weight;
+  return trend === "open" || trend === "concluding" || seconds < openUntil ? raised : raised * factors[trend];
 }
 
 /** While a prover certifies its invariant, the others pause. They resume at this second, since Z3 may never finish. */

@@ -40,9 +40,12 @@ export async function runCheck(subject: Input, names: readonly EngineName[], opt
   const obligations = listObligations("check", model, problem);
   const objective = { options: { detectsSymmetry: true, ...options }, obligations };
   const applies = (name: EngineName): boolean => strategies[name].applies?.(problem, options) !== false;
+  // a stage's own problem, such as that of a witness, is another question
+  const winner = model.problem === undefined ? options.knownHints?.winner : undefined;
   const requests = engineNames
     .filter((name) => names.includes(name) && (options.engines !== undefined || applies(name)))
-    .map((name) => requestOf(name, objective, strategies[name].threadsOf?.(workers, problem, options)));
+    .map((name) => requestOf(name, objective, strategies[name].threadsOf?.(workers, problem, options)))
+    .map((request) => (request.name === winner ? { ...request, headStart: tuning.hints.seconds.headStart } : request));
   const local = { requests, executor: onCluster(executorOf(subject, subject.copy), options) };
   const isLocal = options.elsewhere === undefined && options.turn === undefined;
   const plan = isLocal ? await afterTrial(subject, local, options) : local;

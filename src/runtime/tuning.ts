@@ -664,8 +664,9 @@ export const tuning = {
 
   /** The use of earlier runs. */
   hints: {
-    /** The work for each phase of a search, for shortening a hit, and for converting or comparing one trace. */
-    seconds: { phase: 0.5, lassoPhase: 0.1, shorten: 0.2, record: 0.3 },
+    /** The work for each phase of a search, for shortening a hit, and for converting or comparing one trace; the time
+     *  for which the portfolio favours the last winner. */
+    seconds: { phase: 0.5, lassoPhase: 0.1, shorten: 0.2, record: 0.3, headStart: 2 },
     /** The counterexamples and witnesses, the paths of guided search, and the results of checks or goals to keep. */
     maxTraces: 16,
     maxPaths: 800,

@@ -21,6 +21,8 @@ export interface Hints {
   /** The last known result of each check. */
   readonly checks: readonly CheckResult[];
   readonly reached: readonly GoalName[];
+  /** The engine whose complete answer has ended the last run without an error. */
+  readonly winner?: string | undefined;
 }
 
 export interface HintTrace {

@@ -44,6 +44,8 @@ test.each<[string, readonly Runner[], number, readonly number[]]>([
     [1, 0],
   ],
   ["but not forever", [runner("a", { outlook: { trend: "concluding" } }), runner("b")], 10, [1, 1]],
+  ["a head start raises the weight", [runner("a", { headStart: 2 }), runner("b")], 1, [24, 1]],
+  ["a head start ends", [runner("a", { headStart: 2 }), runner("b")], 2, [1, 1]],
 ])("%s", (_, runners, seconds, weights) => {
   expect([...decide(runners, seconds, 2).weights.values()]).toEqual(weights);
 });

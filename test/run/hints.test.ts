@@ -274,6 +274,24 @@ describe("a Toolbox model, whose formulas get new names at each launch,", () => 
   });
 });
 
+test("the engine that won the last run leads the next one", async () => {
+  const hints = hintsInMemory();
+  const run = async (safe: string): Promise<readonly (string | undefined)[]> => {
+    const leaders: string[] = [];
+    await last({
+      spec: `VARIABLE x Init == x = 0 Next == x' = x + 1 Safe == ${safe}`,
+      config: "INIT Init NEXT Next INVARIANT Safe",
+      engines: ["walks", "proof"],
+      hints,
+      onProgress: ({ plan }) => plan && leaders.push(plan.leader),
+    });
+    return [leaders[0], parseHints(hints.read() ?? "").winner];
+  };
+  expect(await run("x >= 0")).toEqual(["walks", "proof"]);
+  expect((await run("x < 1"))[1]).toBe("proof");
+  expect(await run("x >= -1")).toEqual(["proof", "proof"]);
+});
+
 test("the store does not grow with the number of runs", async () => {
   const hints = hintsInMemory();
   const renamed = (i: number): Version => ({ hints, spec: seats.replaceAll("Sell", `Sell${i}`) });

@@ -33,6 +33,7 @@ export function parseHints(text: string): Hints {
     paths: field("paths", listOf(path)),
     checks: field("checks", listOf(checkResult)),
     reached: field("reached", listOf(goalName)),
+    winner: json["winner"] === undefined ? undefined : field("winner", string),
   };
 }
 

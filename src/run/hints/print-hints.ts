@@ -20,7 +20,7 @@ export function printHints(hints: Hints): string {
 }
 
 /** Writes each distinct action, value and step once, and refers to it by its index. */
-function withTables({ module, checks, reached, traces, paths }: Hints): object {
+function withTables({ module, winner, checks, reached, traces, paths }: Hints): object {
   const actions = newTable();
   const values = newTable();
   const steps = newTable();
@@ -32,6 +32,7 @@ function withTables({ module, checks, reached, traces, paths }: Hints): object {
     format: formatName,
     formatVersion: formatVersions.hints,
     module,
+    winner,
     checks,
     reached,
     traces: traces.map((trace) => ({ ...trace, path: indicesOf(trace.path) })),

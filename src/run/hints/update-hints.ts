@@ -4,6 +4,7 @@ import { groupBy } from "../../base/group-by.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import type { HintPath } from "../../core/trace/hint-path.ts";
 import type { Obligation } from "../../eval/verdict/obligation.ts";
+import { strengthOf } from "../../portfolio/rank.ts";
 import { abandonAfter, tuning } from "../../runtime/index.ts";
 import type { CheckResult, Hints, HintTrace } from "../../task/hints.ts";
 import { acceptsHints } from "./accepts-hints.ts";
@@ -41,14 +42,22 @@ export function updateHints(given: Hints, run: Finished): { readonly hints: Hint
   const lost = old.reached.filter((goal) => unreachable.has(keyOf(goal)));
   const kept = old.reached.filter((goal) => !lost.includes(goal));
   const reached = distinct([...seen, ...kept], keyOf).slice(0, tuning.hints.maxResults);
-  return { hints: stored({ traces, paths, checks, reached }), changes: { checks: changed, blocked, lost } };
+  const winner = winnerAfter(answer, old.winner);
+  return { hints: stored({ traces, paths, checks, reached, winner }), changes: { checks: changed, blocked, lost } };
+}
+
+/** An error leaves the winner in place, for the run after its repair. */
+function winnerAfter(answer: Checked, old: Hints["winner"]): Hints["winner"] {
+  const { engines } = answer.details;
+  if (engines === undefined || errorIn(answer) !== undefined) return old;
+  return engines.find(({ verdict }) => verdict !== null && strengthOf(verdict) === "complete")?.engine;
 }
 
 /** The results of another module say nothing about an edit. */
 function forModule(hints: Hints, module: string): Hints {
   if (hints.module === module) return hints;
   const traces = hints.traces.map((trace) => ({ ...trace, isOpen: false }));
-  return { ...hints, module, traces, checks: [], reached: [] };
+  return { ...hints, module, traces, checks: [], reached: [], winner: undefined };
 }
 
 function updateChecks(

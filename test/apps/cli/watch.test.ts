@@ -3,7 +3,10 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
 import { importedFiles } from "../../../src/frontend/quint/imported-files.node.ts";
+import { hasQuint, useOwnCache } from "../../frontend/quint/quint.ts";
 import { module, talus } from "./talus.ts";
+
+useOwnCache();
 
 /** Saves a file as many editors do. */
 const save =
@@ -64,6 +67,15 @@ test("check --watch follows a Toolbox model, and compares its invariants by thei
     ...["Invariant", "Found with hints"],
     ...["No error", "proved (was violated)"],
   ]);
+});
+
+test.runIf(hasQuint)("two Quint expressions in the same position are different checks", async () => {
+  const files = { "m.qnt": "module m { var x: int action init = x' = 0 action step = x' = 1 - x }" };
+  const line = ["check", "m.qnt", "--hints", "h", "--inv"];
+  const { code, directory } = await talus.run([...line, "x < 1"], files);
+  const second = await talus.run([...line, "x < 2"], {}, { directory });
+  expect([code, second.code]).toEqual([12, 0]);
+  expect(second.stdout).not.toContain("was violated");
 });
 
 test("the imports of a Quint spec are found despite errors and cycles", () => {
