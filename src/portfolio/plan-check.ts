@@ -75,15 +75,17 @@ export function requestWith(name: EngineName, options: Options, allotment: Allot
 /** Returns the request for an engine of `check`, in a worker. The provers decide few temporal properties, the bounded
  *  search decides most queries up to a given length, and walks that keep going must look for all errors at once. */
 export function requestOf(name: EngineName, { options, obligations = [] }: Objective, threads = 1): Request {
-  const { weights, temporalWeights, lengthWeights, keepGoingWeights, warmUp } = tuning.check;
+  const { weights, temporalWeights, lengthWeights, keepGoingWeights, boundOnlyWeights, warmUp } = tuning.check;
   const temporal = obligations.some(({ kind }) => kind === "temporal") && temporalWeights;
+  const isBoundOnly = options.looksBeyond === false && !asksForAll(options);
   const all = {
     ...weights,
     ...temporal,
     ...(asksForAll(options) ? options.keepGoing && keepGoingWeights : lengthWeights),
+    ...(isBoundOnly && boundOnlyWeights),
   };
-  // the explicit search starts first, since its trial may have settled the run
   const isSearch = isExplicitSearch(strategies[name]);
   const heap = heapOfWorker(options.memoryMegabytes, isSearch ? 2 : 4);
-  return requestWith(name, options, { weight: all[name], heap, warmUp: isSearch ? 0 : warmUp }, threads);
+  const startsAtOnce = isSearch && !isBoundOnly;
+  return requestWith(name, options, { weight: all[name], heap, warmUp: startsAtOnce ? 0 : warmUp }, threads);
 }

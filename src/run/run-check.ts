@@ -108,9 +108,11 @@ async function afterTrial(subject: Input, plan: Plan, options: Options): Promise
   // the limit that has ended it may be the depth of the stack, which is greater in a worker
   const isConclusive = answer?.findings.every(({ kind }) => kind !== "unknown");
   if (tried === null || (tried.isShallow && !isConclusive)) return plan;
+  const replayed = { ...search, warmUp: 0 };
+  const requests = plan.requests.map((request) => (request === search ? replayed : request));
   const executor: Plan["executor"] = (request, listener) =>
-    request === search ? replayTrial(tried.events, listener) : plan.executor(request, listener);
-  return { executor, requests: overflowsWithinBound(answer, options) ? [search] : plan.requests };
+    request === replayed ? replayTrial(tried.events, listener) : plan.executor(request, listener);
+  return { executor, requests: overflowsWithinBound(answer, options) ? [replayed] : requests };
 }
 
 /** Returns the command that is most likely to complete an answer that is neither complete nor an error. If the levels of

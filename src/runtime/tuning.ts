@@ -1039,6 +1039,8 @@ export const tuning = {
     temporalWeights: { proof: 0.5 },
     lengthWeights: { bounded: 4 },
     keepGoingWeights: { walks: 12 },
+    /** If only the bound matters, the bounded search starts alone, and keeps a thread whatever the others' outlooks. */
+    boundOnlyWeights: { bounded: 100, walks: 2 },
     /** A strategy starts once its share amounts to this much work. */
     warmUp: 0.05,
     /** A smaller memory budget cannot spare the workers of the auxiliary strategies. */

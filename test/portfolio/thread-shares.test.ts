@@ -8,6 +8,7 @@ import { runCheckPortfolio } from "../../src/portfolio/check-portfolio.ts";
 import type { StrategyExecutor } from "../../src/portfolio/executors.ts";
 import { requestOf } from "../../src/portfolio/plan-check.ts";
 import { outlookOfSearch } from "../../src/portfolio/outlook.ts";
+import { decide } from "../../src/portfolio/policy.ts";
 import { strategies } from "../../src/portfolio/strategies.ts";
 import { evidenceFor } from "../earned.ts";
 import { problemOf } from "../fuzz/problem-of.ts";
@@ -104,6 +105,20 @@ test("15 of 16 threads search, even if the explicit search has no end in sight",
   const { explicit, maxBusy } = await simulate(16, { seconds: 1000, trend: "growing", threads: 16 });
   expect(Math.round(explicit) + threadsOf("walks", large, 16)).toBe(15);
   expect(maxBusy).toBe(16);
+});
+
+test("if only the bound matters, the bounded search starts alone and keeps its thread", () => {
+  const options = { length: 10, looksBeyond: false };
+  const runners = (["bounded", "explore", "walks"] as const).map((name, id) => {
+    const outlook = { trend: name === "explore" ? "finishing" : "open" } as const;
+    return { ...requestOf(name, { options }), id, hasStarted: false, outlook, outlookAt: 0 };
+  });
+  const unstarted = runners.map((runner) => ({ ...runner, outlook: { trend: "open" } as const }));
+  const areRunning = (seconds: number) => [...decide(unstarted, seconds, 2).weights.values()].map((w) => w > 0);
+  expect(areRunning(0.5)).toEqual([true, false, false]);
+  expect(areRunning(1.5)).toEqual([true, true, true]);
+  const [bounded, explore, walks] = decide(runners, 5, 2).weights.values();
+  expect(bounded).toBeGreaterThan(explore + walks);
 });
 
 test("the proof holds at most the two threads that it can use", () => {
