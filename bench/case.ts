@@ -1,6 +1,6 @@
 /** One thing that is measured: a command, what it has to answer, and what it must reach. The tables are in `cases/`. */
 export interface BenchCase {
-  /** What it is about, for `--topic`: "check", "explore", "prove", "sat" or "raft". */
+  /** What it is about, for `--topic`: "check", "explore", "prove", "sat", "symbolic" or "raft". */
   readonly topic: string;
   readonly name: string;
   /** Arguments of Node, from the root of the project; the command under test is `bin/talus.js`. */

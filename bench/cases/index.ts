@@ -7,9 +7,11 @@ import { exploreCases } from "./explore.ts";
 import { proveCases } from "./prove.ts";
 import { raftCases } from "./raft.ts";
 import { satCases } from "./sat.ts";
+import { symbolicCases } from "./symbolic.ts";
 
 export const cases: readonly BenchCase[] = [
   ...checkCases,
+  ...symbolicCases,
   ...editorCases,
   ...exploreCases,
   ...proveCases,

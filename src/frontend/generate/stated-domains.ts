@@ -72,7 +72,25 @@ const plainKinds: readonly Argument["kind"][] = [
   "record",
   "record-set",
 ];
-const plainOperators = ["+", "-", "-.", "*", "..", "=", "#", "\\union", "\\intersect", "\\", "SUBSET", "BOOLEAN"];
+const plainOperators = [
+  "+",
+  "-",
+  "-.",
+  "*",
+  "..",
+  "=",
+  "#",
+  "<",
+  ">",
+  "\\leq",
+  "\\geq",
+  "~",
+  "\\union",
+  "\\intersect",
+  "\\",
+  "SUBSET",
+  "BOOLEAN",
+];
 
 const mayFailOrVary = reaches((e, program) =>
   e.kind === "builtin" ? !plainOperators.includes(e.operator) : !plainKinds.includes(e.kind) || isGenerator(e, program),

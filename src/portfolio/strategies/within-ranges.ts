@@ -25,10 +25,20 @@ export async function withinRanges(
   const { evaluator } = createLevelled(problem.program);
   const budget = options.budget.child({ timeShare: 1 / 2, workSeconds: tuning.budgets.withinRanges });
   const { seed, crossCheck } = options;
-  for (let checks = near.ranges; checks.length > 0; ) {
+  let checks = near.ranges;
+  const dropViolated = (found: Evidence): boolean => {
+    const verdict = verdictOf(found);
+    if (verdict.kind !== "violated") return false;
+    const holds = (range: Check): boolean => truthOf(evaluator, range, verdict.trace.states[0].values, null) === true;
+    checks = checks.filter((range) => range.name !== verdict.property && holds(range));
+    return checks.length > 0;
+  };
+  const settings = { length: 0, maxErrors: 1, view: null, solver: "auto", encoding: "auto" } as const;
+  for (;;) {
+    // one search usually tests all ranges, but it cannot always go on after a violation
     const result = await checkBounded(
       { ...problem, checks, liveness: [], checkDeadlock: false },
-      { length: 0, maxErrors: 1, view: null, seed, solver: "auto", encoding: "auto", crossCheck, budget },
+      { ...settings, seed, crossCheck, budget, goesOn: dropViolated },
       neverDone(reporter),
     );
     const verdict = verdictOf(result);
@@ -37,11 +47,8 @@ export async function withinRanges(
       const found = await violationOf(near.problem(checks), options, reporter);
       return found === null ? { problem } : { found };
     }
-    if (verdict.kind !== "violated") break;
-    const holds = (range: Check): boolean => truthOf(evaluator, range, verdict.trace.states[0].values, null) === true;
-    checks = checks.filter((range) => range.name !== verdict.property && holds(range));
+    if (!dropViolated(result)) return { problem };
   }
-  return { problem };
 }
 
 /** Returns a safety violation of a problem that may lack initial states. It clears no depth, and need not be shortest. */

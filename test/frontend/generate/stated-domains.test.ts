@@ -1,4 +1,5 @@
 // Gen takes domains and ranges from Init. That must neither lose an initial state nor restrict a step.
+import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { bounded } from "../../portfolio/alone.ts";
 import { modelOf } from "../model/project.ts";
@@ -16,7 +17,11 @@ async function search(init: string, next: string, invariant: string) {
       `Next == f' = ${next}`,
       `Inv == ${invariant}`,
     ],
-    "M.tla": ["VARIABLE (* @type: Int -> (Int -> Int); *) f", "INSTANCE Grid WITH S <- {3, 5}"],
+    "M.tla": [
+      "EXTENDS Integers",
+      "VARIABLE (* @type: Int -> (Int -> Int); *) f",
+      "INSTANCE Grid WITH S <- {a \\in {3, 5, 9} : a <= 5}",
+    ],
     "M.cfg": "INIT Init NEXT Next INVARIANT Inv",
   });
   return bounded(model, { length: 1 });
@@ -45,3 +50,29 @@ test("stated domains give a smaller formula than implied ones", async () => {
   expect([stated.verdict.kind, implied.verdict.kind]).toEqual(["holds", "holds"]);
   expect(stated.stats.terms).toBeLessThan(implied.stats.terms / 2);
 });
+
+test("an induction from generated lists of records needs only the SAT solver", async () => {
+  const copies = readFileSync("bench/cases/symbolic/Copies.tla", "utf8").replaceAll("Gen(4)", "Gen(2)");
+  const model = await modelOf({
+    "M.tla": copies.trim().split("\n").slice(1, -1),
+    "M.cfg": "INIT Generated NEXT Next INVARIANT Inv",
+  });
+  expect(await bounded(model, { length: 1 })).toMatchObject({ verdict: { kind: "holds" }, solver: "talus-sat" });
+});
+
+test.each(["x", "y"])(
+  "Init leaves the ranges of x and y in different states, and %s keeps its values",
+  async (name) => {
+    const model = await modelOf({
+      "M.tla": [
+        "EXTENDS Integers, Apalache",
+        "VARIABLES x, y",
+        "Init == x = Gen(1) /\\ y = Gen(1) /\\ (x \\in {0, 1} \\/ y \\in {0, 1})",
+        "Next == UNCHANGED <<x, y>>",
+        `Inv == ${name} + ${name} < 50`,
+      ],
+      "M.cfg": "INIT Init NEXT Next INVARIANT Inv",
+    });
+    expect((await bounded(model, { length: 0 })).verdict.kind).toBe("violated");
+  },
+);
