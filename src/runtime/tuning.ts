@@ -387,6 +387,8 @@ export const tuning = {
 
   /** Bounded model checking. */
   bounded: {
+    /** The work of a query for lassos before it is split by the instances of its property. */
+    beforeInstances: 0.5,
     /** Work seconds in which a replay looks for the evaluation error that TLC meets first, before it takes the solver's. */
     firstErrorSeconds: 0.25,
     /** The limits of NOTE(unwinding), doubled from search to search. Nested quantifiers cost a power of the limit. */
@@ -1115,6 +1117,8 @@ export const tuning = {
     /** The first sample: the work for enumerating moves and for walks, its size, and the rounds without a new state
      *  that end it. */
     first: { moves: 1, seconds: 0.5, states: 100_000, rounds: 20_000 },
+    /** SAT conflicts for showing that no walk can meet an error. */
+    errorConflicts: 300,
     /** The share of the later work that goes to further moves. */
     movesShare: 0.25,
     /** For `phase` rounds, each action has the weight 1, `skew` or its square. A lane restarts after `patience` without
@@ -1154,7 +1158,7 @@ export const tuning = {
       spacer: { delay: 10, wideDelay: 8.1, weight: 2 },
       inductive: { delay: 0.5, wideDelay: 0, weight: 30 },
       lemmas: { delay: 30, wideDelay: 6, weight: 1 },
-      samples: { delay: 3, wideDelay: 10, weight: 2 },
+      samples: { delay: 3, wideDelay: 10, weight: 2, runsAheadFrom: 0.5 },
       trace: { delay: 5, weight: 1 },
     },
     /** SAT conflicts for each query of the k-induction that precedes IC3. */

@@ -3,7 +3,9 @@ import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import { createEvaluator, EvaluationError } from "../../eval/explicit/index.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
 import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
-import type { Answer } from "../../solver/solver.ts";
+import { tuning } from "../../runtime/index.ts";
+import { isProgram } from "../../solver/names.ts";
+import { type Answer, budgetSpent } from "../../solver/solver.ts";
 import { exceededBy, type Machine, type StateSym, Unsupported, isUnsupported } from "../../eval/symbolic/index.ts";
 import { FALSE, type Term, not } from "../../solver/term/term-table.ts";
 import type { TraceState } from "../../core/trace/trace.ts";
@@ -25,7 +27,7 @@ import { type Omission, undecidedChecks } from "../../eval/verdict/omission.ts";
 export interface Unrolled {
   readonly states: readonly StateSym[];
   readonly allowed: Term;
-  readonly check: (question: Term) => Promise<Answer>;
+  readonly check: (assumptions: readonly Term[], workSeconds?: number) => Promise<Answer>;
   readonly decode: (model: Assignment) => readonly TraceState[];
 }
 
@@ -35,6 +37,8 @@ interface Open {
   readonly formula: Formula;
   /** It must have a value even if the property is a tautology, whose `formula` is FALSE. */
   readonly fairness: Formula;
+  /** The disjuncts of the negation, such as one for each instance of a quantified property; empty if it is not split. */
+  readonly instances: readonly Formula[];
 }
 
 /** Looks, at each depth of a bounded search, for behaviours that repeat themselves (or stay) and violate a property
@@ -44,17 +48,20 @@ export class BoundedLiveness {
   readonly #machine: Machine;
   readonly #seed: number;
   readonly #stutters: boolean;
+  /** Whether a query may have a budget of work, which an external solver does not count. */
+  readonly #canPause: boolean;
   readonly #atoms: SymbolicAtoms;
   readonly #undecided = new Map<string, Unknown>();
   /** The fairness, until a behaviour within the constraints was found that has it; null where nobody needs to know. */
   #fairness: Formula | null = null;
   #open: readonly Open[] = [];
 
-  constructor(problem: Problem, machine: Machine, { seed, stutters = true }: CheckOptions) {
+  constructor(problem: Problem, machine: Machine, { seed, solver, stutters = true }: CheckOptions) {
     this.#problem = problem;
     this.#machine = machine;
     this.#seed = seed;
     this.#stutters = stutters;
+    this.#canPause = !isProgram(solver);
     const translator = new Translator(problem.program, createEvaluator(problem.program, { seed }));
     this.#atoms = new SymbolicAtoms(machine, translator.atoms);
     this.#open = problem.liveness.flatMap((property) => this.#opened(property, translator));
@@ -105,7 +112,7 @@ export class BoundedLiveness {
   ): Promise<Extract<Answer, { kind: "unknown" }> | null> {
     if (limits.length === 0) return null;
     const { terms } = this.#machine.m;
-    const answer = await check(terms.and(allowed, terms.any(limits.map((f) => f.guard))));
+    const answer = await check([terms.and(allowed, terms.any(limits.map((f) => f.guard)))]);
     if (answer.kind !== "sat") return answer.kind === "unknown" ? answer : null;
     const beyond = limits.find((f) => answer.model.truth(f.guard)) ?? limits[0];
     const { limit, detail } = exceededBy(beyond, this.#machine.limits);
@@ -117,7 +124,7 @@ export class BoundedLiveness {
   async #isPossible(formula: Formula, closing: Closing, { states, allowed, check }: Unrolled): Promise<boolean> {
     try {
       const satisfied = formulaTerm(formula, this.#machine, states, closing, this.#atoms);
-      return (await check(this.#machine.m.terms.all([allowed, closing.valid, satisfied]))).kind !== "unsat";
+      return (await check([this.#machine.m.terms.all([allowed, closing.valid, satisfied])])).kind !== "unsat";
     } catch (error) {
       if (isUnsupported(error)) return true;
       throw error;
@@ -131,8 +138,10 @@ export class BoundedLiveness {
     }
     try {
       const fairness = fairnessOf(this.#problem, translator);
-      const formula = translator.table.and([fairness, translator.translate(property.expr, false)]);
-      return [{ property, formula, fairness }];
+      const negation = translator.translate(property.expr, false);
+      // a disjunct that is a predicate may guard the evaluation of the others
+      const instances = negation.kind === "or" && negation.items.every((f) => f.temporal) ? negation.items : [];
+      return [{ property, formula: translator.table.and([fairness, negation]), fairness, instances }];
     } catch (error) {
       if (error instanceof NotCheckable)
         this.#giveUp(property, `${error.message} cannot be checked`, error.span, "formula");
@@ -143,7 +152,8 @@ export class BoundedLiveness {
     }
   }
 
-  async #ask({ property, formula, fairness }: Open, closing: Closing, unrolled: Unrolled): Promise<Answer | null> {
+  async #ask(open: Open, closing: Closing, unrolled: Unrolled): Promise<Answer | null> {
+    const { property, formula, fairness } = open;
     const { states, allowed, check } = unrolled;
     const { terms } = this.#machine.m;
     try {
@@ -152,7 +162,7 @@ export class BoundedLiveness {
       const undecided = await this.#excludeLimits(this.#atoms.limits, unrolled);
       if (undecided !== null) return undecided;
       if (this.#atoms.failing !== FALSE) {
-        const fails = await check(terms.and(allowed, this.#atoms.failing));
+        const fails = await check([terms.and(allowed, this.#atoms.failing)]);
         if (fails.kind === "unknown") return fails;
         if (fails.kind === "sat") {
           this.#giveUp(
@@ -163,12 +173,30 @@ export class BoundedLiveness {
           return null;
         }
       }
-      return await check(terms.all([allowed, closing.valid, violated, not(this.#atoms.failing)]));
+      return await this.#solve(violated, open, closing, unrolled);
     } catch (error) {
       if (!isUnsupported(error)) throw error;
       this.#giveUp(property, error.message, error instanceof Unsupported ? error.span : property.span);
       return null;
     }
+  }
+
+  /** Looks for a lasso with `violated`, the term of the property's formula. If the SAT solver takes long, it continues with
+   *  one instance at a time, whose cost grows more slowly with the depth. */
+  async #solve(violated: Term, { fairness, instances }: Open, closing: Closing, unrolled: Unrolled): Promise<Answer> {
+    const { states, allowed, check } = unrolled;
+    const { terms } = this.#machine.m;
+    const lassoWith = (t: Term): Term => terms.all([allowed, closing.valid, t, not(this.#atoms.failing)]);
+    const maySplit = instances.length > 0 && this.#canPause && terms.integers.variables === 0;
+    const whole = await check([lassoWith(violated)], maySplit ? tuning.bounded.beforeInstances : undefined);
+    if (!maySplit || whole.kind !== "unknown" || whole.detail !== budgetSpent.detail) return whole;
+    const termOf = (f: Formula): Term => formulaTerm(f, this.#machine, states, closing, this.#atoms);
+    const fairLasso = lassoWith(termOf(fairness));
+    for (const instance of instances) {
+      const answer = await check([fairLasso, termOf(instance)]);
+      if (answer.kind !== "unsat") return answer;
+    }
+    return { kind: "unsat", core: [lassoWith(violated)] };
   }
 
   #giveUp(property: NamedExpr, reason: string, span: NamedExpr["span"], cause?: "formula"): void {

@@ -355,7 +355,7 @@ export class Search {
     const unrolled = {
       states: this.#steps.map((s) => s.state),
       allowed,
-      check: (question: Term) => this.#check([question], repetition),
+      check: (query: readonly Term[], workSeconds?: number) => this.#check(query, repetition, workSeconds),
       decode: (model: Assignment) => witnessedStates(this.#unrolling, model),
     };
     for (;;) {

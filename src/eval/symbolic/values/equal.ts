@@ -3,6 +3,7 @@ import type { Span } from "../../../base/span.ts";
 import { FALSE, TRUE, type Term, not } from "../../../solver/term/term-table.ts";
 import { cellsOfFunction, cellsOfSet } from "./cells.ts";
 import { type Context, fail, inOrder, onlyWhere, under } from "../context.ts";
+import { decided } from "../path.ts";
 import { expand } from "./expand.ts";
 import { incomparableIn, isInfinite, unlistedIn } from "./infinite.ts";
 import { integerOf } from "./integer-of.ts";
@@ -48,6 +49,8 @@ function equalParts(cx: Context, a: PlainSym, b: PlainSym, span: Span): Term {
 
 /** Compares two functions. Throws `IncomparableRecords` if that may fail for a rich record. */
 function equalMappings(cx: Context, a: PlainSym, b: PlainSym, span: Span): Term {
+  // one term for both orders, so that `m \in S \ {m}` simplifies to FALSE
+  if (a.id > b.id && richShapeOf(cx.m, a) !== null) return equalMappings(cx, b, a, span);
   const before = cx.failures.length;
   const same = equalRecords(cx, a, b, span) ?? equalFunctions(cx, a, b, span);
   if (cx.failures.length > before && (richShapeOf(cx.m, a) ?? richShapeOf(cx.m, b)) !== null)
@@ -180,15 +183,20 @@ export function within(
   s: Sym,
   span: Span,
 ): Term {
-  return inOrder(
+  let isSurelyMissing = false;
+  const areAllMembers = inOrder(
     cx,
     cells,
     (c) => {
       const inside = under(cx, c.guard);
-      return inside === null ? TRUE : cx.m.terms.implies(c.guard, member(inside, c.value, s, span));
+      if (inside === null) return TRUE;
+      const isMember = member(inside, c.value, s, span);
+      isSurelyMissing ||= isMember === FALSE && decided(cx.path, c.guard) === true;
+      return cx.m.terms.implies(c.guard, isMember);
     },
     (c) => c.value,
   );
+  return isSurelyMissing ? FALSE : areAllMembers;
 }
 
 /** A record, which has only string keys, cannot be compared with a function that has a key of another sort, whatever
