@@ -11,6 +11,8 @@ export interface Allotment {
   readonly delay?: number;
   /** The second until which its weight is raised, since it has decided an earlier version of the model. */
   readonly headStart?: number;
+  /** The second from which it may run ahead of its delay, in a worker on an idle thread. That changes no result. */
+  readonly runsAheadFrom?: number;
   /** It counts as stalled while this strategy is running, whose answer is preferred. */
   readonly yieldsTo?: string;
   /** Its weight is relative to all others of its thread together. */

@@ -66,11 +66,13 @@ export class Portfolio {
     this.cancel(index);
     const isElastic = isExplicitSearch(attempt);
     const cancel = this.#scheduler.add({
-      start: (listener) => {
-        slot.hasStarted = true;
-        return this.#executor(request, listener);
+      start: (listener) => this.#executor(request, listener),
+      weight: () => {
+        const weight = this.decision.weights.get(index) ?? 0;
+        slot.hasStarted ||= weight > 0; // the policy does not see a worker that only runs ahead
+        return weight;
       },
-      weight: () => this.decision.weights.get(index) ?? 0,
+      mayRunAhead: () => request.heap !== undefined && this.#scheduler.seconds >= (request.runsAheadFrom ?? Infinity),
       threads: () => (isElastic ? slot.attempt.outlook.threads : request.options.workers) ?? 1,
       isElastic,
       onEvent: (event, at) => this.#receive(index, event, at),

@@ -9,6 +9,8 @@ export interface Entry<Event> {
   readonly start: (listener: Listener<Event>) => Running;
   /** Returns its share of the processors, relative to the other tasks; 0 defers its start, and pauses an inline task. */
   readonly weight: () => number;
+  /** Whether a worker may start although its weight is 0. It then owes no work, and its events wait for their round. */
+  readonly mayRunAhead?: () => boolean;
   /** Returns the threads that it can use; default 1. */
   readonly threads?: () => number;
   /**
@@ -123,7 +125,8 @@ export class Scheduler<Event> {
 
   /** Starts the tasks that are due, and assigns the work of the round. */
   #beginRound(): void {
-    for (const task of this.#tasks) if (task.running === null && task.entry.weight() > 0) this.#start(task);
+    const isDue = ({ weight, mayRunAhead }: Entry<Event>): boolean => weight() > 0 || mayRunAhead?.() === true;
+    for (const task of this.#tasks) if (task.running === null && isDue(task.entry)) this.#start(task);
     const inline = this.#started.filter((task) => task.running?.isInline);
     const inWorkers = this.#started.filter((task) => !task.running?.isInline);
     assignWork(inline, 1);

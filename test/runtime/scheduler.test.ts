@@ -30,7 +30,7 @@ function worker(events: readonly number[], speed: number, listener: Listener<num
   return { isInline: false, allow: (seconds) => (isAllowed = seconds > 0), stop: async () => void (isStopped = true) };
 }
 
-test("events and the end of a run do not depend on the speed of the workers", async () => {
+test("events and the end of a run do not depend on the speed of the workers, or on an early start", async () => {
   const hundredths = (max: number) => fc.integer({ min: 1, max }).map((n) => n / 100);
   const task = fc.record({
     events: fc.array(hundredths(150), { minLength: 1, maxLength: 4 }),
@@ -50,6 +50,7 @@ test("events and the end of a run do not depend on the speed of the workers", as
           for (const [i, { events, weight, delay, speeds }] of tasks.entries())
             scheduler.add({
               weight: () => (i === 0 || scheduler.seconds >= delay ? weight : 0),
+              mayRunAhead: () => speedIndex === 1,
               start: (listener) => worker(events, speeds[speedIndex], listener),
               onEvent: (event) => log.push(`${scheduler.seconds}: ${event} of ${i}`),
             });
@@ -120,3 +121,20 @@ test.each([1, 2, 3, 4, 5, 6, 7, 8])(
     expect(events).toEqual(["error"]);
   },
 );
+
+test("a worker that may run ahead starts before it has a weight", async () => {
+  const scheduler = new Scheduler<number>({ workers: 2, budget: new Budget() });
+  const log: string[] = [];
+  scheduler.add({ weight: () => 1, start: (listener) => worker([2], 0.1, listener), onEvent: () => log.push("other") });
+  scheduler.add({
+    weight: () => (scheduler.seconds >= 3 ? 1 : 0),
+    mayRunAhead: () => true,
+    start: (listener) => {
+      log.push("start");
+      return worker([0.1], 0.1, listener);
+    },
+    onEvent: () => log.push("own"),
+  });
+  await scheduler.run(() => Infinity);
+  expect(log).toEqual(["start", "other", "own"]);
+});

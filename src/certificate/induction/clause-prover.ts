@@ -1,10 +1,11 @@
+import { append } from "../../base/group-by.ts";
 import type { Expr, Program } from "../../core/ir/ir.ts";
 import { reaches } from "../../core/ir/reaches.ts";
 import type { Machine } from "../../eval/symbolic/index.ts";
 import { tuning } from "../../runtime/index.ts";
 import type { Answer, CheckLimits } from "../../solver/solver.ts";
 import { disjuncts } from "../../solver/term/disjuncts.ts";
-import { nodeKind, type Term, type TermTable } from "../../solver/term/term-table.ts";
+import { nodeKind, not, type Term, type TermTable } from "../../solver/term/term-table.ts";
 import type { Broken } from "./broken-conjuncts.ts";
 
 type Check = (terms: readonly Term[], limits: CheckLimits) => Promise<Answer>;
@@ -18,6 +19,8 @@ export class ClauseProver {
   readonly #table: TermTable;
   readonly #check: Check;
   readonly #refuted = new Set<Term>();
+  /** The unsat cores so far, by their first literal. Many clauses share the reason why they cannot fail. */
+  readonly #cores = new Map<Term, (readonly Term[])[]>();
   /** The conjuncts that are clauses, and have not resisted an attempt. */
   readonly #promising: Set<Broken>;
   readonly #proved = new Set<Broken>();
@@ -36,13 +39,21 @@ export class ClauseProver {
   async proves(broken: Broken): Promise<boolean> {
     if (!this.#promising.delete(broken)) return this.#proved.has(broken);
     for (const cube of [broken.untrue, broken.error].flatMap((t) => disjuncts(this.#table, t))) {
-      if (this.#refuted.has(cube)) continue;
-      const answer = await this.#check(this.#literals(cube), { conflicts: tuning.clauses.conflicts });
-      if (answer.kind !== "unsat") return false;
+      if (!this.#refuted.has(cube) && !(await this.#refutes(cube))) return false;
       this.#refuted.add(cube);
     }
     this.#proved.add(broken);
     return true;
+  }
+
+  async #refutes(cube: Term): Promise<boolean> {
+    // An error is reached only if the earlier clauses hold. They are proved, so the query does without their gates.
+    const literals = this.#literals(cube).filter((t) => !this.#refuted.has(not(t)));
+    const isSubset = (core: readonly Term[]): boolean => core.every((t) => literals.includes(t));
+    if (literals.some((t) => this.#cores.get(t)?.some(isSubset))) return true;
+    const answer = await this.#check(literals, { conflicts: tuning.clauses.conflicts });
+    if (answer.kind === "unsat" && answer.core.length > 0) append(this.#cores, answer.core[0], answer.core);
+    return answer.kind === "unsat";
   }
 
   /** Flattens nested conjunctions. */

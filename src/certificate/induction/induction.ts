@@ -2,6 +2,7 @@ import { invariant } from "../../base/invariant.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
 import type { Check, NamedExpr, Problem } from "../../core/ir/ir.ts";
 import type { Wrong } from "../../core/ir/wrong.ts";
+import { every, tuning } from "../../runtime/index.ts";
 import { knowsIntegers } from "../../solver/names.ts";
 import type { Answer, CheckLimits, Solver } from "../../solver/solver.ts";
 import {
@@ -331,7 +332,10 @@ export class Induction {
     const { step, holds, doubts, assumesLimits } = states;
     this.assumesLimits = assumesLimits;
     await this.#append(step, [...step.failures.filter(isLimit), ...doubts]);
-    for (const t of holds) solver.assert(t);
+    // The condition that a conjunct cannot fail has a gate for each of its clauses. If that is asserted first, asserting
+    // the conjunct fixes those gates, and no query propagates through them.
+    const hasManyClauses = options.isProving === true && states.tests.length >= tuning.clauses.minConjuncts;
+    for (const t of hasManyClauses ? holds.toReversed() : holds) solver.assert(t);
     support?.assume(states);
   }
 
@@ -399,15 +403,14 @@ export class Induction {
       if (result !== null) known.set(one, result);
     }
     const fresh = own.filter((one) => !known.has(one));
+    const progress = { depth: this.#steps.length - 1, terms: machine.m.terms.size };
+    const isReportDue = every(tuning.progress);
     const answers = await decide(fresh, async ({ question, broken }, terms, limits) => {
       if (terms.includes(FALSE)) return excluded;
-      reporter.step({
-        depth: this.#steps.length - 1,
-        seconds: elapsed(),
-        terms: machine.m.terms.size,
-        phase: describe(question, options.candidate.name),
-        solver: solver.name,
-      });
+      const phase = describe(question, options.candidate.name);
+      // a machine-made invariant has thousands of obligations, most of which take less time than their report
+      if (fresh.length < tuning.clauses.many || isReportDue())
+        reporter.step({ ...progress, seconds: elapsed(), phase, solver: solver.name });
       if (broken !== undefined && (await clauses?.proves(broken))) return excluded;
       return this.#check(terms, solver, limits);
     });

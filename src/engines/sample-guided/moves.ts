@@ -1,7 +1,7 @@
-import { spend, ticks } from "../../runtime/index.ts";
+import { spend, ticks, tuning } from "../../runtime/index.ts";
 import { cone } from "../../solver/term/cone.ts";
 import { FALSE, nodeKind, TRUE, type Term } from "../../solver/term/term-table.ts";
-import type { Clauses } from "../../transforms/finite-domains/clauses.ts";
+import { Clauses } from "../../transforms/finite-domains/clauses.ts";
 import type { BadTerm, TransitionSystem } from "../../transforms/finite-domains/transition-system.ts";
 import { bitsByNode, Gates } from "./gates.ts";
 
@@ -56,7 +56,12 @@ export class Moves {
     const isOfState = ({ about, term }: BadTerm): boolean => about === "state" && isClosed(term);
     this.isBad = table.any(bad.filter(isOfState).map(({ term }) => term));
     this.#step = table.all(step.filter((t) => !isClosed(t)));
-    this.#badStep = table.any(bad.filter((b) => !isOfState(b)).map(({ term }) => term));
+    this.#badStep = table.any(
+      withoutImpossible(
+        system,
+        bad.filter((b) => !isOfState(b)).map(({ term }) => term),
+      ),
+    );
     const nodes = [...dependents([...given, ...step, this.#step, this.#badStep, ...bad.map(({ term }) => term)])];
     this.inputs = nodes.filter((node) => table.kind(node) === nodeKind.variable);
     this.#gates = Int32Array.from(nodes.filter((node) => table.kind(node) !== nodeKind.variable));
@@ -151,4 +156,13 @@ export class Moves {
     this.#actions.set(name, moves);
     moves.push({ guard: this.compile([guard]), effect: this.compile(outputs), writes: Int32Array.from(writes) });
   }
+}
+
+/** Drops the terms that are soon shown false in all states. Most evaluation errors are, and each move would have their
+ *  gates. */
+function withoutImpossible(system: TransitionSystem, terms: readonly Term[]): readonly Term[] {
+  const clauses = new Clauses(system);
+  for (const t of system.inputs) clauses.cnf.assert(t);
+  const limits = { conflicts: tuning.samples.errorConflicts };
+  return terms.filter((t) => clauses.sat.solve([clauses.literal(t)], limits) !== "unsat");
 }
