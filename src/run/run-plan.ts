@@ -48,7 +48,10 @@ async function runPart(part: Part, query: Query, limits: TimeLimits, askLater: A
   const joining = (listener: Options["onDraft"]): Options["onFound"] =>
     listener &&
     ((main) => {
-      if (listener === options.onDraft) latest = main;
+      if (listener === options.onDraft) {
+        latest = main;
+        part.onDraft?.(main);
+      }
       const partial = concluded(main);
       if (part.withholds?.(partial) !== true) listener(partial, 1000 * (limits.deadline.left() ?? Infinity));
     });

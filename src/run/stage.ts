@@ -56,6 +56,8 @@ export interface Part {
   /** Joins the results so far with an answer to the main query, partial or final. The run may end after any call, so
    *  the evidence must claim only what is established. */
   readonly join: (main: Checked) => Unconcluded;
+  /** Takes each partial result of the main query that the client gets. The process may be killed after any of them. */
+  readonly onDraft?: (main: Checked) => void;
   /** Whether a joined partial result would mislead, and is not to be passed on. */
   readonly withholds?: (partial: Checked) => boolean;
   /** The name under which `stats` has the seconds of its work. */

@@ -149,6 +149,21 @@ test("hints that miss leave the search most of the time, and outlast its timeout
   expect((await run(failing, options, search)).engine).toBe("hints");
 });
 
+test("hints keep a counterexample before the search returns, in case it is killed", async () => {
+  const hints = hintsInMemory();
+  let saved: string | null = null;
+  const search: Search = async (model, own) => {
+    const answer = await engine(model, {});
+    own.onDraft?.(answer, Infinity);
+    await new Promise(setImmediate);
+    saved = hints.read();
+    return answer;
+  };
+  const model = await read(ring, "Low");
+  await run(model, { hints, onDraft: () => {} }, search);
+  expect((await run(model, { hints: { ...hints, read: () => saved } })).engine).toBe("hints");
+});
+
 test("a soft limit ends a search only once it is due and has an answer", async () => {
   const model = await read(ring, "Inv");
   const [undecided, passed] = [await engine(model, { timeoutSeconds: 0 }), await engine(model, {})];

@@ -19,8 +19,8 @@ export interface Finished {
   readonly answer: Checked;
   readonly problem: Problem;
   readonly rarePaths: readonly HintPath[];
-  /** Nobody may see the answer of a cancelled run, so its changes are left for the next run to report. */
-  readonly isCancelled: boolean;
+  /** False for a partial result or a cancelled run. Nobody may see its changes, so they are left for the next run. */
+  readonly isFinal: boolean;
 }
 
 /** Compares a run with its hints, and returns the differences and the hints for the next run. A check or a goal that
@@ -32,7 +32,7 @@ export function updateHints(given: Hints, run: Finished): { readonly hints: Hint
   const stored = (fresh: Partial<Hints>): Hints => withFormulas({ ...old, ...fresh }, problem, model);
   const { traces, blocked } = updateTraces(old.traces, run);
   const paths = interleave(run.rarePaths, old.paths).slice(0, tuning.hints.maxPaths);
-  if (run.isCancelled) return { hints: stored({ traces, paths }), changes: { checks: [], blocked: [], lost: [] } };
+  if (!run.isFinal) return { hints: stored({ traces, paths }), changes: { checks: [], blocked: [], lost: [] } };
 
   const { checks, changed } = updateChecks(old, answer);
   const seen = reachedGoals(answer, problem);
@@ -87,7 +87,7 @@ function updateChecks(
 
 function updateTraces(
   old: readonly HintTrace[],
-  { answer, problem, isCancelled }: Finished,
+  { answer, problem, isFinal }: Finished,
 ): { readonly traces: readonly HintTrace[]; readonly blocked: readonly BlockedTrace[] } {
   const { obligations = [], model } = answer;
   const error = errorIn(answer);
@@ -96,7 +96,7 @@ function updateTraces(
   const stepper = plainStepper(problem);
   const fresh = recordTraces(stepper, tracesOf(answer));
   const isAsked = ({ name }: HintTrace): boolean => name === null || obligations.some((one) => one.name === name);
-  const open = isCancelled ? [] : old.filter((trace) => trace.isOpen && isAsked(trace));
+  const open = isFinal ? old.filter((trace) => trace.isOpen && isAsked(trace)) : [];
   // after a renaming, the same choices still lead to the error
   const isFoundAgain = (trace: HintTrace): boolean => fresh.some((one) => choicesOf(one) === choicesOf(trace));
   const latest = distinct(open, ({ name }) => name).filter((trace) => !isFoundAgain(trace));
@@ -107,7 +107,7 @@ function updateTraces(
   const closed = new Set([
     ...blocked.map(({ check }) => check),
     ...fresh.filter(({ isOpen }) => isOpen).map(({ name }) => name),
-    ...obligations.filter(({ result }) => !isCancelled && result.status === "proved").map(({ name }) => name),
+    ...obligations.filter(({ result }) => isFinal && result.status === "proved").map(({ name }) => name),
   ]);
   const kept = old.map((trace) => (closed.has(trace.name) ? { ...trace, isOpen: false } : trace));
   const traces = distinct([...fresh, ...kept], ({ kind, name, labels }) => JSON.stringify([kind, name, labels]));

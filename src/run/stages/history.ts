@@ -1,5 +1,5 @@
 import type { Changes } from "../../answer/changes.ts";
-import type { Checked } from "../../answer/index.ts";
+import { type Checked, isCounterexample } from "../../answer/index.ts";
 import { noSpan } from "../../base/span.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import type { HintPath } from "../../core/trace/hint-path.ts";
@@ -26,33 +26,47 @@ export const history: Stage = (query) => {
 };
 
 function partFor({ model, options }: Query, store: HintStore, knownHints: Hints): Part {
-  const warnings: Diagnostic[] = [];
+  let failures: readonly Diagnostic[] = [];
+  let crashes: readonly Diagnostic[] = [];
+  let savingEarly: Promise<unknown> | undefined;
   let changes: Changes | undefined;
   let rarePaths: readonly HintPath[] = [];
   const onProgress: Options["onProgress"] = ({ rarePaths: latest, ...progress }) => {
     rarePaths = latest ?? rarePaths;
     options.onProgress?.(progress);
   };
-  const save = async (answer: Checked): Promise<void> => {
+  const loading = import("../hints/update-hints.ts");
+  const save = async (answer: Checked, isFinal: boolean): Promise<void> => {
     const { problem } = answer;
     if (problem === null) return;
-    const { updateHints } = await import("../hints/update-hints.ts");
-    const isCancelled = options.signal?.aborted === true;
-    const updated = updateHints(knownHints, { answer, problem, rarePaths, isCancelled });
+    const { updateHints } = await loading;
+    const updated = updateHints(knownHints, { answer, problem, rarePaths, isFinal });
     if (Object.values(updated.changes).some(({ length }) => length > 0)) changes = updated.changes;
     try {
       store.write(printHints(updated.hints));
+      failures = [];
     } catch (error) {
-      warnings.push(storeWarning("W785", store, error));
+      failures = [storeWarning("W785", store, error)];
     }
   };
   return {
     mainQuery: { model, options: { ...options, hints: undefined, knownHints, reportsRarePaths: true, onProgress } },
     reserve: tuning.stages.history,
-    after: (main) => async () => void warnings.push(...(await orBugReport(() => save(main), "hints"))),
+    before: async () => void (await loading),
+    // the first counterexample is saved at once, since a limit may kill the run while it looks for a shorter one
+    onDraft: (main) => {
+      if (isCounterexample(main.verdict)) savingEarly ??= orBugReport(() => save(main, false), "hints");
+    },
+    after: (main) => {
+      savingEarly ??= Promise.resolve(); // the runner repeats the answer as a partial result
+      return async () => {
+        await savingEarly;
+        crashes = await orBugReport(() => save(main, options.signal?.aborted !== true), "hints");
+      };
+    },
     join: (main) => ({
       ...main,
-      warnings: [...main.warnings, ...warnings],
+      warnings: [...main.warnings, ...failures, ...crashes],
       details: { ...main.details, ...(changes && { changes }) },
     }),
     statistic: "hintSeconds",
