@@ -24,7 +24,7 @@ interface Purpose {
 }
 
 /** The options whose values are formulas over the spec. */
-const formulaOptions = ["candidate", "safety", "lemmas", "view"] as const;
+const formulaOptions = ["candidate", "safety", "lemmas", "view", "witnesses"] as const;
 
 /** Commands whose operands or results are TLA+ text about the spec. */
 const onlyForTla: readonly (CommandName | undefined)[] = ["init", "eval", "parse"];
@@ -45,14 +45,13 @@ export async function readSpec(request: ModelRequest, host: FileHost, purpose: P
   }
   const { quintDiagnostic, translateSpec } = await import("../frontend/quint/index.ts");
   if (onlyForTla.includes(command)) return rejected(quintDiagnostic("E793", { feature: `talus ${command}` }, noSpan));
-  const keys = command === "tests" ? (["witnesses"] as const) : formulaOptions;
-  const formulas = [...keys.flatMap((key) => options[key] ?? []), ...(request.constraints ?? [])];
+  const formulas = [...formulaOptions.flatMap((key) => options[key] ?? []), ...(request.constraints ?? [])];
   const translated = await translateSpec(request, host, formulas, onCompile);
   if ("code" in translated) return rejected(translated);
   if (command === "translate" && options.force !== true && translated.conflicts.length > 0)
     return rejected(...translated.conflicts);
   const nameOf = (text: string): string => translated.names.get(text) ?? text;
-  const renamed = keys.flatMap((key) => {
+  const renamed = formulaOptions.flatMap((key) => {
     const value = options[key];
     return value === undefined ? [] : [[key, typeof value === "string" ? nameOf(value) : value.map(nameOf)]];
   });

@@ -558,9 +558,12 @@ export const tuning = {
     levels: { seconds: 1 },
     /** They end after `minSteps` plus `stagnation` times the steps up to the last discovery. `span`: a random walk. */
     walks: { seconds: 3, minSteps: 3000, stagnation: 3, span: 4 },
-    /** The searches for missing actions, premises and witnesses. */
+    /** The searches for missing goals. */
     guided: { seconds: 10 },
     bounded: { seconds: 5, length: 10 },
+    /** The bounded search for outcomes, and the walks from the steps that other searches have found. */
+    outcomes: { seconds: 2 },
+    laterWalks: { seconds: 0.5 },
     explanations: { seconds: 2 },
     /** The elements that a random step tries. */
     maxChoices: 4096,

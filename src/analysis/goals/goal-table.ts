@@ -22,7 +22,7 @@ interface Entry {
   readonly isDecidable: boolean;
   /** No behaviour of up to so many steps reaches the goal. */
   excluded: number;
-  seen?: { readonly depth: number; readonly replay: () => Verdict };
+  seen?: { readonly depth: number; readonly replay: () => Verdict; replayed?: Verdict };
   /** A behaviour in which the goal cannot be evaluated. */
   error?: Counterexample;
 }
@@ -130,8 +130,10 @@ export class GoalTable {
 
   /** Returns a replayed trace to the goal; null if there is none. */
   traceOf(goal: Goal): Trace | null {
-    const verdict = this.#entryOf(goal).seen?.replay();
-    return verdict?.kind === "violated" ? verdict.trace : null;
+    const { seen } = this.#entryOf(goal);
+    if (seen === undefined) return null;
+    seen.replayed ??= seen.replay();
+    return seen.replayed.kind === "violated" ? seen.replayed.trace : null;
   }
 
   #entryOf(key: Goal | string): Entry {

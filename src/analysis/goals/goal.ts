@@ -14,6 +14,8 @@ export interface Goal {
   readonly name: string;
   readonly span: Span;
   readonly negations: readonly Negation[];
+  /** The action of Next that a witness names, with closed expressions for its first arguments. */
+  readonly call?: { readonly name: string; readonly arguments: readonly Expr[] };
   /** It may also be reached where the negations hold, so it is never reported as unreachable. */
   readonly isPartial?: boolean;
   /** A negation that cannot be evaluated on one step is still tried on the others, and is not reported. */

@@ -1,8 +1,11 @@
 // Enumerates the branches of Next for branch coverage. Each comes with a copy of the program in which it is disabled.
 import { noSpan, type Span } from "../../base/span.ts";
+import { call, junction, literal } from "../../core/ir/build.ts";
 import type { DefId, Definition, Expr, Program } from "../../core/ir/ir.ts";
+import { mentionsPrime } from "../../core/ir/mentions-prime.ts";
 import { keyOf } from "../../eval/problem/named-actions.ts";
 import type { Goal } from "./goal.ts";
+import type { Target } from "./steps-through.ts";
 import { valueBranches } from "./value-branches.ts";
 
 /** A branch of an action, with a program in which it is disabled. A step covers the branch if that step is impossible
@@ -10,6 +13,7 @@ import { valueBranches } from "./value-branches.ts";
 export interface Branch {
   readonly goal: Goal;
   readonly without: Program;
+  readonly target: Target;
 }
 
 /** Returns the program with `part` in place of the current subexpression. `added` are the definitions that `part`
@@ -68,7 +72,7 @@ class BranchFinder {
       case "or":
         for (const [i, item] of e.items.entries()) {
           const position = childPosition((part) => ({ ...e, items: e.items.with(i, part) }));
-          if (e.kind === "or" && e.items.length > 1) this.#branch(item, position);
+          if (e.kind === "or" && e.items.length > 1) this.#branch(item, position, e.items.toSpliced(i, 1));
           else this.walk(item, position);
         }
         return;
@@ -102,12 +106,15 @@ class BranchFinder {
   }
 
   /** Records a disjunct or an arm as a branch, which is disabled by replacing it with FALSE, and walks into it. */
-  #branch(part: Expr, at: Position): void {
+  #branch(part: Expr, at: Position, otherDisjuncts: readonly Expr[] = []): void {
     const span = writtenSpan(part);
+    // a step depends on a disjunct of a guard only if the others are false
+    const otherGuards = otherDisjuncts.filter((other) => !mentionsPrime(this.#program, other));
     if (at.action !== null && span !== null && !(at.mayLabel && isAction(this.#program, part)))
       this.found.push({
         goal: { kind: "branch", name: at.action, after: null, span },
         without: at.replace(booleanAt(false, part)),
+        target: { expr: part, test: call("~", junction("or", otherGuards)), action: at.action },
       });
     this.walk(part, at);
   }
@@ -134,7 +141,7 @@ class BranchFinder {
       const guarded: Expr = isAfter
         ? { kind: "and", items: [formula, unlessTaken(booleanAt(true, arm))], span: formula.span }
         : unlessTaken(formula);
-      this.found.push({ goal, without: replace(guarded, definitions) });
+      this.found.push({ goal, without: replace(guarded, definitions), target: { expr: arm, test: literal(true), action } });
     }
   }
 

@@ -13,13 +13,13 @@ export interface SuiteSize {
   readonly wantedSteps: number;
 }
 
-/** Returns tests for the goals, then for the outcomes, and then walks. After the budget is spent, it evaluates nothing
- *  more, and still selects among the behaviours that the tracker has. */
+/** Returns tests for the goals, then for the outcomes, and then walks. After the budget is spent, it takes no new
+ *  step, and still selects among the behaviours that the tracker has. */
 export async function buildSuite(generation: Generation, size: SuiteSize): Promise<readonly Choice[]> {
   const { tracker, stepper, budget } = generation;
   const suite = new Suite(generation, size);
   const observed = (steps: readonly Edge[]): readonly Edge[] =>
-    (steps[0].to.observed === undefined && budget.spent() === null && stepper.retakeAll(statesOf(steps))) || steps;
+    (steps[0].to.observed === undefined && stepper.retakeAll(statesOf(steps))) || steps;
   const behaviours = [
     ...tracker.found.values(),
     ...[...new Set(tracker.outcomes.values())].map((edge) => stepsTo([edge])),
@@ -79,22 +79,27 @@ class Suite {
     return this.#generation.budget.spent() === null;
   }
 
-  /** Adds the longest behaviour with a new goal, which covers others on its way, or else the one with the most new
-   *  outcomes for its length. Returns false if none that fits has either. */
+  /** Adds the longest behaviour with a new witness or, failing that, a new goal, since it covers others on its way. Else
+   *  it adds the one with the most new outcomes for its length. Returns false if none that fits has any of these. */
   addBestOf(candidates: readonly Choice[]): boolean {
     const fitting = candidates.filter(({ steps }) => steps.length <= this.#room);
+    const longestWith = (isWanted: (goal: Goal) => boolean): Choice | undefined =>
+      bestOf(fitting, ({ steps, covers }) => (covers.some(isWanted) ? steps.length : 0));
     const best =
-      bestOf(fitting, ({ steps, covers }) => (covers.every((goal) => this.#covered.has(goal)) ? 0 : steps.length)) ??
+      longestWith((goal) => goal.kind === "witness" && !this.#covered.has(goal)) ??
+      longestWith((goal) => !this.#covered.has(goal)) ??
       bestOf(fitting, ({ steps }) => this.#newOutcomes(steps) / (steps.length + tuning.tests.suite.testCost));
     if (best === undefined) return false;
     const covers = [...best.covers, ...this.#goalsOf(best.steps)];
     const open = [...this.#generation.tracker.found].filter(
       ([goal]) => !this.#covered.has(goal) && !covers.includes(goal),
     );
-    const reserved = open.reduce((sum, [, steps]) => sum + steps.length, 0);
+    const lengths = open.map(([, steps]) => steps.length).sort((a, b) => b - a);
+    const testsLeft = this.#size.maxTests - this.tests.length - 1;
+    const reserved = lengths.slice(0, testsLeft).reduce((sum, length) => sum + length, 0);
     // with a limited number of tests, the steps that one leaves unused are lost
     const fillsRoom = this.#size.maxTests < Infinity;
-    const room = fillsRoom ? this.#room : Math.min(this.#room, this.#size.maxSteps - this.#steps - reserved);
+    const room = Math.min(this.#room, this.#size.maxSteps - this.#steps - reserved);
     const steps = this.#extended(best.steps, room);
     const rest = fillsRoom ? this.#diverseWalk(steps[steps.length - 1].to, room - steps.length) : [];
     this.#add([...steps, ...rest], covers);

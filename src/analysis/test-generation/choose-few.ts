@@ -9,7 +9,8 @@ export interface Choice {
 
 /** Selects a few behaviours that together cover all goals, shortest first. `found` has a shortest behaviour for each
  *  goal. This is a greedy set cover: it takes the longest behaviours first, since they cover other goals on their way,
- *  and then drops the redundant ones. A behaviour that would take the total beyond `maxSteps` is left out. */
+ *  and then drops the redundant ones. A behaviour that would take the total beyond `maxSteps` is left out, so
+ *  under that limit the witnesses come first. */
 export function chooseFew(
   found: ReadonlyMap<Goal, readonly Edge[]>,
   coveredBy: (steps: readonly Edge[]) => readonly Goal[],
@@ -19,14 +20,15 @@ export function chooseFew(
   const chosen: Choice[] = [];
   let room = maxSteps;
   const longestFirst = [...found].sort(([, a], [, b]) => b.length - a.length);
-  for (const [goal, steps] of longestFirst) {
+  const witnesses = maxSteps < Infinity ? longestFirst.filter(([{ kind }]) => kind === "witness") : [];
+  for (const [goal, steps] of [...witnesses, ...longestFirst]) {
     if (steps.length > room || !uncovered.delete(goal)) continue;
     room -= steps.length;
     const covers = coveredBy(steps);
     for (const covered of covers) uncovered.delete(covered);
     chosen.push({ steps, covers });
   }
-  return withoutRedundant(chosen).reverse();
+  return withoutRedundant(chosen).reverse().sort((a, b) => a.steps.length - b.steps.length);
 }
 
 /** Drops, in order, each behaviour whose goals are all covered by the behaviours that remain. */

@@ -1,5 +1,6 @@
 import type { Sources } from "../../core/diagnostic/index.ts";
 import { isResumable } from "../../engines/simulation/is-resumable.ts";
+import { labelCallers } from "../../eval/problem/label-callers.ts";
 import type { Reporter } from "../../eval/verdict/report.ts";
 import { type Budget, type Limit, tuning } from "../../runtime/index.ts";
 import { type Goal as Formula, problemOfGoals } from "../goals/index.ts";
@@ -9,6 +10,7 @@ import { CoverageTracker } from "./coverage-tracker.ts";
 import type { Generation } from "./generation.ts";
 import type { CoverGoal, Missing, TestBehaviour, WithNext } from "./goal.ts";
 import { ObservingStepper } from "./observing-stepper.ts";
+import { searchBounded } from "./search-bounded.ts";
 import { searchFormulas } from "./search-formulas.ts";
 import { type Levels, searchLevels } from "./search-levels.ts";
 import { searchWalks } from "./search-walks.ts";
@@ -58,18 +60,19 @@ export interface CoverReport {
  * few, and each goal within `maxStates` is reached by a shortest path. Throws an `EvaluationError` if a step cannot be
  * evaluated.
  */
-export async function cover(problem: WithNext, options: CoverOptions, reporter: Reporter): Promise<CoverReport> {
+export async function cover(given: WithNext, options: CoverOptions, reporter: Reporter): Promise<CoverReport> {
   const { goal: criterion, seed, budget, sources } = options;
+  const problem = criterion === "all" ? { ...given, program: labelCallers(given.program, given.next) } : given;
   const tracker = new CoverageTracker(problem, criterion, options.witnesses);
   const stepper = new ObservingStepper(problem, seed, new Set(tracker.goals.map(({ span }) => span)));
   // each phase leaves some of the time to the later ones, so that a time limit loses no test
-  const phase = (): Generation => ({
+  const phase: Phase = (workSeconds = Infinity) => ({
     problem,
     tracker,
     stepper,
     seed,
     length: options.length ?? Infinity,
-    budget: budget.child({ timeShare: tuning.tests.timeShare }),
+    budget: budget.child({ timeShare: tuning.tests.timeShare, workSeconds }),
   });
   const { cut, states, depth } = await search(phase, options, reporter);
   const tests = await select(phase(), options);
@@ -95,17 +98,43 @@ export async function cover(problem: WithNext, options: CoverOptions, reporter: 
 
 const canWalk = (problem: WithNext): boolean => isResumable(problemOfGoals(problem, []));
 
+/** Starts a phase, which may have a limit on its work. */
+type Phase = (workSeconds?: number) => Generation;
+
 /** Runs the searches while goals are missing. Only walks see outcomes, so for the criterion "all" they come first. */
-async function search(phase: () => Generation, { goal, maxStates }: CoverOptions, reporter: Reporter): Promise<Levels> {
+async function search(phase: Phase, options: CoverOptions, reporter: Reporter): Promise<Levels> {
+  const { goal, maxStates, totalSteps } = options;
   const { problem, tracker } = phase();
   const walksFirst = goal === "all" && canWalk(problem);
   if (walksFirst) await searchWalks(phase(), () => false);
   const workSeconds = walksFirst ? tuning.tests.levels.seconds : Infinity;
-  const levels = await searchLevels(phase(), { maxStates, workSeconds }, reporter);
-  if ((levels.cut !== "states" && levels.cut !== "timeout") || !canWalk(problem)) return levels;
-  if (!walksFirst) await searchWalks(phase(), () => tracker.isDone);
-  await searchFormulas(phase());
+  // the behaviours of walks may be longer than they need be
+  const needsShorter = walksFirst && [...tracker.found.values()].flat().length > (totalSteps ?? Infinity);
+  const isDone = (): boolean => tracker.isDone && !needsShorter;
+  const levels = await searchLevels(phase(), { maxStates, workSeconds, isDone }, reporter);
+  const walked = tracker.outcomes.size;
+  if ((levels.cut === "states" || levels.cut === "timeout") && canWalk(problem)) {
+    if (!walksFirst) await searchWalks(phase(), () => tracker.isDone);
+    await searchFormulas(phase());
+    const formulas = tracker.missing.flatMap((one) => tracker.formulas.get(one) ?? []);
+    const branches = tracker.missing.flatMap((one) => tracker.targets.get(one) ?? []);
+    await searchBounded(phase(tuning.tests.bounded.seconds), formulas, branches);
+  }
+  if (walksFirst) await searchOutcomes(phase, walked);
   return levels;
+}
+
+/** Gives the open outcomes to the bounded search. Before and after it, walks explore the neighbourhood of any outcomes
+ *  that other searches have added to the first `walked`. */
+async function searchOutcomes(phase: Phase, walked: number): Promise<void> {
+  const { tracker, stepper } = phase();
+  const walkIfMoreThan = async (count: number): Promise<void> => {
+    if (tracker.outcomes.size > count) await searchWalks(phase(tuning.tests.laterWalks.seconds), () => false);
+  };
+  await walkIfMoreThan(walked);
+  const known = tracker.outcomes.size;
+  await searchBounded(phase(tuning.tests.outcomes.seconds), [], stepper.openOutcomes);
+  await walkIfMoreThan(known);
 }
 
 async function select(

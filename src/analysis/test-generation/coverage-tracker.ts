@@ -5,7 +5,8 @@ import { branchesOf } from "./branches.ts";
 import { isLimitOfEvaluation } from "./evaluation-limits.ts";
 import type { CoverGoal, Goal, WithNext } from "./goal.ts";
 import { type Edge, type StateNode, stepsTo } from "./state-graph.ts";
-import { branchTest, FormulaTests, type StepTest } from "./step-tests.ts";
+import { branchTest, FormulaTests, isNameOf, type StepTest } from "./step-tests.ts";
+import type { Target } from "./steps-through.ts";
 
 type Named = Pick<Edge["action"], "name" | "span">;
 
@@ -15,6 +16,8 @@ export class CoverageTracker {
   readonly goals: Goal[] = [];
   /** The goals that an engine can search for. */
   readonly formulas = new Map<Goal, Formula>();
+  /** The branches, for the bounded search. */
+  readonly targets = new Map<Goal, Target>();
   /** The shortest known behaviour for each covered goal. */
   readonly found = new Map<Goal, readonly Edge[]>();
   /** The shallowest known step with each outcome. Outcomes are not listed in advance, so none is ever missing. */
@@ -26,11 +29,14 @@ export class CoverageTracker {
   /** A goal may have several tests. */
   readonly #tests: (readonly [Goal, StepTest])[] = [];
   readonly #formulaTests: FormulaTests;
+  /** The actions that label all their steps. */
+  readonly #labels: ReadonlySet<string>;
 
   constructor(problem: WithNext, criterion: CoverGoal, witnesses: readonly Formula[]) {
     this.#criterion = criterion;
     this.#formulaTests = new FormulaTests(problem.program);
     const actions = namedActions(problem.program, problem.next);
+    this.#labels = new Set(actions.flatMap(({ name, isPartial }) => (isPartial ? [] : name)));
     if (criterion === "pairs") for (const second of actions) for (const first of actions) this.#goalOf(first, second);
     else
       for (const [i, formula] of actionGoals(problem).entries()) {
@@ -48,20 +54,24 @@ export class CoverageTracker {
 
   #addFormula(goal: Goal, formula: Formula): void {
     this.formulas.set(goal, formula);
-    this.#tests.push([goal, this.#formulaTests.of(formula)]);
+    const { call } = formula;
+    const holds = this.#formulaTests.of(formula);
+    // the formula of a call also holds on any other step with the same successor, which would not test the call
+    const needsLabel = call !== undefined && [...this.#labels].some((label) => isNameOf(call.name, label));
+    this.#tests.push([goal, (edge) => (!needsLabel || this.#formulaTests.hasLabel(call, edge)) && holds(edge)]);
     if (formula.isPartial === true) this.undecided.add(goal);
   }
 
   #addBranches({ program, next }: WithNext): void {
     const branches = branchesOf(program, next);
-    const labels = new Set(namedActions(program, next).flatMap(({ name, isPartial }) => (isPartial ? [] : name)));
     this.goals.push(...new Set(branches.map(({ goal }) => goal)));
     this.goals.sort((a, b) => a.span.start - b.span.start);
     for (const branch of branches) {
       const { goal } = branch;
+      this.targets.set(goal, branch.target);
       const test = branchTest(branch, next);
       // Only an action's own steps can take its branches. Any step may take a branch of an auxiliary operator.
-      this.#tests.push([goal, (edge) => (edge.action.name === goal.name || !labels.has(goal.name)) && test(edge)]);
+      this.#tests.push([goal, (edge) => (edge.action.name === goal.name || !this.#labels.has(goal.name)) && test(edge)]);
     }
   }
 

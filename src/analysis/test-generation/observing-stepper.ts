@@ -1,14 +1,17 @@
 import type { Span } from "../../base/span.ts";
+import type { Expr, Program } from "../../core/ir/ir.ts";
 import type { TraceState } from "../../core/trace/index.ts";
 import { makeInteger, type Value } from "../../core/value/index.ts";
 import { sameState } from "../../core/value/state-map.ts";
-import { type Choices, createLevelled, Judge, type Levelled, witnessesIn } from "../../eval/explicit/index.ts";
+import { type Choices, createLevelled, EvaluationError, Judge, type Levelled, witnessesIn } from "../../eval/explicit/index.ts";
 import { spend, ticks, tuning } from "../../runtime/index.ts";
 import { isLimitOfEvaluation, throwError } from "./evaluation-limits.ts";
 import type { WithNext } from "./goal.ts";
+import { openOutcomes } from "./open-outcomes.ts";
 import { OutcomeProbes } from "./outcome-probes.ts";
 import { CandidateSampler, ScriptedSampler } from "./samplers.ts";
-import { type Edge, newNode, type ObservedNode, type StateNode, stepsTo } from "./state-graph.ts";
+import { argumentsOf, type Edge, isCallOf, newNode, type ObservedNode, type StateNode, stepsTo } from "./state-graph.ts";
+import type { Target } from "./steps-through.ts";
 
 /** A successor, before it is observed. */
 interface Found {
@@ -18,6 +21,12 @@ interface Found {
 }
 
 type IsWanted = (values: readonly Value[], action: string) => boolean;
+
+/** Returns the values that the step to a state may have chosen from wide sets. */
+const candidatesOf = ({ values, action, witnesses = [] }: TraceState): readonly Value[] => [
+  ...witnesses,
+  ...witnessesIn([...argumentsOf(action), ...values]),
+];
 
 /**
  * Takes single steps of the spec's own Next within the constraints, stuttering ones included, and evaluates each again
@@ -43,6 +52,12 @@ export class ObservingStepper {
     this.#observer = createLevelled(problem.program, { sampler: this.#script, probes: this.#probes });
   }
 
+  /** The outcomes that the expressions in the steps so far have not had. */
+  get openOutcomes(): readonly Target[] {
+    const evaluated = [...this.#probes.examples].filter(([, examples]) => examples.size > 0);
+    return evaluated.flatMap(([expr, examples]) => openOutcomes(expr, [...examples.values()]));
+  }
+
   /** Returns a random item; undefined if there is none. */
   pick<T>(items: readonly T[]): T | undefined {
     return items.at(this.#sampler.below(items.length));
@@ -66,13 +81,53 @@ export class ObservingStepper {
     return edge ? stepsTo([edge]) : null;
   }
 
-  #retake(from: StateNode | null, { values, action, witnesses = [] }: TraceState): ObservedNode | null {
-    const isWanted: IsWanted = (state, name) => sameState(state, values) && (action === null || action.name === name);
-    const given = action?.arguments.map(({ value }) => value) ?? [];
-    this.#sampler.begin(Infinity, [...witnesses, ...witnessesIn([...given, ...values])]);
-    const node = this.#step(from, isWanted);
-    this.#sampler.begin(tuning.guided.maxChoices);
-    return node ?? this.#step(from, isWanted);
+  /**
+   * Like `retakeAll`, but ignores the labels. If the last step is one of `action`, a part of Next in `program`, it also
+   * returns each step with the same choices and successor, so that one of them is the action's.
+   */
+  retakeVia(states: readonly TraceState[], program: Program, action: Expr | null): readonly Edge[] {
+    const unlabelled = states.map((state) => ({ values: state.values, action: null, witnesses: candidatesOf(state) }));
+    const steps = this.retakeAll(unlabelled) ?? [];
+    const last = steps.at(-1);
+    if (action === null || last === undefined) return steps;
+    this.#sampler.begin(Infinity, [...candidatesOf(states[states.length - 1]), ...witnessesIn(last.from.values)]);
+    const choices = this.#choicesOf(program, action, last);
+    if (choices === null) return steps;
+    this.#sampler.repeat(choices, 0);
+    const nodes = [...this.#steps(last.from, (state) => sameState(state, last.to.values), Infinity)];
+    return [...steps, ...nodes.flatMap(({ parent }) => parent ?? [])];
+  }
+
+  /** Returns the choices with which `action` leads from one state of a step to the other. */
+  #choicesOf(program: Program, action: Expr, { from, to }: Edge): Choices | null {
+    const { evaluator, atLevel } = createLevelled(program, { sampler: this.#sampler });
+    let choices: Choices | null = null;
+    atLevel(from.depth + 1);
+    try {
+      evaluator.visitSuccessors(action, from.values, (state) => {
+        if (!sameState(state, to.values)) return;
+        choices = this.#sampler.recorded();
+        this.#sampler.stop();
+      });
+    } catch (error) {
+      // a path condition may evaluate what the spec does not
+      if (!(error instanceof EvaluationError)) throw error;
+    }
+    return choices;
+  }
+
+  /** Tries the values that the state suggests, and then random ones. Several calls may have the same successor. */
+  #retake(from: StateNode | null, state: TraceState): ObservedNode | null {
+    const { values, action } = state;
+    const isWanted: IsWanted = (other, name) => sameState(other, values) && (action === null || action.name === name);
+    const isSameCall = ({ parent }: StateNode): boolean =>
+      parent === null || action === null || isCallOf(parent.action, action.name, argumentsOf(action));
+    const candidates = [...candidatesOf(state), ...witnessesIn(from?.values ?? [])];
+    for (const given of [candidates, null]) {
+      this.#sampler.begin(given === null ? tuning.guided.maxChoices : Infinity, given);
+      for (const node of this.#steps(from, isWanted, action === null ? 1 : Infinity)) if (isSameCall(node)) return node;
+    }
+    return null;
   }
 
   /** Takes a step of guided search, which knows its choices. */
@@ -98,21 +153,27 @@ export class ObservingStepper {
   }
 
   #step(from: StateNode | null, isWanted: IsWanted): ObservedNode | null {
+    const [node = null] = this.#steps(from, isWanted, 1);
+    return node;
+  }
+
+  /** Searches for `count` steps, and observes each when it is read. */
+  *#steps(from: StateNode | null, isWanted: IsWanted, count: number): Generator<ObservedNode> {
     try {
-      const found = this.#search(from, isWanted);
-      const node = found && this.#observe(from, found);
-      if (found === null || node === null) return null;
-      const known = this.#knownOutcomes.size;
-      for (const outcome of node.observed.outcomes) this.#knownOutcomes.add(outcome);
-      // the parts of a constant are evaluated only once, and are not outcomes of the step
-      return this.#knownOutcomes.size === known ? node : this.#observe(from, found);
+      for (const found of this.#sampler.shuffled(this.#search(from, isWanted, count))) {
+        const first = this.#observe(from, found);
+        const known = this.#knownOutcomes.size;
+        for (const outcome of first?.observed.outcomes ?? []) this.#knownOutcomes.add(outcome);
+        // the parts of a constant are evaluated only once, and are not outcomes of the step
+        const node = this.#knownOutcomes.size === known ? first : this.#observe(from, found);
+        if (node !== null) yield node;
+      }
     } catch (error) {
-      if (isLimitOfEvaluation(error)) return null;
-      throw error;
+      if (!isLimitOfEvaluation(error)) throw error;
     }
   }
 
-  #search(from: StateNode | null, isWanted: IsWanted): Found | null {
+  #search(from: StateNode | null, isWanted: IsWanted, count: number): readonly Found[] {
     const { evaluator, atLevel } = this.#searcher;
     const level = from === null ? 0 : from.depth + 1;
     const found: Found[] = []; // an action composition is not sampled, and yields all its states
@@ -125,13 +186,13 @@ export class ObservingStepper {
       atLevel(level);
       if (!isAllowed || (from !== null && !this.#judge.allowsStep(from.values, values, throwError))) return;
       found.push({ values, action, choices: this.#sampler.recorded() });
-      this.#sampler.stop();
+      if (found.length >= count) this.#sampler.stop();
     };
     spend(ticks.state);
     atLevel(level);
     if (from === null) evaluator.visitInitial(this.#problem.init, visit);
     else evaluator.visitSuccessors(this.#problem.next, from.values, visit);
-    return this.pick(found) ?? null;
+    return found;
   }
 
   #observe(from: StateNode | null, { values, choices, action }: Found): ObservedNode | null {

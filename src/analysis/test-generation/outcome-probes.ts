@@ -27,6 +27,13 @@ export interface Observations {
   readonly gaps: Set<bigint>;
 }
 
+/** One evaluation of an expression, with its first operand, or the difference of its two integers. */
+export interface Example {
+  readonly value: Value;
+  readonly left?: Value | undefined;
+  readonly gap?: bigint;
+}
+
 /** An expression, with its last value if that was not lazy. */
 interface Cell {
   readonly index: number;
@@ -38,6 +45,8 @@ const classCount = 16 ** 3;
 
 export class OutcomeProbes implements Probes {
   observed: Observations = nothing();
+  /** For each expression, an example of each class that it has had in any action. */
+  readonly examples = new Map<Expr, Map<number, Example>>();
   readonly #watched: ReadonlySet<Span>;
   readonly #actions = new Map<string, number>();
   #cellCount = 0;
@@ -74,6 +83,12 @@ export class OutcomeProbes implements Probes {
     const isCounted = e.kind !== "literal" && !e.span.file.startsWith("<");
     const [left, right] = operandsOf(e).map((operand) => this.#cellOf(operand));
     const isOrder = e.kind === "builtin" && !["=", "/=", "#"].includes(e.operator);
+    const examples = this.examples.get(e) ?? new Map<number, Example>();
+    this.examples.set(e, examples);
+    const record = (kind: number, example: Example): void => {
+      this.#add(cell.index, kind);
+      if (!examples.has(kind)) examples.set(kind, example);
+    };
     return (outcome) => {
       spend(ticks.variable);
       const value = plainValue(outcome);
@@ -84,9 +99,9 @@ export class OutcomeProbes implements Probes {
       if (typeof value === "boolean" && isInteger(a) && isInteger(b)) {
         const gap = BigInt(a) - BigInt(b);
         this.observed.gaps.add(gap);
-        this.#add(cell.index, classOf(value) + (isOrder ? 16 * (2 + Math.max(-2, Math.min(2, Number(gap)))) : 0));
+        record(classOf(value) + (isOrder ? 16 * (2 + Math.max(-2, Math.min(2, Number(gap)))) : 0), { value, gap });
       } else if (typeof value === "boolean" || left !== undefined) {
-        this.#add(cell.index, classOf(value) + 16 * (operandClass(a, value) + 16 * operandClass(b, value)));
+        record(classOf(value) + 16 * (operandClass(a, value) + 16 * operandClass(b, value)), { value, left: a });
       }
     };
   }

@@ -13,11 +13,17 @@ export interface Levels {
   readonly depth: number;
 }
 
+interface LevelLimits {
+  readonly maxStates: number;
+  readonly workSeconds: number;
+  readonly isDone: () => boolean;
+}
+
 /** Searches breadth-first, and keeps the steps around each state. It finds shortest behaviours, and is the only search
  *  that shows a goal to be unreachable. A state with too many successors ends it, like the limit on states. */
 export async function searchLevels(
   { problem, tracker, length, budget }: Generation,
-  { maxStates, workSeconds }: { readonly maxStates: number; readonly workSeconds: number },
+  { maxStates, workSeconds, isDone }: LevelLimits,
   reporter: Reporter,
 ): Promise<Levels> {
   const [elapsed, worked] = [stopwatch(), workwatch()];
@@ -27,7 +33,7 @@ export async function searchLevels(
   // Each round has the successors (`arrivals`) of one `source` state. Without a source, they are the initial states.
   for (const { source, arrivals } of traverseGraph(problem, throwError)) {
     const from = source === null ? null : states[source.index];
-    if (tracker.isDone) break;
+    if (isDone()) break;
     if (source !== null && from !== null) {
       const counts = { generated, distinct: states.length, queue: states.length - source.index };
       if (from.depth > depth) reporter.step({ depth, done: true, seconds: elapsed(), terms: 0, states: counts });

@@ -1,5 +1,5 @@
 import type { ActionLabel, TraceState } from "../../core/trace/index.ts";
-import type { Value } from "../../core/value/index.ts";
+import { equalValues, type Value } from "../../core/value/index.ts";
 import type { Choices } from "../../eval/explicit/index.ts";
 import type { Observations } from "./outcome-probes.ts";
 
@@ -48,6 +48,14 @@ export function statesOf(steps: readonly Edge[]): readonly TraceState[] {
 /** Returns the values that the step to a state has chosen from sets that are too wide to enumerate. */
 export const wideChoices = ({ observed }: StateNode): readonly Value[] =>
   observed?.wide.map((index) => observed.choices.values[index]) ?? [];
+
+/** Whether a label has this name, and these arguments as far as both have any. */
+export function isCallOf(label: ActionLabel, name: string, args: readonly Value[]): boolean {
+  return label.name === name && label.arguments.slice(0, args.length).every(({ value }, i) => equalValues(value, args[i]));
+}
+
+/** Returns the values of a label's arguments. */
+export const argumentsOf = (label: ActionLabel | null): readonly Value[] => label?.arguments.map(({ value }) => value) ?? [];
 
 /** Returns a state without steps. */
 export function newNode(values: StateNode["values"], depth: number): StateNode {

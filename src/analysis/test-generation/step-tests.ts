@@ -1,26 +1,29 @@
 // Tests whether a step covers a branch or a formula. A step of the breadth-first search gets an exact answer. For an
 // observed step, each wide set stands for the values that the step has chosen.
+import { groupBy } from "../../base/group-by.ts";
 import type { Expr, Program } from "../../core/ir/ir.ts";
-import { sameState } from "../../core/value/state-map.ts";
+import { hashOf, sameState } from "../../core/value/state-map.ts";
 import { createLevelled, type Levelled, type Successor, truthOf } from "../../eval/explicit/index.ts";
-import { tuning } from "../../runtime/index.ts";
+import { spend, ticks, tuning } from "../../runtime/index.ts";
 import type { Goal as Formula } from "../goals/index.ts";
 import type { Branch } from "./branches.ts";
 import { CandidateSampler } from "./samplers.ts";
-import { type Edge, type StateNode, wideChoices } from "./state-graph.ts";
+import { argumentsOf, type Edge, isCallOf, type StateNode, wideChoices } from "./state-graph.ts";
 
 /** May throw `EvaluationError`. */
 export type StepTest = (edge: Edge) => boolean;
 
-/** A step covers a branch if it disappears when the branch is disabled. */
+/** A step covers a branch if it disappears, with its arguments, when the branch is disabled. */
 export function branchTest({ goal, without }: Branch, next: Expr): StepTest {
   const sampler = new CandidateSampler(1);
   let exact: Levelled | undefined;
   let sampled: Levelled | undefined;
-  let last: { readonly from: StateNode; readonly steps: readonly Successor[] } | undefined;
+  let last: { readonly from: StateNode; readonly byHash: ReadonlyMap<number, readonly Successor[]> } | undefined;
   const successorsBy = ({ evaluator, atLevel }: Levelled, from: StateNode): readonly Successor[] => {
     atLevel(from.depth + 1);
-    return evaluator.successors(next, from.values);
+    const steps = evaluator.successors(next, from.values);
+    spend(steps.length * ticks.state);
+    return steps;
   };
   const remaining = ({ from, to }: Edge): readonly Successor[] => {
     if (to.observed !== undefined) {
@@ -29,15 +32,31 @@ export function branchTest({ goal, without }: Branch, next: Expr): StepTest {
       return successorsBy(sampled, from);
     }
     exact ??= createLevelled(without);
-    if (last?.from !== from) last = { from, steps: successorsBy(exact, from) };
-    return last.steps;
+    if (last?.from !== from) last = { from, byHash: groupBy(successorsBy(exact, from), ({ values }) => hashOf(values)) };
+    return last.byHash.get(hashOf(to.values)) ?? [];
   };
   return (edge) => {
     const { action, to } = edge;
     if (to.observed?.visited.has(goal.span) === false) return false;
-    return !remaining(edge).some((step) => step.action.name === action.name && sameState(step.values, to.values));
+    const [steps, args] = [remaining(edge), argumentsOf(action)];
+    spend(steps.length * ticks.variable);
+    return !steps.some((step) => isCallOf(step.action, action.name, args) && sameState(step.values, to.values));
   };
 }
+
+/** Returns `e` for `~e`; null for any other expression. */
+function negated(expr: Expr): Expr | null {
+  const [operand] = expr.kind === "builtin" && expr.operator === "~" ? expr.arguments : [];
+  return operand === undefined || operand.kind === "lambda" ? null : operand;
+}
+
+/** Returns the part of Next that a goal stands for; null if the goal is a predicate. */
+export function actionOf({ kind, call, negations }: Formula): Expr | null {
+  return kind === "action" || call !== undefined ? negated(negations[0].expr) : null;
+}
+
+/** `Vote` also stands for `I!Vote`. */
+export const isNameOf = (name: string, label: string): boolean => label === name || label.endsWith(`!${name}`);
 
 /** Evaluates the goals that are formulas: witnesses, premises, and actions that may be taken under another label. */
 export class FormulaTests {
@@ -52,6 +71,13 @@ export class FormulaTests {
     return ({ from, to }) => this.holds(formula, from, to) || (from.depth === 0 && this.holds(formula, null, from));
   }
 
+  /** Whether a step has the label of a call. */
+  hasLabel(call: NonNullable<Formula["call"]>, { from, action, to }: Edge): boolean {
+    if (!isNameOf(call.name, action.name)) return false;
+    const args = call.arguments.map((argument) => this.#levelled.evaluator.step(argument, from.values, to.values));
+    return isCallOf(action, action.name, args);
+  }
+
   /** Whether a step reaches the goal, or an initial state if `from` is null. */
   holds({ name, span, negations }: Formula, from: StateNode | null, to: StateNode): boolean {
     const { evaluator, atLevel } = this.#levelled;
@@ -59,19 +85,18 @@ export class FormulaTests {
       if (about === (from === null ? "step" : "initial state")) return false;
       const [state, next] = from !== null && about === "step" ? [from, to.values] : [to, null];
       // the values of a step are tried only for an \E that is not negated
-      const [operand] = expr.kind === "builtin" && expr.operator === "~" ? expr.arguments : [];
-      const isNegation = operand !== undefined && operand.kind !== "lambda";
+      const operand = negated(expr);
       const witnesses = next === null ? undefined : to.observed?.choices.values;
       atLevel(state.depth + 1);
       const truth = truthOf(
         evaluator,
-        { name, span, expr: isNegation ? operand : expr },
+        { name, span, expr: operand ?? expr },
         state.values,
         next,
         witnesses,
       );
       if (typeof truth !== "boolean") throw truth;
-      return truth === isNegation;
+      return truth === (operand !== null);
     });
   }
 }

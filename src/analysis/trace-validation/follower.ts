@@ -2,6 +2,7 @@
 // that match the lines so far, the "candidates", as a subset construction does. A line is rejected when that set would
 // become empty.
 import { createLevelled, EvaluationError, type Levelled, truthOf } from "../../eval/explicit/index.ts";
+import { labelCallers } from "../../eval/problem/label-callers.ts";
 import type { Diagnostic, Sources } from "../../core/diagnostic/index.ts";
 import type { Check, Expr, Problem } from "../../core/ir/ir.ts";
 import { actionsOf, type LogLine, textOf } from "../../core/log/index.ts";
@@ -293,7 +294,8 @@ export class Follower {
     const key = actionsOf(line).join();
     const known = this.#narrowed.get(key);
     if (known !== undefined) return known;
-    const { program, next } = onlyActions(this.#problem.program, this.#fullNext.next, (d) => isNamed(line, d));
+    const labelled = labelCallers(this.#problem.program, this.#fullNext.next, (caller, helper) => isNamed(line, caller) && !isNamed(line, helper));
+    const { program, next } = onlyActions(labelled, this.#fullNext.next, (d) => isNamed(line, d));
     const enumerator = next === this.#fullNext.next ? this.#fullNext : { next, levelled: createLevelled(program) };
     this.#narrowed.set(key, enumerator);
     return enumerator;

@@ -53,10 +53,11 @@ export function poseWitnesses(model: Model, texts: readonly string[]): PosedWitn
   const { problem, diagnostics, generated, strict } = poseWith(scope, expressions);
   if (problem === null) return { model: scope, errors: diagnostics };
 
-  const goalOf = (check: Omit<Check, "role">, source: WitnessGoal["source"], isPartial = false): WitnessGoal => {
+  const goalOf = (check: Omit<Check, "role">, source: WitnessGoal["source"], isPartial = false, call?: Goal["call"]): WitnessGoal => {
     // if the sets of `Gen` omit values, the problem lacks behaviours
     const unconstrained = {
       ...predicateGoal(check),
+      ...(call && { call }),
       isPartial: isPartial || strict !== null,
       skipsErrors: source === "action",
     };
@@ -73,11 +74,12 @@ export function poseWitnesses(model: Model, texts: readonly string[]): PosedWitn
       continue;
     }
     const tuple = formula?.expr.kind === "apply" ? problem.program.definitions[formula.expr.definition].body : null;
-    const taken = action !== null && tuple?.kind === "tuple" ? takenAction(problem, action, tuple.elements) : null;
+    const call = action !== null && tuple?.kind === "tuple" ? { name: action, arguments: tuple.elements } : undefined;
+    const taken = call === undefined ? null : takenAction(problem, call.name, call.arguments);
     if (taken === null) return { model: scope, errors: [runDiagnostic("E736", { text }, noSpan)] };
     // _POSSIBLE may have the same name, for the action's formula
     const name = configured.has(text) ? `${text} in Next` : text;
-    goals.push(goalOf({ name, span: noSpan, about: "step", expr: taken.expr }, "action", taken.isPartial));
+    goals.push(goalOf({ name, span: noSpan, about: "step", expr: taken.expr }, "action", taken.isPartial, call));
   }
   const possible = [...formulas.values()].filter(({ name }) => configured.has(name));
   goals.push(...possible.map((check) => goalOf(check, "_POSSIBLE")));

@@ -1,36 +1,9 @@
 // Suites for wide choices, for the criterion "all", and under limits.
-import { assert, expect, test } from "vitest";
+import { expect, test } from "vitest";
 import { killedWithin } from "../../../src/api/scope.ts";
-import { actionText } from "../../../src/core/trace/index.ts";
-import { replayTrace } from "../../../src/eval/replay/index.ts";
-import { pose } from "../../../src/frontend/model/index.ts";
-import { exitCodeOf, tests, type TestsOptions } from "../../../src/index.ts";
-import { withTuning } from "../../override-tuning.ts";
-import { modelOfLines } from "../../soundness/model-of-lines.ts";
-
-const quick = {
-  "tests.expansion.seconds": 0.02,
-  "tests.walks.minSteps": 300,
-  "tests.guided.seconds": 0.05,
-  "tests.levels.seconds": 0.05,
-};
-
-/** Generates a suite for a spec of the variable x, and replays it. Each step is written as "0 Add(1) 1". */
-async function suiteOf(text: string, options: TestsOptions, config = "") {
-  const model = modelOfLines(["VARIABLE x", "Init == x = 0", text], `INIT Init NEXT Next ${config}`);
-  const answer = await withTuning(quick, () => tests(model, options));
-  assert(answer.kind === "covered", answer.warnings.map(({ message }) => message).join());
-  const traces = answer.report.behaviours.map(({ trace }) => trace);
-  const { problem } = pose(model);
-  for (const trace of traces) expect(problem && replayTrace(problem, trace).kind).toBe("accepted");
-  const steps = traces.flatMap(({ states }) =>
-    states.flatMap(({ action, values }, i) =>
-      action ? `${states[i - 1].values} ${actionText(action)} ${values}` : [],
-    ),
-  );
-  const missing = answer.report.missing.map(({ kind, name }) => `${kind} ${name}`);
-  return { steps, missing, cut: answer.report.cut, exitCode: exitCodeOf(answer) };
-}
+import { logOfTrace } from "../../../src/core/log/log-of-trace.ts";
+import { follow, type TestsOptions } from "../../../src/index.ts";
+import { suiteOf } from "./suite-of.ts";
 
 const purse = (set: string, more = "") => `Add(k) == x' = x + k
 Spend(k) == k <= x /\\ x' = IF k = 77777 THEN 1 ELSE x - k
@@ -77,7 +50,7 @@ test.each(["actions", "all"] as const)(
   "%s: a goal that does not fit the steps is not called unreachable",
   async (goal) => {
     const { steps, ...rest } = await suiteOf(ring, { goal, totalSteps: 5 });
-    expect(rest).toEqual({ missing: ["action Back"], cut: "steps", exitCode: 20 });
+    expect(rest).toMatchObject({ missing: ["action Back"], cut: "steps", exitCode: 20 });
     expect(steps.length).toBeLessThanOrEqual(5);
   },
 );
@@ -106,4 +79,38 @@ test("a killed run claims no depth, since it has checked no property", () => {
   expect(killedWithin(null, { kind: "unknown", depth: 59, reason: "timeout", detail: "" }).verdict).toMatchObject({
     depth: -1,
   });
+});
+
+test.each(["actions", "all"] as const)("%s: a witness needs its own call, not just the same successor", async (goal) => {
+  const text = "Ask(k) == x' = x  Deny(k) == x' = x  Next == \\E k \\in 1..99 : Ask(k) \\/ Deny(k)";
+  const { steps } = await suiteOf(text, { goal, totalSteps: 3, witnesses: ["Deny(57)"] });
+  expect(steps).toContain("0 Deny(57) 0");
+});
+
+test.each(["branches", "all"] as const)("%s: arguments tell apart arms with the same successor", async (goal) => {
+  const text = "Ask(k) == IF k = 1 THEN x' = x ELSE UNCHANGED x  Next == \\E k \\in 1..2 : Ask(k)";
+  expect(await suiteOf(text, { goal })).toMatchObject({ missing: [] });
+});
+
+test.each(["actions", "all"] as const)("%s: witnesses come first when steps are scarce", async (goal) => {
+  const text = `${ring} \\/ (x = 0 /\\ x' = -1)`;
+  expect((await suiteOf(text, { goal, totalSteps: 10, witnesses: ["x = -1"] })).steps).toContain("0 Next -1");
+});
+
+test("all: a limit on tests leaves steps for each goal", async () => {
+  const text = "Up == x >= 0 /\\ x' = x + 1  Down == x <= 0 /\\ x' = x - 1  Next == Up \\/ Down";
+  expect(await suiteOf(text, { goal: "all", totalSteps: 6, maxTests: 2 })).toMatchObject({ missing: [] });
+});
+
+test.each([
+  "Put(n) == Apply(n)  Take(n) == Apply(-n)",
+  "By(k) == Apply(k)  Put(n) == By(n)  Take(n) == LET m == -n IN By(m)",
+])("all: the callers of a shared helper are actions, also in the log: %s", async (callers) => {
+  const text = `Apply(k) == x' = (x + k) % 2  ${callers}  Next == \\E n \\in {1} : Put(n) \\/ Take(n)`;
+  expect((await suiteOf(text, { goal: "actions" })).steps).toEqual(["0 Apply(1) 1"]);
+  const { steps, answer } = await suiteOf(text, { goal: "all" });
+  expect(new Set(steps.map((step) => step.split(" ")[1]))).toEqual(new Set(["Put(1)", "Take(1)"]));
+  const run = follow(answer.model);
+  for (const line of logOfTrace(answer.report.behaviours[0].trace).trim().split("\n"))
+    expect(run.accepts(JSON.parse(line))).toMatchObject({ accepted: true });
 });
