@@ -30,6 +30,7 @@ export const benchmarks = {
   warnings: { about: "warnings about comparisons that are never true: typos found, false alarms, cost" },
   goals: { about: "premises of the given models: warnings, open ones, and their share of the time" },
   unfinished: { about: "the diagnosis of growth, and check --fit, on public models", library: true },
+  tests: { about: "the mutants of Quint specs that generated tests catch, beside random walks" },
   lsp: { about: "latency of the language server", files: ["lsp/main.js"] },
   sat: { about: "the SAT solver against native ones", files: ["sat/compare.ts", "sat/solve.ts"] },
   long: { about: "the long checks: fresh seeds, the corpus, live TLC and Windows under Wine" },
