@@ -56,7 +56,11 @@ export async function readSpec(request: ModelRequest, host: FileHost, purpose: P
     return value === undefined ? [] : [[key, typeof value === "string" ? nameOf(value) : value.map(nameOf)]];
   });
   const constraints = request.constraints?.map(nameOf);
-  const model = read({ ...translated.request, ...(constraints && { constraints }) }, translated.host);
+  const translatedWitnesses = options.witnesses?.map((text) => `${nameOf(text)}=${text}`);
+  const model = read(
+    { ...translated.request, ...(constraints && { constraints }), ...(translatedWitnesses && { translatedWitnesses }) },
+    translated.host,
+  );
   const diagnostics = [...translated.warnings, ...model.diagnostics];
   return { model: Object.assign(model, { diagnostics }), options: { ...options, ...Object.fromEntries(renamed) } };
 }

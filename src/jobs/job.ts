@@ -84,6 +84,7 @@ const requestFields: Readonly<Record<keyof ModelRequest, Kind>> = {
   main: "string",
   translation: "string",
   translatedOptions: "strings",
+  translatedWitnesses: "strings",
   libraries: "strings",
   constants: "strings",
   init: "string",

@@ -141,7 +141,11 @@ class BranchFinder {
       const guarded: Expr = isAfter
         ? { kind: "and", items: [formula, unlessTaken(booleanAt(true, arm))], span: formula.span }
         : unlessTaken(formula);
-      this.found.push({ goal, without: replace(guarded, definitions), target: { expr: arm, test: literal(true), action } });
+      this.found.push({
+        goal,
+        without: replace(guarded, definitions),
+        target: { expr: arm, test: literal(true), action },
+      });
     }
   }
 

@@ -28,7 +28,9 @@ export function chooseFew(
     for (const covered of covers) uncovered.delete(covered);
     chosen.push({ steps, covers });
   }
-  return withoutRedundant(chosen).reverse().sort((a, b) => a.steps.length - b.steps.length);
+  return withoutRedundant(chosen)
+    .reverse()
+    .sort((a, b) => a.steps.length - b.steps.length);
 }
 
 /** Drops, in order, each behaviour whose goals are all covered by the behaviours that remain. */

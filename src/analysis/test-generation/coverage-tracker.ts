@@ -5,7 +5,7 @@ import { branchesOf } from "./branches.ts";
 import { isLimitOfEvaluation } from "./evaluation-limits.ts";
 import type { CoverGoal, Goal, WithNext } from "./goal.ts";
 import { type Edge, type StateNode, stepsTo } from "./state-graph.ts";
-import { branchTest, FormulaTests, isNameOf, type StepTest } from "./step-tests.ts";
+import { branchTest, FormulaTests, type StepTest } from "./step-tests.ts";
 import type { Target } from "./steps-through.ts";
 
 type Named = Pick<Edge["action"], "name" | "span">;
@@ -34,9 +34,9 @@ export class CoverageTracker {
 
   constructor(problem: WithNext, criterion: CoverGoal, witnesses: readonly Formula[]) {
     this.#criterion = criterion;
-    this.#formulaTests = new FormulaTests(problem.program);
     const actions = namedActions(problem.program, problem.next);
     this.#labels = new Set(actions.flatMap(({ name, isPartial }) => (isPartial ? [] : name)));
+    this.#formulaTests = new FormulaTests(problem.program, this.#labels);
     if (criterion === "pairs") for (const second of actions) for (const first of actions) this.#goalOf(first, second);
     else
       for (const [i, formula] of actionGoals(problem).entries()) {
@@ -54,11 +54,7 @@ export class CoverageTracker {
 
   #addFormula(goal: Goal, formula: Formula): void {
     this.formulas.set(goal, formula);
-    const { call } = formula;
-    const holds = this.#formulaTests.of(formula);
-    // the formula of a call also holds on any other step with the same successor, which would not test the call
-    const needsLabel = call !== undefined && [...this.#labels].some((label) => isNameOf(call.name, label));
-    this.#tests.push([goal, (edge) => (!needsLabel || this.#formulaTests.hasLabel(call, edge)) && holds(edge)]);
+    this.#tests.push([goal, this.#formulaTests.of(formula)]);
     if (formula.isPartial === true) this.undecided.add(goal);
   }
 
@@ -71,7 +67,10 @@ export class CoverageTracker {
       this.targets.set(goal, branch.target);
       const test = branchTest(branch, next);
       // Only an action's own steps can take its branches. Any step may take a branch of an auxiliary operator.
-      this.#tests.push([goal, (edge) => (edge.action.name === goal.name || !this.#labels.has(goal.name)) && test(edge)]);
+      this.#tests.push([
+        goal,
+        (edge) => (edge.action.name === goal.name || !this.#labels.has(goal.name)) && test(edge),
+      ]);
     }
   }
 

@@ -3,14 +3,29 @@ import type { Expr, Program } from "../../core/ir/ir.ts";
 import type { TraceState } from "../../core/trace/index.ts";
 import { makeInteger, type Value } from "../../core/value/index.ts";
 import { sameState } from "../../core/value/state-map.ts";
-import { type Choices, createLevelled, EvaluationError, Judge, type Levelled, witnessesIn } from "../../eval/explicit/index.ts";
+import {
+  type Choices,
+  createLevelled,
+  EvaluationError,
+  Judge,
+  type Levelled,
+  witnessesIn,
+} from "../../eval/explicit/index.ts";
 import { spend, ticks, tuning } from "../../runtime/index.ts";
 import { isLimitOfEvaluation, throwError } from "./evaluation-limits.ts";
 import type { WithNext } from "./goal.ts";
 import { openOutcomes } from "./open-outcomes.ts";
 import { OutcomeProbes } from "./outcome-probes.ts";
 import { CandidateSampler, ScriptedSampler } from "./samplers.ts";
-import { argumentsOf, type Edge, isCallOf, newNode, type ObservedNode, type StateNode, stepsTo } from "./state-graph.ts";
+import {
+  argumentsOf,
+  type Edge,
+  isCallOf,
+  newNode,
+  type ObservedNode,
+  type StateNode,
+  stepsTo,
+} from "./state-graph.ts";
 import type { Target } from "./steps-through.ts";
 
 /** A successor, before it is observed. */

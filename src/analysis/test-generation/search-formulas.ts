@@ -12,6 +12,7 @@ export async function searchFormulas({ problem, tracker, stepper, length, seed, 
   for (const [i, goal] of goals.entries()) {
     const trace = table.traceOf(goal);
     if (trace === null) continue;
-    for (const edge of stepper.retakeVia(trace.states, problem.program, actionOf(formulas[i]))) tracker.recordStep(edge);
+    for (const edge of stepper.retakeVia(trace.states, problem.program, actionOf(formulas[i])))
+      tracker.recordStep(edge);
   }
 }

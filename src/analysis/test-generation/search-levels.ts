@@ -1,5 +1,15 @@
+import { createLevelled } from "../../eval/explicit/index.ts";
 import type { Reporter } from "../../eval/verdict/report.ts";
-import { abandonAfter, checkpoint, type Limit, stopwatch, tuning, workwatch } from "../../runtime/index.ts";
+import {
+  abandonAfter,
+  checkpoint,
+  type Limit,
+  spend,
+  stopwatch,
+  ticksPerSecond,
+  tuning,
+  workwatch,
+} from "../../runtime/index.ts";
 import { type Arrival, traverseGraph } from "../../search/traverse-graph.ts";
 import { isLimitOfEvaluation, throwError } from "./evaluation-limits.ts";
 import type { Generation } from "./generation.ts";
@@ -30,8 +40,11 @@ export async function searchLevels(
   const states: StateNode[] = [];
   let depth = 0;
   let generated = 0;
+  // a successor costs far more to store than to compute
+  const storing = Math.ceil(tuning.tests.stored.seconds * ticksPerSecond);
+  const levelled = createLevelled(problem.program, { onStored: () => spend(storing) });
   // Each round has the successors (`arrivals`) of one `source` state. Without a source, they are the initial states.
-  for (const { source, arrivals } of traverseGraph(problem, throwError)) {
+  for (const { source, arrivals } of traverseGraph(problem, throwError, levelled)) {
     const from = source === null ? null : states[source.index];
     if (isDone()) break;
     if (source !== null && from !== null) {

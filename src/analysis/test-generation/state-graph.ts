@@ -51,11 +51,14 @@ export const wideChoices = ({ observed }: StateNode): readonly Value[] =>
 
 /** Whether a label has this name, and these arguments as far as both have any. */
 export function isCallOf(label: ActionLabel, name: string, args: readonly Value[]): boolean {
-  return label.name === name && label.arguments.slice(0, args.length).every(({ value }, i) => equalValues(value, args[i]));
+  return (
+    label.name === name && label.arguments.slice(0, args.length).every(({ value }, i) => equalValues(value, args[i]))
+  );
 }
 
 /** Returns the values of a label's arguments. */
-export const argumentsOf = (label: ActionLabel | null): readonly Value[] => label?.arguments.map(({ value }) => value) ?? [];
+export const argumentsOf = (label: ActionLabel | null): readonly Value[] =>
+  label?.arguments.map(({ value }) => value) ?? [];
 
 /** Returns a state without steps. */
 export function newNode(values: StateNode["values"], depth: number): StateNode {

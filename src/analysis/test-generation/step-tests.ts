@@ -2,7 +2,9 @@
 // observed step, each wide set stands for the values that the step has chosen.
 import { groupBy } from "../../base/group-by.ts";
 import type { Expr, Program } from "../../core/ir/ir.ts";
-import { hashOf, sameState } from "../../core/value/state-map.ts";
+import { makeTuple } from "../../core/value/index.ts";
+import { hashOf, sameState, StateMap } from "../../core/value/state-map.ts";
+import { readsLevel } from "../../engines/simulation/is-resumable.ts";
 import { createLevelled, type Levelled, type Successor, truthOf } from "../../eval/explicit/index.ts";
 import { spend, ticks, tuning } from "../../runtime/index.ts";
 import type { Goal as Formula } from "../goals/index.ts";
@@ -32,15 +34,33 @@ export function branchTest({ goal, without }: Branch, next: Expr): StepTest {
       return successorsBy(sampled, from);
     }
     exact ??= createLevelled(without);
-    if (last?.from !== from) last = { from, byHash: groupBy(successorsBy(exact, from), ({ values }) => hashOf(values)) };
+    if (last?.from !== from)
+      last = { from, byHash: groupBy(successorsBy(exact, from), ({ values }) => hashOf(values)) };
     return last.byHash.get(hashOf(to.values)) ?? [];
   };
-  return (edge) => {
+  const disappears: StepTest = (edge) => {
     const { action, to } = edge;
-    if (to.observed?.visited.has(goal.span) === false) return false;
     const [steps, args] = [remaining(edge), argumentsOf(action)];
     spend(steps.length * ticks.variable);
     return !steps.some((step) => isCallOf(step.action, action.name, args) && sameState(step.values, to.values));
+  };
+  const known = new StateMap<boolean>(); // walks repeat their steps
+  return (edge) => {
+    const { from, action, to } = edge;
+    if (to.observed === undefined) return disappears(edge);
+    if (!to.observed.visited.has(goal.span)) return false;
+    const level = readsLevel(without, next) ? from.depth : 0;
+    const key = [
+      level,
+      action.name,
+      makeTuple(to.observed.choices.values),
+      makeTuple(argumentsOf(action)),
+      ...from.values,
+      ...to.values,
+    ];
+    const isCovered = known.get(key) ?? disappears(edge);
+    known.set(key, isCovered);
+    return isCovered;
   };
 }
 
@@ -55,27 +75,37 @@ export function actionOf({ kind, call, negations }: Formula): Expr | null {
   return kind === "action" || call !== undefined ? negated(negations[0].expr) : null;
 }
 
-/** `Vote` also stands for `I!Vote`. */
-export const isNameOf = (name: string, label: string): boolean => label === name || label.endsWith(`!${name}`);
-
 /** Evaluates the goals that are formulas: witnesses, premises, and actions that may be taken under another label. */
 export class FormulaTests {
+  readonly #program: Program;
+  readonly #labels: readonly string[];
   readonly #levelled: Levelled;
 
-  constructor(program: Program) {
+  /** `labels` names the actions that label all their steps. */
+  constructor(program: Program, labels: ReadonlySet<string>) {
+    this.#program = program;
+    this.#labels = [...labels];
     this.#levelled = createLevelled(program, { enumerationSeconds: tuning.tests.enumeration });
   }
 
   /** The first step of a behaviour also covers what its initial state does. */
   of(formula: Formula): StepTest {
+    const call = formula.kind === "action" ? { name: formula.name, arguments: [] } : formula.call;
+    if (call !== undefined) return (edge) => this.#mayMake(call, edge) && this.holds(formula, edge.from, edge.to);
     return ({ from, to }) => this.holds(formula, from, to) || (from.depth === 0 && this.holds(formula, null, from));
   }
 
-  /** Whether a step has the label of a call. */
-  hasLabel(call: NonNullable<Formula["call"]>, { from, action, to }: Edge): boolean {
-    if (!isNameOf(call.name, action.name)) return false;
-    const args = call.arguments.map((argument) => this.#levelled.evaluator.step(argument, from.values, to.values));
-    return isCallOf(action, action.name, args);
+  /** The formula of a call also holds on any other step with the same successor, which would not test the call. This
+   *  rules out such a step by its label, or else by its route if it was observed. */
+  #mayMake(call: NonNullable<Formula["call"]>, { from, action, to }: Edge): boolean {
+    const isCalled = (name: string): boolean => name === call.name || name.endsWith(`!${call.name}`);
+    if (isCalled(action.name)) {
+      const args = call.arguments.map((argument) => this.#levelled.evaluator.step(argument, from.values, to.values));
+      return isCallOf(action, action.name, args);
+    }
+    if (this.#labels.some(isCalled)) return false;
+    const isCall = (e: Expr): boolean => e.kind === "apply" && isCalled(this.#program.definitions[e.definition].name);
+    return to.observed?.route.some(({ expr }) => isCall(expr)) ?? true;
   }
 
   /** Whether a step reaches the goal, or an initial state if `from` is null. */
@@ -88,13 +118,7 @@ export class FormulaTests {
       const operand = negated(expr);
       const witnesses = next === null ? undefined : to.observed?.choices.values;
       atLevel(state.depth + 1);
-      const truth = truthOf(
-        evaluator,
-        { name, span, expr: operand ?? expr },
-        state.values,
-        next,
-        witnesses,
-      );
+      const truth = truthOf(evaluator, { name, span, expr: operand ?? expr }, state.values, next, witnesses);
       if (typeof truth !== "boolean") throw truth;
       return truth === (operand !== null);
     });

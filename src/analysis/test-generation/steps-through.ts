@@ -64,7 +64,10 @@ class Restriction {
           inside(e.else, (part) => conditional(e.condition, never, part)),
         ]);
       case "case": {
-        const nested = e.arms.reduceRight((rest, { guard, value }) => conditional(guard, value, rest), e.other ?? never);
+        const nested = e.arms.reduceRight(
+          (rest, { guard, value }) => conditional(guard, value, rest),
+          e.other ?? never,
+        );
         return this.of(nested, action);
       }
       case "apply":

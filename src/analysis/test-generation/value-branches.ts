@@ -32,4 +32,3 @@ function armsBelow(scope: Scope, value: Argument): readonly Expr[] {
     return e.kind === "case" ? [...e.arms.map((arm) => arm.value), ...(e.other === null ? [] : [e.other])] : [];
   });
 }
-

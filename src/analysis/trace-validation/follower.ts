@@ -294,7 +294,11 @@ export class Follower {
     const key = actionsOf(line).join();
     const known = this.#narrowed.get(key);
     if (known !== undefined) return known;
-    const labelled = labelCallers(this.#problem.program, this.#fullNext.next, (caller, helper) => isNamed(line, caller) && !isNamed(line, helper));
+    const labelled = labelCallers(
+      this.#problem.program,
+      this.#fullNext.next,
+      (caller, helper) => isNamed(line, caller) && !isNamed(line, helper),
+    );
     const { program, next } = onlyActions(labelled, this.#fullNext.next, (d) => isNamed(line, d));
     const enumerator = next === this.#fullNext.next ? this.#fullNext : { next, levelled: createLevelled(program) };
     this.#narrowed.set(key, enumerator);

@@ -37,6 +37,8 @@ export interface EvaluatorOptions extends Partial<Surroundings> {
   readonly sampler?: Sampler;
   /** Work seconds for enumerating large sets after no witness has fitted. */
   readonly enumerationSeconds?: number;
+  /** Called for each state that `initialStates` or `successors` stores. It may throw, to end the enumeration. */
+  readonly onStored?: () => void;
   /** Called with the outcome of each Boolean operand and a small number that identifies it; must return the outcome. */
   readonly onTest?: (test: number, truth: boolean) => boolean;
   readonly probes?: Probes;
@@ -93,6 +95,7 @@ export function createEvaluator(program: Program, options: EvaluatorOptions = {}
 
 class CompiledEvaluator implements Evaluator {
   readonly #enumerationSeconds: number;
+  readonly #onStored: EvaluatorOptions["onStored"];
   readonly program: Program;
   readonly #base: CodeBase;
   readonly #machine: Machine;
@@ -100,6 +103,7 @@ class CompiledEvaluator implements Evaluator {
   #searching = false;
 
   constructor(program: Program, options: EvaluatorOptions) {
+    this.#onStored = options.onStored;
     this.#enumerationSeconds = options.enumerationSeconds ?? tuning.integers.enumeration;
     this.program = program;
     this.#base = new CodeBase(
@@ -244,6 +248,7 @@ class CompiledEvaluator implements Evaluator {
   }
 
   #snapshot(): readonly Value[] {
+    this.#onStored?.();
     return this.#complete().slice();
   }
 

@@ -25,6 +25,8 @@ export interface ModelRequest extends TextChoice {
   readonly translation?: string;
   /** With `translation`: the options that were built into it, as `name=value`, for commands that repeat the run. */
   readonly translatedOptions?: readonly string[];
+  /** With `translation`: the TLA+ name and the Quint text of each witness, as `name=text`. */
+  readonly translatedWitnesses?: readonly string[];
   /** Directories with more modules, searched after that of the spec. */
   readonly libraries?: readonly string[];
   /**

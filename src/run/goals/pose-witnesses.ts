@@ -5,7 +5,7 @@ import type { Witness } from "../../answer/index.ts";
 import { noSpan } from "../../base/span.ts";
 import { type Diagnostic, hasErrors } from "../../core/diagnostic/index.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
-import type { Check, Problem } from "../../core/ir/ir.ts";
+import type { Check, Expr, Problem } from "../../core/ir/ir.ts";
 import { takenAction, takenDefinition } from "../../eval/problem/taken-action.ts";
 import { configDiagnostic } from "../../frontend/config/catalogue.ts";
 import { parseConfig } from "../../frontend/config/parse-config.ts";
@@ -53,7 +53,12 @@ export function poseWitnesses(model: Model, texts: readonly string[]): PosedWitn
   const { problem, diagnostics, generated, strict } = poseWith(scope, expressions);
   if (problem === null) return { model: scope, errors: diagnostics };
 
-  const goalOf = (check: Omit<Check, "role">, source: WitnessGoal["source"], isPartial = false, call?: Goal["call"]): WitnessGoal => {
+  const goalOf = (
+    check: Omit<Check, "role">,
+    source: WitnessGoal["source"],
+    isPartial = false,
+    call?: Goal["call"],
+  ): WitnessGoal => {
     // if the sets of `Gen` omit values, the problem lacks behaviours
     const unconstrained = {
       ...predicateGoal(check),
@@ -67,14 +72,16 @@ export function poseWitnesses(model: Model, texts: readonly string[]): PosedWitn
   const configured = new Set(model.config?.possible.map(({ text }) => text));
   const formulas = new Map(checksOf(problem, "possible").map((check) => [check.name, check]));
   const goals: WitnessGoal[] = [];
-  for (const { text, action, expression } of written) {
+  for (const { text: given, action, expression } of written) {
+    const text = quintText(model, given) ?? given;
     const formula = formulas.get(expression);
-    if (action === null && formula !== undefined) {
+    const body = formula?.expr.kind === "apply" ? problem.program.definitions[formula.expr.definition].body : null;
+    const named = action !== null && body?.kind === "tuple" ? { name: action, arguments: body.elements } : undefined;
+    const call = named ?? (text === given ? undefined : actionCall(problem, body));
+    if (action === null && call === undefined && formula !== undefined) {
       if (!configured.has(text)) goals.push(goalOf({ ...formula, name: text }, "formula"));
       continue;
     }
-    const tuple = formula?.expr.kind === "apply" ? problem.program.definitions[formula.expr.definition].body : null;
-    const call = action !== null && tuple?.kind === "tuple" ? { name: action, arguments: tuple.elements } : undefined;
     const taken = call === undefined ? null : takenAction(problem, call.name, call.arguments);
     if (taken === null) return { model: scope, errors: [runDiagnostic("E736", { text }, noSpan)] };
     // _POSSIBLE may have the same name, for the action's formula
@@ -84,6 +91,19 @@ export function poseWitnesses(model: Model, texts: readonly string[]): PosedWitn
   const possible = [...formulas.values()].filter(({ name }) => configured.has(name));
   goals.push(...possible.map((check) => goalOf(check, "_POSSIBLE")));
   return { scope, problem, goals, isGenerated: generated };
+}
+
+/** Returns the text of the Quint witness that has this name in the translation. */
+function quintText({ request }: Model, name: string): string | undefined {
+  return request.translatedWitnesses?.find((entry) => entry.startsWith(`${name}=`))?.slice(name.length + 1);
+}
+
+/** Recognizes the translation of a Quint witness that calls an action of Next, such as `vote("ann")`. */
+function actionCall(problem: Problem, e: Expr | null): Goal["call"] {
+  if (e?.kind !== "apply") return undefined;
+  const { name } = problem.program.definitions[e.definition];
+  const values = e.arguments.filter((argument) => argument.kind !== "lambda");
+  return takenAction(problem, name, values) === null ? undefined : { name, arguments: values };
 }
 
 /** Recognizes `Vote`, `Vote(ann)` and `I(1)!Vote(ann)`, in which the arguments of the instance come first. */

@@ -50,3 +50,34 @@ test.each([
 test("a witness whose argument leaves no mark in the state", async () => {
   expect((await suiteOf(specOf("x' = 1"), { witnesses: ["Do(424242)"] })).steps).toEqual(["0 Do(424242) 1"]);
 });
+
+const inner = `---- MODULE Inner ----
+EXTENDS Integers
+CONSTANTS Key, Amounts
+VARIABLE y
+Set(v) == y' = v
+Try(k) == Set(IF 3 * k = Key THEN 1 ELSE 0)
+Pay(k) == Set(IF 7 * k > 700006 THEN 1 ELSE 0)
+Step == \\E k \\in Amounts : Try(k) \\/ Pay(k)
+====`;
+const instance = (key: string) => `INSTANCE Inner WITH y <- x, Amounts <- 1..1000000000, Key <- ${key}`;
+
+test.each([
+  ["a named instance", `I == ${instance("370368")}  Next == I!Step`, ""],
+  ["an instance with a parameter", `I(c) == ${instance("c")}  Next == I(370368)!Step`, ""],
+  [
+    "overrides, as the Toolbox writes them",
+    `CONSTANT C  ${instance("C")}  const_1 == 370368  Old == x' = x  def_ov_2 == Step  Next == Old`,
+    "CONSTANTS C <- const_1 Old <- def_ov_2",
+  ],
+  [
+    "VIEW, SYMMETRY and an action constraint",
+    `CONSTANT P  ${instance("370368")}  Next == \\E p \\in P : Step  V == 0  S == Permutations(P)  Moves == x' # x`,
+    "CONSTANT P = {a, b} VIEW V SYMMETRY S ACTION_CONSTRAINT Moves",
+  ],
+])("exact data behind %s", async (_, text, config) => {
+  const { steps, missing } = await suiteOf(text, { goal: "all", totalSteps: 40 }, config, { "Inner.tla": inner });
+  expect(missing).toEqual([]);
+  for (const wanted of [/Try\(.*123456\)/, /Pay\(.*100001\)/])
+    expect(steps).toContainEqual(expect.stringMatching(wanted));
+});

@@ -15,8 +15,8 @@ const quick = {
 };
 
 /** Generates a suite for a spec of the variable x, and replays it. Each step is written as "0 Add(1) 1". */
-export async function suiteOf(text: string, options: TestsOptions, config = "") {
-  const model = modelOfLines(["VARIABLE x", "Init == x = 0", text], `INIT Init NEXT Next ${config}`);
+export async function suiteOf(text: string, options: TestsOptions, config = "", files: Record<string, string> = {}) {
+  const model = modelOfLines(["VARIABLE x", "Init == x = 0", text], `INIT Init NEXT Next ${config}`, files);
   const answer = await withTuning(quick, () => tests(model, options));
   assert(answer.kind === "covered", answer.warnings.map(({ message }) => message).join());
   const traces = answer.report.behaviours.map(({ trace }) => trace);
@@ -30,4 +30,3 @@ export async function suiteOf(text: string, options: TestsOptions, config = "") 
   const missing = answer.report.missing.map(({ kind, name }) => `${kind} ${name}`);
   return { steps, missing, cut: answer.report.cut, exitCode: exitCodeOf(answer), answer };
 }
-

@@ -81,11 +81,14 @@ test("a killed run claims no depth, since it has checked no property", () => {
   });
 });
 
-test.each(["actions", "all"] as const)("%s: a witness needs its own call, not just the same successor", async (goal) => {
-  const text = "Ask(k) == x' = x  Deny(k) == x' = x  Next == \\E k \\in 1..99 : Ask(k) \\/ Deny(k)";
-  const { steps } = await suiteOf(text, { goal, totalSteps: 3, witnesses: ["Deny(57)"] });
-  expect(steps).toContain("0 Deny(57) 0");
-});
+test.each(["actions", "all"] as const)(
+  "%s: a witness needs its own call, not just the same successor",
+  async (goal) => {
+    const text = "Ask(k) == x' = x  Deny(k) == x' = x  Next == \\E k \\in 1..99 : Ask(k) \\/ Deny(k)";
+    const { steps } = await suiteOf(text, { goal, totalSteps: 3, witnesses: ["Deny(57)"] });
+    expect(steps).toContain("0 Deny(57) 0");
+  },
+);
 
 test.each(["branches", "all"] as const)("%s: arguments tell apart arms with the same successor", async (goal) => {
   const text = "Ask(k) == IF k = 1 THEN x' = x ELSE UNCHANGED x  Next == \\E k \\in 1..2 : Ask(k)";
@@ -113,4 +116,14 @@ test.each([
   const run = follow(answer.model);
   for (const line of logOfTrace(answer.report.behaviours[0].trace).trim().split("\n"))
     expect(run.accepts(JSON.parse(line))).toMatchObject({ accepted: true });
+});
+
+test("the breadth-first search leaves a state with too many successors to the walks", async () => {
+  const { missing, answer } = await suiteOf("Put == \\E n \\in 1..20000 : x' = n  Next == Put", {});
+  expect([missing, answer.report.states]).toEqual([[], 1]);
+});
+
+test.each([1, 2, 3])("all: a witness under another label needs a step through it, with seed %i", async (seed) => {
+  const text = "Clear == x' = 0  Reset == x = 0 /\\ Clear  A == x' = x  B == x' = -x  Next == A \\/ B \\/ Reset";
+  expect((await suiteOf(text, { goal: "all", totalSteps: 1, witnesses: ["Clear"], seed })).steps).toEqual(["0 Reset 0"]);
 });

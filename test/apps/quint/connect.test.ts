@@ -53,6 +53,11 @@ test.runIf(hasQuint)("branches that only the translation has are not goals", asy
   expect(stdout).toContain("cover 4 branches of 4."); // two actions, and the cases of the match
 });
 
+test.runIf(hasQuint).each(["check", "gen-tests"])("%s reads witnesses in Quint's syntax", async (command) => {
+  const run = await talus.run([command, spec, "--witness", 'stock.get("tea") == 2', "--witness", "sell(2)"]);
+  expect(run, run.stderr).toMatchObject({ code: 0, stdout: expect.stringContaining("sell(2") });
+});
+
 test.each([
   ["--hide stock", "does not support --hide"],
   ["--seed x1", "--seed must be"],
