@@ -91,7 +91,7 @@ export function partsOf(root: string): readonly Part[] {
     withApalache(part("integers", 5, "integers --checkouts $DIR --limit 150", integers), 6, "--apalache"),
     inCheckout("recomp", 6, "protocols --checkout", "cmu-soda+recomp-verify"),
     part("integer-proofs", 6, "integer-proofs --only induct|prove|broken --timeout 40"),
-    part("tests", 5, "tests --checkouts $DIR", repositoriesOf("tests")),
+    part("tests", 5, "tests --checkouts $DIR", [quint, `${quint}-connect`]),
     part("invariants", 8, "invariants --checkouts $DIR", invariants),
     part("logs", 5, "logs --checkouts $DIR --tlc $TLC", ["specula-org+specula-case-studies"]),
     deep("deep-held-out", 11, "held-out", "guided check"),

@@ -555,7 +555,7 @@ export const tuning = {
     /** The seconds for all successors of one state. Beyond them, walks take over. */
     expansion: { seconds: 1.5 },
     /** The work that each of those successors counts for. */
-    stored: { seconds: 0.000005 },
+    successorTicks: 200,
     /** The breadth-first search after the walks of `--cover all`. */
     levels: { seconds: 1 },
     /** They end after `minSteps` plus `stagnation` times the steps up to the last discovery. `span`: a random walk. */

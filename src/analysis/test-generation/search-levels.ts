@@ -1,15 +1,6 @@
 import { createLevelled } from "../../eval/explicit/index.ts";
 import type { Reporter } from "../../eval/verdict/report.ts";
-import {
-  abandonAfter,
-  checkpoint,
-  type Limit,
-  spend,
-  stopwatch,
-  ticksPerSecond,
-  tuning,
-  workwatch,
-} from "../../runtime/index.ts";
+import { abandonAfter, checkpoint, type Limit, spend, stopwatch, tuning, workwatch } from "../../runtime/index.ts";
 import { type Arrival, traverseGraph } from "../../search/traverse-graph.ts";
 import { isLimitOfEvaluation, throwError } from "./evaluation-limits.ts";
 import type { Generation } from "./generation.ts";
@@ -41,8 +32,7 @@ export async function searchLevels(
   let depth = 0;
   let generated = 0;
   // a successor costs far more to store than to compute
-  const storing = Math.ceil(tuning.tests.stored.seconds * ticksPerSecond);
-  const levelled = createLevelled(problem.program, { onStored: () => spend(storing) });
+  const levelled = createLevelled(problem.program, { onStored: () => spend(tuning.tests.successorTicks) });
   // Each round has the successors (`arrivals`) of one `source` state. Without a source, they are the initial states.
   for (const { source, arrivals } of traverseGraph(problem, throwError, levelled)) {
     const from = source === null ? null : states[source.index];

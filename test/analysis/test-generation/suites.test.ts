@@ -125,5 +125,7 @@ test("the breadth-first search leaves a state with too many successors to the wa
 
 test.each([1, 2, 3])("all: a witness under another label needs a step through it, with seed %i", async (seed) => {
   const text = "Clear == x' = 0  Reset == x = 0 /\\ Clear  A == x' = x  B == x' = -x  Next == A \\/ B \\/ Reset";
-  expect((await suiteOf(text, { goal: "all", totalSteps: 1, witnesses: ["Clear"], seed })).steps).toEqual(["0 Reset 0"]);
+  expect((await suiteOf(text, { goal: "all", totalSteps: 1, witnesses: ["Clear"], seed })).steps).toEqual([
+    "0 Reset 0",
+  ]);
 });
