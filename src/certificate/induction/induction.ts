@@ -46,11 +46,11 @@ import type { FiniteSupport, Query } from "./finite-support.ts";
 import {
   type Obligation,
   type Question,
+  conjunctOf,
   describe,
   fromCache,
   keyOf,
   leftToOthers,
-  noDeadlock,
   undecided,
   isSettled,
 } from "./obligation.ts";
@@ -305,7 +305,7 @@ export class Induction {
   #exclude(targets: readonly Target[], from: Problem = this.#fromCandidate(), step?: Step): void {
     for (const target of targets)
       this.#excludeOne(
-        { kind: "safety", conjunct: this.#conjunctOf(target.claim), action: null, steps: 0 },
+        { kind: "safety", conjunct: conjunctOf(target.claim, this.#cx.options.candidate), action: null, steps: 0 },
         target,
         from,
         step,
@@ -316,13 +316,6 @@ export class Induction {
   #excludeOne(question: Question, { claim, term, limits = [] }: Target, problem: Problem, step?: Step): void {
     const doubts = step?.failures.filter(isDoubt) ?? limits;
     this.#open.push({ question, bad: [term], splits: [], claimOf: () => claim, doubts, problem, expansion: step });
-  }
-
-  #conjunctOf(claim: Wrong): NamedExpr {
-    const { candidate } = this.#cx.options;
-    if (claim.kind === "deadlock") return { ...candidate, name: noDeadlock };
-    if (claim.kind !== "evaluation-error") return claim.check;
-    return { ...(claim.check ?? candidate), name: `${claim.check?.name ?? "Next"} can be evaluated` };
   }
 
   /** All states that the candidate allows. */

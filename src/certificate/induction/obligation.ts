@@ -1,5 +1,6 @@
 import type { Span } from "../../base/span.ts";
 import type { NamedExpr } from "../../core/ir/ir.ts";
+import type { Wrong } from "../../core/ir/wrong.ts";
 import { asOperand } from "../../eval/problem/as-operand.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
 import type { Omission } from "../../eval/verdict/omission.ts";
@@ -133,4 +134,11 @@ export function describe(o: Question, invariantName: string): string {
     case "safety":
       return `${asOperand(invariantName)} => ${conjunct}`;
   }
+}
+
+/** Returns the conjunct of the obligation that excludes an error. One without a formula of its own has the candidate's. */
+export function conjunctOf(claim: Wrong, candidate: NamedExpr): NamedExpr {
+  if (claim.kind === "deadlock") return { ...candidate, name: noDeadlock };
+  if (claim.kind !== "evaluation-error") return claim.check;
+  return { ...(claim.check ?? candidate), name: evaluable(claim.check?.name ?? "Next") };
 }
