@@ -32,7 +32,7 @@ export interface Output {
 
 export interface RunOptions extends Place {
   /** Called at each sample, with the output so far, until it returns true, which kills the process with its descendants. */
-  readonly isOver?: (usage: Usage, stdout: string, pid?: number) => boolean;
+  readonly isOver?: (usage: Usage, stdout: string, pid?: number, stderr?: string) => boolean;
   /** Kills it without waiting for a sample. */
   readonly signal?: AbortSignal;
   /** Send SIGTERM to the process instead, so that it can still report. */
@@ -88,7 +88,7 @@ export function runProcess(
         cpuSeconds: Math.max(now.cpuSeconds, peak.cpuSeconds ?? 0),
         megabytes: Math.max(now.megabytes, peak.megabytes ?? 0),
       };
-    if (!run.isStopped && isOver?.({ ...peak, seconds: seconds() }, run.stdout, child.pid) === true) stop();
+    if (!run.isStopped && isOver?.({ ...peak, seconds: seconds() }, run.stdout, child.pid, run.stderr) === true) stop();
   }, sampleMilliseconds);
   child.on("error", (cause) => (error = cause));
   return new Promise((resolve) =>

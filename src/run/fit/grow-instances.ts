@@ -93,8 +93,7 @@ function resultOf(answer: Checked | null): Pick<FitInstance, "status" | "result"
   if (!isComplete(verdict)) return { status: "unfinished", result: "did not finish" };
   const states = details.search?.whole === true ? details.search.distinct : undefined;
   const count = states === undefined ? "" : `, ${formatCount(states)} ${states === 1 ? "state" : "states"}`;
-  const untaken = details.untaken?.length ?? 0;
-  const total = untaken === 0 || problem === null ? 0 : actionGoals(problem).length;
-  const actions = total === 0 ? "" : `, ${total - untaken} of ${total} actions`;
+  const total = details.untaken === undefined || problem === null ? 0 : actionGoals(problem).length;
+  const actions = total === 0 ? "" : `, ${takenIn(answer).length} of ${total} actions`;
   return { status: "complete", result: `no error${count}${actions}` };
 }
