@@ -29,7 +29,7 @@ export const benchmarks = {
   logs: { about: "trace validation against TLC, and its memory" },
   warnings: { about: "warnings about comparisons that are never true: typos found, false alarms, cost" },
   goals: { about: "premises of the given models: warnings, open ones, and their share of the time" },
-  unfinished: { about: "the diagnosis of growth, and check --fit, on public models", library: true },
+  unfinished: { about: "the diagnosis of growth, and check --fit, on public models" },
   tests: { about: "the mutants of Quint specs that generated tests catch, beside random walks" },
   lsp: { about: "latency of the language server", files: ["lsp/main.js"] },
   sat: { about: "the SAT solver against native ones", files: ["sat/compare.ts", "sat/solve.ts"] },

@@ -8,8 +8,8 @@ export const cost: Series = async (subject) => {
   for (const mode of ["off", "on", "on", "off"] as const) {
     const env = { ...process.env, TALUS_TUNING: mode === "off" ? "stages.during.delay=1e6" : "" };
     const { stdout, seconds, megabytes } = await runProcess(commandOf(subject, "check", "--json"), { env });
-    const { verdict, complete, search } = JSON.parse(stdout);
-    answers.add(JSON.stringify({ verdict, complete, states: search?.distinct }));
+    const { verdict, complete, stats } = JSON.parse(stdout);
+    answers.add(JSON.stringify({ verdict, complete, states: stats.distinct }));
     sums[mode].seconds += seconds;
     sums[mode].megabytes += megabytes ?? 0;
   }

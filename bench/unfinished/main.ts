@@ -2,7 +2,7 @@
 import { appendFileSync, existsSync, readFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { parseArgs } from "node:util";
-import { readTable } from "../corpus/table.ts";
+import { readTable } from "../read-table.ts";
 import { median } from "../median.ts";
 import { cost } from "./cost.ts";
 import { fit } from "./fit.ts";

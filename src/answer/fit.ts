@@ -1,4 +1,5 @@
 import type { ModelRequest } from "../frontend/model/index.ts";
+import type { EngineName } from "./engine-names.ts";
 
 /** The result for a smaller or constrained instance of a model. It is advice: it has no coverage and no verdict, so no
  *  conclusion can rest on it. */
@@ -7,6 +8,8 @@ export interface FitInstance {
   readonly constants: readonly string[];
   readonly constraint: string | null;
   readonly request: ModelRequest;
+  /** The engines that have checked it. Default: all. */
+  readonly engines?: readonly EngineName[] | undefined;
   /** "invalid": it cannot be read, or an ASSUME is false. */
   readonly status: "complete" | "error" | "unfinished" | "invalid";
   /** The result in a few words. */

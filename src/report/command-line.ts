@@ -2,6 +2,7 @@ import { isWindows } from "../base/is-windows.ts";
 import { quoteForWindows } from "../base/quote-for-windows.ts";
 import type { ModelRequest } from "../frontend/model/index.ts";
 import type { CommandName } from "../answer/answer.ts";
+import type { FitInstance } from "../answer/fit.ts";
 
 /** An option with its value; null for a switch. */
 export type GivenOption = readonly [name: string, value: string | null];
@@ -35,9 +36,11 @@ export function commandLine(command: CommandName, files: readonly string[], opti
   return ["talus", command, ...files, ...words].map(isWindows() ? quoteForWindows : quote).join(" ");
 }
 
-/** Returns the command line that checks a model. */
-export const checkCommand = (request: ModelRequest): string =>
-  commandLine("check", [request.spec], optionsOfRequest(request));
+/** Returns the command line that checks an instance. Without a time limit, a portfolio may settle for a bounded answer. */
+export function instanceCommand({ request, engines }: Pick<FitInstance, "request" | "engines">): string {
+  const effort: GivenOption = engines === undefined ? ["timeout", "3600"] : ["engine", engines.join(",")];
+  return commandLine("check", [request.spec], [...optionsOfRequest(request), effort]);
+}
 
 /** Quotes a word for a POSIX shell, unless all its characters are safe. */
 function quote(word: string): string {

@@ -2,7 +2,7 @@ import type { Growth } from "../analysis/growth/index.ts";
 import { constraintOn } from "../answer/diagnosis.ts";
 import type { Checked } from "../answer/index.ts";
 import { describePlace, type Sources } from "../core/diagnostic/index.ts";
-import { checkCommand } from "./command-line.ts";
+import { instanceCommand } from "./command-line.ts";
 import type { Report } from "./report.ts";
 
 /** Returns the fields about the size of the model, and about how to complete its check. */
@@ -13,7 +13,7 @@ export function sizeOfModelFields(details: Checked["details"], sources: Sources)
     ...(completion && { completion }),
     ...(values && { valueCounts: values }),
     ...(diagnosis && { diagnosis: { growing, sample: diagnosis.sample } }),
-    ...(fit && { fit: fit.map(({ request, ...instance }) => ({ ...instance, command: checkCommand(request) })) }),
+    ...(fit && { fit: fit.map(({ request, engines, ...instance }) => ({ ...instance, command: instanceCommand({ request, engines }) })) }),
   };
 }
 

@@ -505,6 +505,8 @@ export const tuning = {
     minRaises: 24,
     maxRaises: 1000,
     maxFailures: 12,
+    /** The most that a counter with a limit may rise in the walks that test the others without it. */
+    heldRoom: 2,
     maxListed: 12,
     /** Work seconds for counting values: if all states may be counted, and otherwise. */
     counting: { finite: 10, other: 0.25 },
@@ -515,13 +517,13 @@ export const tuning = {
   fit: {
     /** The default time limit, in seconds. */
     timeout: 60,
-    /** Parts of the remaining time: for the configured model, and for an instance that raises all dimensions or one. */
-    shares: { configured: 0.2, joint: 0.25, single: 0.4 },
+    /** Parts of the remaining time: for the configured model, and for each kind of step in `next-sizes.ts`. */
+    shares: { configured: 0.2, joint: 0.2, single: 0.35, only: 0.7 },
     /** Work seconds for finding the actions and premises that a model reaches. */
     goalSeconds: { configured: 0.75, instance: 0.15 },
     maxDiagnoses: 4,
     /** The most that a constraint lets a number or a length grow. */
-    maxRoom: 16,
+    maxRoom: 1024,
   },
 
   /** The search for premises, actions and witnesses, in work seconds. */

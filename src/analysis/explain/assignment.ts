@@ -11,6 +11,7 @@ import { evaluate, instancesOf, type Scene } from "./scene.ts";
 export interface Assigned {
   /** The places that decide what the variable is at a path; null where it was chosen. */
   readonly origins: ((path: readonly Value[]) => readonly Read[]) | null;
+  readonly span: Expr["span"];
 }
 
 /** Finds the assignment of a variable in an action, along the way that the step of the scene takes; null where there is
@@ -60,7 +61,7 @@ export function assignmentOf(scene: Scene, part: Part, variable: VariableId): As
       return inner(expr.action);
     case "unchanged":
       return mentions(scene, { expr: expr.body, frames }, variable)
-        ? { origins: (path) => placesOf(scene, variable, path) }
+        ? { origins: (path) => placesOf(scene, variable, path), span: expr.span }
         : null;
     case "builtin":
       return ofRelation(scene, part, expr, variable);
@@ -88,7 +89,7 @@ function first<T>(items: readonly T[], find: (item: T) => Assigned | null): Assi
 function withControl(assigned: Assigned | null, control: readonly Read[]): Assigned | null {
   if (assigned === null || assigned.origins === null) return assigned;
   const { origins } = assigned;
-  return { origins: (path) => [...control, ...origins(path)] };
+  return { ...assigned, origins: (path) => [...control, ...origins(path)] };
 }
 
 /** `x' = e` and `x' \in S`. */
@@ -102,8 +103,8 @@ function ofRelation(
   if (left === undefined || right === undefined || left.kind === "lambda" || right.kind === "lambda") return null;
   const target = namedVariable(scene, { expr: left, frames: part.frames });
   if (target !== variable) return null;
-  if (e.operator === "=") return { origins: (path) => originsOf(scene, { expr: right, frames: part.frames }, path) };
-  return e.operator === "\\in" || e.operator === "\\subseteq" ? { origins: null } : null;
+  if (e.operator === "=") return { origins: (path) => originsOf(scene, { expr: right, frames: part.frames }, path), span: e.span };
+  return e.operator === "\\in" || e.operator === "\\subseteq" ? { origins: null, span: e.span } : null;
 }
 
 /** The variable whose next value the left side of an assignment means. */

@@ -7,16 +7,15 @@ import type { Measure, Measures } from "./measures.ts";
 /** Whether recent walks have still raised the maximum. */
 export const isRising = ({ failures }: Measure): boolean => failures < tuning.diagnosis.maxFailures;
 
-/** Takes walks that try to raise the measures, until each has stalled or has risen often enough. `visit` gets every
- *  state. The caller limits the work. */
-export function climb(stepper: Stepper, measures: Measures, visit: (path: Path) => void): void {
+/** Takes walks that try to raise the measures, until each has stalled or has risen often enough. `admits` gets every
+ *  step, and may reject it. The caller limits the work. */
+export function climb(stepper: Stepper, measures: Measures, admits: (path: Path) => boolean): void {
   const { firstWalks, walkLength, maxRaises } = tuning.diagnosis;
   const { sampler, actions } = stepper;
   const take = (from: Path | null, action: number): Path | null => {
     const stepped = stepper.random(from, action, from === null ? tuning.guided.maxChoices : undefined);
-    if (stepped?.kind !== "path") return null;
+    if (stepped?.kind !== "path" || !admits(stepped)) return null;
     measures.add(stepped);
-    visit(stepped);
     return stepped;
   };
   const step = (from: Path, weights: readonly number[]): Path | null => {

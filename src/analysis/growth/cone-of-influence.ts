@@ -3,9 +3,12 @@ import { mentionedVariables } from "../../core/ir/mentioned-variables.ts";
 import { close, type Part, unfold, unfoldFully } from "../../frontend/config/part.ts";
 import { subactions } from "../explain/assigned-variables.ts";
 import { children } from "../../core/ir/children.ts";
+import { mayHave } from "../../core/ir/effects.ts";
+
+const mayAssert = mayHave(["assert"]);
 
 /** Returns the variables on which a guard, check, constraint or fairness condition may depend, directly or through
- *  assignments. Anything but `x' = e` and UNCHANGED counts as a guard. */
+ *  assignments. Anything but `x' = e` and UNCHANGED counts as a guard, and so does an `e` with an Assert. */
 export function coneOfInfluence({ program, next, checks, liveness, fairness }: Problem): ReadonlySet<number> {
   const cone = new Set<number>();
   const inputs = program.variables.map(() => new Set<number>());
@@ -31,12 +34,15 @@ export function coneOfInfluence({ program, next, checks, liveness, fairness }: P
     const parts = children(expr).filter((child) => child.kind !== "lambda");
     if (expr.kind === "unchanged") return unchanged({ expr: expr.body, frames });
     if (expr.kind === "temporal" && expr.operator.endsWith("fairness")) {
+      const subscript = unchanged({ expr: parts[0], frames });
+      if (new Set(subscript).size < program.variables.length) read({ expr: parts[0], frames });
       visit({ expr: parts[1], frames });
       return [];
     }
     const target = expr.kind === "builtin" && expr.operator === "=" ? primedVariable({ expr: parts[0], frames }) : null;
     if (target !== null) {
-      read({ expr: parts[1], frames }, inputs[target]);
+      const value = { expr: parts[1], frames };
+      read(value, mayAssert(program, close(value)) ? cone : inputs[target]);
       return [target];
     }
     const actions = subactions(expr);

@@ -1,6 +1,6 @@
 import type { Problem, Program } from "../../core/ir/ir.ts";
 import { hashValue, secondWord } from "../../core/value/hash.ts";
-import type { Value } from "../../core/value/index.ts";
+import { makeTuple, type Value } from "../../core/value/index.ts";
 import { createLevelled } from "../../eval/explicit/index.ts";
 import { type Budget, spend, ticks, tuning } from "../../runtime/index.ts";
 import { StateIdentity } from "../../search/state-identity.ts";
@@ -8,7 +8,7 @@ import { traverseGraph } from "../../search/traverse-graph.ts";
 import { canSample, sampleWithin } from "./sampling.ts";
 
 export interface ValueCounts {
-  /** The number of states that were counted. A walk may repeat one. */
+  /** The number of distinct states that were counted. */
   readonly states: number;
   /** These are all reachable states. Otherwise each count is a lower bound. */
   readonly complete: boolean;
@@ -16,19 +16,25 @@ export interface ValueCounts {
   readonly variables: readonly { readonly name: string; readonly values: number }[];
 }
 
+const hashOf = (value: Value): number => hashValue(value) * 2 ** 21 + (secondWord() >>> 11);
+
 /** Counts the distinct values of some variables, by 53 bits of their hashes. */
 export class ValueCounter {
-  states = 0;
+  readonly #states = new Set<number>();
   readonly #hashes: ReadonlyMap<number, Set<number>>;
 
   constructor(variables: readonly number[]) {
     this.#hashes = new Map(variables.map((variable) => [variable, new Set()]));
   }
 
+  get states(): number {
+    return this.#states.size;
+  }
+
   add(state: readonly Value[]): void {
     spend(ticks.state + state.length * ticks.variable);
-    this.states++;
-    for (const [variable, seen] of this.#hashes) seen.add(hashValue(state[variable]) * 2 ** 21 + (secondWord() >>> 11));
+    this.#states.add(hashOf(makeTuple(state)));
+    for (const [variable, seen] of this.#hashes) seen.add(hashOf(state[variable]));
   }
 
   counts({ variables }: Program, complete: boolean): ValueCounts {

@@ -6,6 +6,7 @@ import { createEvaluator, EvaluationError, type Evaluator } from "../../eval/exp
 import type { Lowered } from "../../frontend/lower/lowered.ts";
 import { metered, tuning } from "../../runtime/index.ts";
 import { withValues } from "../../transforms/resize/with-values.ts";
+import { closedAssumptions } from "./closed-assumptions.ts";
 import { limitingOperators, operandsOf } from "./operands.ts";
 
 /** The constants that can be lowered. The *size* of a number is its value, and that of a set its cardinality. */
@@ -14,7 +15,8 @@ export interface LowerableConstants {
   readonly sizes: readonly number[];
   /** Returns the entries, such as `N=3`, that give them these sizes. */
   readonly entriesFor: (sizes: readonly number[]) => readonly string[];
-  /** Whether these sizes keep every true ASSUME true, also those of instances without parameters. */
+  /** Whether these sizes keep every true ASSUME true, also those of instances. One that cannot be evaluated must
+   *  not depend on them. */
   readonly allows: (sizes: readonly number[]) => boolean;
 }
 
@@ -40,26 +42,19 @@ export function lowerableConstants(problem: Problem, lowered: Lowered): Lowerabl
     lowerable.flatMap((constant, i) => {
       if (sizes[i] === sizeOf(constant)) return [];
       if (numbers.includes(constant)) return [{ ...constant, value: sizes[i] }];
-      const dependents = constants.filter((other) => !bases.includes(other) && isOver(other, constant));
+      const dependents = constants.filter((other) => !lowerable.includes(other) && isOver(other, constant));
       return shrink(constant, dependents, sizes[i]);
     });
-  const { instances } = lowered;
-  const program: Program = {
-    ...lowered.program,
-    definitions: [...lowered.program.definitions, ...instances.definitions],
-  };
+  const { program, assumptions: all } = closedAssumptions(problem, lowered);
   const configured = createEvaluator(program);
-  const assumptions = [
-    ...program.assumptions.map(({ expr }) => expr),
-    ...instances.assumptions.map(({ definition }) => program.definitions[definition].body),
-  ].filter((e) => valueOrNull(configured, e) !== false);
+  const assumptions = all.filter((e) => valueOrNull(configured, e) !== false);
   return {
     sizes: lowerable.map(sizeOf),
     entriesFor: (sizes) => changesFor(sizes).map(({ name, value }) => `${name}=${printValue(value)}`),
     allows: (sizes) => {
       const values = new Map(changesFor(sizes).map(({ id, value }) => [id, value]));
       const evaluator = createEvaluator(withValues(program, values));
-      return assumptions.every((e) => valueOrNull(evaluator, e) ?? valueOrNull(configured, e) === null);
+      return assumptions.every((e) => valueOrNull(evaluator, e) ?? !uses(program, e, values));
     },
   };
 }
@@ -74,10 +69,12 @@ function independentConstants({ program, constants }: Lowered): readonly Constan
     return value === null ? [] : [{ id, name, value }];
   });
   const sized = new Set(all.filter((constant) => sizeOf(constant) > 1).map(({ id }) => id));
-  return all.filter(({ id }) => {
-    const parts = [...reachable(program.definitions[id].body, (e) => evaluatedParts(e, program))];
-    return !parts.some((e) => e.kind === "apply" && sized.has(e.definition));
-  });
+  return all.filter(({ id }) => !uses(program, program.definitions[id].body, sized));
+}
+
+function uses(program: Program, e: Expr, definitions: Pick<ReadonlySet<DefId>, "has">): boolean {
+  const parts = [...reachable(e, (part) => evaluatedParts(part, program))];
+  return parts.some((part) => part.kind === "apply" && definitions.has(part.definition));
 }
 
 /** Keeps the members that the dependents mention most. A subset loses the others, and so does each quorum. */
@@ -98,11 +95,11 @@ function shrink(base: Constant, dependents: readonly Constant[], size: number): 
   });
 }
 
-/** Whether a constant is made of members of a set. Equal numbers may be a coincidence, so they count only in quorums. */
+/** Whether a constant is made of members of a set. Equal numbers may be a coincidence, so no set of them is a subset. */
 function isOver({ value }: Constant, set: Constant): boolean {
   const members = new Set(membersOf(set.value));
-  const isFamily = !membersOf(value).every(isAtom);
-  return atomsIn(value).every((atom) => members.has(atom) && (isFamily || typeof atom !== "number"));
+  const isPlainSet = !isAtom(value) && membersOf(value).every(isAtom);
+  return atomsIn(value).every((atom) => members.has(atom) && (!isPlainSet || typeof atom !== "number"));
 }
 
 const isAtom = (value: Value): boolean => typeof value !== "object" || value.kind === "model";

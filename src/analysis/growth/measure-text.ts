@@ -1,7 +1,7 @@
 import type { BuiltinName } from "../../core/ir/builtins.ts";
 import type { Program } from "../../core/ir/ir.ts";
-import { printString } from "../../core/value/index.ts";
-import { type Location, type Measure, stepsTo } from "./measures.ts";
+import { printString, printValue } from "../../core/value/index.ts";
+import { isUniform, type Location, type Measure, stepsTo } from "./measures.ts";
 
 /** A measure in TLA+. */
 export interface MeasureText {
@@ -19,12 +19,16 @@ export function measureText({ variables, namespace }: Program, { location, kind 
   const ranges: string[] = [];
   const used = new Set(namespace.taken);
   let term = variables[location.variable].name;
+  const skipPlaceholder = ({ modelValues }: Location): void => {
+    for (const value of modelValues) quantifiers.push(`${term} = ${printValue(value)} \\/ `);
+  };
   for (const { location: outer, selector } of steps) {
-    if (selector.startsWith(".")) {
-      const field = printString(selector.slice(1));
+    skipPlaceholder(outer);
+    if (typeof selector === "number" || selector.startsWith(".")) {
+      const field = typeof selector === "number" ? selector : printString(selector.slice(1));
       const isOptional = outer.children.get(selector)?.visits !== outer.visits;
       if (isOptional) quantifiers.push(`${field} \\notin DOMAIN ${term} \\/ `);
-      term += /^\.[a-z]\w*$/.test(selector) ? selector : `[${field}]`;
+      term += /^\.[a-z]\w*$/.test(String(selector)) ? selector : `[${field}]`;
       continue;
     }
     const name = takeName(used, selector === "entry" ? "i" : "e");
@@ -33,6 +37,7 @@ export function measureText({ variables, namespace }: Program, { location, kind 
     if (selector !== "entry") ranges.push(range);
     term = selector === "entry" ? `${term}[${name}]` : name;
   }
+  skipPlaceholder(location);
   const forms: Record<Measure["kind"], readonly [string, BuiltinName]> = {
     number: [term, "\\leq"],
     negative: [`0 - ${term}`, "-"],
@@ -44,15 +49,13 @@ export function measureText({ variables, namespace }: Program, { location, kind 
   const isInScope = [operator, "\\leq" as const].every((name) => namespace.library.get(name)?.access === "visible");
   const isDefined =
     steps.every((step) => isUniform(step.location)) &&
-    (kind === "length" ? location.kinds.size === 1 : isUniform(location));
+    isUniform(location) &&
+    (kind !== "length" || location.kinds.size === 1);
   return {
     expression: (kind === "negative" ? term : amount) + (ranges.length === 0 ? "" : ` for ${ranges.join(", ")}`),
     boundPrefix: isInScope && isDefined ? `${quantifiers.join("")}${amount} <=` : null,
   };
 }
-
-const isUniform = ({ kinds }: Location): boolean =>
-  kinds.size === 1 || [...kinds].every((kind) => ["tuple", "record", "function"].includes(kind));
 
 function takeName(used: Set<string>, stem: string): string {
   let name = stem;

@@ -4,8 +4,8 @@ import { domainList, isFunction, isInteger, rangeList, type Value } from "../../
 import type { Path } from "../../engines/simulation/path.ts";
 import { spend } from "../../runtime/index.ts";
 
-/** The step from a value to its parts: `v.name`, `v[i]`, `i \in DOMAIN v` or `e \in v`. */
-export type Selector = `.${string}` | "entry" | "key" | "member";
+/** The step from a value to its parts: `v.name`, `v[2]`, `v[i]`, `i \in DOMAIN v` or `e \in v`. */
+export type Selector = `.${string}` | number | "entry" | "key" | "member";
 
 /** "negative" is the negation of a number. "size" is that of a set, and "domain" that of a function. */
 export type MeasureKind = "number" | "negative" | "length" | "size" | "domain";
@@ -16,8 +16,9 @@ export interface Location {
   readonly parent: { readonly location: Location; readonly selector: Selector } | null;
   readonly children: Map<Selector, Location>;
   readonly measures: Partial<Record<MeasureKind, Measure>>;
-  /** The kinds of the values that were seen here, and their number. */
+  /** The kinds of the values that were seen here. Each model value is in `modelValues` instead. */
   readonly kinds: Set<string>;
+  readonly modelValues: Set<Value>;
   visits: number;
 }
 
@@ -35,53 +36,76 @@ export interface Measure {
   failures: number;
 }
 
+type Emit = (location: Location, kind: MeasureKind, amount: number) => void;
+
 const maxNesting = 6;
-/** A record with more fields is a function on strings. */
-const maxFields = 24;
+/** A longer tuple is a sequence. */
+const maxPositions = 6;
 const ticksPerValue = 3;
 
 /** The maxima of all measures in the states so far. */
 export class Measures {
   readonly all: Measure[] = [];
   readonly #roots: readonly Location[];
+  readonly #fields: ReadonlySet<Value>;
 
-  constructor(variables: readonly number[]) {
+  /** A record without any of the `fields` is a function on strings, whose domain may depend on the constants. */
+  constructor(variables: readonly number[], fields: ReadonlySet<Value>) {
+    this.#fields = fields;
     this.#roots = variables.map((variable) => newLocation(variable, null));
   }
 
   /** Measures the last state of a path. Precondition: its prefix was added. */
   add(path: Path): void {
+    this.#visitChanges(path, (location, kind, amount) => this.#record(location, kind, amount, path));
+  }
+
+  /** Whether the last step of a path takes one of these measures more than `room` above its start. */
+  exceeds(path: Path, held: readonly Measure[], room: number): boolean {
+    let isAbove = false;
+    this.#visitChanges(path, ({ measures }, kind, amount) => {
+      const measure = measures[kind];
+      isAbove ||= measure !== undefined && amount > measure.start + room && held.includes(measure);
+    });
+    return isAbove;
+  }
+
+  #visitChanges(path: Path, emit: Emit): void {
     for (const root of this.#roots) {
       const value = path.state[root.variable];
-      if (value !== path.prefix?.state[root.variable]) this.#visit(root, value, path, 0);
+      if (value !== path.prefix?.state[root.variable]) this.#visit(root, value, emit, 0);
     }
   }
 
-  #visit(location: Location, value: Value, path: Path, nesting: number): void {
+  #visit(location: Location, value: Value, emit: Emit, nesting: number): void {
     spend(ticksPerValue);
     location.visits++;
-    location.kinds.add(typeof value === "object" ? value.kind : isInteger(value) ? "number" : typeof value);
+    if (typeof value === "object" && value.kind === "model") location.modelValues.add(value);
+    else location.kinds.add(typeof value === "object" ? value.kind : isInteger(value) ? "number" : typeof value);
     if (isInteger(value)) {
-      this.#record(location, "number", Number(value), path);
-      this.#record(location, "negative", 0 - Number(value), path);
+      emit(location, "number", Number(value));
+      emit(location, "negative", 0 - Number(value));
     }
-    if (typeof value === "string") this.#record(location, "length", value.length, path);
+    if (typeof value === "string") emit(location, "length", value.length);
     if (typeof value !== "object" || nesting === maxNesting) return;
-    const descend = (selector: Selector, parts: readonly Value[]): void => {
+    const descend = (selector: Selector, parts: readonly Value[]): Location => {
       const child = location.children.get(selector) ?? newLocation(location.variable, { location, selector });
       location.children.set(selector, child);
-      for (const part of parts) this.#visit(child, part, path, nesting + 1);
+      for (const part of parts) this.#visit(child, part, emit, nesting + 1);
+      return child;
     };
     if (value.kind === "set") {
-      this.#record(location, "size", value.elements.length, path);
+      emit(location, "size", value.elements.length);
       descend("member", value.elements);
     } else if (value.kind === "tuple") {
-      this.#record(location, "length", value.elements.length, path);
-      descend("entry", value.elements);
-    } else if (value.kind === "record" && value.fields.length <= maxFields) {
+      emit(location, "length", value.elements.length);
+      const entries = descend("entry", value.elements);
+      if (!isUniform(entries) && value.elements.length <= maxPositions)
+        for (const [i, element] of value.elements.entries()) descend(i + 1, [element]);
+    } else if (value.kind === "record" && value.fields.some((name) => this.#fields.has(name))) {
       for (const [i, name] of value.fields.entries()) descend(`.${name}`, [value.values[i]]);
     } else if (isFunction(value)) {
-      this.#record(location, "domain", value.values.length, path);
+      emit(location, "domain", value.values.length);
       descend("key", domainList(value));
       descend("entry", rangeList(value));
     }
@@ -105,7 +129,13 @@ export class Measures {
 }
 
 function newLocation(variable: number, parent: Location["parent"]): Location {
-  return { variable, parent, children: new Map(), measures: {}, kinds: new Set(), visits: 0 };
+  return { variable, parent, children: new Map(), measures: {}, kinds: new Set(), modelValues: new Set(), visits: 0 };
+}
+
+/** Whether the same operators apply to all values here, apart from one placeholder such as `Nil`. */
+export function isUniform({ kinds, modelValues }: Location): boolean {
+  if (kinds.size > 0 && modelValues.size > 1) return false;
+  return kinds.size <= 1 || [...kinds].every((kind) => ["tuple", "record", "function"].includes(kind));
 }
 
 /** Returns the steps from the variable to a location. */

@@ -72,7 +72,7 @@ const rules: readonly Rule[] = [
   {
     commands: ["check"],
     when: ({ options, request }) => options.fit === true && !isQuintSpec(request.spec),
-    ignores: ["length"],
+    ignores: ["length", "keep-going"],
     reason: "with --fit",
   },
   {

@@ -3,7 +3,7 @@ import { diagnosisLines } from "../../answer/diagnosis.ts";
 import type { Checked } from "../../answer/index.ts";
 import { formatCount } from "../../base/format-count.ts";
 import { type FitInstance, instanceText, largestComplete } from "../../answer/fit.ts";
-import { checkCommand } from "../command-line.ts";
+import { instanceCommand } from "../command-line.ts";
 import { essential, plain, type Section } from "./section.ts";
 
 /** Returns the sections about the size of the model. */
@@ -18,17 +18,17 @@ export function sizeSections({ details: { values, diagnosis, fit }, model, verdi
 const paragraph = (lines: readonly string[]): string => `\n${lines.join("\n")}\n`;
 
 function fitSections(instances: readonly FitInstance[]): readonly Section[] {
-  if (instances.length === 0) return [essential(paragraph(["No smaller instance was checked."]))];
+  if (instances.length === 0) return [essential(paragraph(["No smaller instance was checked: Talus found no constant to lower and no constraint to add."]))];
   const width = Math.max(...instances.map(({ result }) => result.length));
   const rows = instances.map((one) => `  ${one.result.padEnd(width)}  ${instanceText(one)}`);
   const best = largestComplete(instances);
   const failed = instances.findLast(({ status }) => status === "error");
   const summary = [
-    best ? `Largest complete instance: ${checkCommand(best.request)}` : "No instance finished without an error.",
+    best ? `Largest complete instance: ${instanceCommand(best)}` : "No instance finished without an error.",
     ...(best?.lost.length
       ? [`Reached in the configured model, but not in this instance: ${best.lost.join(", ")}.`]
       : []),
-    ...(failed ? [`Largest instance with an error: ${checkCommand(failed.request)}`] : []),
+    ...(failed ? [`Largest instance with an error: ${instanceCommand(failed)}`] : []),
   ];
   return [
     plain(paragraph(["Smaller instances, which do not count for the configured model:", ...rows])),

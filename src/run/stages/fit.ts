@@ -13,34 +13,39 @@ import { mapFindings } from "../../eval/verdict/evidence.ts";
  *  an instance joins the evidence, except a trace that replays on the configured model. */
 export const fit: Stage = (query) => {
   if (query.options.fit !== true || query.model.quint !== undefined) return null;
-  const options = { ...query.options, length: undefined };
+  const options = { ...query.options, length: undefined, keepGoing: undefined };
   const instances: FitInstance[] = [];
   let decided: Checked | null = null;
   /** An undecided second attempt at the configured model that got further than the first. */
   let deeper: Checked | undefined;
+  let diagnosis: Checked["details"]["diagnosis"];
+  const diagnosed = (answer: Checked): Checked =>
+    diagnosis === undefined ? answer : { ...answer, details: { ...answer.details, diagnosis } };
   const search = async (main: Checked, turn: Turn): Promise<void> => {
+    const { diagnoseSize } = await import("../../analysis/growth/index.ts");
     const { growInstances } = await import("../fit/grow-instances.ts");
     const { replayError } = await import("../fit/replay-error.ts");
-    for await (const { instance, answer } of growInstances(main, options, turn)) {
+    const { problem, details } = main;
+    diagnosis = details.diagnosis ?? (problem && diagnoseSize(problem, turn.budget, options.witnesses)) ?? undefined;
+    for await (const { instance, answer } of growInstances(diagnosed(main), options, turn)) {
       instances.push(instance);
       options.onNote?.(`With ${instanceText(instance)}: ${instance.result}.`);
       decided = answer && replayError(main, answer, options);
       turn.report();
       if (decided !== null) return;
     }
-    const mayFinish = instances.every(({ status, constraint }) => status !== "unfinished" && constraint === null);
+    const mayFinish = instances.slice(-1).every(({ status, constraint }) => status !== "unfinished" && constraint === null);
     if (!mayFinish || turn.budget.spent() !== null) return;
     const keep = (answer: Checked): void => {
       decided = isDecided(answer) ? answer : null;
-      const details = { ...answer.details, diagnosis: main.details.diagnosis };
-      if (decided === null && answer.depth > main.depth) deeper = { ...answer, details };
+      if (decided === null && answer.depth > main.depth) deeper = answer;
     };
     keep(await turn.ask({ ...query, options: { ...options, diagnoses: false } }, keep));
   };
   return {
     mainQuery: { ...query, options, timeShare: tuning.fit.shares.configured },
     after: (main) => (isDecided(main) || options.signal?.aborted === true ? null : (turn) => search(main, turn)),
-    join: (main) => (isDecided(main) ? main : withInstances(decided ?? undecided(deeper ?? main), instances, decided)),
+    join: (main) => (isDecided(main) ? main : withInstances(decided ?? undecided(diagnosed(deeper ?? main)), instances, decided)),
   };
 };
 
@@ -55,11 +60,14 @@ function undecided(main: Checked): Unconcluded {
   return mapFindings(main, (finding) => (finding.kind === "unknown" && finding.reason === "timeout" ? open : finding));
 }
 
+/** Returns the result without the length of its trace. */
+const errorOf = ({ result }: FitInstance): string => result.replace(/ (?:after \d|in the initial state).*|\b\d+(?: steps?)?/g, "");
+
 function withInstances(answer: Unconcluded, instances: readonly FitInstance[], decided: Checked | null): Unconcluded {
   const failed =
     decided !== null && isError(decided.verdict) ? [] : instances.filter(({ status }) => status === "error");
   const warnings = failed
-    .filter((one) => failed.findLast(({ result }) => result === one.result) === one)
+    .filter((one) => failed.findLast((other) => errorOf(other) === errorOf(one)) === one)
     .map((one) => runDiagnostic("W790", { instance: instanceText(one), error: one.result }, noSpan));
   return {
     ...answer,
