@@ -1,4 +1,4 @@
-import type { FitInstance } from "../../src/answer/fit.ts";
+import { type FitInstance, largestComplete } from "../../src/answer/fit.ts";
 import { type Command, runProcess } from "../run-process.ts";
 import { commandOf, type Series } from "./series.ts";
 
@@ -10,11 +10,14 @@ const maxSecondsOfCommand = 120;
 export const fit: Series = async (subject) => {
   const { stdout, exit } = await runProcess(commandOf(subject, "check", "--fit", "--workers", "1", "--json"));
   const instances: readonly Instance[] = JSON.parse(stdout).fit ?? [];
-  const [best, failed] = ["complete", "error"].map((status) => instances.findLast((one) => one.status === status));
+  const best = largestComplete(instances);
+  const failed = instances.findLast(({ status }) => status === "error");
   const [, taken, total] = (/(\d+) of (\d+) actions/.exec(best?.result ?? "") ?? []).map(Number);
   const agreements: boolean[] = [];
   for (const one of [best, failed]) if (one !== undefined) agreements.push(await givesItsResult(subject.talus, one));
-  const rows = instances.map(({ result, constants, constraint }) => [`  ${result}:`, ...constants, constraint].join(" "));
+  const rows = instances.map(({ result, constants, constraint }) =>
+    [`  ${result}:`, ...constants, constraint].join(" "),
+  );
   return {
     text: [`exit code ${exit}, lost: ${best?.lost.join(", ") || "-"}`, ...rows].join("\n"),
     figures: {

@@ -59,7 +59,10 @@ export const infinite: Series = async (subject) => {
 export const finite: Series = async (subject) => {
   const env = { ...process.env, TALUS_TUNING: "stages.during.delay=0" };
   const { text, growing } = await firstNote(commandOf(subject, "explore"), env);
-  return { text: text ?? "no note", figures: { "a note": text !== undefined, "a note on growth": growing !== undefined } };
+  return {
+    text: text ?? "no note",
+    figures: { "a note": text !== undefined, "a note on growth": growing !== undefined },
+  };
 };
 
 /** Returns the configuration with empty lists of constraints, and the variables that these mentioned. */

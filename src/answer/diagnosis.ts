@@ -34,8 +34,17 @@ function growthLines(
   ];
 }
 
-/** Returns a state constraint that lets each of these grow by `room`; null if none can be written. */
+/** Returns a state constraint that lets each of these grow by `room`, in the language of the spec; null if none can be
+ *  written. */
 export function constraintOn(growing: readonly Growth[], room = 3): string | null {
+  const inQuint = growing.flatMap(({ quintBound, start }) =>
+    quintBound === undefined ? [] : [`${quintBound.before} ${Math.max(0, start) + room}${quintBound.after}`],
+  );
+  return inQuint.length > 0 ? inQuint.join(" and ") : tlaConstraintOn(growing, room);
+}
+
+/** Returns the same constraint in TLA+. */
+export function tlaConstraintOn(growing: readonly Growth[], room: number): string | null {
   const bounds = growing.flatMap(({ boundPrefix, start }) =>
     boundPrefix === null ? [] : [`${boundPrefix} ${Math.max(0, start) + room}`],
   );

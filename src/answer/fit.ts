@@ -18,9 +18,14 @@ export interface FitInstance {
   readonly lost: readonly string[];
 }
 
-/** Returns the largest complete instance. Each instance is larger than the complete ones before it. */
-export const largestComplete = (instances: readonly FitInstance[]): FitInstance | undefined =>
-  instances.findLast(({ status }) => status === "complete");
+/** Returns the largest of the complete instances that lose the fewest goals. Among these, a later one is larger. */
+export function largestComplete<T extends Pick<FitInstance, "status" | "lost">>(
+  instances: readonly T[],
+): T | undefined {
+  const complete = instances.filter(({ status }) => status === "complete");
+  const fewest = Math.min(...complete.map(({ lost }) => lost.length));
+  return complete.findLast(({ lost }) => lost.length === fewest);
+}
 
 /** Lists the differences of an instance from the configured model. */
 export const instanceText = ({ constants, constraint }: FitInstance): string =>

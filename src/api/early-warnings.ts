@@ -1,22 +1,35 @@
 import type { CommandName } from "../answer/index.ts";
 import type { Diagnostic } from "../core/diagnostic/index.ts";
 import { nothingToCheck } from "../frontend/config/nothing-to-check.ts";
-import { isInDoubt } from "../frontend/model/in-doubt.ts";
 import { type Model, pose } from "../frontend/model/index.ts";
 import { withQuintHint } from "../run/answer/quint-wording.ts";
+import { withExpressions } from "../run/run-alone.ts";
+import { textsOf } from "../run/stages/pluscal-texts.ts";
 import type { Options } from "./options.ts";
 
 const searches: readonly CommandName[] = ["check", "prove", "explore", "simulate", "dfs"];
 
-/** Returns the warnings of a command that are known before its search. It returns none if the model has errors, or if
- *  the command will read it again with other formulas or another text. */
-export function earlyWarnings(command: CommandName, model: Model, options: Options): readonly Diagnostic[] {
+/** Returns the warnings of a command that are known before its search. It returns none if the model has errors. If its
+ *  PlusCal is in doubt, they are about the text that is checked first. */
+export async function earlyWarnings(
+  command: CommandName,
+  given: Model,
+  options: Options,
+): Promise<readonly Diagnostic[]> {
   const { view, lemmas = [], witnesses = [] } = options;
-  if (!searches.includes(command) || view !== undefined || lemmas.length > 0 || isInDoubt(model)) return [];
+  if (!searches.includes(command)) return [];
+  const model = await withExpressions(textsOf(given)[0], options);
   const abilities = { traceInvariants: true, checks: ["POSTCONDITION", "_POSSIBLE"] } as const;
-  const { problem, diagnostics } = pose(model, abilities, witnesses);
+  const { problem, diagnostics } = pose(model, abilities, [
+    ...witnesses,
+    ...lemmas,
+    ...(view === undefined ? [] : [view]),
+  ]);
   if (problem === null || model.lowered === null) return [];
   const vacuous = witnesses.length > 0 ? [] : nothingToCheck(model.lowered, model.config, problem);
-  const warnings = [...diagnostics, ...vacuous].filter(({ severity }) => severity === "warning");
+  const isQuotable = (file: string): boolean => model.sources.get(file) === given.sources.get(file);
+  const warnings = [...diagnostics, ...vacuous].filter(
+    ({ severity, span }) => severity === "warning" && isQuotable(span.file),
+  );
   return model.quint === undefined ? warnings : warnings.map(withQuintHint);
 }

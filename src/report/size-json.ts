@@ -13,7 +13,12 @@ export function sizeOfModelFields(details: Checked["details"], sources: Sources)
     ...(completion && { completion }),
     ...(values && { valueCounts: values }),
     ...(diagnosis && { diagnosis: { growing, sample: diagnosis.sample } }),
-    ...(fit && { fit: fit.map(({ request, engines, ...instance }) => ({ ...instance, command: instanceCommand({ request, engines }) })) }),
+    ...(fit && {
+      fit: fit.map(({ request, engines, ...instance }) => ({
+        ...instance,
+        command: instanceCommand({ request, engines }),
+      })),
+    }),
   };
 }
 

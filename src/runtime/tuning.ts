@@ -518,7 +518,7 @@ export const tuning = {
     /** The default time limit, in seconds. */
     timeout: 60,
     /** Parts of the remaining time: for the configured model, and for each kind of step in `next-sizes.ts`. */
-    shares: { configured: 0.2, joint: 0.2, single: 0.35, only: 0.7 },
+    shares: { configured: 0.2, joint: 0.2, partial: 0.35, only: 0.7 },
     /** Work seconds for finding the actions and premises that a model reaches. */
     goalSeconds: { configured: 0.75, instance: 0.15 },
     maxDiagnoses: 4,

@@ -10,6 +10,7 @@ import { limitOrError } from "../eval/verdict/limit-verdict.ts";
 import type { Verdict } from "../eval/verdict/verdict.ts";
 import type { Counts } from "./counters.ts";
 import type { Facts } from "./facts.ts";
+import { specRecord } from "./spec-record.ts";
 import { cover, idsOf, type Reach } from "../eval/verdict/coverage.ts";
 import { type Evidence, evidenceOf } from "../eval/verdict/evidence.ts";
 
@@ -77,9 +78,10 @@ function keep(evaluator: Evaluator, key: string, value: Value): void {
   evaluator.registers.set(printValue(key), { key, value });
 }
 
-function postcondition({ evaluator, facts }: Finished, wanted: NamedExpr): Verdict | null {
+function postcondition({ problem, evaluator, facts, reach }: Finished, wanted: NamedExpr): Verdict | null {
   facts.level = 0;
   try {
+    if (reach.extent === "all") facts.spec = specRecord(problem, wanted.expr);
     if (evaluator.constant(wanted.expr) === true) return null;
   } catch (error) {
     if (!(error instanceof EvaluationError)) throw error;

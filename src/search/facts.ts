@@ -21,6 +21,8 @@ export interface Facts {
   readonly duration: () => number;
   readonly mode: "bfs" | "dfs" | "generate";
   simulation?: SimulationConfig;
+  /** Set for the POSTCONDITION, see `specRecord`. */
+  spec?: Value | undefined;
   readonly workers: number;
   readonly seed: number;
   readonly deadlock: boolean;
@@ -71,6 +73,8 @@ export function factValue(facts: Facts, name: string, registers: Registers): Val
       ]);
     case "config":
       return searchConfig(facts);
+    case "spec":
+      return facts.spec;
     case "all":
       return facts.workers > 1 ? undefined : ofAllThreads(registers, (key) => typeof key === "number");
     case "all:named":

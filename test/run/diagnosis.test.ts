@@ -6,15 +6,16 @@ import { toJson, toText } from "../../src/report/index.ts";
 import { modelOf } from "../frontend/model/project.ts";
 import { withTuning } from "../override-tuning.ts";
 
-const read = (step: string) =>
+const read = (step: string, postcondition?: string) =>
   modelOf({
     "M.tla": `---- MODULE M ----
-EXTENDS Naturals
+EXTENDS Naturals, TLC
 VARIABLES lamp, n
 Init == lamp = FALSE /\\ n = 0
 Next == lamp' \\in BOOLEAN /\\ n' = ${step}
+Post == ${postcondition ?? "TRUE"}
 ====`,
-    "M.cfg": "INIT Init NEXT Next",
+    "M.cfg": `INIT Init NEXT Next ${postcondition === undefined ? "" : "POSTCONDITION Post"}`,
   });
 
 /** Interrupts a search at its first note. */
@@ -54,6 +55,15 @@ test("a decided run has no diagnosis, and counts values on request", async () =>
   expect(coverageMessages(answer, []).map(({ text }) => text)).toContain(
     "<lamp line 3, col 11 to line 3, col 14 of module M>: 2",
   );
+});
+
+test.each([
+  ['{<<v.name, v.coverage.distinct>> : v \\in TLCGet("spec").variables} = {<<"lamp", 2>>, <<"n", 40>>}', "holds"],
+  ['\\A v \\in TLCGet("spec").variables : v.coverage.distinct < 40', "assumption"],
+  ['\\A v \\in TLCGet("spec").variables : "location" \\in DOMAIN v', "unknown"],
+  ['\\A v \\in TLCGet("spec").variables : TLCGet("spec").actions # {}', "unknown"],
+])("the POSTCONDITION %s gives: %s", async (postcondition, kind) => {
+  expect((await explore(await read("(n + 1) % 40", postcondition), { workers: 1 })).verdict.kind).toBe(kind);
 });
 
 test("partial counts say so", async () => {

@@ -14,7 +14,7 @@ import { withTuning } from "../override-tuning.ts";
 
 async function fitted(body: string, config: string, given: Options = {}): Promise<Checked> {
   const model = await modelOf({
-    "Inner.tla": "---- MODULE Inner ----\nEXTENDS Integers\nCONSTANT K\nASSUME K >= 3\n====",
+    "Inner.tla": "---- MODULE Inner ----\nEXTENDS Integers\nCONSTANT K\nASSUME K >= 3\nLow == K < 1000\n====",
     "M.tla": `---- MODULE M ----\nEXTENDS Integers\nCONSTANT N\nVARIABLE x\nInit == x = 0\n${body}\n====`,
     "M.cfg": `INIT Init NEXT Next CONSTANTS ${config}`,
   });
@@ -38,7 +38,7 @@ test("complete instances do not count for the configured model", async () => {
   expect(exitCodeOf(answer)).toBe(20);
   expect(answer.details.fit?.at(-1)?.status).toBe("unfinished");
   expect(toText(answer, { color: false, width: 120 })).toMatch(
-    /Largest complete instance: talus check \S+ --const N=5\n/,
+    /Largest complete instance: talus check \S+ --const N=5 --engine explore\n/,
   );
   expect(toJson(answer)).toMatchObject({ verdict: "unknown", complete: false });
 });
@@ -60,10 +60,35 @@ test("bounds a variable that grows", async () => {
   expect(largestComplete(details.fit ?? [])?.constraint).toBe("x <= 4");
 });
 
+test("prefers a smaller instance that keeps an action", async () => {
+  const body = "Step == x' = (x + 1) % N\nStay == N \\notin 3..50 /\\ x' = x\nNext == Step \\/ Stay";
+  const { details } = await fitted(body, "N = 100");
+  expect(largestComplete(details.fit ?? [])).toMatchObject({ constants: ["N=2"], lost: [] });
+});
+
+test("raises together the constants that an action needs", async () => {
+  const body = `CONSTANTS A, B
+Step == x' = (x + 1) % (N * N * N)
+Stay == A > 1 /\\ B > 1 /\\ x' = x
+Next == Step \\/ Stay`;
+  const [, , third] = tried(await fitted(body, "N = 100 A = 3 B = 3"));
+  expect(third.split(" ").sort()).toEqual(["A=2", "B=2", "N=1"]);
+});
+
+test("bisects between a complete instance and an unfinished one", async () => {
+  const { details } = await fitted("Next == x' = (x + 1) % (1 + N \\div 6)", "N = 100", { engines: ["explore"] });
+  expect(largestComplete(details.fit ?? [])?.constants).toEqual(["N=29"]);
+});
+
 test.each([
   ["ASSUME N % 2 = 0", "N = 100", "N=2"],
   ["I == INSTANCE Inner WITH K <- N", "N = 100", "N=3"],
   ["CONSTANT F ASSUME N = 3 * F + 1 Low == x > 0 - F", "N = 100 F = 33 CONSTRAINT Low", "N=4 F=1"],
+  ["I(i) == INSTANCE Inner WITH K <- N\nInv == I(x)!Low", "N = 100 INVARIANT Inv", "N=3"],
+  ["I(k) == INSTANCE Inner WITH K <- k\nInv == \\A d \\in 0..1 : I(N - d)!Low", "N = 100 INVARIANT Inv", "N=4"],
+  ["At(k) == LET I == INSTANCE Inner WITH K <- k IN I!Low\nInv == At(N + 1)", "N = 100 INVARIANT Inv", "N=2"],
+  ["CONSTANT S\nI(k) == INSTANCE Inner WITH K <- k\nInv == I(N + x)!Low", "N = 100 S = {a, b} INVARIANT Inv", "S={a}"],
+  ["CONSTANTS S, Leader", "N = 100 S = {1, 2, 3} Leader = 3", "S={3} N=1"],
   ["CONSTANT Tag", "N = 100 Tag = 7", "N=1"],
   [
     "CONSTANTS S, a, b const_1 == {a, b} const_2 == 100 ASSUME S # {}",
@@ -99,7 +124,8 @@ test.each([
 ])("an error of the instance alone is a warning: %s", async (body, config) => {
   const answer = await fitted(body, `N = 100 ${config}`);
   expect(exitCodeOf(answer)).toBe(20);
-  expect(answer.warnings.find(({ code }) => code === "W790")?.message).toMatch(/^with N=\d/);
+  const messages = answer.warnings.filter(({ code }) => code === "W790").map(({ message }) => message);
+  expect(messages).toEqual([expect.stringMatching(/^with N=\d/)]);
 });
 
 test.each([

@@ -103,7 +103,8 @@ function ofRelation(
   if (left === undefined || right === undefined || left.kind === "lambda" || right.kind === "lambda") return null;
   const target = namedVariable(scene, { expr: left, frames: part.frames });
   if (target !== variable) return null;
-  if (e.operator === "=") return { origins: (path) => originsOf(scene, { expr: right, frames: part.frames }, path), span: e.span };
+  if (e.operator === "=")
+    return { origins: (path) => originsOf(scene, { expr: right, frames: part.frames }, path), span: e.span };
   return e.operator === "\\in" || e.operator === "\\subseteq" ? { origins: null, span: e.span } : null;
 }
 

@@ -3,12 +3,13 @@ import { freeLocals } from "../../core/ir/free-locals.ts";
 import type { Argument, Binding, DefId, Definition, Expr, Problem, Program } from "../../core/ir/ir.ts";
 import { mentionedVariables } from "../../core/ir/mentioned-variables.ts";
 import { reaches } from "../../core/ir/reaches.ts";
+import { splitConjuncts } from "../../eval/problem/split-conjuncts.ts";
 import { close, defining, type Frame, unfold } from "../../frontend/config/part.ts";
 import type { Lowered } from "../../frontend/lower/lowered.ts";
 import { searchedExpressions } from "../../search/aspect.ts";
 
-/** Returns every assumption as a formula without parameters, and a program that can evaluate them. That of an instance
- *  with parameters gives one formula for each use of the instance. */
+/** Returns the conjuncts of all assumptions, and a program that can evaluate them. An assumption of an instance
+ *  with parameters is applied to each use of the instance. */
 export function closedAssumptions(
   problem: Problem,
   { program: own, instances }: Lowered,
@@ -18,7 +19,8 @@ export function closedAssumptions(
   const ofInstances = instances.unchecked
     .map((id) => program.definitions[id])
     .flatMap((one) => (one.captured === 0 ? [one.body] : roots.flatMap((root) => atUses(program, one, root))));
-  return { program, assumptions: [...own.assumptions.map(({ expr }) => expr), ...ofInstances] };
+  const all = [...own.assumptions, ...ofInstances.map((expr) => ({ name: "ASSUME", expr, span: expr.span }))];
+  return { program, assumptions: all.flatMap((one) => splitConjuncts(program, one)).map(({ expr }) => expr) };
 }
 
 const instanceOf = ({ name }: Definition): string => name.slice(0, name.lastIndexOf("!") + 1);

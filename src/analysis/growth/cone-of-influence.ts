@@ -8,9 +8,13 @@ import { mayHave } from "../../core/ir/effects.ts";
 const mayAssert = mayHave(["assert"]);
 
 /** Returns the variables on which a guard, check, constraint or fairness condition may depend, directly or through
- *  assignments. Anything but `x' = e` and UNCHANGED counts as a guard, and so does an `e` with an Assert. */
-export function coneOfInfluence({ program, next, checks, liveness, fairness }: Problem): ReadonlySet<number> {
-  const cone = new Set<number>();
+ *  assignments. Anything but `x' = e` and UNCHANGED counts as a guard, and so does an `e` with an Assert.
+ *  The `observed` variables count as checked. */
+export function coneOfInfluence(
+  { program, next, checks, liveness, fairness }: Problem,
+  observed: readonly number[] = [],
+): ReadonlySet<number> {
+  const cone = new Set(observed);
   const inputs = program.variables.map(() => new Set<number>());
   const read = (part: Part, into: Set<number> = cone): readonly number[] => {
     for (const variable of mentionedVariables(program, close(part))) into.add(variable);

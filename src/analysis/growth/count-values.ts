@@ -1,65 +1,13 @@
-import type { Problem, Program } from "../../core/ir/ir.ts";
-import { hashValue, secondWord } from "../../core/value/hash.ts";
-import { makeTuple, type Value } from "../../core/value/index.ts";
-import { createLevelled } from "../../eval/explicit/index.ts";
-import { type Budget, spend, ticks, tuning } from "../../runtime/index.ts";
-import { StateIdentity } from "../../search/state-identity.ts";
-import { traverseGraph } from "../../search/traverse-graph.ts";
+import type { Problem } from "../../core/ir/ir.ts";
+import type { Budget } from "../../runtime/index.ts";
+import { countReachable, ValueCounter, type ValueCounts } from "../../search/value-counter.ts";
 import { canSample, sampleWithin } from "./sampling.ts";
 
-export interface ValueCounts {
-  /** The number of distinct states that were counted. */
-  readonly states: number;
-  /** These are all reachable states. Otherwise each count is a lower bound. */
-  readonly complete: boolean;
-  /** The variable with the most values comes first. */
-  readonly variables: readonly { readonly name: string; readonly values: number }[];
-}
-
-const hashOf = (value: Value): number => hashValue(value) * 2 ** 21 + (secondWord() >>> 11);
-
-/** Counts the distinct values of some variables, by 53 bits of their hashes. */
-export class ValueCounter {
-  readonly #states = new Set<number>();
-  readonly #hashes: ReadonlyMap<number, Set<number>>;
-
-  constructor(variables: readonly number[]) {
-    this.#hashes = new Map(variables.map((variable) => [variable, new Set()]));
-  }
-
-  get states(): number {
-    return this.#states.size;
-  }
-
-  add(state: readonly Value[]): void {
-    spend(ticks.state + state.length * ticks.variable);
-    this.#states.add(hashOf(makeTuple(state)));
-    for (const [variable, seen] of this.#hashes) seen.add(hashOf(state[variable]));
-  }
-
-  counts({ variables }: Program, complete: boolean): ValueCounts {
-    const counts = [...this.#hashes].map(([variable, { size }]) => ({ name: variables[variable].name, values: size }));
-    return { states: this.states, complete, variables: counts.sort((a, b) => b.values - a.values) };
-  }
-}
-
-/** Counts the values of each variable by a breadth-first search under the constraints and the VIEW, but without
- *  SYMMETRY. Returns null unless `canSample`, or if it reaches no state. */
+/** Counts the values of each variable by a search of its own. Returns null unless `canSample`, or if it reaches no state. */
 export function countValues(problem: Problem, budget: Budget, workSeconds: number): ValueCounts | null {
   if (!canSample(problem)) return null;
-  const { program, view } = problem;
+  const { program } = problem;
   const counter = new ValueCounter(program.variables.map(({ id }) => id));
-  const levelled = createLevelled(program);
-  const identity = new StateIdentity(levelled.evaluator, view, []);
-  const isComplete = sampleWithin(budget, workSeconds, () => {
-    for (const { arrivals } of traverseGraph(problem, undefined, levelled, identity)) {
-      for (const { values, status } of arrivals) {
-        spend(ticks.state);
-        if (status === "new") counter.add(values);
-      }
-      if (counter.states > tuning.diagnosis.maxCountedStates) return false;
-    }
-    return true;
-  });
+  const isComplete = sampleWithin(budget, workSeconds, () => countReachable(problem, counter));
   return counter.states === 0 ? null : counter.counts(program, isComplete === true);
 }

@@ -1,5 +1,6 @@
 import type { Problem, Program } from "../../core/ir/ir.ts";
 import type { ActionLabel } from "../../core/trace/index.ts";
+import type { QuintSpec } from "../../core/trace/quint-notation.ts";
 import { createLevelled, type Levelled } from "../../eval/explicit/index.ts";
 import { type Part, unfoldFully } from "../../frontend/config/part.ts";
 import { abandonAfter, type Budget, tuning } from "../../runtime/index.ts";
@@ -9,10 +10,11 @@ import { stepScene } from "../explain/scene.ts";
 import { takenPart } from "../explain/taken-part.ts";
 import { problemOfGoals } from "../goals/index.ts";
 import { coneOfInfluence } from "./cone-of-influence.ts";
-import { ValueCounter, type ValueCounts } from "./count-values.ts";
+import { ValueCounter, type ValueCounts } from "../../search/value-counter.ts";
 import { growingMeasures } from "./growing-measures.ts";
 import { type MeasureText, measureText } from "./measure-text.ts";
 import type { Measure, MeasureKind } from "./measures.ts";
+import { inQuint } from "./quint-text.ts";
 import { canSample } from "./sampling.ts";
 
 /** The likely reasons why a search does not finish. */
@@ -29,15 +31,25 @@ export interface Growth extends MeasureText {
   /** The first and the largest value of the measure. */
   readonly start: number;
   readonly max: number;
-  /** The action that has raised it last, with the span of its assignment; null if it is not known. */
+  /** An action that has raised it, with the span of its assignment; null if it is not known. */
   readonly action: Pick<ActionLabel, "name" | "span"> | null;
   /** No guard, check, constraint or fairness condition depends on the variable. */
   readonly isUnread: boolean;
 }
 
+interface Context {
+  /** The witnesses of the run, which may read any variable. */
+  readonly witnesses?: readonly string[] | undefined;
+  readonly quint?: QuintSpec | undefined;
+}
+
 /** Samples the behaviours for a fixed amount of work. Returns null unless `canSample`, or if it reaches no
- *  state. Without a time limit, the result is always the same. `witnesses` may read any variable. */
-export function diagnoseSize(problem: Problem, budget: Budget, witnesses: readonly string[] = []): Diagnosis | null {
+ *  state. Without a time limit, the result is always the same. */
+export function diagnoseSize(
+  problem: Problem,
+  budget: Budget,
+  { witnesses = [], quint }: Context = {},
+): Diagnosis | null {
   if (!canSample(problem)) return null;
   const { program, view } = problem;
   const behaviours = problemOfGoals(problem, []);
@@ -50,9 +62,11 @@ export function diagnoseSize(problem: Problem, budget: Budget, witnesses: readon
   const growing = found.slice(0, tuning.diagnosis.maxListed).map((measure): Growth => {
     const { location, kind, start, max } = measure;
     const variable = program.variables[location.variable].name;
-    const action = abandonAfter(tuning.diagnosis.naming, () => lastAction(behaviours, measure, levelled)) ?? null;
+    const action = raisingAction(behaviours, measure, levelled);
     const isUnread = cone?.has(location.variable) === false;
-    return { ...measureText(program, measure), variable, kind, start, max, action, isUnread };
+    const tla = measureText(program, measure);
+    const text = quint === undefined ? tla : inQuint(quint, variable, measure, tla);
+    return { ...text, variable, kind, start, max, action, isUnread };
   });
   return { growing, sample: counter.counts(program, false) };
 }
@@ -66,15 +80,17 @@ function listedIn(program: Program, view: Part): readonly number[] {
   return [...new Set(parts.flatMap((part) => listedIn(program, { expr: part, frames })))];
 }
 
-function lastAction(problem: Problem, { path, location }: Measure, levelled: Levelled): Growth["action"] {
+function raisingAction(problem: Problem, { example, location }: Measure, levelled: Levelled): Growth["action"] {
   const variables = problem.program.variables.map(({ name }) => name);
-  const states = [path.prefix ?? path, path].map(({ state }) => ({ values: state, action: null }));
-  const trace = withActions(problem, { variables, states }, levelled);
-  const { action } = nameSteps(problem, trace).states[1];
+  const states = [example.prefix ?? example, example].map(({ state }) => ({ values: state, action: null }));
+  const briefly = <T>(work: () => T): T | undefined => abandonAfter(tuning.diagnosis.naming, work);
+  const trace = briefly(() => withActions(problem, { variables, states }, levelled));
+  if (trace === undefined) return null;
+  const { action } = (briefly(() => nameSteps(problem, trace)) ?? trace).states[1];
   const { program, next } = problem;
   if (action === null || next === null) return null;
   const scene = stepScene(program, trace, 1);
-  const taken = takenPart(scene, next, trace.states[1].action);
-  const assignment = assignmentOf(scene, taken, program.variables[location.variable].id);
+  const { id } = program.variables[location.variable];
+  const assignment = briefly(() => assignmentOf(scene, takenPart(scene, next, trace.states[1].action), id));
   return { name: action.name, span: assignment?.span ?? action.span };
 }

@@ -10,15 +10,16 @@ import { searchedExpressions } from "../../search/aspect.ts";
 import { searchTools } from "../../search/search-tools.ts";
 import { SharedSearch } from "../../search/shared-search.ts";
 import { climb, isRising } from "./climb.ts";
-import type { ValueCounter } from "./count-values.ts";
+import { coneOfInfluence } from "./cone-of-influence.ts";
+import type { ValueCounter } from "../../search/value-counter.ts";
 import { isUniform, type Measure, Measures, stepsTo } from "./measures.ts";
 import { sampleWithin } from "./sampling.ts";
 import { statedLimits } from "./stated-limits.ts";
 
 /**
  * Returns the measures of these variables that keep rising in walks, with the most likely cause first. `counter` gets
- * the states. If a measure is still short of a limit, the others may stop with it. They then count only if they also
- * rise in walks that hold it near its start.
+ * the states. If a measure is still short of a limit, the others may stop with it. They then count only if it cannot
+ * influence them, or if they also rise in walks that hold it near its start.
  */
 export function growingMeasures(
   problem: Problem,
@@ -45,6 +46,13 @@ export function growingMeasures(
   const isLimited = (one: Measure): boolean => !isSize(one) && one.max <= limits[one.location.variable] + 1;
   const limited = rising.filter(isLimited);
   if (limited.length === 0) return ranked(rising);
+  const others = rising.filter((one) => !isLimited(one));
+  if (others.length === 0) return [];
+  const cone = coneOfInfluence(
+    problem,
+    others.map(({ location }) => location.variable),
+  );
+  if (!limited.some(({ location }) => cone.has(location.variable))) return ranked(others);
   const independent = sample(seconds / 2, (path) => !free.exceeds(path, limited, heldRoom)).all.filter(keepsRising);
   return independent.some(isLimited) ? [] : ranked(independent);
 }
@@ -57,7 +65,9 @@ function ranked(rising: readonly Measure[]): readonly Measure[] {
   // a set over finitely many values is bounded, however large it gets
   const hasGrowingMembers = ({ location }: Measure): boolean =>
     amounts.some((one) =>
-      stepsTo(one.location).some((step) => step.location === location && (step.selector === "member" || step.selector === "key")),
+      stepsTo(one.location).some(
+        (step) => step.location === location && (step.selector === "member" || step.selector === "key"),
+      ),
     );
   // a counter precedes the messages and logs that hold copies of it
   const containers = new Set(rising.map(({ location }) => location));

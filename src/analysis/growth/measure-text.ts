@@ -3,13 +3,15 @@ import type { Program } from "../../core/ir/ir.ts";
 import { printString, printValue } from "../../core/value/index.ts";
 import { isUniform, type Location, type Measure, stepsTo } from "./measures.ts";
 
-/** A measure in TLA+. */
+/** A measure in the language of the spec. */
 export interface MeasureText {
   /** As in `Len(log[i])` or `i.term for i \in msgs`. */
   readonly expression: string;
-  /** A constraint without its last operand, as in `\A i \in DOMAIN log : Len(log[i]) <=`. Null if the values differ in
+  /** A TLA+ constraint without its last operand, as in `\A i \in DOMAIN log : Len(log[i]) <=`. Null if the values differ in
    *  kind, or if the root module lacks an operator. */
   readonly boundPrefix: string | null;
+  /** For a Quint spec: the same constraint in Quint, around its last operand. */
+  readonly quintBound?: { readonly before: string; readonly after: string };
 }
 
 /** Prints a measure in the scope of the root module. */

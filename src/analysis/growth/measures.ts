@@ -2,7 +2,7 @@
 // states. All entries of a function share their measures, as do all members of a set.
 import { domainList, isFunction, isInteger, rangeList, type Value } from "../../core/value/index.ts";
 import type { Path } from "../../engines/simulation/path.ts";
-import { spend } from "../../runtime/index.ts";
+import { spend, tuning } from "../../runtime/index.ts";
 
 /** The step from a value to its parts: `v.name`, `v[2]`, `v[i]`, `i \in DOMAIN v` or `e \in v`. */
 export type Selector = `.${string}` | number | "entry" | "key" | "member";
@@ -30,6 +30,8 @@ export interface Measure {
   max: number;
   /** The behaviour whose last step has set `max`. */
   path: Path;
+  /** The same, when it had just risen often enough to count. Its states are still small enough to explain. */
+  example: Path;
   /** The number of steps that have raised `max`. */
   raises: number;
   /** The number of walks that have tried to raise it since. */
@@ -114,7 +116,7 @@ export class Measures {
   #record(location: Location, kind: MeasureKind, amount: number, path: Path): void {
     const measure = location.measures[kind];
     if (measure === undefined) {
-      const first = { location, kind, start: amount, max: amount, path, raises: 0, failures: 0 };
+      const first = { location, kind, start: amount, max: amount, path, example: path, raises: 0, failures: 0 };
       location.measures[kind] = first;
       this.all.push(first);
       return;
@@ -124,6 +126,7 @@ export class Measures {
     if (path.depth > 0 && path !== measure.path) measure.raises++;
     measure.max = amount;
     measure.path = path;
+    if (measure.raises === tuning.diagnosis.minRaises) measure.example = path;
     measure.failures = 0;
   }
 }

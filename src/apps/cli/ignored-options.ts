@@ -65,13 +65,7 @@ const rules: readonly Rule[] = [
   },
   {
     commands: ["check"],
-    when: ({ request }) => isQuintSpec(request.spec),
-    ignores: ["fit"],
-    reason: "on the constants of a Quint spec",
-  },
-  {
-    commands: ["check"],
-    when: ({ options, request }) => options.fit === true && !isQuintSpec(request.spec),
+    when: ({ options }) => options.fit === true,
     ignores: ["length", "keep-going"],
     reason: "with --fit",
   },

@@ -9,6 +9,7 @@ import {
 import { constraintOn, mainGrowths } from "../../answer/diagnosis.ts";
 import { commandLine, type GivenOption, optionsOfRequest } from "../../report/index.ts";
 import { inDirectory } from "../../base/path.ts";
+import { withConstraint } from "../../frontend/model/with-constraint.ts";
 import { tuning } from "../../runtime/index.ts";
 import { codeExamples } from "./codes/code-examples.ts";
 import { forecastText } from "./progress.ts";
@@ -79,19 +80,19 @@ function followUp(answer: Answer, settings: AdviceSettings): string {
   return advice.filter((line) => line !== "").join("\n");
 }
 
-function fitAdvice({ command, model, verdict, details }: Checked, { options }: AdviceSettings): string {
+function fitAdvice({ command, verdict, details }: Checked, { options }: AdviceSettings): string {
   const isTooLarge = details.diagnosis !== undefined || (details.completion !== undefined && lacksEffort(verdict));
-  if (!isTooLarge || command !== "check" || options.fit === true || model.quint !== undefined) return "";
+  if (!isTooLarge || command !== "check" || options.fit === true) return "";
   return "To find an instance that finishes: add --fit";
 }
 
 /** Suggests a constraint on whatever keeps growing, since more time is unlikely to help. Null if nothing does. */
-function growthAdvice({ command, model: { request, quint }, details }: Checked): string | null {
+function growthAdvice({ command, model: { request }, details }: Checked): string | null {
   const growing = mainGrowths(details.diagnosis?.growing ?? []);
   if (growing.length === 0) return null;
-  const constraint = quint === undefined ? constraintOn(growing) : null;
+  const constraint = constraintOn(growing);
   if (constraint === null) return `To stop the growth: bound ${growing[0].variable} with a guard or --constraint`;
-  const bounded = optionsOfRequest({ ...request, constraints: [...(request.constraints ?? []), constraint] });
+  const bounded = optionsOfRequest(withConstraint(request, constraint));
   return `To bound the growth (not tried): ${commandLine(command, [request.spec], bounded)}`;
 }
 

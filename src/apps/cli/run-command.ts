@@ -68,7 +68,7 @@ async function runOnce(
     color: (terminal.color || terminal.errorColor) && !settings.json,
     width: terminal.width,
     startedAt: watch === undefined ? processStart() : epochMilliseconds(),
-    warnsEarly: !settings.json && !settings.quiet,
+    warnsEarly: !settings.json,
     reportsInputs: watch !== undefined,
   };
   const blocked = settings.out === null ? null : prepareDirectory(settings.out);

@@ -42,7 +42,7 @@ export async function runOrder(order: RunOrder, { emit, signal, poll }: Supervis
       ? await readSpec(settings.request, host, { command, options: settings.options, onCompile })
       : { model: await row.read(settings), options: settings.options };
   emit({ kind: "scope", scope: scopeOf(command, model, given) });
-  const early = order.warnsEarly === true ? earlyWarnings(command, model, given) : [];
+  const early = order.warnsEarly === true ? await earlyWarnings(command, model, given) : [];
   if (early.length > 0) emit({ kind: "warnings", text: messagesOf(early, model.sources, order) });
   const format = (answer: Answer): Outcome => outcomeOf(answer, order, epochMilliseconds(), early);
   // a function, because the time that is left is computed anew for the explanation

@@ -11,6 +11,8 @@ export interface QuintSpec {
   readonly types: Types;
   /** The name that Quint's tools use for each variable. */
   readonly names: ReadonlyMap<string, string>;
+  /** The names of the variables that the main module sees. */
+  readonly visibleVariables?: readonly string[];
   /** The names of the assumptions that the model lacks, because they need a constant without a value. */
   readonly uncheckedAssumptions?: readonly string[];
   /** The places where Quint's simulator may have behaviours that the translation lacks. */

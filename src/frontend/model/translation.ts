@@ -16,7 +16,13 @@ export type SourceMark = readonly [start: number, end: number, source: Span];
 export interface Translation
   extends Pick<
     QuintSpec,
-    "uncheckedAssumptions" | "omissions" | "partialCalls" | "decisionPoints" | "checkedFolds" | "everyOrder"
+    | "visibleVariables"
+    | "uncheckedAssumptions"
+    | "omissions"
+    | "partialCalls"
+    | "decisionPoints"
+    | "checkedFolds"
+    | "everyOrder"
   > {
   /** The path of the Quint spec. */
   readonly source: string;
@@ -53,6 +59,7 @@ export function readTranslation(path: string, host: FileHost): ReadTranslation |
       omissions,
       partialCalls,
       checkedFolds: translation.checkedFolds,
+      visibleVariables: translation.visibleVariables,
       everyOrder,
       decisionPoints: translation.decisionPoints,
       types: new Map(variables.map(({ name, type }) => [name, type])),

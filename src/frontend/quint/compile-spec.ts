@@ -11,6 +11,7 @@ import type { QuintExpr, QuintModule, QuintOutput } from "./quint-ir.ts";
 import { reach } from "./reach.ts";
 import { runCompiler } from "./run-compiler.node.ts";
 import { noLocations, type SourceLocations, sourcePlaces } from "./source-places.ts";
+import { moduleScopes } from "./module-scopes.ts";
 
 /** A flat Quint module, and the formulas of it that the run needs. */
 export interface Compiled {
@@ -22,6 +23,8 @@ export interface Compiled {
   readonly invariants: readonly QuintExpr[];
   readonly properties: readonly QuintExpr[];
   readonly further: readonly QuintExpr[];
+  /** The names of the variables that the main module sees. */
+  readonly visibleVariables?: readonly string[];
   /** The names of the assumptions that the module lacks (W290). */
   readonly uncheckedAssumptions: readonly string[];
   /** The instances that Quint's simulator may confuse (W289). */
@@ -117,7 +120,9 @@ export function selectFormulas(compilation: Compilation, selection: Selection, f
       places,
     },
   );
-  return { ...formulas, ...assumptions, differences, output: { ...output, modules: [flat] }, places };
+  const visible = [...moduleScopes(output.modules)(module)];
+  const visibleVariables = visible.flatMap(([name, { declaration }]) => (declaration.kind === "var" ? [name] : []));
+  return { ...formulas, ...assumptions, visibleVariables, differences, output: { ...output, modules: [flat] }, places };
 }
 
 /** Returns the module of `--main`, or else as in Quint: the only one in the file, or the one named after the file. */

@@ -128,6 +128,7 @@ function generate(compiled: Compiled, request: ModelRequest, checksFolds = false
       ...facts,
       source: request.spec,
       files: { spec, config },
+      visibleVariables: compiled.visibleVariables,
       uncheckedAssumptions: compiled.uncheckedAssumptions,
       omissions: [...compiled.differences.map(omissionOf), ...facts.omissions],
     },

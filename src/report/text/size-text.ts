@@ -18,7 +18,12 @@ export function sizeSections({ details: { values, diagnosis, fit }, model, verdi
 const paragraph = (lines: readonly string[]): string => `\n${lines.join("\n")}\n`;
 
 function fitSections(instances: readonly FitInstance[]): readonly Section[] {
-  if (instances.length === 0) return [essential(paragraph(["No smaller instance was checked: Talus found no constant to lower and no constraint to add."]))];
+  if (instances.length === 0)
+    return [
+      essential(
+        paragraph(["No smaller instance was checked: Talus found no constant to lower and no constraint to add."]),
+      ),
+    ];
   const width = Math.max(...instances.map(({ result }) => result.length));
   const rows = instances.map((one) => `  ${one.result.padEnd(width)}  ${instanceText(one)}`);
   const best = largestComplete(instances);

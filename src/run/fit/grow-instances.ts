@@ -8,9 +8,9 @@ import type { Options } from "../../task/options.ts";
 import { auxiliaryQuery } from "../auxiliary-query.ts";
 import type { Turn } from "../stage.ts";
 import { instancesOf, withProblemOf } from "./instances.ts";
-import { nextSizes } from "./next-sizes.ts";
+import { type History, nextSizes } from "./next-sizes.ts";
 import { missedBy, reachedGoals, takenIn } from "./reached-goals.ts";
-import type { Sizes } from "./size-space.ts";
+import { isAtMost, type Sizes } from "./size-space.ts";
 
 export interface Tried {
   readonly instance: FitInstance;
@@ -27,34 +27,44 @@ export async function* growInstances(main: Checked, options: Options, turn: Turn
   const { budget } = turn;
   if (problem === null || model.lowered === null) return;
   const { shares, goalSeconds } = tuning.fit;
-  const preparation = budget.child({ timeShare: shares.single });
+  const preparation = budget.child({ timeShare: shares.partial });
   const wanted = [...takenIn(main), ...(await reachedGoals(problem, preparation, goalSeconds.configured))];
   const space = instancesOf(main, model.lowered, problem, budget);
-  let current: Sizes | undefined;
-  let lost: readonly Goal[] = [];
+  const history: History = { current: undefined, tooLarge: [], worse: [], last: undefined };
+  /** The goals that the best complete instance does not reach. */
+  let lost: readonly Goal[] = wanted;
   const gainOf = async (sizes: Sizes): Promise<number> => {
     if (lost.length === 0 || budget.spent() !== null) return 0;
+    const actions = lost.filter(({ kind }) => kind === "action");
+    const sought = actions.length > 0 ? actions : lost;
     const reached = await withProblemOf(model, space.at(sizes), (own) =>
-      reachedGoals(own, budget, goalSeconds.instance, lost),
+      reachedGoals(own, budget, goalSeconds.instance, sought),
     );
-    return (reached ?? []).reduce((sum, { kind }) => sum + (kind === "action" ? lost.length : 1), 0);
+    return reached?.length ?? 0;
   };
+  const check = async (sizes: Sizes, engines: Options["engines"], timeShare: number): Promise<Tried> => {
+    const instance = space.at(sizes);
+    const answer = await withProblemOf(model, instance, (_, own) =>
+      turn.ask({ ...auxiliaryQuery(own, { ...options, ...instanceOptions, engines }), timeShare }),
+    );
+    const result = resultOf(answer);
+    const missed = answer !== null && result.status === "complete" ? missedBy(answer, wanted) : null;
+    if (result.status === "unfinished") history.tooLarge.push(sizes);
+    else if (missed !== null && textsOf(missed).length > textsOf(lost).length) history.worse.push(sizes);
+    else [history.current, lost] = [sizes, missed ?? lost];
+    return { instance: { ...instance, ...result, engines, lost: textsOf(missed ?? []) }, answer };
+  };
+
   const rounds: readonly Options["engines"][] = options.engines ? [options.engines] : [["explore"], undefined];
   for (const engines of rounds) {
-    const tooLarge: Sizes[] = [];
     for (;;) {
-      const next = await nextSizes(space, current, tooLarge, gainOf);
-      if (next === null || budget.spent() !== null) break;
-      const instance = space.at(next.sizes);
-      const answer = await withProblemOf(model, instance, (_, own) =>
-        turn.ask({ ...auxiliaryQuery(own, { ...options, ...instanceOptions, engines }), timeShare: shares[next.kind] }),
-      );
-      const result = resultOf(answer);
-      const missed = answer !== null && result.status === "complete" ? missedBy(answer, wanted) : [];
-      if (result.status === "unfinished") tooLarge.push(next.sizes);
-      else [current, lost] = [next.sizes, missed];
-      yield { instance: { ...instance, ...result, engines, lost: [...new Set(missed.map(goalText))] }, answer };
+      const step = await nextSizes(space, history, gainOf);
+      if (step === null || budget.spent() !== null) break;
+      history.last = step;
+      yield await check(step.sizes, engines, engines === undefined ? 1 : shares[step.kind]);
     }
+    // the smallest of the unfinished instances get another try
+    history.tooLarge = history.tooLarge.filter((a, _, all) => all.some((b) => b !== a && isAtMost(b, a)));
   }
 }
 
@@ -67,6 +77,7 @@ const instanceOptions: Options = {
 };
 
 const goalText = ({ kind, name }: Goal): string => (kind === "premise" ? `a premise of ${name}` : name);
+const textsOf = (goals: readonly Goal[]): readonly string[] => [...new Set(goals.map(goalText))];
 
 function resultOf(answer: Checked | null): Pick<FitInstance, "status" | "result"> {
   if (answer === null || answer.verdict.kind === "error") return { status: "invalid", result: "not a valid model" };

@@ -1,5 +1,5 @@
 import { diagnoseSize, type Growth, lowerableConstants } from "../../analysis/growth/index.ts";
-import { constraintOn, mainGrowths } from "../../answer/diagnosis.ts";
+import { constraintOn, mainGrowths, tlaConstraintOn } from "../../answer/diagnosis.ts";
 import type { FitInstance } from "../../answer/fit.ts";
 import type { Checked } from "../../answer/index.ts";
 import type { Problem } from "../../core/ir/ir.ts";
@@ -8,6 +8,7 @@ import { type Model, pose } from "../../frontend/model/index.ts";
 import { readIndependentModel } from "../../frontend/model/read-model.ts";
 import { withValueOrderOf } from "../../frontend/model/value-order.ts";
 import { withConstants } from "../../frontend/model/with-constants.ts";
+import { withConstraint } from "../../frontend/model/with-constraint.ts";
 import { type Budget, tuning } from "../../runtime/index.ts";
 import { checkAbilities } from "../answer/merge-attempts.ts";
 import type { SizeSpace, Sizes } from "./size-space.ts";
@@ -30,15 +31,16 @@ export function instancesOf(
   const bounded: Growth[] = [];
   const at = (sizes: Sizes): Instance => {
     const entries = constants.entriesFor(sizes);
-    const constraint = constraintOn(bounded, sizes.at(-1));
+    const room = sizes[sizes.length - 1];
+    const [constraint, tla] = [constraintOn(bounded, room), tlaConstraintOn(bounded, room)];
     const request = withConstants(model.request, entries);
-    const constraints = constraint === null ? request.constraints : [...(request.constraints ?? []), constraint];
-    return { constants: entries, constraint, request: { ...request, constraints } };
+    const constrained = constraint === null || tla === null ? request : withConstraint(request, constraint, tla);
+    return { constants: entries, constraint, request: constrained };
   };
   // one bound often stops the growth of other variables, but a fast growth may also hide a slow one
   for (let round = 0; round < tuning.fit.maxDiagnoses && budget.spent() === null; round++) {
     const known = round === 0 ? details.diagnosis : undefined;
-    const found = known ?? withProblemOf(model, at([...constants.sizes, 3]), (own) => diagnoseSize(own, budget));
+    const found = known ?? withProblemOf(model, at([...constants.sizes, 3]), (own) => diagnoseSize(own, budget, model));
     const growing = found?.growing.filter(({ boundPrefix }) => boundPrefix !== null) ?? [];
     if (growing.length === 0) break;
     const main = mainGrowths(growing);

@@ -1,43 +1,68 @@
 import type { Instances } from "./instances.ts";
-import { move, raiseAll, type Sizes, smallestIn } from "./size-space.ts";
+import { isAtMost, move, raiseAll, type Sizes, smallestIn } from "./size-space.ts";
+
+/** The results so far. */
+export interface History {
+  /** The largest instance that has finished without losing goals. */
+  current: Sizes | undefined;
+  tooLarge: Sizes[];
+  /** These have finished with fewer goals than a smaller one, as when more nodes overflow a bounded buffer. */
+  readonly worse: Sizes[];
+  last: Step | undefined;
+}
 
 interface Step {
   readonly sizes: Sizes;
-  /** It raises all dimensions, or one of several, or there is no other step. */
-  readonly kind: "joint" | "single" | "only";
+  /** It raises all dimensions, or some of them, or there is no other step. */
+  readonly kind: "joint" | "partial" | "only";
 }
 
+/** Returns the number of goals that an instance reaches, and the current one does not. */
+type Gain = (sizes: Sizes) => Promise<number>;
+
 /**
- * Chooses the instance to check after `current`, the largest that has finished; null if none is left. It raises all
- * dimensions together until an instance is too large, and then one at a time: first the one with the greatest gain. It
- * never chooses the configured model, or an instance that is at least as large as one of `tooLarge`.
+ * Chooses the next instance to check; null if none is left. It raises all dimensions together until an instance is too
+ * large, then only those that the lost goals need, and then one at a time. It never chooses the configured model, or an
+ * instance that is at least as large as one that was too large.
  */
-export async function nextSizes(
-  space: Instances,
-  current: Sizes | undefined,
-  tooLarge: readonly Sizes[],
-  gainOf: (sizes: Sizes) => Promise<number>,
-): Promise<Step | null> {
-  const isTooLarge = (sizes: Sizes): boolean => tooLarge.some((large) => large.every((size, i) => size <= sizes[i]));
-  const isOpen = (sizes: Sizes | null): sizes is Sizes =>
-    sizes !== null && !isTooLarge(sizes) && (space.at(sizes).constants.length > 0 || space.at(sizes).constraint !== null);
+export async function nextSizes(space: Instances, history: History, gainOf: Gain): Promise<Step | null> {
+  const { current, tooLarge, worse, last } = history;
+  const isTooLarge = (sizes: Sizes): boolean => tooLarge.some((large) => isAtMost(large, sizes));
+  const isOpen = (sizes: Sizes | null): sizes is Sizes => {
+    if (sizes === null || isTooLarge(sizes) || [current, ...worse].some((one) => `${one}` === `${sizes}`)) return false;
+    const { constants, constraint } = space.at(sizes);
+    return constants.length > 0 || constraint !== null;
+  };
   if (current === undefined) {
     const sizes = smallestIn(space);
     return isOpen(sizes) ? { sizes, kind: "only" } : null;
   }
   const joint = raiseAll(space, current);
   if (tooLarge.length === 0 && isOpen(joint)) return { sizes: joint, kind: "joint" };
+  const needed = last?.kind === "joint" && joint !== null ? await neededPart(space, current, joint, gainOf) : null;
+  if (isOpen(needed)) return { sizes: needed, kind: "partial" };
   const bisect = (sizes: Sizes | null): Sizes | null => {
     if (sizes === null || (!isTooLarge(sizes) && space.allows(sizes))) return sizes;
     const middle = sizes.map((size, i) => Math.floor((size + current[i]) / 2));
-    return middle.some((size, i) => size > current[i]) ? bisect(middle) : null;
+    return isAtMost(middle, current) ? null : bisect(middle);
   };
   const candidates = [...current.keys()]
     .sort((a, b) => current[a] - current[b])
     .map((dimension) => bisect(move(space, current, dimension, "up")))
     .filter(isOpen);
   if (candidates.length <= 1) return candidates.length === 0 ? null : { sizes: candidates[0], kind: "only" };
-  const gains: number[] = [];
-  for (const sizes of candidates) gains.push(await gainOf(sizes));
-  return { sizes: candidates[gains.indexOf(Math.max(...gains))], kind: "single" };
+  for (const sizes of candidates) if ((await gainOf(sizes)) > 0) return { sizes, kind: "partial" };
+  return { sizes: candidates[0], kind: "partial" };
+}
+
+/** Takes back each raise from `low` to `high` that gains nothing. A goal may need several raises together. */
+async function neededPart(space: Instances, low: Sizes, high: Sizes, gainOf: Gain): Promise<Sizes | null> {
+  const gain = await gainOf(high);
+  if (gain === 0) return null;
+  let needed = high;
+  for (const [i, size] of low.entries()) {
+    const lowered = needed.with(i, size);
+    if (size < high[i] && space.allows(lowered) && (await gainOf(lowered)) >= gain) needed = lowered;
+  }
+  return needed;
 }

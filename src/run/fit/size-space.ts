@@ -7,6 +7,9 @@ export interface SizeSpace {
   readonly allows: (sizes: Sizes) => boolean;
 }
 
+/** Whether no dimension of `a` is larger than that of `b`. */
+export const isAtMost = (a: Sizes, b: Sizes): boolean => a.every((size, i) => size <= b[i]);
+
 /** Sizes go up by one until here, and then double. */
 const lastSingleStep = 8;
 

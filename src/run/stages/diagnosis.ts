@@ -27,7 +27,9 @@ export const diagnosis: Stage = (query) => {
       // the work of an engine that shares this thread must not depend on when this runs
       found = uncounted(() => {
         const { problem } = pose(model, checkAbilities);
-        return problem === null || budget.spent() !== null ? null : diagnoseSize(problem, own, options.witnesses);
+        return problem === null || budget.spent() !== null
+          ? null
+          : diagnoseSize(problem, own, { ...options, quint: model.quint });
       });
     }, "diagnosis");
   };

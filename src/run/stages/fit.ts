@@ -12,7 +12,7 @@ import { mapFindings } from "../../eval/verdict/evidence.ts";
 /** With the option `fit`, looks for the largest instance that finishes, unless the model itself soon does. Nothing of
  *  an instance joins the evidence, except a trace that replays on the configured model. */
 export const fit: Stage = (query) => {
-  if (query.options.fit !== true || query.model.quint !== undefined) return null;
+  if (query.options.fit !== true) return null;
   const options = { ...query.options, length: undefined, keepGoing: undefined };
   const instances: FitInstance[] = [];
   let decided: Checked | null = null;
@@ -25,8 +25,9 @@ export const fit: Stage = (query) => {
     const { diagnoseSize } = await import("../../analysis/growth/index.ts");
     const { growInstances } = await import("../fit/grow-instances.ts");
     const { replayError } = await import("../fit/replay-error.ts");
-    const { problem, details } = main;
-    diagnosis = details.diagnosis ?? (problem && diagnoseSize(problem, turn.budget, options.witnesses)) ?? undefined;
+    const { problem, details, model } = main;
+    const context = { ...options, quint: model.quint };
+    diagnosis = details.diagnosis ?? (problem && diagnoseSize(problem, turn.budget, context)) ?? undefined;
     for await (const { instance, answer } of growInstances(diagnosed(main), options, turn)) {
       instances.push(instance);
       options.onNote?.(`With ${instanceText(instance)}: ${instance.result}.`);
@@ -34,7 +35,9 @@ export const fit: Stage = (query) => {
       turn.report();
       if (decided !== null) return;
     }
-    const mayFinish = instances.slice(-1).every(({ status, constraint }) => status !== "unfinished" && constraint === null);
+    const mayFinish = instances
+      .slice(-1)
+      .every(({ status, constraint }) => status !== "unfinished" && constraint === null);
     if (!mayFinish || turn.budget.spent() !== null) return;
     const keep = (answer: Checked): void => {
       decided = isDecided(answer) ? answer : null;
@@ -45,7 +48,8 @@ export const fit: Stage = (query) => {
   return {
     mainQuery: { ...query, options, timeShare: tuning.fit.shares.configured },
     after: (main) => (isDecided(main) || options.signal?.aborted === true ? null : (turn) => search(main, turn)),
-    join: (main) => (isDecided(main) ? main : withInstances(decided ?? undecided(diagnosed(deeper ?? main)), instances, decided)),
+    join: (main) =>
+      isDecided(main) ? main : withInstances(decided ?? undecided(diagnosed(deeper ?? main)), instances, decided),
   };
 };
 
@@ -61,7 +65,8 @@ function undecided(main: Checked): Unconcluded {
 }
 
 /** Returns the result without the length of its trace. */
-const errorOf = ({ result }: FitInstance): string => result.replace(/ (?:after \d|in the initial state).*|\b\d+(?: steps?)?/g, "");
+const errorOf = ({ result }: FitInstance): string =>
+  result.replace(/ (?:after \d|in the initial state).*|\b\d+(?: steps?)?/g, "");
 
 function withInstances(answer: Unconcluded, instances: readonly FitInstance[], decided: Checked | null): Unconcluded {
   const failed =

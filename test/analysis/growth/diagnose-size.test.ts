@@ -17,6 +17,7 @@ async function growthOf(
     "Counter.tla": "---- MODULE Counter ----\nEXTENDS Integers\nVARIABLE n\nTick == n' = n + 1\n====",
     "M.tla": `---- MODULE M ----
 EXTENDS Integers, Sequences, FiniteSets, TLC
+CONSTANT Nil
 VARIABLES x, y
 C == INSTANCE Counter WITH n <- x
 Below(a, b) == a < b
@@ -28,7 +29,7 @@ Few == x < 50000
 Shallow == TLCGet("level") < 50000
 Natural == y >= 0
 ====`,
-    "M.cfg": `SPECIFICATION Spec ${config}`,
+    "M.cfg": `SPECIFICATION Spec CONSTANT Nil = Nil ${config}`,
   };
   const { problem } = pose(await modelOf(project, { constraints }));
   invariant(problem !== null, "the model is valid");
@@ -46,6 +47,10 @@ test.each([
   ["[n \\in {3, 4} |-> [term |-> 7]]", "\\E n \\in {3, 4} : x' = [x EXCEPT ![n].term = @ + 1]", "x[i].term"],
   ["{[a |-> 0]}", "x' = x \\cup {[id |-> Cardinality(x)]}", "Cardinality(x)"],
   ["{[id |-> 0]}", "\\E m \\in x : x' = {[id |-> m.id + 1]}", "e.id for e \\in x"],
+  ["Nil", "x' = IF x = Nil THEN 0 ELSE x + 1", "x"],
+  ["Nil", "x' = [n |-> IF x = Nil THEN 0 ELSE x.n + 1]", "x.n"],
+  ['<<"t", 0>>', "x' = <<x[1], x[2] + 1>>", "x[2]"],
+  ['[n \\in {"a", "b"} |-> 0]', "\\E n \\in DOMAIN x : x' = [x EXCEPT ![n] = @ + 1]", "x[i]"],
 ])("from %s, %s grows %s, until the suggested constraint stops it", async (init, action, expression) => {
   const next = `y' = y /\\ (${action})`;
   const growing = await growthOf(init, next);
@@ -75,11 +80,21 @@ test.each([
   ["C!Tick /\\ y' = y /\\ LET z == x IN Below(-1, z)", "", false],
   ["C!Tick /\\ y' = y /\\ x' = 1 + x", "", false],
   ["C!Tick /\\ IF x > 1 THEN y' = 0 ELSE y' = 1", "", false],
+  ["x' = x + 1 /\\ y' = IF Assert(x >= 0, 0) THEN 0 ELSE 1", "", false],
 ])("in %s with '%s', x is unread: %s", async (next, config, isUnread) => {
   expect(await growthOf("0", next, config)).toMatchObject([{ variable: "x", isUnread }]);
 });
 
-test("names the action of an instance", async () => {
+test.each(["(y < 90000 /\\ y' = y + 1 /\\ x' = x) \\/ (x' = x + 1 /\\ y' = y)", "y' = (y + 1) % 90000 /\\ x' = x + 1"])(
+  "a long counter does not hide the growth in %s",
+  async (next) => {
+    expect(await growthOf("0", next)).toMatchObject([{ variable: "x" }]);
+  },
+);
+
+test("names the action of an instance, and the assignment", async () => {
   const [{ action }] = await growthOf("0", "(C!Tick /\\ UNCHANGED y) \\/ (y' = 1 - y /\\ UNCHANGED x)");
   expect(action?.name).toMatch(/Tick$/);
+  const [{ action: outer }] = await growthOf("0", "y' = y /\\ x' = x + 1");
+  expect(outer && outer.span.end - outer.span.start).toBe("x' = x + 1".length);
 });

@@ -42,6 +42,9 @@ test.for<[line: string, code: number, text: string]>([
   ["check Up.tla --engine bounded --require-complete", 12, "Low is violated"],
   ["explore Up.tla --next Draw --require-complete", 20, "the search is a sample"],
   ["check Up.tla --workers 1 --init Some --next Stay --inv TRUE --require-complete", 20, "W769"],
+  ["dfs Up.tla --length 2 --require-complete", 20, "the search is bounded"],
+  ["dfs Up.tla --length 9 --constraint x<3 --require-complete", 0, "any reachable state"],
+  ["check Up.tla --engine proof --init Some --next Stay --inv TRUE --require-complete", 20, "Gen"],
 ])("talus %s", async ([line, code, text]) => {
   const { stdout, stderr, code: actual } = await run(line);
   expect(stdout + stderr).toContain(text);
@@ -63,6 +66,7 @@ test("a job carries the constraint", async () => {
   const { directory } = await run("split Up.tla jobs --engine explore --constraint x<3");
   await run("run-job jobs/job-1.json", directory);
   expect((await run("merge jobs", directory)).stdout).toMatch(/^No error .* CONSTRAINT x<3/);
+  expect((await run("merge jobs --require-complete", directory)).code).toBe(0);
 });
 
 test("a checkpoint resumes only under the same constraint", async () => {
@@ -72,7 +76,10 @@ test("a checkpoint resumes only under the same constraint", async () => {
   expect((await run(`${line} x<3`, directory)).code).toBe(0);
 });
 
-test("a warning that needs no search is printed once, before the progress", async () => {
-  const { stderr } = await run("check Up.tla Bare.cfg --engine bounded --length 1");
-  expect(stderr.match(/^(?:warning W310|step 0)/gm)).toEqual(["warning W310", "step 0"]);
-});
+test.for(["", " --max-error 2 --view x+1"])(
+  "a warning is printed once, before the progress of check%s",
+  async (more) => {
+    const { stderr } = await run(`check Up.tla Bare.cfg --engine bounded --length 1${more}`);
+    expect(stderr.match(/^(?:warning W310|step 0)/gm)).toEqual(["warning W310", "step 0"]);
+  },
+);
