@@ -12,7 +12,7 @@ export const fit: Series = async (subject) => {
   const instances: readonly Instance[] = JSON.parse(stdout).fit ?? [];
   const best = largestComplete(instances);
   const failed = instances.findLast(({ status }) => status === "error");
-  const [, taken, total] = (/(\d+) of (\d+) actions/.exec(best?.result ?? "") ?? []).map(Number);
+  const [, taken, total] = (/(\d+) of (\d+) action/.exec(best?.result ?? "") ?? []).map(Number);
   const agreements: boolean[] = [];
   for (const one of [best, failed]) if (one !== undefined) agreements.push(await givesItsResult(subject.talus, one));
   const rows = instances.map(({ result, constants, constraint }) =>

@@ -523,7 +523,7 @@ export const tuning = {
     goalSeconds: { configured: 0.75, instance: 0.15 },
     maxDiagnoses: 4,
     /** The most that a constraint lets a number or a length grow. */
-    maxRoom: 1024,
+    maxRoom: 1_000_000,
   },
 
   /** The search for premises, actions and witnesses, in work seconds. */

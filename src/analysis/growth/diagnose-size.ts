@@ -53,9 +53,13 @@ export function diagnoseSize(
   if (!canSample(problem)) return null;
   const { program, view } = problem;
   const behaviours = problemOfGoals(problem, []);
-  const variables = view ? listedIn(program, { expr: view.expr, frames: [] }) : program.variables.map(({ id }) => id);
+  const variables: readonly number[] = view
+    ? listedIn(program, { expr: view.expr, frames: [] })
+    : program.variables.map(({ id }) => id);
   const counter = new ValueCounter(variables);
-  const found = growingMeasures(behaviours, variables, counter, budget);
+  // a counter outside the VIEW may still limit the others
+  const all = growingMeasures(behaviours, counter, budget);
+  const found = all.filter(({ location }) => variables.includes(location.variable));
   if (counter.states === 0 || variables.length === 0) return null;
   const cone = found.length === 0 || witnesses.length > 0 ? null : coneOfInfluence(problem);
   const levelled = createLevelled(program);

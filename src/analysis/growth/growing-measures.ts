@@ -17,19 +17,15 @@ import { sampleWithin } from "./sampling.ts";
 import { statedLimits } from "./stated-limits.ts";
 
 /**
- * Returns the measures of these variables that keep rising in walks, with the most likely cause first. `counter` gets
+ * Returns the measures that keep rising in walks, with the most likely cause first. `counter` gets
  * the states. If a measure is still short of a limit, the others may stop with it. They then count only if it cannot
  * influence them, or if they also rise in walks that hold it near its start.
  */
-export function growingMeasures(
-  problem: Problem,
-  variables: readonly number[],
-  counter: ValueCounter,
-  budget: Budget,
-): readonly Measure[] {
+export function growingMeasures(problem: Problem, counter: ValueCounter, budget: Budget): readonly Measure[] {
   const { program } = problem;
   const { seconds, heldRoom } = tuning.diagnosis;
   const tools = searchTools(problem, { mode: "bfs", seed: 1, shared: new SharedSearch(1) });
+  const variables = program.variables.map(({ id }) => id);
   const fields = fieldNames(program);
   const sample = (workSeconds: number, admits: (path: Path) => boolean): Measures => {
     const measures = new Measures(variables, fields);

@@ -30,7 +30,7 @@ export async function* growInstances(main: Checked, options: Options, turn: Turn
   const preparation = budget.child({ timeShare: shares.partial });
   const wanted = [...takenIn(main), ...(await reachedGoals(problem, preparation, goalSeconds.configured))];
   const space = instancesOf(main, model.lowered, problem, budget);
-  const history: History = { current: undefined, tooLarge: [], worse: [], last: undefined };
+  const history: History = { current: undefined, isStuck: false, tooLarge: [], worse: [], last: undefined };
   /** The goals that the best complete instance does not reach. */
   let lost: readonly Goal[] = wanted;
   const gainOf = async (sizes: Sizes): Promise<number> => {
@@ -52,6 +52,7 @@ export async function* growInstances(main: Checked, options: Options, turn: Turn
     if (result.status === "unfinished") history.tooLarge.push(sizes);
     else if (missed !== null && textsOf(missed).length > textsOf(lost).length) history.worse.push(sizes);
     else [history.current, lost] = [sizes, missed ?? lost];
+    history.isStuck = answer !== null && missed !== null && takenIn(answer).length === 1;
     return { instance: { ...instance, ...result, engines, lost: textsOf(missed ?? []) }, answer };
   };
 
@@ -89,6 +90,7 @@ function resultOf(answer: Checked | null): Pick<FitInstance, "status" | "result"
   const states = details.search?.whole === true ? details.search.distinct : undefined;
   const count = states === undefined ? "" : `, ${formatCount(states)} ${states === 1 ? "state" : "states"}`;
   const total = problem === null ? 0 : actionGoals(problem).length;
-  const actions = total === 0 ? "" : `, ${total - (details.untaken?.length ?? 0)} of ${total} actions`;
+  const actions =
+    total === 0 ? "" : `, ${total - (details.untaken?.length ?? 0)} of ${total} ${total === 1 ? "action" : "actions"}`;
   return { status: "complete", result: `no error${count}${actions}` };
 }

@@ -5,6 +5,8 @@ import { isAtMost, move, raiseAll, type Sizes, smallestIn } from "./size-space.t
 export interface History {
   /** The largest instance that has finished without losing goals. */
   current: Sizes | undefined;
+  /** It takes a single action, so any raise that gains another goes first. */
+  isStuck: boolean;
   tooLarge: Sizes[];
   /** These have finished with fewer goals than a smaller one, as when more nodes overflow a bounded buffer. */
   readonly worse: Sizes[];
@@ -13,7 +15,7 @@ export interface History {
 
 interface Step {
   readonly sizes: Sizes;
-  /** It raises all dimensions, or some of them, or there is no other step. */
+  /** It raises all dimensions, or some of them, or no other step is worth time. */
   readonly kind: "joint" | "partial" | "only";
 }
 
@@ -37,10 +39,6 @@ export async function nextSizes(space: Instances, history: History, gainOf: Gain
     const sizes = smallestIn(space);
     return isOpen(sizes) ? { sizes, kind: "only" } : null;
   }
-  const joint = raiseAll(space, current);
-  if (tooLarge.length === 0 && isOpen(joint)) return { sizes: joint, kind: "joint" };
-  const needed = last?.kind === "joint" && joint !== null ? await neededPart(space, current, joint, gainOf) : null;
-  if (isOpen(needed)) return { sizes: needed, kind: "partial" };
   const bisect = (sizes: Sizes | null): Sizes | null => {
     if (sizes === null || (!isTooLarge(sizes) && space.allows(sizes))) return sizes;
     const middle = sizes.map((size, i) => Math.floor((size + current[i]) / 2));
@@ -50,9 +48,18 @@ export async function nextSizes(space: Instances, history: History, gainOf: Gain
     .sort((a, b) => current[a] - current[b])
     .map((dimension) => bisect(move(space, current, dimension, "up")))
     .filter(isOpen);
+  const firstWithGain = async (): Promise<Sizes | null> => {
+    for (const sizes of candidates) if ((await gainOf(sizes)) > 0) return sizes;
+    return null;
+  };
+  const reviving = history.isStuck && tooLarge.length === 0 ? await firstWithGain() : null;
+  if (reviving !== null) return { sizes: reviving, kind: "only" };
+  const joint = raiseAll(space, current);
+  if (tooLarge.length === 0 && isOpen(joint)) return { sizes: joint, kind: "joint" };
+  const needed = last?.kind === "joint" && joint !== null ? await neededPart(space, current, joint, gainOf) : null;
+  if (isOpen(needed)) return { sizes: needed, kind: "partial" };
   if (candidates.length <= 1) return candidates.length === 0 ? null : { sizes: candidates[0], kind: "only" };
-  for (const sizes of candidates) if ((await gainOf(sizes)) > 0) return { sizes, kind: "partial" };
-  return { sizes: candidates[0], kind: "partial" };
+  return { sizes: (await firstWithGain()) ?? candidates[0], kind: "partial" };
 }
 
 /** Takes back each raise from `low` to `high` that gains nothing. A goal may need several raises together. */

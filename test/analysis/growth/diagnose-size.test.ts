@@ -68,6 +68,7 @@ test.each([
   ["a large set", "{}", "\\E a, b, c \\in 1..15 : x' = x \\cup {<<a, b, c>>} /\\ y' = y", ""],
   ["a constraint", "0", "x' = x + 1 /\\ y' = y", "CONSTRAINT Few"],
   ["a constraint on the level", "0", "x' = x + 1 /\\ y' = y", "CONSTRAINT Shallow"],
+  ["a limit outside the VIEW", "0", "x < 90000 /\\ x' = x + 1 /\\ y' = y + 1", "VIEW Hidden"],
   ["a VIEW", "0", "x' = x + 1 /\\ y' = y", "VIEW Hidden"],
 ])("%s is no growth", async (_, init, next, config) => {
   expect(await growthOf(init, next, config)).toEqual([]);
