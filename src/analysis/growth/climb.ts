@@ -10,7 +10,7 @@ export const isRising = ({ failures }: Measure): boolean => failures < tuning.di
 /** Takes walks that try to raise the measures, until each has stalled or has risen often enough. `admits` gets every
  *  step, and may reject it. The caller limits the work. */
 export function climb(stepper: Stepper, measures: Measures, admits: (path: Path) => boolean): void {
-  const { firstWalks, walkLength, maxRaises } = tuning.diagnosis;
+  const { firstWalks, walkLength } = tuning.diagnosis;
   const { sampler, actions } = stepper;
   const take = (from: Path | null, action: number): Path | null => {
     const stepped = stepper.random(from, action, from === null ? tuning.guided.maxChoices : undefined);
@@ -36,7 +36,7 @@ export function climb(stepper: Stepper, measures: Measures, admits: (path: Path)
 
   for (let i = 0; i < firstWalks; i++) walk(null, walkLength, randomWeights());
   for (;;) {
-    const open = measures.all.filter((one) => one.raises > 0 && one.raises < maxRaises && isRising(one));
+    const open = measures.all.filter((one) => one.raises > 0 && !hasRisenEnough(one) && isRising(one));
     if (open.length === 0) return;
     const draw = (): Measure => open[sampler.below(open.length)];
     const [measure] = [draw(), draw()].sort((a, b) => promiseOf(b) - promiseOf(a));
@@ -47,6 +47,12 @@ export function climb(stepper: Stepper, measures: Measures, admits: (path: Path)
     walk(ancestorOf(measure.path, back), walkLength + 2 * back, weights);
     if (measure.failures === 0) successfulWeights.set(measure, weights);
   }
+}
+
+/** Arithmetic on huge numbers is slow, so these stop early. */
+function hasRisenEnough({ raises, max }: Measure): boolean {
+  const { minRaises, maxRaises } = tuning.diagnosis;
+  return raises >= (max > Number.MAX_SAFE_INTEGER ? minRaises : maxRaises);
 }
 
 /** A measure that has risen often and recently goes first, until it has shown that it grows. */
