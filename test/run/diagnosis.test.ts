@@ -48,6 +48,20 @@ test("otherwise it names what is large", async () => {
   expect(notes).toEqual([expect.stringMatching(/most values .*: n \(.*\), lamp \(2\)/)]);
 });
 
+test("a diagnosis in the thread of a search changes neither its states nor its work", async () => {
+  const notes: string[] = [];
+  const searched = async (delay: number) => {
+    const { verdict, stats } = await withTuning({ "stages.during.delay": delay, "diagnosis.seconds": 0.05 }, async () =>
+      explore(await read("(n + 1) % 20000"), { workers: 1, onNote: (text) => void notes.push(text) }),
+    );
+    return { verdict, distinct: stats.distinct, work: stats.workSeconds };
+  };
+  const undisturbed = await searched(1000);
+  expect(undisturbed).toMatchObject({ distinct: 40_000, work: expect.any(Number) });
+  expect(await searched(0)).toEqual(undisturbed);
+  expect(notes).toEqual([expect.stringContaining("most values")]);
+});
+
 test("a decided run has no diagnosis, and counts values on request", async () => {
   const answer = await explore(await read("(n + 1) % 40"), { workers: 1, countsValues: true });
   expect(answer.details.diagnosis).toBeUndefined();
