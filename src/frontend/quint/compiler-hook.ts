@@ -3,13 +3,32 @@
  * and it infers no types; but all commands share its code, which the script tells to write `map` beside the script. It
  * also drops what the translation does not read: the table repeats a whole definition for each of its uses.
  *
+ * Two shortcuts leave the output as it is: the client for Apalache's server is not loaded, and the signature of a
+ * built-in operator is parsed once, not at each use.
+ *
  * It does nothing in any other program, or in a Quint that is built differently. `runCompiler` then sees no locations,
  * and asks `quint parse`.
  */
 export const compilerHook = `
 const { realpathSync } = require("node:fs");
+const { createRequire } = require("node:module");
 const { join } = require("node:path");
 const { argv } = require("node:process");
+const unloaded = [];
+try {
+  const quint = createRequire(realpathSync(argv[1]));
+  for (const [path, name] of [["./types/parser.js", "parseTypeOrThrow"], ["./effects/parser.js", "parseEffectOrThrow"]]) {
+    const parse = quint(path)[name];
+    const parsed = new Map();
+    quint(path)[name] = (text) => {
+      if (!parsed.has(text)) parsed.set(text, parse(text));
+      return structuredClone(parsed.get(text));
+    };
+  }
+  for (const name of ["@grpc/grpc-js", "@grpc/proto-loader", "protobufjs/ext/descriptor"])
+    unloaded.push(quint.resolve(name));
+  for (const path of unloaded) require.cache[path] = { loaded: true, exports: {} };
+} catch {}
 try {
   const commands = require(join(realpathSync(argv[1]), "../cliCommands.js"));
   const { load, outputResult } = commands;
@@ -24,4 +43,6 @@ try {
     };
   }
 } catch {}
+// a Quint that has failed to load without them gets the real modules
+for (const path of unloaded) delete require.cache[path];
 `;
