@@ -38,7 +38,7 @@ export interface SampleOptions extends Options {
   readonly length: number;
   /** TLCGet("config").mode. */
   readonly mode: "simulate" | "generate";
-  /** The interval at which `_PERIODIC` is evaluated, between two walks. Default: that of TLC's progress reports. */
+  /** The interval at which `_PERIODIC` is evaluated, between two steps. Default: that of TLC's progress reports. */
   readonly periodicSeconds?: number | undefined;
   /** Called if `_PERIODIC` is FALSE. As in TLC, that ends the walks without failing the run. */
   readonly onPeriodicFalse?: (diagnostic: Diagnostic) => void;
@@ -125,13 +125,17 @@ async function firstError(
   const testLassos = lassoTest(problem, options.seed ?? 1);
   const interval = options.periodicSeconds ?? tuning.tlcProgress.interval;
   const checkPeriodic = periodic && periodicCheck({ ...periodic, first: interval, interval }, tools);
-  let isPeriodicFalse = false;
+  let failure: Verdict | null = null;
+  const isOver = (): boolean => {
+    failure ??= checkPeriodic?.() ?? null;
+    return failure !== null || isExitRequested(evaluator);
+  };
   const labelled = (): Trace => ({ variables: facts.variables, states: labelPath(walker.way(), tools) });
   const errors = takeWalks<Verdict>(counts, {
     budget,
-    goesOn: () => counts.walks < options.walks && !isExitRequested(evaluator) && !isPeriodicFalse,
+    goesOn: () => counts.walks < options.walks && !isExitRequested(evaluator) && failure === null,
     walk: () => {
-      const found = walker.walk(options.length);
+      const found = walker.walk(options.length, periodic === null ? undefined : isOver);
       if (walker.starts === 0) return unknownVerdict("no initial state satisfies the constraints");
       const verdict = found ?? testLassos(walker.way(), labelled);
       if (verdict === null) options.onWalk?.(labelled(), counts.walks);
@@ -139,9 +143,7 @@ async function firstError(
         counts.violations.push(verdict);
       else return minimizeVerdict(problem, verdict, budget, facts, "quick");
       counts.longest = Math.max(counts.longest, walker.steps);
-      const failure = checkPeriodic?.() ?? null;
       if (failure?.kind !== "assumption" || failure.diagnostic.code !== "E534") return failure;
-      isPeriodicFalse = true;
       options.onPeriodicFalse?.(failure.diagnostic);
       return null;
     },

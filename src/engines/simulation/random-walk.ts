@@ -44,8 +44,8 @@ export class RandomWalker implements Visitor {
     return Math.max(0, this.#way.length - 1);
   }
 
-  /** One walk of up to `length` steps; comes back with what was wrong. */
-  walk(length: number): Verdict | null {
+  /** One walk of up to `length` steps, or until `isOver`; returns what was wrong. */
+  walk(length: number, isOver?: () => boolean): Verdict | null {
     spend(ticks.state);
     const { facts } = this.#tools;
     this.#way = [];
@@ -56,7 +56,7 @@ export class RandomWalker implements Visitor {
     }
     for (let at = this.#pick(this.#starts); at !== null; at = this.#pick(this.#candidates())) {
       this.#way.push(at);
-      if (this.steps === length) return null;
+      if (isOver?.() === true || this.steps === length) return null;
       facts.diameter = Math.max(facts.diameter, this.#way.length);
       const state = at;
       const wrong = this.#list(() => this.expander.expand(state, this.#way.length));

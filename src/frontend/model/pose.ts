@@ -133,7 +133,8 @@ function overrideWarnings(
   // the problem has temporal formulas in parts, without the definitions that were unfolded to split them
   const temporal = [config?.specification, ...(config?.properties ?? [])].flatMap((name) => name?.text ?? []);
   const possible = config?.possible.map(({ text }) => text) ?? [];
-  const named = [...temporal, ...possible, ...more].flatMap((name): Expr[] => {
+  const periodic = problem.periodic === null ? [] : [problem.periodic];
+  const named = [...temporal, ...possible, ...periodic, ...more].flatMap((name): Expr[] => {
     const found = lowered.find(name);
     return found === null ? [] : [{ kind: "apply", definition: found.id, arguments: [], span: found.span }];
   });
