@@ -28,7 +28,10 @@ export function filesOf(answer: Answer, started: Date, finished: Date): readonly
   const root = { name: fileName(files.spec), text: sources.get(files.spec) ?? "" };
   const isInMemory = request.config?.endsWith(".launch") === true || answer.model.quint !== undefined;
   const needsRoot = isInMemory && own.some(({ name }) => name.endsWith(".tla"));
-  return needsRoot ? [...own.filter(({ name }) => name !== root.name), root] : own;
+  // no other tool has this module
+  const folds = sources.get("<_QuintFolds>");
+  const library = folds === undefined ? [] : [{ name: "_QuintFolds.tla", text: folds }];
+  return needsRoot ? [...own.filter(({ name }) => name !== root.name), root, ...library] : own;
 }
 
 type Times = Pick<TraceFileContext, "started" | "finished">;

@@ -47,11 +47,14 @@ class Rewriter {
     this.#locals = locals;
   }
 
-  /** Under a local definition, which could capture a name of its body, no definition is expanded. */
+  /** Under a binder, which could capture a name of its body, no definition is expanded. */
   conjunctsOf(e: QuintExpr, expands = true): readonly QuintExpr[] {
     if (e.kind === "app" && e.opcode === "and") return e.args.flatMap((item) => this.conjunctsOf(item, expands));
     if (e.kind === "let" && e.opdef.qualifier !== "nondet")
       return this.conjunctsOf(e.expr, false).map((expr) => (this.#mentions(expr, e.opdef) ? { ...e, expr } : expr));
+    if (e.kind === "lambda") return this.conjunctsOf(e.expr, false).map((expr) => ({ ...e, expr }));
+    if (e.kind === "app" && e.opcode === "forall")
+      return this.conjunctsOf(e.args[1], false).map((body) => ({ ...e, args: [e.args[0], body] }));
     const body = e.kind === "name" && expands ? definedAs(this.#binders.get(e)) : null;
     const conjuncts = body === null ? [] : this.conjunctsOf(body);
     return conjuncts.length > 1 ? conjuncts : [e];

@@ -14,7 +14,7 @@ import { freshName, globalNames } from "./names.ts";
 import { instances, partialOperators } from "./operators.ts";
 import { bodyOf, type Declaration, declarationsOf, lastSegment, type Named, noId } from "./quint-ir.ts";
 import type { QuintExpr, QuintModule, QuintOutput } from "./quint-ir.ts";
-import { typeOf } from "./quint-types.ts";
+import { arityOf, typeOf } from "./quint-types.ts";
 import { reach, type Reached } from "./reach.ts";
 import type { Scope, Target } from "./scope.ts";
 import { type Differences, simulatorDifferences } from "./simulator-differences.ts";
@@ -44,17 +44,22 @@ export interface TranslatedModule
   readonly entries: ReadonlyMap<Entry, string>;
 }
 
+interface FoldOptions extends Partial<Pick<Target, "checksFolds">> {
+  /** The TLA+ names that `--const` replaces. */
+  readonly overridden?: readonly string[] | undefined;
+}
+
 /** Translates the entries and the assumptions of a flat module, with the declarations that they reach. */
 export function translateModule(
   output: QuintOutput,
   entries: readonly Entry[],
   places: SourceLocations,
-  checksFolds = false,
+  options: FoldOptions = {},
 ): TranslatedModule {
   const [module] = output.modules;
   const assumptions = declarationsOf(module).filter(({ kind }) => kind === "assume");
   const facts = assumptions.flatMap((item) => bodyOf(item) ?? []);
-  const writer = new ModuleWriter(output, module, places, checksFolds, {
+  const writer = new ModuleWriter(output, module, places, options, {
     invariants: [...entries.flatMap(({ expr, isInvariant }) => (isInvariant ? expr : [])), ...facts],
     others: entries.flatMap(({ expr, isInvariant }) => (isInvariant ? [] : expr)),
   });
@@ -118,7 +123,7 @@ class ModuleWriter implements Target {
     output: QuintOutput,
     module: QuintModule,
     places: SourceLocations,
-    checksFolds: boolean,
+    { checksFolds = false, overridden = [] }: FoldOptions,
     formulas: Formulas,
   ) {
     this.output = output;
@@ -129,8 +134,6 @@ class ModuleWriter implements Target {
     this.reached = reach([...formulas.others, ...formulas.invariants], this.globals);
     this.passed = passedArguments(this.reached);
     this.eager = eagerness(this.reached, this.passed, output, formulas);
-    this.folds = orderedFolds(this.reached, this.passed, this.eager.partial);
-    this.checksFolds = checksFolds;
     this.#variableTypes = variableTypes([...formulas.others, ...formulas.invariants], this.reached, output);
     this.guards = branchingGuards(this.reached, output);
     const declared = [...this.reached.declarations];
@@ -140,6 +143,12 @@ class ModuleWriter implements Target {
       constants,
     );
     this.#taken = new Set(this.#names.values());
+    const replaced = declared.filter(({ name }) => overridden.includes(this.#names.get(name) ?? name));
+    // the analysis of steps reads the operators as they are written
+    this.folds = replaced.some((item) => item.kind === "def" && arityOf(output, item.expr.id) > 0)
+      ? [...this.reached.uses.keys()].filter((e) => e.kind === "app" && e.opcode === "fold")
+      : orderedFolds(this.reached, this.passed, this.eager.partial);
+    this.checksFolds = checksFolds;
   }
 
   nameOf(declaration: Declaration, isInitial: boolean): string {

@@ -116,7 +116,7 @@ function generate(compiled: Compiled, request: ModelRequest, checksFolds = false
     compiled.output,
     [...Object.values(sections).flat(), ...further],
     compiled.places,
-    checksFolds,
+    { checksFolds, overridden: request.constants?.map((entry) => /\w+/.exec(entry)?.[0] ?? "") },
   );
   const lines = Object.entries(sections)
     .filter(([, section]) => section.length > 0)

@@ -23,6 +23,9 @@ module ring {
   temporal leavesStart = Set(n).forall(k => leaves(k))
   temporal movesLocally = 0.to(5).forall(k => { temporal from(j) = leaves(j)  temporal own = from(k)  own })
   temporal localParts = { temporal own = always(next(n) != n)  temporal later = reachesNine  own and later }
+  temporal henceforth(p) = always(p)
+  temporal shrinks = henceforth(next(n) < n)
+  temporal mixed = Set(2).forall(k => leaves(k) and always(n < 9))
   temporal movesToNine = and { moves, reachesNine }
 }
 

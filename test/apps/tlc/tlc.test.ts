@@ -58,6 +58,9 @@ test.each<[line: string, config: string, definitions: string, exitCode: number, 
     20,
     "P was not checked",
   ],
+  ["Ring", "_PERIODIC P CONSTANT P <- Q", "P == TRUE Q == TRUE", 0, /^(?!.*W340)/s],
+  ["Ring", "PROPERTY P", "Box(a) == []a P == Box(x' # x)", 20, "through a parameter"],
+  ["Ring", "PROPERTY P", "Often(a) == []<>a P == Often(<<x' = 9>>_x)", 13, "violated"],
   ["-simulate num=2 Ring", "_PERIODIC P", "P == FALSE", 0, "2 traces generated"],
   [
     "-Dtlc2.TLC.progressInterval=1 -simulate Ring",
@@ -67,7 +70,7 @@ test.each<[line: string, config: string, definitions: string, exitCode: number, 
     "not a proof",
   ],
   [
-    "-Dtlc2.TLC.progressInterval=1 -simulate Ring",
+    "-Dtlc2.TLC.progressInterval=1 -simulate -depth -1 Ring",
     "_PERIODIC P",
     "P == 1 = 2",
     0,
@@ -211,9 +214,7 @@ test.each([
   ['TLCGet("distinct") < 2', 10, /Error: Assumption .* is false/],
   ['TLCSet("exit", TLCGet("distinct") > 1)', 0, /not a proof/],
 ])("_PERIODIC %s ends an endless search", async (body, exitCode, shown) => {
-  enterFolder(
-    ring("INIT Init NEXT Grow _PERIODIC P", "Grow == x' \\in {2 * x, 2 * x + 1} /\\ y' = y", `P == ${body}`),
-  );
+  enterFolder(ring("INIT Init NEXT Grow _PERIODIC P", "Grow == x' \\in {2 * x, 2 * x + 1} /\\ y' = y", `P == ${body}`));
   const { code, output } = await tlc("-Dtlc2.TLC.progressInterval=1 -workers 2 Ring");
   expect([code, output]).toEqual([exitCode, expect.stringMatching(shown)]);
   expect(output).not.toMatch(/No error has been found|W304/);

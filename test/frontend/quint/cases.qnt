@@ -227,6 +227,9 @@ module folds {
     s.fold(1, (n, e) => if (e > 1) n * e else n + e) == 4,
     s.fold(Map(), (m, e) => m.put(0, e)).get(0) == 2,
   }
+  pure def second(a: int, b: int): int = b
+  val largest = s.fold(0, max) == second(0, 2)
+  val endsWithOne = s.fold(0, second) == 1
   val reentrant = twice(n => 2 * n + twice(m => m, 2), s.size()) == 14 and viaTwice(n => twice(m => m + 1, n)) == 4
 }
 

@@ -74,6 +74,7 @@ describe.runIf(hasQuint)("Quint's meaning", () => {
     // further orders would hide that an action is disabled
     ["picking", { next: "guarded", deadlock: true }, 20, ["W293"]],
     ["picking", { properties: ["grows"] }, 20, ["W293"]],
+    ["folds", { ...inv("largest"), constants: ["max <- second"] }, 20, ["W293"]],
     ["quoting", {}, 0, []],
   ])("%s with %j has the exit code %i", async (name, request, exitCode, warnings) => {
     const answer = await explore(await modelOf(name, request), { workers: 1 });
@@ -118,6 +119,14 @@ describe.runIf(hasQuint)("Quint's meaning", () => {
   ])("beside an error of %s, another invariant is proved only for every order", async (name, request, expected) => {
     const { obligations = [] } = await check(await modelOf(name, request), { workers: 1, keepGoing: true });
     expect(obligations.filter(({ kind }) => kind === "invariant").map(({ result }) => result.status)).toEqual(expected);
+  });
+
+  test("a witness that needs another order is not unreachable", async () => {
+    const { model, options } = await readSpec({ spec, main: "folds" }, diskHost(), {
+      options: { workers: 1, witnesses: ["largest", "endsWithOne"] },
+    });
+    const { details } = await check(model, options);
+    expect(details.witnesses?.map(({ status }) => status)).toEqual(["reached", "not reached"]);
   });
 
   test("the sorted order alone clears no depth", async () => {

@@ -44,10 +44,10 @@ export function compileFormulas(prelude: string, texts: readonly string[]) {
     const entry: Entry = { expr, preferredName: "E", ...flags };
     const sorted = translateModule(flat, [entry], noLocations);
     if (folds === "sorted") return sorted;
-    if (folds === "checked") return translateModule(flat, [entry], noLocations, true);
+    if (folds === "checked") return translateModule(flat, [entry], noLocations, { checksFolds: true });
     const orders = new EveryOrder(flat, [expr], sorted.folds);
     const rewritten = orders.formula(expr, role === "invariant" ? role : "action");
-    return translateModule(orders.finish(), [{ ...entry, expr: rewritten }], noLocations, true);
+    return translateModule(orders.finish(), [{ ...entry, expr: rewritten }], noLocations, { checksFolds: true });
   }
 
   /** Returns the value of an invariant, the values of x after an action with their repetitions, or "error". */

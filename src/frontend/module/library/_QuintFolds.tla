@@ -2,7 +2,7 @@
 LOCAL INSTANCE Naturals
 LOCAL INSTANCE Sequences
 LOCAL INSTANCE FiniteSets
-LOCAL INSTANCE TalusFolds
+LOCAL INSTANCE FiniteSetsExt
 
 \* Each of the two tests implies that all orders of S give one value. It then has applied step to exactly the
 \* arguments that some order gives it, so no order hides an evaluation error.
@@ -20,7 +20,7 @@ LOCAL Selects(step(_, _), start, S) ==
 \* Each subset has the same value whichever element comes last, and so, by induction, in every order. Unlike SUBSET,
 \* the recursion lets a symbolic evaluation stop at the largest size that S can have.
 LOCAL Commutes(step(_, _), start, S) ==
-  LET Value(s) == FoldItems(step, start, s)
+  LET Value(s) == FoldSet(LAMBDA i, result : step(s[i], result), start, DOMAIN s)
       MoveToEnd(s, i) == Append(SubSeq(s, 1, i - 1) \o SubSeq(s, i + 1, Len(s)), s[i])
       RECURSIVE AllExtensions(_, _)
       AllExtensions(chosen, rest) ==
@@ -35,5 +35,5 @@ LOCAL Commutes(step(_, _), start, S) ==
 
 \* The value of a fold in every order; an evaluation error if neither test shows that there is one.
 _CheckedFold(step(_, _), start, S) ==
-  CASE Selects(step, start, S) \/ Commutes(step, start, S) -> FoldElements(step, start, S)
+  CASE Selects(step, start, S) \/ Commutes(step, start, S) -> FoldSet(step, start, S)
 ====
