@@ -1,11 +1,11 @@
 import { freeLocals } from "../../core/ir/free-locals.ts";
-import type { Argument, Expr, Problem, Program, VariableId } from "../../core/ir/ir.ts";
+import type { Expr, Problem, Program, VariableId } from "../../core/ir/ir.ts";
 import { mentionedVariables } from "../../core/ir/mentioned-variables.ts";
 import { sameExpression } from "../../core/ir/same-expression.ts";
 import { throughNames } from "../../core/ir/through-names.ts";
 import { call, local, select } from "../../core/ir/build.ts";
-import { reaches } from "../../core/ir/reaches.ts";
 import { isGenerator } from "./generator.ts";
+import { isTotalSet } from "./is-total-set.ts";
 
 /**
  * Returns the constant sets that conjuncts of Init state as the domains of a variable f, outermost first: S for
@@ -25,7 +25,8 @@ export function statedDomains(
   if (generator === null || !isGenerator(generator, program)) return [];
   for (const conjunct of uses.slice(1)) {
     const domain = domainIn(conjunct, f, domains);
-    if (domain === null || !isPlainConstant(program, domain)) break;
+    // `Gen` evaluates a domain before the conjuncts and quantifiers that guard it in Init
+    if (domain === null || !isTotalSet(program, domain)) break;
     domains.push(domain);
   }
   return domains;
@@ -56,46 +57,3 @@ function equalTo(side: Expr, e: Expr): Expr | null {
 /** Compares two expressions in one scope. */
 const isSame = (a: Expr, b: Expr): boolean =>
   sameExpression(a, b, new Map([...freeLocals(a).keys()].map((id) => [id, id])));
-
-const plainKinds: readonly Argument["kind"][] = [
-  "literal",
-  "local",
-  "apply",
-  "and",
-  "or",
-  "if",
-  "set",
-  "filter",
-  "map",
-  "tuple",
-  "product",
-  "record",
-  "record-set",
-];
-const plainOperators = [
-  "+",
-  "-",
-  "-.",
-  "*",
-  "..",
-  "=",
-  "#",
-  "<",
-  ">",
-  "\\leq",
-  "\\geq",
-  "~",
-  "\\union",
-  "\\intersect",
-  "\\",
-  "SUBSET",
-  "BOOLEAN",
-];
-
-const mayFailOrVary = reaches((e, program) =>
-  e.kind === "builtin" ? !plainOperators.includes(e.operator) : !plainKinds.includes(e.kind) || isGenerator(e, program),
-);
-
-/** Whether `e` is a constant that has a finite value if it is well typed. `Gen` evaluates a domain before the conjuncts
- *  and quantifiers that guard it in Init. */
-const isPlainConstant = (program: Program, e: Expr): boolean => freeLocals(e).size === 0 && !mayFailOrVary(program, e);

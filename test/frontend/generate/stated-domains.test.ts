@@ -9,7 +9,7 @@ async function search(init: string, next: string, invariant: string) {
   const model = await modelOf({
     "Grid.tla": [
       "EXTENDS Integers, TLC, Apalache",
-      "CONSTANT S",
+      "CONSTANTS S, None",
       "VARIABLE f",
       "Small == \\A a \\in DOMAIN f : \\A b \\in DOMAIN f[a] : f[a][b] \\in 0..1",
       "Square == DOMAIN f = S /\\ \\A a \\in S : DOMAIN f[a] = S",
@@ -19,10 +19,11 @@ async function search(init: string, next: string, invariant: string) {
     ],
     "M.tla": [
       "EXTENDS Integers",
+      "CONSTANT None",
       "VARIABLE (* @type: Int -> (Int -> Int); *) f",
       "INSTANCE Grid WITH S <- {a \\in {3, 5, 9} : a <= 5}",
     ],
-    "M.cfg": "INIT Init NEXT Next INVARIANT Inv",
+    "M.cfg": "INIT Init NEXT Next INVARIANT Inv CONSTANT None = None",
   });
   return bounded(model, { length: 1 });
 }
@@ -38,6 +39,8 @@ test.each([
   ["DOMAIN f = S /\\ (\\A a \\in S, b \\in {} : DOMAIN f[a] = S)", "f", "Square", "violated 0"],
   ["7 \\in S /\\ DOMAIN f = {CHOOSE a \\in S : a > 5}", "f", "Square", "holds"],
   ["DOMAIN f = {} /\\ (\\A a \\in {} : DOMAIN f[a] = 1..(1 \\div 0))", "f", "Square", "violated 0"],
+  ["DOMAIN f = {} /\\ (\\A a \\in {} : DOMAIN f[a] = {d \\in S : d <= None})", "f", "Square", "violated 0"],
+  ["DOMAIN f = {} /\\ (\\A a \\in {} : DOMAIN f[a] = 1..None)", "f", "Square", "violated 0"],
   ["f[3] = f[5] /\\ Square", "f", "Square", "evaluation-error -1"],
 ])("%s, with the step %s and the invariant %s", async (init, next, invariant, expected) => {
   const { verdict } = await search(init, next, invariant);
