@@ -123,7 +123,7 @@ export class Translator {
     const { table } = this;
     const [first, second, third] = e.arguments;
     if (["always", "eventually", "leads-to"].includes(e.operator))
-      for (const operand of e.arguments) this.#rejectBareAction(e, at(operand));
+      for (const operand of e.arguments) this.#rejectBareAction(e, at(operand), positive);
     switch (e.operator) {
       case "always":
         return positive ? table.always(this.#part(at(first), true)) : table.eventually(this.#part(at(first), false));
@@ -151,11 +151,13 @@ export class Translator {
   }
 
   /** The level check misses an action that arrives through a parameter. The engines assume that stuttering changes no
-   *  formula, which holds only for `[][A]_v` and `<><<A>>_v`. As in TLC, `[]<>A` and `<>[]A` pass too. */
-  #rejectBareAction(e: Temporal, operand: Part): void {
+   *  formula, which holds only for `[][A]_v` and `<><<A>>_v`. A search for `<>[]A` is sound too, since no added
+   *  stuttering step makes that true. */
+  #rejectBareAction(e: Temporal, operand: Part, positive: boolean): void {
     const { expr } = unfoldFully(this.#program, operand);
     if (expr.kind === "temporal" && expr.operator === duals.get(e.operator)) this.#underDual.add(expr);
-    if (this.#underDual.has(e) || this.#instances.levelOf(close(operand)) !== 2) return;
+    const isEventuallyAlways = this.#underDual.has(e) && (e.operator === "always") === positive;
+    if (isEventuallyAlways || this.#instances.levelOf(close(operand)) !== 2) return;
     if (e.operator === "always" && expr.kind === "box-action") return;
     if (e.operator === "eventually" && expr.kind === "angle-action") return;
     throw new NotCheckable("a temporal operator that gets an action through a parameter", e.span);

@@ -60,6 +60,7 @@ test.each<[line: string, config: string, definitions: string, exitCode: number, 
   ],
   ["Ring", "_PERIODIC P CONSTANT P <- Q", "P == TRUE Q == TRUE", 0, /^(?!.*W340)/s],
   ["Ring", "PROPERTY P", "Box(a) == []a P == Box(x' # x)", 20, "through a parameter"],
+  ["Ring", "PROPERTY P", "Finally(a) == <>[]a P == Finally(x' # x)", 20, "through a parameter"],
   ["Ring", "PROPERTY P", "Often(a) == []<>a P == Often(<<x' = 9>>_x)", 13, "violated"],
   ["-simulate num=2 Ring", "_PERIODIC P", "P == FALSE", 0, "2 traces generated"],
   [
