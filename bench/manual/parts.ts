@@ -46,8 +46,8 @@ export function partsOf(root: string): readonly Part[] {
     const folders = models.map(({ folder }) => folder);
     return part(name, minutes, `deep --checkouts $DIR --only ^${set}$ ${searches}`, folders);
   };
-  const repositoriesOf = (benchmark: string): readonly string[] =>
-    readTable(join(root, "bench", benchmark, "models.tsv")).map(({ repository }) => repository.replace("/", "+"));
+  const repositoriesOf = (benchmark: string, table = "models.tsv"): readonly string[] =>
+    readTable(join(root, "bench", benchmark, table)).map(({ repository }) => repository.replace("/", "+"));
   // `reach` verifies the revisions of both sets
   const reach = (name: string, minutes: number, set: string): Part =>
     part(name, minutes, `reach --checkouts $DIR --tlc $TLC --part ${set}`, repositoriesOf("survey"));
@@ -55,6 +55,10 @@ export function partsOf(root: string): readonly Part[] {
     const rows = readTable(join(root, "bench/consensus", table));
     const folders = rows.map(({ repository, folder }) => join(repository.replace("/", "+"), folder));
     return part(name, minutes, ["consensus --checkouts $DIR", ...options].join(" "), folders);
+  };
+  const unfinished = (series: string, minutes: number, ...options: readonly string[]): Part => {
+    const line = ["unfinished", series, "--checkouts $DIR", ...options].join(" ");
+    return part(`unfinished-${series}`, minutes, line, repositoriesOf("unfinished"));
   };
   const large = (name: string, minutes: number, options: string, lines: readonly string[]): Part => {
     const specs = lines.map((line) => line.split(" ")[0]);
@@ -104,6 +108,13 @@ export function partsOf(root: string): readonly Part[] {
     consensus("consensus-held-out", 32, "held-out.tsv", "--held-out"),
     part("scaling", 30, scaling, scalingSpecs),
     part("scaling-held-out", 25, `${scaling} --held-out`, scalingSpecs),
+    withApalache(speed("mixed", 2, "mixed"), 12, "--apalache"),
+    part("symbolic", 1, "targets --topic symbolic"),
+    part("edits", 14, "edits --checkouts $DIR --set held-out", repositoriesOf("edits", "histories.tsv")),
+    unfinished("infinite", 7, "--", "--workers", "1"),
+    unfinished("finite", 4, "--", "--workers", "1"),
+    unfinished("fit", 25),
+    unfinished("cost", 3),
     part("disk", 12, "disk --only spill-membership|large-shift"),
   ];
 }
