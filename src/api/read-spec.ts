@@ -1,13 +1,10 @@
 import { isQuintSpec } from "../base/path.ts";
 import { noSpan } from "../base/span.ts";
 import type { CommandName } from "../answer/index.ts";
-import type { Diagnostic } from "../core/diagnostic/index.ts";
 import { type Model, type ModelRequest, unreadModel } from "../frontend/model/index.ts";
 import { modelDiagnostic } from "../frontend/model/catalogue.ts";
 import { readModel } from "../frontend/model/read-model.ts";
 import type { FileHost } from "../frontend/module/loaded.ts";
-import type { TranslatedSpec } from "../frontend/quint/index.ts";
-import { parseExpression } from "../frontend/syntax/parse.ts";
 import type { Options } from "./options.ts";
 
 /** A model, with the formulas in its options translated to the model's names. */
@@ -46,14 +43,13 @@ export async function readSpec(request: ModelRequest, host: FileHost, purpose: P
     if (request.main !== undefined) return rejected(modelDiagnostic("E796", undefined, noSpan));
     return { model: read(request, host), options };
   }
-  const { quintDiagnostic, translateSpec } = await import("../frontend/quint/index.ts");
+  const { quintDiagnostic, translateSpec, withQuintWitnesses } = await import("../frontend/quint/index.ts");
   if (onlyForTla.includes(command)) return rejected(quintDiagnostic("E793", { feature: `talus ${command}` }, noSpan));
-  const translate = (witnesses: readonly string[]): Promise<TranslatedSpec | Diagnostic> => {
+  const translated = await withQuintWitnesses(options.witnesses ?? [], (witnesses) => {
     const inQuint = { ...options, witnesses };
     const formulas = [...formulaOptions.flatMap((key) => inQuint[key] ?? []), ...(request.constraints ?? [])];
     return translateSpec(request, host, formulas, onCompile);
-  };
-  const translated = await withQuintWitnesses(options.witnesses ?? [], translate);
+  });
   if ("code" in translated) return rejected(translated);
   if (command === "translate" && options.force !== true && translated.conflicts.length > 0)
     return rejected(...translated.conflicts);
@@ -72,21 +68,4 @@ export async function readSpec(request: ModelRequest, host: FileHost, purpose: P
   );
   const diagnostics = [...translated.warnings, ...model.diagnostics];
   return { model: Object.assign(model, { diagnostics }), options: { ...options, ...Object.fromEntries(renamed) } };
-}
-
-/** Translates the spec with its witnesses, except those that Quint rejects and that parse as TLA+. They refer to the
- *  translation, as `x = 2` or the name of an action with parameters does. */
-async function withQuintWitnesses(
-  witnesses: readonly string[],
-  translate: (witnesses: readonly string[]) => Promise<TranslatedSpec | Diagnostic>,
-): Promise<TranslatedSpec | Diagnostic> {
-  const withAll = await translate(witnesses);
-  if (!("code" in withAll) || witnesses.length === 0) return withAll;
-  const inQuint: string[] = [];
-  for (const text of witnesses) {
-    const parsesAsTla = parseExpression(text, "--witness").diagnostics.length === 0;
-    const staysTla = parsesAsTla && "code" in (await translate([text]));
-    if (!staysTla) inQuint.push(text);
-  }
-  return translate(inQuint);
 }

@@ -7,3 +7,4 @@ export { type TranslatedSpec, toTranslatedSpec, translateSpec } from "./translat
 export { type Compilation, compileSpec, isName, type Selection, selectFormulas } from "./compile-spec.ts";
 export { quintDiagnostic, Rejection } from "./catalogue.ts";
 export { withStepInvariants } from "./step-invariants.ts";
+export { withQuintWitnesses } from "./quint-witnesses.ts";
