@@ -13,16 +13,20 @@ import type { Trace } from "../../src/core/trace/trace.ts";
 import { printValue } from "../../src/core/value/print.ts";
 import type { Value } from "../../src/core/value/value.ts";
 import { problemOf } from "./problem-of.ts";
-import { temporalArbitrary } from "./temporal-arbitrary.ts";
+import { temporalArbitrary, withActionParameters } from "./temporal-arbitrary.ts";
 import { plainOptions } from "../engines/bfs/plain-options.ts";
 import { isLong } from "../long-checks.ts";
+import { strategies } from "../../src/portfolio/strategies.ts";
+import { runRow } from "../../src/run/run-alone.ts";
+import { modelOf } from "../frontend/model/project.ts";
 
 const runs = isLong ? 1000 : 25;
 const options = { ...plainOptions, seed: 0 };
 const nothing = (): void => undefined;
 
-/** Behaviours that repeat themselves, with at most `most` states in the way once around. */
-function* lassos(problem: Problem, evaluator: Evaluator, most: number): Generator<Trace> {
+/** Behaviours that repeat themselves, with at most `most` states in the way once around. If it `stutters`,
+ *  a state may follow itself anywhere. */
+function* lassos(problem: Problem, evaluator: Evaluator, most: number, stutters: boolean): Generator<Trace> {
   const { init, next } = problem;
   if (init === null || next === null) return;
   const key = (values: readonly Value[]): string => values.map(printValue).join();
@@ -33,7 +37,8 @@ function* lassos(problem: Problem, evaluator: Evaluator, most: number): Generato
     const known = followers.get(key(values));
     if (known !== undefined) return known;
     const found = new Map(evaluator.successors(next, values).map((s) => [key(s.values), s.values] as const));
-    found.delete(key(values));
+    if (stutters) found.set(key(values), values);
+    else found.delete(key(values));
     const list = [...found.values()].filter(kept);
     followers.set(key(values), list);
     return list;
@@ -58,9 +63,9 @@ function* lassos(problem: Problem, evaluator: Evaluator, most: number): Generato
 }
 
 /** The first short behaviour of the spec that violates the property, by the definition of both. */
-function bruteForce(problem: Problem, property: NamedExpr): Trace | null {
+function bruteForce(problem: Problem, property: NamedExpr, stutters = false): Trace | null {
   const evaluator = createEvaluator(problem.program);
-  for (const lasso of lassos(problem, evaluator, 5)) {
+  for (const lasso of lassos(problem, evaluator, 5, stutters)) {
     if (
       truthOverLasso(problem, evaluator, lasso, property.expr, nothing).kind === "false" &&
       judgeLasso(problem, evaluator, lasso, nothing).kind === "accepted"
@@ -107,6 +112,24 @@ test("what explore says of random temporal properties is what enumerating short 
   );
   expect(seen.holds).toBeGreaterThan(runs / 20);
   expect(seen.violated).toBeGreaterThan(runs / 20);
+}, 3_600_000);
+
+test("no engine passes a property with action parameters that a short behaviour violates", async () => {
+  let violated = 0;
+  await fc.assert(
+    fc.asyncProperty(withActionParameters(), async ({ spec, config }) => {
+      const problem = problemOf(spec, config);
+      if (bruteForce(problem, propertyOf(problem), true) === null) return;
+      violated++;
+      const model = await modelOf({ "Spec.tla": spec, "Spec.cfg": config }, { spec: "Spec.tla" });
+      for (const engine of ["explore", "bounded", "diagrams", "proof"] as const) {
+        const { verdict } = await runRow(strategies[engine], model, { workers: 1, length: 5, crossCheck: false });
+        expect(["violated", "unknown"], `${engine}\n${spec}`).toContain(verdict.kind);
+      }
+    }),
+    { numRuns: runs },
+  );
+  expect(violated).toBeGreaterThan(runs / 20);
 }, 3_600_000);
 
 const bounded = {

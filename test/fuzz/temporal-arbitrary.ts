@@ -123,3 +123,16 @@ export function temporalArbitrary(): fc.Arbitrary<TemporalSpec> {
       config: "SPECIFICATION Spec\nPROPERTY P\nCONSTRAINT Bound\nCHECK_DEADLOCK FALSE\n",
     }));
 }
+
+/** Like `temporalArbitrary`, but an action that arrives through a parameter replaces some predicates of the property. */
+export function withActionParameters(): fc.Arbitrary<TemporalSpec> {
+  const replaced = /x = 1|y = 0|x # y|x > 0|ENABLED B/g;
+  const body = formula
+    .filter((f) => f.search(replaced) >= 0 && /\[\]|<>|~>/.test(f))
+    .map((f) => f.replace(replaced, "a"));
+  const argument = fc.oneof(action, fc.constantFrom("<<A>>_vars", "[B]_x", "UNCHANGED vars"));
+  return fc.tuple(temporalArbitrary(), body, argument).map(([{ spec, config }, f, a]) => ({
+    spec: spec.replace(/^P == .*/m, `Q(a) == ${f}\nP == Q(${a})`),
+    config,
+  }));
+}

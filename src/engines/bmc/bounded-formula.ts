@@ -93,7 +93,19 @@ export function formulaTerm(
   closing: Closing,
   atoms: SymbolicAtoms,
 ): Term {
-  return new BoundedFormula(machine, states, closing, atoms).terms(f)[0];
+  return new BoundedFormula(machine, states, closing, atoms, false).terms(f)[0];
+}
+
+/** Like `formulaTerm`, but it is also true if inserting stuttering steps can make the behaviour satisfy the formula. It
+ *  is an over-approximation: `[]` ignores those steps. */
+export function termWithStuttering(
+  f: Formula,
+  machine: Machine,
+  states: readonly StateSym[],
+  closing: Closing,
+  atoms: SymbolicAtoms,
+): Term {
+  return new BoundedFormula(machine, states, closing, atoms, true).orOnStuttering(f)[0];
 }
 
 class BoundedFormula {
@@ -101,9 +113,17 @@ class BoundedFormula {
   readonly #states: readonly StateSym[];
   readonly #closing: Closing;
   readonly #atoms: SymbolicAtoms;
+  readonly #insertsStuttering: boolean;
   readonly #known = new Map<Formula, readonly Term[]>();
 
-  constructor(machine: Machine, states: readonly StateSym[], closing: Closing, atoms: SymbolicAtoms) {
+  constructor(
+    machine: Machine,
+    states: readonly StateSym[],
+    closing: Closing,
+    atoms: SymbolicAtoms,
+    insertsStuttering: boolean,
+  ) {
+    this.#insertsStuttering = insertsStuttering;
     this.#machine = machine;
     this.#states = states;
     this.#closing = closing;
@@ -121,6 +141,22 @@ class BoundedFormula {
     return made;
   }
 
+  /** The truth of the formula at each place, or on a stuttering step there. */
+  orOnStuttering(f: Formula): readonly Term[] {
+    return this.terms(f).map((t, place) => this.#machine.m.terms.or(t, this.#onStuttering(f, place)));
+  }
+
+  #onStuttering(f: Formula, place: number): Term {
+    if (f.kind === "and" || f.kind === "or") {
+      const { terms } = this.#machine.m;
+      const items = f.items.map((item) => this.#onStuttering(item, place));
+      return f.kind === "and" ? terms.all(items) : terms.any(items);
+    }
+    if (f.kind !== "literal") return this.terms(f)[place];
+    const atom = this.#atoms.at(f.atom, place, this.#states[place], this.#states[place], "stays");
+    return f.negated ? not(atom) : atom;
+  }
+
   #make(f: Formula): readonly Term[] {
     const everywhere = (t: Term): readonly Term[] => this.#states.map(() => t);
     const negated = (list: readonly Term[]): readonly Term[] => list.map(not);
@@ -135,7 +171,7 @@ class BoundedFormula {
       case "or":
         return this.#junction(f.kind, f.items);
       case "eventually":
-        return this.#eventually(this.terms(f.body));
+        return this.#eventually(this.#insertsStuttering ? this.orOnStuttering(f.body) : this.terms(f.body));
       case "always":
         return negated(this.#eventually(negated(this.terms(f.body))));
       case "strong":

@@ -12,8 +12,9 @@ import type { TraceState } from "../../core/trace/trace.ts";
 import { confirmLasso } from "../../eval/lasso/index.ts";
 import { nothingFair } from "../../eval/verdict/no-states.ts";
 import { type Verdict, type Unknown, unknownVerdict } from "../../eval/verdict/verdict.ts";
-import { type Closing, closingOf, formulaTerm, SymbolicAtoms } from "./bounded-formula.ts";
-import type { Formula } from "../../eval/temporal/formula.ts";
+import { type Closing, closingOf, formulaTerm, SymbolicAtoms, termWithStuttering } from "./bounded-formula.ts";
+import { type Formula, isTail } from "../../eval/temporal/formula.ts";
+import { mayNeedStuttering, stutteringReason } from "../../eval/temporal/needs-stuttering.ts";
 import { stringsIn } from "../../eval/problem/mentioned-strings.ts";
 import { NotCheckable } from "../../eval/temporal/quantifier-scopes.ts";
 import { type Atom, Translator } from "../../eval/temporal/translate.ts";
@@ -39,6 +40,8 @@ interface Open {
   readonly fairness: Formula;
   /** The disjuncts of the negation, such as one for each instance of a quantified property; empty if it is not split. */
   readonly instances: readonly Formula[];
+  /** A counterexample may need stuttering steps before its end, which are not unrolled. */
+  readonly readsStuttering: boolean;
 }
 
 /** Looks, at each depth of a bounded search, for behaviours that repeat themselves (or stay) and violate a property
@@ -141,7 +144,12 @@ export class BoundedLiveness {
       const negation = translator.translate(property.expr, false);
       // a disjunct that is a predicate may guard the evaluation of the others
       const instances = negation.kind === "or" && negation.items.every((f) => f.temporal) ? negation.items : [];
-      return [{ property, formula: translator.table.and([fairness, negation]), fairness, instances }];
+      const formula = translator.table.and([fairness, negation]);
+      // here a step that violates `[]A` would count only if a loop follows it within the bound
+      if (!this.#stutters && !isTail(negation) && mayNeedStuttering(negation, translator.atoms))
+        this.#leaveUndecided(property, stutteringReason, property.span, "formula");
+      const readsStuttering = this.#stutters && mayNeedStuttering(formula, translator.atoms);
+      return [{ property, formula, fairness, instances, readsStuttering }];
     } catch (error) {
       if (error instanceof NotCheckable)
         this.#giveUp(property, `${error.message} cannot be checked`, error.span, "formula");
@@ -173,7 +181,10 @@ export class BoundedLiveness {
           return null;
         }
       }
-      return await this.#solve(violated, open, closing, unrolled);
+      const answer = await this.#solve(violated, open, closing, unrolled);
+      return answer.kind === "unsat" && open.readsStuttering
+        ? await this.#askWithStuttering(open, closing, unrolled)
+        : answer;
     } catch (error) {
       if (!isUnsupported(error)) throw error;
       this.#giveUp(property, error.message, error instanceof Unsupported ? error.span : property.span);
@@ -199,8 +210,25 @@ export class BoundedLiveness {
     return { kind: "unsat", core: [lassoWith(violated)] };
   }
 
+  /** Leaves the property undecided if stuttering steps may turn a lasso into a counterexample. */
+  async #askWithStuttering({ property, formula }: Open, closing: Closing, unrolled: Unrolled): Promise<Answer | null> {
+    const { terms } = this.#machine.m;
+    const violated = termWithStuttering(formula, this.#machine, unrolled.states, closing, this.#atoms);
+    const answer = await unrolled.check([
+      terms.all([unrolled.allowed, closing.valid, terms.or(violated, this.#atoms.failing)]),
+    ]);
+    if (answer.kind !== "sat") return answer;
+    this.#leaveUndecided(property, stutteringReason, property.span);
+    return null;
+  }
+
   #giveUp(property: NamedExpr, reason: string, span: NamedExpr["span"], cause?: "formula"): void {
     this.#open = this.#open.filter((o) => o.property !== property);
+    this.#leaveUndecided(property, reason, span, cause);
+  }
+
+  /** The property gets no coverage, but the search for its counterexamples may go on. */
+  #leaveUndecided(property: NamedExpr, reason: string, span: NamedExpr["span"], cause?: "formula"): void {
     if (!this.#undecided.has(property.name))
       this.#undecided.set(property.name, {
         ...unknownVerdict(`${property.name} was not checked: ${reason}`, 0),

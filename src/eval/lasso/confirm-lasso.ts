@@ -1,6 +1,9 @@
-import { createLevelled, type Moment } from "../explicit/index.ts";
+import { createLevelled, EvaluationError, type Evaluator, type Moment } from "../explicit/index.ts";
 import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
 import type { Trace } from "../../core/trace/trace.ts";
+import { mayNeedStuttering, stutteringReason } from "../temporal/needs-stuttering.ts";
+import { NotCheckable } from "../temporal/quantifier-scopes.ts";
+import { Translator } from "../temporal/translate.ts";
 import { ReplayRefused, statesText } from "../verdict/confirm.ts";
 import { type Verdict, unknownVerdict } from "../verdict/verdict.ts";
 import { judgeLasso, truthOverLasso } from "./judge-lasso.ts";
@@ -22,14 +25,30 @@ export function confirmLasso(
   const { evaluator, atLevel } = createLevelled(program, { seed }, momentOf && ((n) => ({ level: momentOf(n).level })));
   const unknown = (reason: string): Verdict =>
     unknownVerdict(`a counterexample to ${property.name} could not be confirmed: ${reason}`, 0);
+  const refuse = (why: string): Verdict => {
+    if (mayHaveStuttered(problem, property, evaluator)) return unknown(stutteringReason);
+    throw disagreement(property, trace, why);
+  };
   const judgement = judgeLasso(problem, evaluator, trace, atLevel);
-  if (judgement.kind === "rejected") throw disagreement(property, trace, judgement.reason);
+  if (judgement.kind === "rejected") return refuse(judgement.reason);
   if (judgement.kind === "undecided") return unknown(judgement.reason);
   const judge = createLevelled(program, { seed }, momentOf);
   const truth = truthOverLasso(problem, judge.evaluator, trace, property.expr, judge.atLevel);
-  if (truth.kind === "true") throw disagreement(property, trace, "the behaviour satisfies the property");
+  if (truth.kind === "true") return refuse("the behaviour satisfies the property");
   if (truth.kind === "undecided") return unknown(truth.reason);
   return { kind: "violated", of: "liveness", property: property.name, conjunct: null, trace };
+}
+
+/** Whether the search may have been right about a behaviour whose stuttering steps it has then removed. */
+function mayHaveStuttered({ program, fairness }: Problem, property: NamedExpr, evaluator: Evaluator): boolean {
+  const translator = new Translator(program, evaluator);
+  try {
+    const parts = [...fairness.map((f) => translator.translate(f, true)), translator.translate(property.expr, false)];
+    return parts.some((part) => mayNeedStuttering(part, translator.atoms));
+  } catch (error) {
+    if (error instanceof NotCheckable || error instanceof EvaluationError) return false;
+    throw error;
+  }
 }
 
 function disagreement(property: NamedExpr, trace: Trace, why: string): ReplayRefused {

@@ -1,5 +1,5 @@
 import { remember } from "../../base/remember.ts";
-import { close, type Part, unfold, unfoldFully } from "../../frontend/config/part.ts";
+import { close, type Part, unfold } from "../../frontend/config/part.ts";
 import { EvaluationError, evaluationDiagnostic, type Evaluator } from "../explicit/index.ts";
 import { mayHave } from "../../core/ir/effects.ts";
 import { freeLocals } from "../../core/ir/free-locals.ts";
@@ -24,8 +24,6 @@ export interface Atom {
 /** Such an expression has constant level, but its value changes along a behaviour. A computed key may be "level". */
 const readsPosition = mayHave(["level", "queue", "behaviour", "other"]);
 
-const duals = new Map(Object.entries({ always: "eventually", eventually: "always" }));
-
 type Temporal = Extract<Expr, { kind: "temporal" }>;
 
 /** Reads temporal formulas of the IR as formulas over atoms. Quantifiers over constant sets are listed, names are
@@ -43,8 +41,6 @@ export class Translator {
   readonly #next: Expr | null;
   readonly #instances: Instances;
   #isPartOfNext: ((action: Part) => boolean) | undefined;
-  /** The inner formulas of `[]<>F` and `<>[]F`. */
-  readonly #underDual = new Set<Expr>();
   readonly #atomIndices = new Map<string, number>();
 
   /** `next` is the next-state relation of the behaviours that the formulas are about, where it is known. */
@@ -122,8 +118,6 @@ export class Translator {
   #temporal(e: Temporal, at: (inner: Expr) => Part, positive: boolean): Formula {
     const { table } = this;
     const [first, second, third] = e.arguments;
-    if (["always", "eventually", "leads-to"].includes(e.operator))
-      for (const operand of e.arguments) this.#rejectBareAction(e, at(operand), positive);
     switch (e.operator) {
       case "always":
         return positive ? table.always(this.#part(at(first), true)) : table.eventually(this.#part(at(first), false));
@@ -148,19 +142,6 @@ export class Translator {
       case "exists":
         throw new NotCheckable("a formula that hides variables with \\EE or \\AA", e.span);
     }
-  }
-
-  /** The level check misses an action that arrives through a parameter. The engines assume that stuttering changes no
-   *  formula, which holds only for `[][A]_v` and `<><<A>>_v`. A search for `<>[]A` is sound too, since no added
-   *  stuttering step makes that true. */
-  #rejectBareAction(e: Temporal, operand: Part, positive: boolean): void {
-    const { expr } = unfoldFully(this.#program, operand);
-    if (expr.kind === "temporal" && expr.operator === duals.get(e.operator)) this.#underDual.add(expr);
-    const isEventuallyAlways = this.#underDual.has(e) && (e.operator === "always") === positive;
-    if (isEventuallyAlways || this.#instances.levelOf(close(operand)) !== 2) return;
-    if (e.operator === "always" && expr.kind === "box-action") return;
-    if (e.operator === "eventually" && expr.kind === "angle-action") return;
-    throw new NotCheckable("a temporal operator that gets an action through a parameter", e.span);
   }
 
   #isEvaluable(action: Part, subscript: Part): boolean {

@@ -5,7 +5,7 @@ import type { Binding, Expr, LocalId, NamedExpr, Problem } from "../../core/ir/i
 import { reaches } from "../../core/ir/reaches.ts";
 import type { Evaluator } from "../../eval/explicit/index.ts";
 import { alternativesOf, conditionsOf, type Strong } from "../../eval/temporal/conditions.ts";
-import type { Formula } from "../../eval/temporal/formula.ts";
+import { atomsOf, type Formula } from "../../eval/temporal/formula.ts";
 import { Translator } from "../../eval/temporal/translate.ts";
 import { formulasOf } from "../../frontend/config/assemble.ts";
 import { levelOf } from "../../frontend/lower/levels.ts";
@@ -140,6 +140,8 @@ class MonitorBuilder {
   #parts(violation: Violation, bindings: readonly Binding[], fairness: readonly Quantified[]): MonitorParts {
     const extension = this.#extension;
     const { first, moment } = violation;
+    if (first.flatMap(atomsOf).some((atom) => this.#translator.atoms[atom].ofStep))
+      throw new NoMonitor("it has an action outside a temporal operator");
     const chosen = bindings.map((b) => ({
       variable: extension.variable(`some_${b.variable.name}`),
       set: this.#define("Domain", b.set),

@@ -67,11 +67,6 @@ test.each(rows`
   };
   for (const [i, expr] of formulas.entries())
     for (const isPositive of [true, false]) {
-      // added stuttering steps may make []<>A true
-      if (isPositive && text === "Often(x' > x)") {
-        expect(() => translator.translate(expr, true)).toThrow("through a parameter");
-        continue;
-      }
       const formula = translator.translate(expr, isPositive);
       const alternatives = alternativesOf(formula, translator.table) ?? [];
       const isAccepted = (lasso: Lasso): boolean => {
