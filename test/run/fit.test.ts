@@ -12,12 +12,15 @@ import type { Options } from "../../src/task/options.ts";
 import { modelOf } from "../frontend/model/project.ts";
 import { withTuning } from "../override-tuning.ts";
 
-async function fitted(body: string, config: string, given: Options = {}): Promise<Checked> {
-  const model = await modelOf({
-    "Inner.tla": "---- MODULE Inner ----\nEXTENDS Integers\nCONSTANT K\nASSUME K >= 3\nLow == K < 1000\n====",
-    "M.tla": `---- MODULE M ----\nEXTENDS Integers\nCONSTANT N\nVARIABLE x\nInit == x = 0\n${body}\n====`,
-    "M.cfg": `INIT Init NEXT Next CONSTANTS ${config}`,
-  });
+async function fitted(body: string, config: string, given: Options = {}, invariants?: string[]): Promise<Checked> {
+  const model = await modelOf(
+    {
+      "Inner.tla": "---- MODULE Inner ----\nEXTENDS Integers\nCONSTANT K\nASSUME K >= 3\nLow == K < 1000\n====",
+      "M.tla": `---- MODULE M ----\nEXTENDS Integers\nCONSTANT N\nVARIABLE x\nInit == x = 0\n${body}\n====`,
+      "M.cfg": `INIT Init NEXT Next CONSTANTS ${config}`,
+    },
+    { invariants },
+  );
   const search: Search = (one, options) =>
     runRow(strategies.explore, one, { ...options, depth: options.diagnoses === false ? 5 : 2 });
   const drafts: Checked[] = [];
@@ -126,6 +129,11 @@ test.each([
   expect(exitCodeOf(answer)).toBe(20);
   const messages = answer.warnings.filter(({ code }) => code === "W790").map(({ message }) => message);
   expect(messages).toEqual([expect.stringMatching(/^with N=\d/)]);
+});
+
+test("each check that fails in an instance has its own warning", async () => {
+  const { warnings } = await fitted(ring, "N = 100", {}, ["x = 0 \\/ N # 2", "x = 0 \\/ N # 4"]);
+  expect(warnings.filter(({ code }) => code === "W790")).toHaveLength(2);
 });
 
 test.each([

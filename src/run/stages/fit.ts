@@ -1,7 +1,15 @@
 import { type FitInstance, instanceText } from "../../answer/fit.ts";
 import type { Checked } from "../../answer/index.ts";
 import { noSpan } from "../../base/span.ts";
-import { isComplete, isError, isSuccess, unknownVerdict } from "../../eval/verdict/verdict.ts";
+import {
+  failedCheck,
+  isComplete,
+  isCounterexample,
+  isError,
+  isSuccess,
+  unknownVerdict,
+  type Verdict,
+} from "../../eval/verdict/verdict.ts";
 import { isEndedBySpec } from "../../portfolio/rank.ts";
 import { tuning } from "../../runtime/index.ts";
 import { runDiagnostic } from "../../task/catalogue.ts";
@@ -15,6 +23,8 @@ export const fit: Stage = (query) => {
   if (query.options.fit !== true) return null;
   const options = { ...query.options, length: undefined, keepGoing: undefined };
   const instances: FitInstance[] = [];
+  /** The last instance with each error. */
+  const failed = new Map<string, FitInstance>();
   let decided: Checked | null = null;
   /** An undecided second attempt at the configured model that got further than the first. */
   let deeper: Checked | undefined;
@@ -30,6 +40,7 @@ export const fit: Stage = (query) => {
     diagnosis = details.diagnosis ?? (problem && diagnoseSize(problem, turn.budget, context)) ?? undefined;
     for await (const { instance, answer } of growInstances(diagnosed(main), options, turn)) {
       instances.push(instance);
+      if (answer !== null && instance.status === "error") failed.set(subjectOf(answer.verdict), instance);
       options.onNote?.(`With ${instanceText(instance)}: ${instance.result}.`);
       decided = answer && replayError(main, answer, options);
       turn.report();
@@ -48,8 +59,11 @@ export const fit: Stage = (query) => {
   return {
     mainQuery: { ...query, options, timeShare: tuning.fit.shares.configured },
     after: (main) => (isDecided(main) || options.signal?.aborted === true ? null : (turn) => search(main, turn)),
-    join: (main) =>
-      isDecided(main) ? main : withInstances(decided ?? undecided(diagnosed(deeper ?? main)), instances, decided),
+    join: (main) => {
+      if (isDecided(main)) return main;
+      const warned = decided !== null && isError(decided.verdict) ? [] : [...failed.values()];
+      return withInstances(decided ?? undecided(diagnosed(deeper ?? main)), instances, warned);
+    },
   };
 };
 
@@ -64,16 +78,18 @@ function undecided(main: Checked): Unconcluded {
   return mapFindings(main, (finding) => (finding.kind === "unknown" && finding.reason === "timeout" ? open : finding));
 }
 
-/** Returns the result without the length of its trace. */
-const errorOf = ({ result }: FitInstance): string =>
-  result.replace(/ (?:after \d|in the initial state).*|\b\d+(?: steps?)?/g, "");
+/** Errors of one check, or else of one kind, share a warning. */
+const subjectOf = (verdict: Verdict): string =>
+  (isCounterexample(verdict) ? failedCheck(verdict) : null) ?? verdict.kind;
 
-function withInstances(answer: Unconcluded, instances: readonly FitInstance[], decided: Checked | null): Unconcluded {
-  const failed =
-    decided !== null && isError(decided.verdict) ? [] : instances.filter(({ status }) => status === "error");
-  const warnings = failed
-    .filter((one) => failed.findLast((other) => errorOf(other) === errorOf(one)) === one)
-    .map((one) => runDiagnostic("W790", { instance: instanceText(one), error: one.result }, noSpan));
+function withInstances(
+  answer: Unconcluded,
+  instances: readonly FitInstance[],
+  failed: readonly FitInstance[],
+): Unconcluded {
+  const warnings = failed.map((one) =>
+    runDiagnostic("W790", { instance: instanceText(one), error: one.result }, noSpan),
+  );
   return {
     ...answer,
     warnings: [...answer.warnings, ...warnings],
