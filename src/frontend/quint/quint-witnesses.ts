@@ -10,11 +10,13 @@ export async function withQuintWitnesses(
 ): Promise<TranslatedSpec | Diagnostic> {
   const withAll = await translate(witnesses);
   if (!("code" in withAll) || witnesses.length === 0) return withAll;
+  const withNone = await translate([]);
+  if ("code" in withNone) return withNone;
   const inQuint: string[] = [];
   for (const text of witnesses) {
     const parsesAsTla = parseExpression(text, "--witness").diagnostics.length === 0;
     const staysTla = parsesAsTla && "code" in (await translate([text]));
     if (!staysTla) inQuint.push(text);
   }
-  return translate(inQuint);
+  return inQuint.length === 0 ? withNone : translate(inQuint);
 }
