@@ -218,7 +218,7 @@ export class BoundedLiveness {
       terms.all([unrolled.allowed, closing.valid, terms.or(violated, this.#atoms.failing)]),
     ]);
     if (answer.kind !== "sat") return answer;
-    this.#leaveUndecided(property, stutteringReason, property.span);
+    this.#leaveUndecided(property, stutteringReason, property.span, "formula");
     return null;
   }
 

@@ -5,7 +5,7 @@ import { mayNeedStuttering, stutteringReason } from "../temporal/needs-stutterin
 import { NotCheckable } from "../temporal/quantifier-scopes.ts";
 import { Translator } from "../temporal/translate.ts";
 import { ReplayRefused, statesText } from "../verdict/confirm.ts";
-import { type Verdict, unknownVerdict } from "../verdict/verdict.ts";
+import { type Unknown, type Verdict, unknownVerdict } from "../verdict/verdict.ts";
 import { judgeLasso, truthOverLasso } from "./judge-lasso.ts";
 
 /** The verdict for a behaviour that a search says is one of the spec's and violates a property, after an evaluator of
@@ -23,10 +23,10 @@ export function confirmLasso(
   const loop = trace.loop ?? trace.states.length - 1;
   const momentOf = moments && ((state: number): Moment => moments[state - 1] ?? moments[loop]);
   const { evaluator, atLevel } = createLevelled(program, { seed }, momentOf && ((n) => ({ level: momentOf(n).level })));
-  const unknown = (reason: string): Verdict =>
+  const unknown = (reason: string): Unknown =>
     unknownVerdict(`a counterexample to ${property.name} could not be confirmed: ${reason}`, 0);
   const refuse = (why: string): Verdict => {
-    if (mayHaveStuttered(problem, property, evaluator)) return unknown(stutteringReason);
+    if (mayHaveStuttered(problem, property, evaluator)) return { ...unknown(stutteringReason), cause: "formula" };
     throw disagreement(property, trace, why);
   };
   const judgement = judgeLasso(problem, evaluator, trace, atLevel);

@@ -4,7 +4,7 @@ import type { Expr } from "../../core/ir/ir.ts";
 import { type Formula, subformulasOf } from "./formula.ts";
 import type { Atom } from "./translate.ts";
 
-/** Completes the sentence "P was not checked: ". */
+/** The reason for leaving such a property undecided. */
 export const stutteringReason =
   "a temporal operator gets an action through a parameter, and stuttering steps may change its value";
 

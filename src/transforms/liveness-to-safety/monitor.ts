@@ -6,6 +6,7 @@ import { reaches } from "../../core/ir/reaches.ts";
 import type { Evaluator } from "../../eval/explicit/index.ts";
 import { alternativesOf, conditionsOf, type Strong } from "../../eval/temporal/conditions.ts";
 import { atomsOf, type Formula } from "../../eval/temporal/formula.ts";
+import { mayNeedStuttering } from "../../eval/temporal/needs-stuttering.ts";
 import { Translator } from "../../eval/temporal/translate.ts";
 import { formulasOf } from "../../frontend/config/assemble.ts";
 import { levelOf } from "../../frontend/lower/levels.ts";
@@ -63,9 +64,14 @@ export function monitorsOf(
   const [monitors, evaluating]: Monitor[][] = [[], []];
   for (const { bindings, expr } of conjunctsOf(program, property.expr, evaluator)) {
     const translator = new Translator(program, evaluator);
-    const alternatives = alternativesOf(translator.translate(expr, false), translator.table);
+    const negation = translator.translate(expr, false);
+    const alternatives = alternativesOf(negation, translator.table);
     if (alternatives === null) throw new NoMonitor("it expands to too many disjuncts");
-    monitors.push(...alternatives.map((one) => builder(translator).build(violationOf(one), bindings, fairness)));
+    const built = alternatives.map((one) => builder(translator).build(violationOf(one), bindings, fairness));
+    // `lassoOf` drops the stuttering steps
+    monitors.push(
+      ...(mayNeedStuttering(negation, translator.atoms) ? built.map((one) => ({ ...one, isExact: false })) : built),
+    );
     const skipped = alternatives.flatMap((one) => unevaluatedConditions(one, translator.table));
     if (skipped.length > 0) evaluating.push(builder(translator).buildEvaluating(skipped, bindings, []));
   }
@@ -178,7 +184,7 @@ class MonitorBuilder {
   #addFairness({ bindings, expr }: Quantified): void {
     const found = this.#translator.translate(expr, true);
     const conditions = conditionsOf(found.kind === "and" ? found.items : [found], this.#translator.table);
-    if (conditions.rest.kind !== "true") this.#isExact = false;
+    if (conditions.rest.kind !== "true" || mayNeedStuttering(found, this.#translator.atoms)) this.#isExact = false;
     const keys = bindings.map((b) => ({
       variable: this.#extension.bound(b.variable.name),
       set: this.#define("Domain", b.set),

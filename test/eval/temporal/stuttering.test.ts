@@ -2,6 +2,7 @@
 // behaviours that differ only in stuttering steps.
 import { describe, expect, test } from "vitest";
 import { exitCodeOf } from "../../../src/answer/index.ts";
+import { check } from "../../../src/api/index.ts";
 import { strategies } from "../../../src/portfolio/strategies.ts";
 import { runRow } from "../../../src/run/run-alone.ts";
 import { modelOf } from "../../frontend/model/project.ts";
@@ -29,7 +30,7 @@ P == ${property}
   });
 
 describe.each(["explore", "bounded", "diagrams", "proof"] as const)("%s", (engine) => {
-  const check = async (fairness: string, property: string) =>
+  const alone = async (fairness: string, property: string) =>
     runRow(strategies[engine], await ring(fairness, property), { workers: 1, length: 4, crossCheck: false });
 
   test.each([
@@ -40,7 +41,7 @@ describe.each(["explore", "bounded", "diagrams", "proof"] as const)("%s", (engin
     ["WF_x(Inc)", "T!Box([Inc]_x /\\ [x' < 3]_x)", 0],
     ["TRUE", "T!Finally(x' # x)", 13],
   ])("under %s, %s has the exit code %i", async (fairness, property, code) => {
-    expect(exitCodeOf(await check(fairness, property))).toBe(code);
+    expect(exitCodeOf(await alone(fairness, property))).toBe(code);
   });
 
   test.each([
@@ -51,6 +52,20 @@ describe.each(["explore", "bounded", "diagrams", "proof"] as const)("%s", (engin
     ["WF_x(Inc)", "T!Either(x' # x, [](x = 0))"],
     ["WF_x(Inc) /\\ T!Often(x' = x)", "<>[](x = 0)"],
   ])("under %s, only a stuttering step violates %s, which is unknown", async (fairness, property) => {
-    expect((await check(fairness, property)).verdict.kind).toBe("unknown");
+    expect((await alone(fairness, property)).verdict.kind).toBe("unknown");
   });
+});
+
+test.each([
+  ["WF_x(Inc)", "T!Respond(x' = x, <>(x = 7))", 20],
+  // the bounded search cannot tell that these conditions exclude each other
+  ["T!Finally(Inc)", "T!Finally(x' # x)", 0],
+])("under %s, plain check of %s ends with %i, and does not blame the size", async (fairness, property, code) => {
+  const vetoes: unknown[] = [];
+  const model = await ring(fairness, property);
+  await runRow(strategies.proof, model, { workers: 1, onProgress: (p) => void vetoes.push(p.isErrorReachable) });
+  expect(vetoes).not.toContain(true);
+  const answer = await check(model, { workers: 1 });
+  expect(exitCodeOf(answer)).toBe(code);
+  expect(answer.details.diagnosis).toBeUndefined();
 });
