@@ -103,7 +103,8 @@ export function enginesText(
     const isLasso = verdict.kind === "violated" && verdict.of === "liveness";
     const searches = engines.filter((summary) => isExhaustive(summary) && (!isLasso || summary.engine === "bounded"));
     const depth = Math.max(-1, ...searches.map((summary) => summary.depth));
-    const known = depth < 0 ? "" : `; there is none within ${steps(depth)}`;
+    // after `--keep-going`, the depths are those of the checks that have not failed
+    const known = depth < 0 || details.hasKeptGoing === true ? "" : `; there is none within ${steps(depth)}`;
     return `${faint(`A shorter counterexample may exist${known}.`)}\n`;
   }
   if (brief) return "";

@@ -4,6 +4,7 @@ import { describe, expect, test } from "vitest";
 import { exitCodeOf } from "../../../src/answer/index.ts";
 import { check } from "../../../src/api/index.ts";
 import { strategies } from "../../../src/portfolio/strategies.ts";
+import { toText } from "../../../src/report/index.ts";
 import { runRow } from "../../../src/run/run-alone.ts";
 import { modelOf } from "../../frontend/model/project.ts";
 
@@ -15,7 +16,7 @@ Respond(a, F) == [](a => F)
 Either(a, F) == a \/ F
 ====`;
 
-const ring = (fairness: string, property: string) =>
+const ring = (fairness: string, property: string, names = "P") =>
   modelOf({
     "Operators.tla": operators,
     "M.tla": String.raw`---- MODULE M ----
@@ -26,7 +27,7 @@ Inc == x' = (x + 1) % 3
 Spec == x = 0 /\ [][Inc]_x /\ ${fairness}
 P == ${property}
 ====`,
-    "M.cfg": "SPECIFICATION Spec PROPERTY P",
+    "M.cfg": `SPECIFICATION Spec PROPERTY ${names}`,
   });
 
 describe.each(["explore", "bounded", "diagrams", "proof"] as const)("%s", (engine) => {
@@ -68,4 +69,11 @@ test.each([
   const answer = await check(model, { workers: 1 });
   expect(exitCodeOf(answer)).toBe(code);
   expect(answer.details.diagnosis).toBeUndefined();
+});
+
+test("with keepGoing, the depth of the other checks is no claim about shorter counterexamples", async () => {
+  const model = await ring("WF_x(Inc)", "T!Box(x' # x)\nQ == <>(x = 7)", "P Q");
+  const answer = await check(model, { workers: 1, keepGoing: true });
+  const text = toText({ ...answer, details: { ...answer.details, isShortest: false } }, { color: false, width: 120 });
+  expect(text).toContain("A shorter counterexample may exist.");
 });
