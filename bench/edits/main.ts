@@ -8,7 +8,7 @@ import { readHistories } from "./histories.ts";
 import { measurePair, type Pair, type Timed } from "./measure-pair.ts";
 import { measureSaves } from "./measure-saves.ts";
 
-const usage = `usage: npm run bench -- edits --checkouts DIR [--set held-out|development|passing] [--only REGEX] [--timeout 20]
+const usage = `usage: npm run bench -- edits --checkouts DIR [--set held-out|development|passing] [--only REGEX] [--timeout 60]
        npm run bench -- edits --saves N
   Repositories are cloned as OWNER+NAME, with their history. REGEX selects pairs, such as "vsr 45fe3f0".`;
 
@@ -20,7 +20,7 @@ export async function main(args: readonly string[], root: string): Promise<numbe
   const text = { type: "string" } as const;
   const options = { checkouts: text, only: text, timeout: text, saves: text, set: text } as const;
   const { values } = parseArgs({ args: [...args], options });
-  const { checkouts = "", only = "", timeout = "20", saves, set = "held-out" } = values;
+  const { checkouts = "", only = "", timeout = "60", saves, set = "held-out" } = values;
   const talus = [process.execPath, join(root, "bin/talus.js")];
   const results = join(root, "bench/results/edits");
   if (Number(saves) > 0) {

@@ -110,7 +110,7 @@ export function partsOf(root: string): readonly Part[] {
     part("scaling-held-out", 25, `${scaling} --held-out`, scalingSpecs),
     withApalache(speed("mixed", 2, "mixed"), 12, "--apalache"),
     part("symbolic", 1, "targets --topic symbolic"),
-    part("edits", 14, "edits --checkouts $DIR --set held-out", repositoriesOf("edits", "histories.tsv")),
+    part("edits", 22, "edits --checkouts $DIR --set held-out", repositoriesOf("edits", "histories.tsv")),
     unfinished("infinite", 7, "--", "--workers", "1"),
     unfinished("finite", 4, "--", "--workers", "1"),
     unfinished("fit", 25),
