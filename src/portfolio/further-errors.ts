@@ -20,7 +20,7 @@ export const failedChecks = (results: readonly Result[]): readonly string[] => [
 ];
 
 /** The check that an error is about, or else its kind. */
-const subjectOf = (error: Counterexample): string =>
+export const subjectOf = (error: Counterexample): string =>
   failedCheck(error) === null ? error.kind : `check ${failedCheck(error)}`;
 
 /** Adds the best of these errors for each check that the evidence has no error of, as `details.furtherErrors`. */

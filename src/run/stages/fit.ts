@@ -1,15 +1,8 @@
 import { type FitInstance, instanceText } from "../../answer/fit.ts";
 import type { Checked } from "../../answer/index.ts";
 import { noSpan } from "../../base/span.ts";
-import {
-  failedCheck,
-  isComplete,
-  isCounterexample,
-  isError,
-  isSuccess,
-  unknownVerdict,
-  type Verdict,
-} from "../../eval/verdict/verdict.ts";
+import { isComplete, isCounterexample, isError, isSuccess, unknownVerdict } from "../../eval/verdict/verdict.ts";
+import { subjectOf } from "../../portfolio/further-errors.ts";
 import { isEndedBySpec } from "../../portfolio/rank.ts";
 import { tuning } from "../../runtime/index.ts";
 import { runDiagnostic } from "../../task/catalogue.ts";
@@ -40,7 +33,8 @@ export const fit: Stage = (query) => {
     diagnosis = details.diagnosis ?? (problem && diagnoseSize(problem, turn.budget, context)) ?? undefined;
     for await (const { instance, answer } of growInstances(diagnosed(main), options, turn)) {
       instances.push(instance);
-      if (answer !== null && instance.status === "error") failed.set(subjectOf(answer.verdict), instance);
+      if (answer !== null && instance.status === "error")
+        failed.set(isCounterexample(answer.verdict) ? subjectOf(answer.verdict) : answer.verdict.kind, instance);
       options.onNote?.(`With ${instanceText(instance)}: ${instance.result}.`);
       decided = answer && replayError(main, answer, options);
       turn.report();
@@ -77,10 +71,6 @@ function undecided(main: Checked): Unconcluded {
   if (isSuccess(main.verdict)) return { ...main, findings: [open] };
   return mapFindings(main, (finding) => (finding.kind === "unknown" && finding.reason === "timeout" ? open : finding));
 }
-
-/** Errors of one check, or else of one kind, share a warning. */
-const subjectOf = (verdict: Verdict): string =>
-  (isCounterexample(verdict) ? failedCheck(verdict) : null) ?? verdict.kind;
 
 function withInstances(
   answer: Unconcluded,
