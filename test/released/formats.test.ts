@@ -31,11 +31,13 @@ const violated = { code: 12, verdict: "violated", property: "Even", depth: 2 };
 const complete = { code: 0, verdict: "holds", complete: true };
 
 test.each<Row>([
-  ...["19d6b5e", "d76f9f1", "dd2316c", "f9803c4d", "f0578374", "ce6b11e5", "1601ca85"].flatMap((release): Row[] => [
-    [release, "replay Lock_Trace1.itf.json Lock.tla", { code: 0, verdict: "accepted", depth: 2 }],
-    [release, "explore Lock_Trace1.tla", violated],
-    [release, "induct Lock_proof.tla --inv InductiveInvariant --safety Mutex", { code: 0, verdict: "proved" }],
-  ]),
+  ...["19d6b5e", "d76f9f1", "dd2316c", "f9803c4d", "f0578374", "ce6b11e5", "1601ca85", "63945471"].flatMap(
+    (release): Row[] => [
+      [release, "replay Lock_Trace1.itf.json Lock.tla", { code: 0, verdict: "accepted", depth: 2 }],
+      [release, "explore Lock_Trace1.tla", violated],
+      [release, "induct Lock_proof.tla --inv InductiveInvariant --safety Mutex", { code: 0, verdict: "proved" }],
+    ],
+  ),
   ["d76f9f1", "test Lock.cfg Lock_Bug.cfg", { code: 0, models: [{ states: 9 }, { verdict: "violated" }] }],
   ["d76f9f1", "merge jobs", complete],
   ["d76f9f1", "merge jobs-violated", violated],
@@ -78,7 +80,7 @@ test.each<Row>([
     "explore Ring.tla --config Ring_Sym.cfg --checkpoint checkpoint-symmetry",
     { ...complete, stats: { resumedStates: expect.any(Number), distinct: 37 } },
   ],
-  ...["f0578374", "ce6b11e5", "1601ca85"].flatMap((release): Row[] => [
+  ...["f0578374", "ce6b11e5", "1601ca85", "63945471"].flatMap((release): Row[] => [
     [release, "merge jobs", { verdict: "unknown", warnings: [{ code: "W753" }] }],
     [release, "test Lock.cfg Lock_Bug.cfg", { code: 0, models: [{ states: 9 }, { verdict: "violated" }] }],
     [
@@ -101,7 +103,7 @@ test.each<Row>([
     "explore Ring.tla --config Ring_Sym.cfg --checkpoint checkpoint-symmetry",
     { ...complete, stats: { resumedStates: 8, distinct: 37 } },
   ],
-  ...["ce6b11e5", "1601ca85"].flatMap((release): Row[] => [
+  ...["ce6b11e5", "1601ca85", "63945471"].flatMap((release): Row[] => [
     [release, "explore Ring.tla --checkpoint checkpoint", { ...complete, stats: { resumedStates: 13, distinct: 163 } }],
     [
       release,
@@ -111,6 +113,14 @@ test.each<Row>([
     [release, "test Once.cfg", { code: 0, models: [{ verdict: "deadlock", withoutDeadlock: { states: 4 } }] }],
   ]),
   ["1601ca85", "test Relay.cfg", { code: 0, models: [{ states: 9 }] }],
+  ["63945471", "test Relay.cfg", { code: 0, models: [{ states: 9 }] }],
+  ["63945471", "check Lock.tla --config Lock_Bug.cfg --hints bug.hints", { ...violated, warnings: [] }],
+  [
+    "63945471",
+    "check Lock.tla --config Lock_Bug.cfg --const Clients={} --no-deadlock --hints bug.hints",
+    { code: 0, changes: { checks: [{ before: "violated" }] } },
+  ],
+  ["63945471", "check Lock.tla --hints pass.hints", { ...complete, warnings: [] }],
 ])("files of %s: talus %s", async (release, line, report) => {
   expect(await reportOf(line, folderOf(release))).toMatchObject(report);
 });
@@ -133,7 +143,7 @@ test("the jobs of dd2316c can be run again", async () => {
 });
 
 // Talus does not read mutation reports; Stryker's viewer does, and users pass their ids to `--mutant`.
-test.each(["dd2316c", "f9803c4d", "f0578374", "ce6b11e5", "1601ca85"])(
+test.each(["dd2316c", "f9803c4d", "f0578374", "ce6b11e5", "1601ca85", "63945471"])(
   "a mutation report keeps the fields and the mutant ids of %s",
   async (release) => {
     const directory = folderOf(release);
