@@ -132,7 +132,7 @@ function buildId() {
   return `${JSON.parse(read("package.json")).version}+${hash.digest("hex").slice(0, 12)}`;
 }
 
-/** Writes trace-page.html: the page of a trace, which lacks the trace and the engine (`src/report/page-files.ts`).
+/** Writes trace-page.html: the page of a trace, which lacks the trace and the engine (`src/commands/report/page-files.ts`).
  *  Returns the inputs of a complete page. */
 async function writeTracePage(outdir, engineInputs) {
   const [script, style] = await Promise.all(["main.tsx", "style.css"].map((name) => forPage(`trace/${name}`)));

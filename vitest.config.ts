@@ -19,25 +19,28 @@ const slowSoundness = readdirSync(new URL("test/soundness", import.meta.url), { 
 
 /** Tests that start processes, browsers or servers, or that search for long. */
 const integration = [
-  "test/{editors,fuzz,proof,run,specs}/**/*.test.ts",
+  "test/{editors,fuzz,commands/runner,specs}/**/*.test.ts",
+  "test/proofs/*.test.ts",
+  "test/proofs/integers/*.test.ts",
+  "test/proofs/ic3/{mutants,prove,unreachable}.test.ts",
   ...slowSoundness,
   "test/apps/{apalache,cli,lsp,mcp,quint,tlc,web}/*.test.ts",
-  "test/{jobs,suite}/*.test.ts",
-  "test/api/{browser,documented-examples,licenses}.test.ts",
+  "test/commands/{jobs,suite}/*.test.ts",
+  "test/commands/api/{browser,documented-examples,licenses}.test.ts",
   "test/frontend/{generate,quint}/*.test.ts",
-  "test/{analysis,certificate,engines,eval/replay,portfolio,transforms}/**/{command,random,random-liveness,growing-graph,our-specs,claims,mutated-traces}.test.ts",
+  "test/{analysis,engines,proofs,semantics/replay,commands/portfolio}/**/{command,random,random-liveness,growing-graph,our-specs,claims,mutated-traces}.test.ts",
   "test/released/*.test.ts",
   "test/runtime/{call-state,threads-at-once}.test.ts",
   "test/analysis/{export/other-checkers,mutation/mutate}.test.ts",
-  "test/{certificate/induction,transforms/liveness-to-safety}/*.test.ts",
+  "test/proofs/{induction,liveness-to-safety}/*.test.ts",
   "test/engines/bmc/{cliffs,rich-records,unbounded-data}.test.ts",
-  "test/transforms/lemmas/suggest-lemmas.test.ts",
+  "test/proofs/lemmas/suggest-lemmas.test.ts",
   "test/core/trace/{pack-trace,itf-readers}.test.ts",
   "test/engines/{bfs/learned/learned-steps,diagrams/search-diagrams,simulation/several-errors}.test.ts",
-  "test/eval/first-order/preconditions.test.ts",
+  "test/encodings/first-order/preconditions.test.ts",
   "test/engines/bfs/{checkpoint,symmetry,speculation/ordered-commit}.test.ts",
   "test/solver/{solvers,sat/families,term/project}.test.ts",
-  "test/{encodings/laws,eval/problem/constant-values,frontend/model/hints,runtime/counted-engines,runtime/worker-pool}.test.ts",
+  "test/{encodings/laws,semantics/problem/constant-values,frontend/model/hints,runtime/counted-engines,runtime/worker-pool}.test.ts",
 ];
 
 /** Vitest starts the largest files first. These are small but slow, and would run alone at the end. */

@@ -6,7 +6,7 @@ import { IntegersEncoding } from "./integers/index.ts";
 import { MixedEncoding, type MixedInteger } from "./mixed/index.ts";
 
 export type { Assignment, IntegerEncoding, Range } from "./integer-encoding.ts";
-export { Unsupported } from "./unsupported.ts";
+export { Unsupported } from "../src/solver/unsupported.ts";
 export { BitsEncoding, type BitVector } from "./bits/index.ts";
 export { IntegersEncoding } from "./integers/index.ts";
 export { MixedEncoding, type MixedInteger } from "./mixed/index.ts";

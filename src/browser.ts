@@ -4,16 +4,16 @@ import type { FileHost } from "./frontend/module/loaded.ts";
 import type { Model, ModelRequest } from "./frontend/model/index.ts";
 import { readIndependentModel } from "./frontend/model/read-model.ts";
 import { withValueOrderOf } from "./frontend/model/value-order.ts";
-import type { Checked, Replayed } from "./answer/index.ts";
-import { bounded, boundedWithGoals } from "./api/bounded.ts";
-import { type ExplainOptions, explainWith } from "./api/explain-with.ts";
-import type { BoundedOptionName, OptionsOf } from "./api/options.ts";
+import type { Checked, Replayed } from "./commands/answer/index.ts";
+import { bounded, boundedWithGoals } from "./commands/api/bounded.ts";
+import { type ExplainOptions, explainWith } from "./commands/api/explain-with.ts";
+import type { BoundedOptionName, OptionsOf } from "./commands/api/options.ts";
 
-export { type Answer, type Checked, exitCodeOf, headline } from "./answer/index.ts";
-export { toJson, toText, version } from "./report/index.ts";
+export { type Answer, type Checked, exitCodeOf, headline } from "./commands/answer/index.ts";
+export { toJson, toText, version } from "./commands/report/index.ts";
 export { memoryHost } from "./frontend/model/memory-host.ts";
 export type { ExplainOptions };
-export { parse } from "./api/parse.ts";
+export { parse } from "./commands/api/parse.ts";
 
 /** Reads a spec with its configuration from a `host`, such as `memoryHost`. */
 export async function readModel(request: ModelRequest, host: FileHost): Promise<Model> {

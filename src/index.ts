@@ -19,13 +19,13 @@ export {
   type Replayed,
   type Stepped,
   type Written,
-} from "./answer/index.ts";
+} from "./commands/answer/index.ts";
 export {
   type OutFile,
   type Report,
   type TextOptions,
   version,
-} from "./report/index.ts";
+} from "./commands/report/index.ts";
 export {
   check,
   compare,
@@ -50,11 +50,11 @@ export {
   toText,
   trace,
   translate,
-} from "./api/library.ts";
-export { type HintStore, hintsInFile, hintsInMemory } from "./api/hint-stores.ts";
-export type { Obligation } from "./eval/verdict/obligation.ts";
+} from "./commands/api/library.ts";
+export { type HintStore, hintsInFile, hintsInMemory } from "./commands/api/hint-stores.ts";
+export type { Obligation } from "./semantics/verdict/obligation.ts";
 export type { Diagnostic } from "./core/diagnostic/index.ts";
-export type { Verdict } from "./eval/verdict/verdict.ts";
+export type { Verdict } from "./semantics/verdict/verdict.ts";
 export { diskHost } from "./frontend/model/disk-host.ts";
 export type { Model, ModelRequest } from "./frontend/model/index.ts";
 export { memoryHost } from "./frontend/model/memory-host.ts";
@@ -82,7 +82,7 @@ export type {
   TestsOptions,
   TraceOptions,
   TranslateOptions,
-} from "./api/index.ts";
+} from "./commands/api/index.ts";
 export {
   exitCodeOfSuite,
   junitXml,
@@ -94,14 +94,14 @@ export {
   type Tested,
   testModels,
   type TestOptions,
-} from "./suite/index.ts";
-export type { Mutant, MutationReport } from "./answer/mutation.ts";
+} from "./commands/suite/index.ts";
+export type { Mutant, MutationReport } from "./commands/answer/mutation.ts";
 export type { Trace, TraceState } from "./core/trace/index.ts";
 export type { Value } from "./core/value/value.ts";
 
 /** Reads a spec with its configuration: from the disk, or from a `host` that has other texts (see `memoryHost`). A model
  *  with errors is returned like any other: `diagnostics` says what is wrong, and so does every answer about it. */
 export async function readModel(request: ModelRequest, host: FileHost = diskHost()): Promise<Model> {
-  const { readSpec } = await import("./api/read-spec.ts");
+  const { readSpec } = await import("./commands/api/read-spec.ts");
   return (await asCall(() => readSpec(request, host, { read: readIndependentModel }))).model;
 }

@@ -1,9 +1,9 @@
 // Imaginary engines, described by the verdict that their evidence has.
-import type { Evidence } from "../src/eval/verdict/evidence.ts";
-import { evidenceOf } from "../src/eval/verdict/evidence.ts";
-import type { ObligationId } from "../src/eval/verdict/obligation.ts";
-import type { Claim, Earned, Verdict } from "../src/eval/verdict/verdict.ts";
-import { migrateCoverage, migrateFindings } from "../src/jobs/migrate-answer.ts";
+import type { Evidence } from "../src/semantics/verdict/evidence.ts";
+import { evidenceOf } from "../src/semantics/verdict/evidence.ts";
+import type { ObligationId } from "../src/semantics/verdict/obligation.ts";
+import type { Claim, Earned, Verdict } from "../src/semantics/verdict/verdict.ts";
+import { migrateCoverage, migrateFindings } from "../src/commands/jobs/migrate-answer.ts";
 
 /** Returns the claim as a verdict, to compare with or to print. */
 export const earned = <C extends Claim>(claim: C): C & Earned => claim as C & Earned;

@@ -2,8 +2,8 @@
 import { explore as exploreProblem } from "../src/engines/bfs/explore.ts";
 import { checkBounded as checkProblem } from "../src/engines/bmc/check-bounded.ts";
 import { simulate as simulateProblem } from "../src/engines/simulation/simulate.ts";
-import { type Conclusion, verdictsOf } from "../src/eval/verdict/conclude.ts";
-import type { Evidence } from "../src/eval/verdict/evidence.ts";
+import { type Conclusion, verdictsOf } from "../src/semantics/verdict/conclude.ts";
+import type { Evidence } from "../src/semantics/verdict/evidence.ts";
 
 export type WithVerdict<E = Evidence> = E & Conclusion;
 

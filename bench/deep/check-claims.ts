@@ -1,6 +1,6 @@
 // The part `claims`: explains a counterexample of each model, and checks each "needed by step n" by evaluation.
 import { explainCounterexample, verdictOfTrace } from "../../src/analysis/explain/index.ts";
-import { openTrace } from "../../src/api/replay.ts";
+import { openTrace } from "../../src/commands/api/replay.ts";
 import { diskHost } from "../../src/frontend/model/disk-host.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
 import { checkNeeds } from "../../test/analysis/explain/false-needs.ts";

@@ -2,11 +2,11 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { NamedExpr } from "../../src/core/ir/ir.ts";
-import { splitConjuncts } from "../../src/eval/problem/split-conjuncts.ts";
+import { splitConjuncts } from "../../src/semantics/problem/split-conjuncts.ts";
 import { memoryHost } from "../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
-import { posedInduction } from "../../src/proof/workbench/pose-induction.ts";
-import { spread } from "../../src/transforms/lemmas/vocabulary.ts";
+import { posedInduction } from "../../src/commands/induct/pose-induction.ts";
+import { spread } from "../../src/proofs/lemmas/vocabulary.ts";
 import { runProcess } from "../run-process.ts";
 import { prepare } from "./prepare.ts";
 import { groups, type Row } from "./rows.ts";

@@ -1,8 +1,8 @@
-import { type Bundle, newJob, unanswered } from "../../src/jobs/index.ts";
-import { joinQueue } from "../../src/cluster/join-queue.ts";
-import { work } from "../../src/cluster/work.ts";
-import { hashOf } from "../../src/suite/inputs.ts";
-import { startRedis } from "../../test/jobs/redis.ts";
+import { type Bundle, newJob, unanswered } from "../../src/commands/jobs/index.ts";
+import { joinQueue } from "../../src/commands/cluster/join-queue.ts";
+import { work } from "../../src/commands/cluster/work.ts";
+import { hashOf } from "../../src/commands/suite/inputs.ts";
+import { startRedis } from "../../test/commands/jobs/redis.ts";
 
 const jobs = 20;
 const targetPercent = 3;

@@ -1,9 +1,9 @@
-import { headline } from "../../src/answer/index.ts";
-import type { Verdict } from "../../src/eval/verdict/verdict.ts";
+import { headline } from "../../src/commands/answer/index.ts";
+import type { Verdict } from "../../src/semantics/verdict/verdict.ts";
 import type { Model } from "../../src/frontend/model/index.ts";
-import { runRow } from "../../src/run/run-alone.ts";
-import { strategies } from "../../src/portfolio/strategies.ts";
-import { reach, strengthOf, traceLength, violatesLiveness } from "../../src/portfolio/rank.ts";
+import { runRow } from "../../src/commands/runner/run-alone.ts";
+import { strategies } from "../../src/commands/portfolio/strategies.ts";
+import { reach, strengthOf, traceLength, violatesLiveness } from "../../src/commands/portfolio/rank.ts";
 import { Budget } from "../../src/runtime/index.ts";
 
 export interface Agreement {

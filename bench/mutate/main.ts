@@ -1,8 +1,8 @@
 // mutate: how soon `talus mutate` decides mutants, and whether the engines agree on mutants of tlaplus/Examples.
 import { join } from "node:path";
 import { parseArgs } from "node:util";
-import { withStatus } from "../../src/answer/mutation.ts";
-import { mutantModel, mutantsOf } from "../../src/api/mutate.ts";
+import { withStatus } from "../../src/commands/answer/mutation.ts";
+import { mutantModel, mutantsOf } from "../../src/commands/api/mutate.ts";
 import { mutate, readModel, toText } from "../../src/index.ts";
 import { compareEngines } from "./agreement.ts";
 

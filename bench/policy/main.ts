@@ -2,7 +2,7 @@
 import { writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
-import { type EngineName, engineNames } from "../../src/answer/index.ts";
+import { type EngineName, engineNames } from "../../src/commands/answer/index.ts";
 import { withValueOrderOf } from "../../src/frontend/model/value-order.ts";
 import { readModel } from "../../src/index.ts";
 import { printMeasured, printUndecided } from "./measure.ts";

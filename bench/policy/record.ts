@@ -1,15 +1,15 @@
 // Records the strategies of `check` on one model. They take turns on one thread, so that none disturbs another.
-import { type EngineName, engineNames } from "../../src/answer/index.ts";
+import { type EngineName, engineNames } from "../../src/commands/answer/index.ts";
 import { invariant } from "../../src/base/invariant.ts";
-import { verdictOf } from "../../src/eval/verdict/conclude.ts";
+import { verdictOf } from "../../src/semantics/verdict/conclude.ts";
 import { type Model, pose } from "../../src/frontend/model/index.ts";
-import { executorOf, type StrategyExecutor } from "../../src/portfolio/executors.ts";
-import { checkAbilities, hidesStates } from "../../src/run/answer/merge-attempts.ts";
-import { requestOf } from "../../src/portfolio/plan-check.ts";
-import { strengthOf } from "../../src/portfolio/rank.ts";
-import { begin } from "../../src/task/run.ts";
-import { strategies } from "../../src/portfolio/strategies.ts";
-import { isLast, type StrategyEvent } from "../../src/portfolio/strategy.ts";
+import { executorOf, type StrategyExecutor } from "../../src/commands/portfolio/executors.ts";
+import { checkAbilities, hidesStates } from "../../src/commands/runner/answer/merge-attempts.ts";
+import { requestOf } from "../../src/commands/portfolio/plan-check.ts";
+import { strengthOf } from "../../src/commands/portfolio/rank.ts";
+import { begin } from "../../src/commands/task/run.ts";
+import { strategies } from "../../src/commands/portfolio/strategies.ts";
+import { isLast, type StrategyEvent } from "../../src/commands/portfolio/strategy.ts";
 import type { Running } from "../../src/runtime/executor.ts";
 import { tuning } from "../../src/runtime/index.ts";
 import { append, type Entry, eventOf, type Recording } from "./recording.ts";

@@ -1,17 +1,17 @@
 // A recording has what each strategy of `check` emits on one model when it runs alone, as numbers.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Details, EngineName } from "../../src/answer/index.ts";
-import { unknownIn, verdictOf } from "../../src/eval/verdict/conclude.ts";
-import { type Coverage, cover } from "../../src/eval/verdict/coverage.ts";
-import { evidenceOf } from "../../src/eval/verdict/evidence.ts";
-import { evaluation } from "../../src/eval/verdict/obligation.ts";
-import { notChecked } from "../../src/eval/verdict/omission.ts";
-import { unknownVerdict, type Verdict } from "../../src/eval/verdict/verdict.ts";
-import type { Forecast, StepProgress } from "../../src/eval/verdict/report.ts";
-import { type Outlook, outlookOfDiagrams, outlookOfSearch } from "../../src/portfolio/outlook.ts";
-import { reach, skipsStates, strengthOf, traceLength, violatesLiveness } from "../../src/portfolio/rank.ts";
-import type { Result, StrategyEvent } from "../../src/portfolio/strategy.ts";
+import type { Details, EngineName } from "../../src/commands/answer/index.ts";
+import { unknownIn, verdictOf } from "../../src/semantics/verdict/conclude.ts";
+import { type Coverage, cover } from "../../src/semantics/verdict/coverage.ts";
+import { evidenceOf } from "../../src/semantics/verdict/evidence.ts";
+import { evaluation } from "../../src/semantics/verdict/obligation.ts";
+import { notChecked } from "../../src/semantics/verdict/omission.ts";
+import { unknownVerdict, type Verdict } from "../../src/semantics/verdict/verdict.ts";
+import type { Forecast, StepProgress } from "../../src/semantics/verdict/report.ts";
+import { type Outlook, outlookOfDiagrams, outlookOfSearch } from "../../src/commands/portfolio/outlook.ts";
+import { reach, skipsStates, strengthOf, traceLength, violatesLiveness } from "../../src/commands/portfolio/rank.ts";
+import type { Result, StrategyEvent } from "../../src/commands/portfolio/strategy.ts";
 
 /** The work seconds of an event, its index in `kinds`, and its arguments. */
 export type Entry = readonly [at: number, kind: number, first: number, second: number, ...more: number[]];

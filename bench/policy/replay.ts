@@ -1,16 +1,16 @@
 // Runs the real scheduler and policy of `check` on a recording, with a model of a machine in place of the workers.
-import { engineNames } from "../../src/answer/index.ts";
-import { verdictOf } from "../../src/eval/verdict/conclude.ts";
-import { silentReporter } from "../../src/eval/verdict/report.ts";
-import { hasResult } from "../../src/portfolio/attempt.ts";
-import { runCheckPortfolio } from "../../src/portfolio/check-portfolio.ts";
-import type { StrategyExecutor } from "../../src/portfolio/executors.ts";
-import { ranked } from "../../src/portfolio/join-attempts.ts";
-import { required } from "../../src/task/list-obligations.ts";
-import { requestOf } from "../../src/portfolio/plan-check.ts";
-import { strengthOf } from "../../src/portfolio/rank.ts";
-import { isEngine } from "../../src/portfolio/strategies.ts";
-import { isLast, type StrategyEvent } from "../../src/portfolio/strategy.ts";
+import { engineNames } from "../../src/commands/answer/index.ts";
+import { verdictOf } from "../../src/semantics/verdict/conclude.ts";
+import { silentReporter } from "../../src/semantics/verdict/report.ts";
+import { hasResult } from "../../src/commands/portfolio/attempt.ts";
+import { runCheckPortfolio } from "../../src/commands/portfolio/check-portfolio.ts";
+import type { StrategyExecutor } from "../../src/commands/portfolio/executors.ts";
+import { ranked } from "../../src/commands/portfolio/join-attempts.ts";
+import { required } from "../../src/commands/task/list-obligations.ts";
+import { requestOf } from "../../src/commands/portfolio/plan-check.ts";
+import { strengthOf } from "../../src/commands/portfolio/rank.ts";
+import { isEngine } from "../../src/commands/portfolio/strategies.ts";
+import { isLast, type StrategyEvent } from "../../src/commands/portfolio/strategy.ts";
 import type { Listener } from "../../src/runtime/executor.ts";
 import { Budget, linkedSignal, tuning } from "../../src/runtime/index.ts";
 import { replayTrial } from "../../src/runtime/trial.ts";

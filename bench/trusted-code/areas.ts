@@ -1,40 +1,42 @@
-/** The trusted code by area: files and folders under `src`. */
+/** The trusted code by area: files and folders, from `src`. */
 export const areas: Readonly<Record<string, readonly string[]>> = {
   conclusion: [
-    ...["conclude", "coverage", "covered-by-all", "evidence", "obligation"].map((name) => `eval/verdict/${name}.ts`),
-    "run/answer/answer-of.ts",
-    "task/list-obligations.ts",
+    ...["conclude", "coverage", "covered-by-all", "evidence", "obligation"].map(
+      (name) => `semantics/verdict/${name}.ts`,
+    ),
+    "commands/runner/answer/answer-of.ts",
+    "commands/task/list-obligations.ts",
   ],
   merging: [
-    ...["best-of", "failures", "join-attempts", "rank", "veto-proofs"].map((name) => `portfolio/${name}.ts`),
-    "run/answer/merge-attempts.ts",
+    ...["best-of", "failures", "join-attempts", "rank", "veto-proofs"].map((name) => `commands/portfolio/${name}.ts`),
+    "commands/runner/answer/merge-attempts.ts",
     ...["admit-answer", "conclude-induction", "join-answers", "merge-run", "migrate-answer", "replay-answer"].map(
-      (name) => `jobs/${name}.ts`,
+      (name) => `commands/jobs/${name}.ts`,
     ),
   ],
   validation: [
-    "certificate/validate",
-    ...["check-inductive", "induction", "goal-prover"].map((name) => `certificate/induction/${name}.ts`),
+    "proofs/certificate/validate",
+    ...["check-inductive", "induction", "goal-prover"].map((name) => `proofs/induction/${name}.ts`),
     ...["problem-difference", "program-comparison", "same-node"].map((name) => `core/ir/${name}.ts`),
-    "proof/certify.ts",
+    "proofs/certify.ts",
   ],
   "proof checker": ["solver/proof-checker.ts", "solver/translation-checker.ts"],
   "cross-check": [
-    "certificate/cross-check",
-    "certificate/induction/cross-check-any-size.ts",
-    "certificate/induction/cross-check-first-order.ts",
+    "engines/shared/cross-check",
+    "proofs/induction/cross-check-any-size.ts",
+    "proofs/induction/cross-check-first-order.ts",
     "engines/bmc/bounded-cross-check.ts",
   ],
-  "first-order": ["eval/first-order", "certificate/induction/first-order-obligations.ts"],
+  "first-order": ["../encodings/first-order", "proofs/induction/first-order-obligations.ts"],
   fairness: [
     "frontend/config/split-specification.ts",
     "frontend/pluscal/write-fairness.ts",
-    "eval/temporal",
-    "eval/lasso",
+    "semantics/temporal",
+    "semantics/lasso",
     "engines/bmc/bounded-liveness.ts",
     ...["fair-components", "find-lasso", "liveness-search"].map((name) => `engines/bfs/liveness/${name}.ts`),
-    "transforms/liveness-to-safety/monitor.ts",
-    "transforms/liveness-to-safety/monitor-formulas.ts",
+    "proofs/liveness-to-safety/monitor.ts",
+    "proofs/liveness-to-safety/monitor-formulas.ts",
   ],
   quint: ["frontend/quint"],
 };
@@ -44,15 +46,16 @@ export const excluded = /\/(?:catalogue|compiler-hook|[\w-]+\.node)\.ts$/;
 
 /** The tests that may notice a mutant, by the start of their paths under `test`. The whole suite may notice more. */
 export const relatedTests: readonly string[] = `
-  certificate/cross-check/ certificate/induction/ certificate/validate/ core/ir/ engines/bfs/explore
-  engines/bfs/liveness/ engines/bmc/bounded-lassos eval/first-order/ eval/temporal/ frontend/config/assemble
+  engines/shared/cross-check/ proofs/induction/ proofs/certificate/validate/ core/ir/ engines/bfs/explore
+  engines/bfs/liveness/ engines/bmc/bounded-lassos encodings/first-order/ semantics/temporal/ frontend/config/assemble
   frontend/generate/new-strings frontend/pluscal/ frontend/quint/ fuzz/first-order-operators fuzz/first-order-types
-  fuzz/first-order-values fuzz/random-formulas fuzz/random-inputs jobs/join jobs/parts jobs/split-run jobs/stored-jobs
-  portfolio/ proof/ic3/mutants proof/prove-by-graph proof/prove-local-names proof/prove-posed-model
-  proof/prove-sizes proof/proved-sizes solver/proof-checker soundness/con soundness/cross-check
+  fuzz/first-order-values fuzz/random-formulas fuzz/random-inputs
+  commands/jobs/join commands/jobs/parts commands/jobs/split-run commands/jobs/stored-jobs commands/portfolio/
+  proofs/ic3/mutants proofs/prove-by-graph proofs/prove-local-names proofs/prove-posed-model
+  proofs/prove-sizes proofs/proved-sizes solver/proof-checker soundness/con soundness/cross-check
   soundness/fairness soundness/first-order soundness/induction soundness/liveness soundness/merged
   soundness/obligations soundness/omissions soundness/partial soundness/planted soundness/recursion soundness/temporal
-  soundness/unreachable transforms/liveness-to-safety/`
+  soundness/unreachable proofs/liveness-to-safety/`
   .trim()
   .split(/\s+/);
 

@@ -1,5 +1,5 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
-import { join } from "node:path";
+import { join, posix } from "node:path";
 import { pathToFileURL } from "node:url";
 import { outputOf } from "../run-process.ts";
 import { areas, excluded } from "./areas.ts";
@@ -36,7 +36,7 @@ export function trustedSources(root: string): readonly Source[] {
     path.endsWith(".ts") ? [path] : readdirSync(join(root, path)).map((name) => `${path}/${name}`);
   return Object.entries(areas).flatMap(([area, paths]) =>
     paths
-      .flatMap((path) => filesOf(`src/${path}`).toSorted())
+      .flatMap((path) => filesOf(posix.join("src", path)).toSorted())
       .filter((name) => name.endsWith(".ts") && !excluded.test(name))
       .map((name) => ({ name, area, content: readFileSync(join(root, name), "utf8") })),
   );

@@ -1,4 +1,4 @@
-import { type FitInstance, largestComplete } from "../../src/answer/fit.ts";
+import { type FitInstance, largestComplete } from "../../src/commands/answer/fit.ts";
 import { type Command, runProcess } from "../run-process.ts";
 import { commandOf, type Series } from "./series.ts";
 

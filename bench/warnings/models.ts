@@ -5,7 +5,7 @@ import { type Model, pose } from "../../src/frontend/model/index.ts";
 import { memoryHost } from "../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
 import { valueFlowCatalogue } from "../../src/frontend/value-flow/catalogue.ts";
-import { trivialEventualities } from "../../src/run/answer/trivial-eventualities.ts";
+import { trivialEventualities } from "../../src/commands/runner/answer/trivial-eventualities.ts";
 import { outputOf } from "../run-process.ts";
 import { readTable } from "../read-table.ts";
 

@@ -4,7 +4,7 @@ import { invariant } from "../../src/base/invariant.ts";
 import { hull, intersection, negated, product, quotient, remainder, sum } from "../../src/solver/term/interval.ts";
 import { FALSE, TRUE, not, type Term, type TermTable } from "../../src/solver/term/term-table.ts";
 import type { Assignment, IntegerEncoding, Range } from "../integer-encoding.ts";
-import { UnboundedInteger } from "../unsupported.ts";
+import { UnboundedInteger } from "../../src/solver/unsupported.ts";
 import { divideFloor } from "./divide.ts";
 import { multiplyBits, subtractBits } from "./multiply.ts";
 import { addBits, bit, constantVector, fitted, lessBits, widthOf, type BitVector } from "./vector.ts";

@@ -1010,7 +1010,7 @@ export const tuning = {
 
   // Portfolios
 
-  /** The scheduling policy of all portfolios; `portfolio/policy.ts` applies it. */
+  /** The scheduling policy of all portfolios; `commands/portfolio/policy.ts` applies it. */
   policy: {
     /** The factor by which the trend of its outlook scales a strategy's weight. */
     factors: { stalled: 0.25, promising: 5, finishing: 24 },
@@ -1155,7 +1155,7 @@ export const tuning = {
   },
   prove: {
     /** The second at which each prover starts, and its share of the thread. `wideDelay` applies instead to a model with
-     *  large or unbounded integers. `portfolio/strategies.ts` has the reasons. */
+     *  large or unbounded integers. `commands/portfolio/strategies.ts` has the reasons. */
     strategies: {
       ic3: { delay: 0, weight: 1 },
       guards: { delay: 20, weight: 0.33 },

@@ -8,7 +8,7 @@ import { Evaluator } from "./term/evaluate.ts";
 import type { IntegerTerm } from "./term/integer-table.ts";
 import { nodeKind, not, type Term, TermTable, TRUE } from "./term/term-table.ts";
 import { intersection, point } from "./term/interval.ts";
-import { Unsupported } from "../../encodings/unsupported.ts";
+import { Unsupported } from "./unsupported.ts";
 import { tuning } from "../runtime/index.ts";
 
 /** How faithfully integers are translated.

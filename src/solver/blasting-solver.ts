@@ -1,4 +1,4 @@
-import { Unsupported } from "../../encodings/unsupported.ts";
+import { Unsupported } from "./unsupported.ts";
 import { BitBlaster, type Precision } from "./bit-blaster.ts";
 import { satSolver } from "./sat-solver.ts";
 import type { Answer, CheckLimits, Solver } from "./solver.ts";

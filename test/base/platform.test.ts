@@ -73,7 +73,7 @@ describe("process trees", () => {
   });
 
   test("no child opens a console window", () => {
-    const starting = sourceFiles(["src", "editors/vscode/src"], [".ts"]).filter(({ text }) =>
+    const starting = sourceFiles(["src", "encodings", "editors/vscode/src"], [".ts"]).filter(({ text }) =>
       /^(?!import type ).*child_process/m.test(text),
     );
     expect(starting).not.toEqual([]);

@@ -1,6 +1,6 @@
 // Paths and suggested commands on Windows. `.ci/smoke.js` pastes such a command into the system's shell.
 import { expect, onTestFinished, test, vi } from "vitest";
-import { commandLine } from "../../src/report/index.ts";
+import { commandLine } from "../../src/commands/report/index.ts";
 import { inDirectory } from "../../src/base/path.ts";
 
 function simulate(platform: NodeJS.Platform): void {

@@ -1,4 +1,4 @@
-import { EvaluationError } from "../../src/eval/explicit/evaluation-error.ts";
+import { EvaluationError } from "../../src/semantics/evaluator/evaluation-error.ts";
 
 /** Null where `value` cannot be evaluated. */
 export function attempt<T>(value: () => T): T | null {

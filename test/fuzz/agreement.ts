@@ -1,5 +1,5 @@
-import { createEvaluator } from "../../src/eval/explicit/evaluator.ts";
-import { EvaluationError } from "../../src/eval/explicit/evaluation-error.ts";
+import { createEvaluator } from "../../src/semantics/evaluator/evaluator.ts";
+import { EvaluationError } from "../../src/semantics/evaluator/evaluation-error.ts";
 import type { Problem } from "../../src/core/ir/ir.ts";
 import { createSolver } from "../../src/solver/index.ts";
 import {
@@ -11,10 +11,10 @@ import {
   evaluate,
   initialStep,
   rootContext,
-} from "../../src/eval/symbolic/index.ts";
-import { unlistedIn } from "../../src/eval/symbolic/values/infinite.ts";
-import { equal } from "../../src/eval/symbolic/values/equal.ts";
-import { listedInside } from "../../src/eval/symbolic/operators/pointwise.ts";
+} from "../../encodings/tla/index.ts";
+import { unlistedIn } from "../../encodings/tla/values/infinite.ts";
+import { equal } from "../../encodings/tla/values/equal.ts";
+import { listedInside } from "../../encodings/tla/operators/pointwise.ts";
 import { noSpan } from "../../src/base/span.ts";
 import { printValue } from "../../src/core/value/print.ts";
 import { problemOf } from "./problem-of.ts";

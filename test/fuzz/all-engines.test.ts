@@ -2,11 +2,11 @@
 // random specs, both must find an error after the same number of steps, or none.
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { type Checked, engineNames } from "../../src/answer/index.ts";
+import { type Checked, engineNames } from "../../src/commands/answer/index.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
 import { memoryHost } from "../../src/frontend/model/memory-host.ts";
-import { check } from "../../src/api/check.ts";
-import { explore } from "../portfolio/alone.ts";
+import { check } from "../../src/commands/api/check.ts";
+import { explore } from "../commands/portfolio/alone.ts";
 import { specArbitrary } from "./spec-arbitrary.ts";
 import { isLong } from "../long-checks.ts";
 

@@ -3,14 +3,14 @@
 // x is sometimes "closed", and then the expressions in the untaken branches have no value.
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { lostPath, pathsIn, Probe, sampleWith, Walker } from "../../src/certificate/cross-check/index.ts";
-import { hashable } from "../../src/certificate/cross-check/walker.ts";
+import { lostPath, pathsIn, Probe, sampleWith, Walker } from "../../src/engines/shared/cross-check/index.ts";
+import { hashable } from "../../src/engines/shared/cross-check/walker.ts";
 import { printValue } from "../../src/core/value/print.ts";
-import { withTotals } from "../../src/eval/explicit/runtime/totals.ts";
-import { mentionedStrings } from "../../src/eval/problem/mentioned-strings.ts";
-import { initialStep, isUnsupported, nextStep, predicate, stepFails } from "../../src/eval/symbolic/index.ts";
-import { Assertions } from "../../src/eval/unrolling/assertions.ts";
-import { createMachine } from "../../src/eval/unrolling/create-machine.ts";
+import { withTotals } from "../../src/semantics/evaluator/runtime/totals.ts";
+import { mentionedStrings } from "../../src/semantics/problem/mentioned-strings.ts";
+import { initialStep, isUnsupported, nextStep, predicate, stepFails } from "../../encodings/tla/index.ts";
+import { Assertions } from "../../encodings/unrolling/assertions.ts";
+import { createMachine } from "../../encodings/unrolling/create-machine.ts";
 import { createSolver } from "../../src/solver/index.ts";
 import { FALSE, not } from "../../src/solver/term/term-table.ts";
 import { isLong, seed } from "../long-checks.ts";

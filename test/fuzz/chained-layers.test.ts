@@ -4,10 +4,10 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Check, Problem } from "../../src/core/ir/ir.ts";
 import { printValue, type Value } from "../../src/core/value/index.ts";
-import { createEvaluator, EvaluationError } from "../../src/eval/explicit/index.ts";
-import { Judge } from "../../src/eval/explicit/judge.ts";
-import { isCounterexample } from "../../src/eval/verdict/verdict.ts";
-import { chained } from "../portfolio/alone.ts";
+import { createEvaluator, EvaluationError } from "../../src/semantics/evaluator/index.ts";
+import { Judge } from "../../src/semantics/evaluator/judge.ts";
+import { isCounterexample } from "../../src/semantics/verdict/verdict.ts";
+import { chained } from "../commands/portfolio/alone.ts";
 import { messageSpecs, modelOf, specsWithChecks } from "./checked-spec-arbitrary.ts";
 import { isLong } from "../long-checks.ts";
 

@@ -2,8 +2,8 @@
 // their domains, defer gates and stop saturation early.
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { isCounterexample } from "../../src/eval/verdict/verdict.ts";
-import { diagrams, explore } from "../portfolio/alone.ts";
+import { isCounterexample } from "../../src/semantics/verdict/verdict.ts";
+import { diagrams, explore } from "../commands/portfolio/alone.ts";
 import { isLong } from "../long-checks.ts";
 import { withTuning } from "../override-tuning.ts";
 import { messageSpecs, modelOf, specsWithChecks } from "./checked-spec-arbitrary.ts";

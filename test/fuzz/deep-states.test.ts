@@ -6,12 +6,12 @@ import { expect, test } from "vitest";
 import { explicitLayers } from "../../src/analysis/compare/explicit-layers.ts";
 import { printValue } from "../../src/core/value/print.ts";
 import { checkBounded } from "../../src/engines/bmc/index.ts";
-import { silentReporter } from "../../src/eval/verdict/report.ts";
+import { silentReporter } from "../../src/semantics/verdict/report.ts";
 import { plainOptions } from "../engines/bfs/plain-options.ts";
-import { specOf } from "../eval/explicit/spec.ts";
+import { specOf } from "../semantics/evaluator/spec.ts";
 import { mostlyDecided } from "./mostly-decided.ts";
 import { isLong } from "../long-checks.ts";
-import { verdictsOf } from "../../src/eval/verdict/conclude.ts";
+import { verdictsOf } from "../../src/semantics/verdict/conclude.ts";
 
 /** The state with the error is first reached after `minDepth` to `depth` steps. */
 const depth = 6;

@@ -4,8 +4,8 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { Budget } from "../../src/runtime/index.ts";
 import { checkBounded, explore } from "../with-verdict.ts";
-import { silentReporter } from "../../src/eval/verdict/report.ts";
-import { createEvaluator } from "../../src/eval/explicit/index.ts";
+import { silentReporter } from "../../src/semantics/verdict/report.ts";
+import { createEvaluator } from "../../src/semantics/evaluator/index.ts";
 import { problemOf } from "./problem-of.ts";
 import { isLong } from "../long-checks.ts";
 

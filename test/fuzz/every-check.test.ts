@@ -1,8 +1,8 @@
 // Differential test of `keepGoing` and `witnesses` against a plain enumeration of a random graph.
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { engineNames } from "../../src/answer/index.ts";
-import { check, type CheckOptions } from "../../src/api/check.ts";
+import { engineNames } from "../../src/commands/answer/index.ts";
+import { check, type CheckOptions } from "../../src/commands/api/check.ts";
 import { isLong } from "../long-checks.ts";
 import { modelOfLines } from "../soundness/model-of-lines.ts";
 import { mostlyDecided } from "./mostly-decided.ts";

@@ -3,10 +3,10 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { Budget } from "../../src/runtime/index.ts";
-import { exchangesOf } from "../../src/transforms/symmetry/exchanges-of.ts";
+import { exchangesOf } from "../../src/engines/shared/symmetry/exchanges-of.ts";
 import { checkBounded, explore } from "../with-verdict.ts";
-import { silentReporter } from "../../src/eval/verdict/report.ts";
-import type { Verdict } from "../../src/eval/verdict/verdict.ts";
+import { silentReporter } from "../../src/semantics/verdict/report.ts";
+import type { Verdict } from "../../src/semantics/verdict/verdict.ts";
 import { problemOf } from "./problem-of.ts";
 import { isLong } from "../long-checks.ts";
 

@@ -2,17 +2,17 @@
 // defer gates, interrupt closures and collect garbage.
 import fc from "fast-check";
 import { afterEach, expect, test, vi } from "vitest";
-import type { Checked } from "../../src/answer/index.ts";
+import type { Checked } from "../../src/commands/answer/index.ts";
 import { remember } from "../../src/base/remember.ts";
 import { Circuit } from "../../src/engines/diagrams/circuit.ts";
 import { Predicates } from "../../src/engines/diagrams/liveness/predicates.ts";
 import { SlotChanges } from "../../src/engines/diagrams/liveness/prune-edges.ts";
 import { Saturation } from "../../src/engines/diagrams/saturation.ts";
-import { Tableau } from "../../src/eval/temporal/tableau.ts";
+import { Tableau } from "../../src/semantics/temporal/tableau.ts";
 import type { Model } from "../../src/frontend/model/index.ts";
 import { memoryHost } from "../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
-import { diagrams, explore } from "../portfolio/alone.ts";
+import { diagrams, explore } from "../commands/portfolio/alone.ts";
 import { FALSE } from "../../src/solver/term/term-table.ts";
 import { isLong } from "../long-checks.ts";
 import { withTuning } from "../override-tuning.ts";

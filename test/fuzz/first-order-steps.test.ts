@@ -3,13 +3,13 @@
 // what these branches assign.
 import fc from "fast-check";
 import { afterAll, expect, test } from "vitest";
-import { isState } from "../../src/certificate/induction/cross-check-first-order.ts";
+import { isState } from "../../src/proofs/induction/cross-check-first-order.ts";
 import { call, junction, literal } from "../../src/core/ir/build.ts";
 import type { Expr } from "../../src/core/ir/ir.ts";
 import type { Value } from "../../src/core/value/index.ts";
-import { createEvaluator, EvaluationError } from "../../src/eval/explicit/index.ts";
-import { NotLifted } from "../../src/eval/first-order/lifted.ts";
-import { SizeQuestions } from "../../src/eval/first-order/size-questions.ts";
+import { createEvaluator, EvaluationError } from "../../src/semantics/evaluator/index.ts";
+import { NotLifted } from "../../encodings/first-order/lifted.ts";
+import { SizeQuestions } from "../../encodings/first-order/size-questions.ts";
 import { pose } from "../../src/frontend/model/index.ts";
 import { quantifiedSolver } from "../../src/solver/index.ts";
 import { isLong } from "../long-checks.ts";

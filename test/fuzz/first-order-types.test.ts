@@ -2,9 +2,9 @@
 // from images and filters over a set D. If the encoding proves that Init implies `x \in B`, enumeration must agree.
 import fc from "fast-check";
 import { afterAll, expect, test } from "vitest";
-import { createEvaluator } from "../../src/eval/explicit/index.ts";
-import { NotLifted } from "../../src/eval/first-order/lifted.ts";
-import { SizeQuestions } from "../../src/eval/first-order/size-questions.ts";
+import { createEvaluator } from "../../src/semantics/evaluator/index.ts";
+import { NotLifted } from "../../encodings/first-order/lifted.ts";
+import { SizeQuestions } from "../../encodings/first-order/size-questions.ts";
 import type { Problem } from "../../src/core/ir/ir.ts";
 import { pose } from "../../src/frontend/model/index.ts";
 import { quantifiedSolver } from "../../src/solver/index.ts";

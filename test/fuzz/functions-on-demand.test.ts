@@ -2,8 +2,8 @@
 // undefined. It fails only when an operation needs the whole function. Both of our evaluators must fail in exactly the
 // same cases, so the table records TLC's results.
 import { expect, test } from "vitest";
-import { createEvaluator } from "../../src/eval/explicit/evaluator.ts";
-import { EvaluationError } from "../../src/eval/explicit/evaluation-error.ts";
+import { createEvaluator } from "../../src/semantics/evaluator/evaluator.ts";
+import { EvaluationError } from "../../src/semantics/evaluator/evaluation-error.ts";
 import { printValue } from "../../src/core/value/print.ts";
 import { disagreementIn } from "./agreement.ts";
 import { problemOf } from "./problem-of.ts";

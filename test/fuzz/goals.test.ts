@@ -2,14 +2,14 @@
 import fc from "fast-check";
 import { assert, expect, test } from "vitest";
 import { actionGoals, GoalTable, premisesOf, searchGoals } from "../../src/analysis/goals/index.ts";
-import { check } from "../../src/api/check.ts";
-import { askAnsweringEngine } from "../../src/run/goals/decide-goals.ts";
-import { loadStrategy } from "../../src/portfolio/strategies.ts";
+import { check } from "../../src/commands/api/check.ts";
+import { askAnsweringEngine } from "../../src/commands/stages/goals/decide-goals.ts";
+import { loadStrategy } from "../../src/commands/portfolio/strategies.ts";
 import { isLong } from "../long-checks.ts";
 import { modelOfLines } from "../soundness/model-of-lines.ts";
 import { mostlyDecided } from "./mostly-decided.ts";
-import { runPlan } from "../../src/run/run-plan.ts";
-import type { Stage, Work } from "../../src/run/stage.ts";
+import { runPlan } from "../../src/commands/runner/run-plan.ts";
+import type { Stage, Work } from "../../src/commands/runner/stage.ts";
 
 const node = fc.nat(4);
 const edge = fc.tuple(node, node);

@@ -1,9 +1,9 @@
 // Gives each spec the hints of its mutants and of an unrelated spec. No result may contradict the run without hints.
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { type Checked, isCounterexample, isSuccess } from "../../src/answer/index.ts";
-import { hintsInMemory } from "../../src/api/hint-stores.ts";
-import { check, simulate } from "../../src/api/index.ts";
+import { type Checked, isCounterexample, isSuccess } from "../../src/commands/answer/index.ts";
+import { hintsInMemory } from "../../src/commands/api/hint-stores.ts";
+import { check, simulate } from "../../src/commands/api/index.ts";
 import { printValue } from "../../src/core/value/index.ts";
 import { type Model, pose } from "../../src/frontend/model/index.ts";
 import { listMutations } from "../../src/frontend/mutation/list-mutations.ts";

@@ -3,7 +3,7 @@
 import { expect, test } from "vitest";
 import { Budget } from "../../src/runtime/index.ts";
 import { checkBounded } from "../with-verdict.ts";
-import { silentReporter } from "../../src/eval/verdict/report.ts";
+import { silentReporter } from "../../src/semantics/verdict/report.ts";
 import { problemOf } from "./problem-of.ts";
 import { isLong } from "../long-checks.ts";
 

@@ -3,14 +3,14 @@
 import fc from "fast-check";
 import { afterAll, expect, test } from "vitest";
 import { Budget } from "../../src/runtime/index.ts";
-import { holdForAll } from "../../src/eval/first-order/hold-for-all.ts";
-import { checkInductive } from "../../src/certificate/induction/check-inductive.ts";
-import { silentReporter } from "../../src/eval/verdict/report.ts";
+import { holdForAll } from "../../encodings/first-order/hold-for-all.ts";
+import { checkInductive } from "../../src/proofs/induction/check-inductive.ts";
+import { silentReporter } from "../../src/semantics/verdict/report.ts";
 import type { NamedExpr, Problem } from "../../src/core/ir/ir.ts";
 import { checksOf } from "../../src/core/ir/checks-of.ts";
-import { createEvaluator } from "../../src/eval/explicit/index.ts";
+import { createEvaluator } from "../../src/semantics/evaluator/index.ts";
 import { quantifiedSolver } from "../../src/solver/index.ts";
-import { freeSets } from "../../src/eval/first-order/free-sets.ts";
+import { freeSets } from "../../encodings/first-order/free-sets.ts";
 import { problemOf } from "./problem-of.ts";
 import { isLong } from "../long-checks.ts";
 

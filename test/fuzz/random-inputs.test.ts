@@ -2,10 +2,10 @@
 // evaluator. A false alarm would end a correct proof with an internal error, so this test runs it on difficult specs:
 // they are full of evaluation errors, mixed kinds, CHOOSE, ENABLED and recursion.
 import { expect, test } from "vitest";
-import { Probe, testFormulas } from "../../src/certificate/cross-check/index.ts";
-import type { EncodedPredicate } from "../../src/eval/symbolic/index.ts";
-import { initialStep, isUnsupported, nextStep, predicate } from "../../src/eval/symbolic/index.ts";
-import { createMachine } from "../../src/eval/unrolling/create-machine.ts";
+import { Probe, testFormulas } from "../../src/engines/shared/cross-check/index.ts";
+import type { EncodedPredicate } from "../../encodings/tla/index.ts";
+import { initialStep, isUnsupported, nextStep, predicate } from "../../encodings/tla/index.ts";
+import { createMachine } from "../../encodings/unrolling/create-machine.ts";
 import { pose } from "../../src/frontend/model/index.ts";
 import { memoryHost } from "../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";

@@ -3,7 +3,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { Follower, followInterleaved } from "../../src/analysis/trace-validation/index.ts";
-import { createEvaluator } from "../../src/eval/explicit/index.ts";
+import { createEvaluator } from "../../src/semantics/evaluator/index.ts";
 import type { Problem } from "../../src/core/ir/ir.ts";
 import { jsonOf, LineReader, type LogLine } from "../../src/core/log/index.ts";
 import { printValue, type Value } from "../../src/core/value/index.ts";

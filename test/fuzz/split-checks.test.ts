@@ -2,11 +2,11 @@
 // does not depend on which engine or job answers first.
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { type EngineName, exitCodeOf, exitCodes, headline } from "../../src/answer/index.ts";
-import { check } from "../../src/api/check.ts";
+import { type EngineName, exitCodeOf, exitCodes, headline } from "../../src/commands/answer/index.ts";
+import { check } from "../../src/commands/api/check.ts";
 import { memoryHost } from "../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
-import { jobFolder } from "../jobs/job-folder.ts";
+import { jobFolder } from "../commands/jobs/job-folder.ts";
 import { isLong } from "../long-checks.ts";
 import { mostlyDecided } from "./mostly-decided.ts";
 

@@ -5,10 +5,10 @@ import { expect, test } from "vitest";
 import { explore } from "../../src/index.ts";
 import { pose } from "../../src/frontend/model/index.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
-import { begin } from "../../src/task/run.ts";
-import { Pipeline } from "../../src/proof/provers/pipeline.ts";
+import { begin } from "../../src/commands/task/run.ts";
+import { Pipeline } from "../../src/proofs/provers/pipeline.ts";
 import { isLong } from "../long-checks.ts";
-import { verdictOf } from "../../src/eval/verdict/conclude.ts";
+import { verdictOf } from "../../src/semantics/verdict/conclude.ts";
 
 const runs = isLong ? 1000 : 40;
 

@@ -3,8 +3,8 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { printValue, type Value } from "../../src/core/value/index.ts";
-import { createEvaluator } from "../../src/eval/explicit/index.ts";
-import { symbolicLayers } from "../../src/eval/unrolling/symbolic-states.ts";
+import { createEvaluator } from "../../src/semantics/evaluator/index.ts";
+import { symbolicLayers } from "../../encodings/unrolling/symbolic-states.ts";
 import { problemOf } from "./problem-of.ts";
 import { isLong } from "../long-checks.ts";
 

@@ -2,12 +2,12 @@
 // no strategy crashes. Extreme values take small models down the paths that otherwise only large ones reach.
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import type { Checked } from "../../src/answer/index.ts";
-import { check } from "../../src/api/check.ts";
+import type { Checked } from "../../src/commands/answer/index.ts";
+import { check } from "../../src/commands/api/check.ts";
 import type { Model } from "../../src/frontend/model/index.ts";
 import { memoryHost } from "../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
-import { bounded, explore, prove } from "../portfolio/alone.ts";
+import { bounded, explore, prove } from "../commands/portfolio/alone.ts";
 import { Budget } from "../../src/runtime/index.ts";
 import type { TuningRange } from "../../src/runtime/tuning-ranges.ts";
 import { tuningTable } from "../../src/runtime/tuning.ts";

@@ -1,7 +1,7 @@
 // A variable that is passed as an argument is still assigned, since TLA+ passes arguments by name.
 import { expect, test } from "vitest";
 import { explicitLayers } from "../../src/analysis/compare/explicit-layers.ts";
-import { type Layer, symbolicLayers } from "../../src/eval/unrolling/symbolic-states.ts";
+import { type Layer, symbolicLayers } from "../../encodings/unrolling/symbolic-states.ts";
 import { printValue } from "../../src/core/value/print.ts";
 import { problemOf } from "./problem-of.ts";
 

@@ -2,8 +2,8 @@
 // keeps the answer that it has without the goal. The counter `n` makes the model infinite.
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { type Checked, exitCodeOf } from "../../src/answer/index.ts";
-import { check, type CheckOptions } from "../../src/api/check.ts";
+import { type Checked, exitCodeOf } from "../../src/commands/answer/index.ts";
+import { check, type CheckOptions } from "../../src/commands/api/check.ts";
 import { isLong } from "../long-checks.ts";
 import { withTuning } from "../override-tuning.ts";
 import { modelOfLines } from "../soundness/model-of-lines.ts";

@@ -1,8 +1,8 @@
 // As in TLC, an AXIOM is never evaluated. So it may be false, and no proof may assume it.
 import { expect, test } from "vitest";
-import { check } from "../../src/api/check.ts";
-import { induct } from "../../src/api/induct.ts";
-import { prove } from "../../src/api/prove.ts";
+import { check } from "../../src/commands/api/check.ts";
+import { induct } from "../../src/commands/api/induct.ts";
+import { prove } from "../../src/commands/api/prove.ts";
 import { behaviour, run } from "../frontend/model/project.ts";
 import { modelOfLines, nodes } from "./model-of-lines.ts";
 

@@ -1,8 +1,8 @@
 // An explicit search claims completeness only if its states determine their successors.
 import { expect, test } from "vitest";
-import { exitCodeOf } from "../../src/answer/index.ts";
-import { toJson, toText } from "../../src/report/index.ts";
-import { check, dfs, explore, prove, tests } from "../../src/api/index.ts";
+import { exitCodeOf } from "../../src/commands/answer/index.ts";
+import { toJson, toText } from "../../src/commands/report/index.ts";
+import { check, dfs, explore, prove, tests } from "../../src/commands/api/index.ts";
 import { counterModel } from "./counter-model.ts";
 
 const config = "INVARIANT P CHECK_DEADLOCK FALSE";

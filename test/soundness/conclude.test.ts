@@ -1,13 +1,13 @@
 // A success needs an empty list of omissions, on every route to exit code 0.
 import { expect, test } from "vitest";
 import { noSpan } from "../../src/base/span.ts";
-import { conclude, noErrorIn, verdictsOf } from "../../src/eval/verdict/conclude.ts";
-import { notChecked, type Omission } from "../../src/eval/verdict/omission.ts";
-import type { Claim, Verdict } from "../../src/eval/verdict/verdict.ts";
-import { required } from "../../src/task/list-obligations.ts";
+import { conclude, noErrorIn, verdictsOf } from "../../src/semantics/verdict/conclude.ts";
+import { notChecked, type Omission } from "../../src/semantics/verdict/omission.ts";
+import type { Claim, Verdict } from "../../src/semantics/verdict/verdict.ts";
+import { required } from "../../src/commands/task/list-obligations.ts";
 import { earned, evidenceFor } from "../earned.ts";
-import { type Evidence, evidenceOf, withOmissions } from "../../src/eval/verdict/evidence.ts";
-import type { Coverage } from "../../src/eval/verdict/coverage.ts";
+import { type Evidence, evidenceOf, withOmissions } from "../../src/semantics/verdict/evidence.ts";
+import type { Coverage } from "../../src/semantics/verdict/coverage.ts";
 import { type WithVerdict, withVerdict } from "../with-verdict.ts";
 
 const bounded: Claim = { kind: "holds", depth: 5, complete: false };

@@ -1,8 +1,8 @@
 // As in TLC, a false constraint ends the evaluation of the constraints, so it may guard a later one.
 import { expect, test } from "vitest";
-import { engineNames } from "../../src/answer/index.ts";
-import { check } from "../../src/api/check.ts";
-import { induct } from "../../src/api/induct.ts";
+import { engineNames } from "../../src/commands/answer/index.ts";
+import { check } from "../../src/commands/api/check.ts";
+import { induct } from "../../src/commands/api/induct.ts";
 import { withTuning } from "../override-tuning.ts";
 import { modelOfLines } from "./model-of-lines.ts";
 

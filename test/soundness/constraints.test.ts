@@ -2,8 +2,8 @@
 import { expect, test } from "vitest";
 import { type Checked, dfs, exitCodeOf, explore } from "../../src/index.ts";
 import { pose } from "../../src/frontend/model/index.ts";
-import { stateGraph } from "../../src/portfolio/strategies/state-graph.ts";
-import { searchedGraph } from "../../src/api/searched-graph.ts";
+import { stateGraph } from "../../src/commands/portfolio/strategies/state-graph.ts";
+import { searchedGraph } from "../../src/commands/api/searched-graph.ts";
 import { modelOfLines } from "./model-of-lines.ts";
 
 const r = String.raw;

@@ -1,11 +1,11 @@
-import type { Checked } from "../../src/answer/index.ts";
-import { answerJob } from "../../src/jobs/answer-job.ts";
-import { fileOfAnswer, mergeRun, modelOfRun, readJob, splitRun } from "../../src/jobs/index.ts";
+import type { Checked } from "../../src/commands/answer/index.ts";
+import { answerJob } from "../../src/commands/jobs/answer-job.ts";
+import { fileOfAnswer, mergeRun, modelOfRun, readJob, splitRun } from "../../src/commands/jobs/index.ts";
 import type { Model, ModelRequest } from "../../src/frontend/model/index.ts";
 import { memoryHost } from "../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
-import type { Options } from "../../src/api/options.ts";
-import type { Combination } from "../../src/api/sweep.ts";
+import type { Options } from "../../src/commands/api/options.ts";
+import type { Combination } from "../../src/commands/api/sweep.ts";
 
 /** A model with one variable `x` that starts at 0, and these definitions. */
 export function counterModel(definitions: string, config: string, request: Partial<ModelRequest> = {}): Model {

@@ -1,18 +1,18 @@
 // The cross-check tests each symbolic success against behaviours that the explicit evaluator samples. It must refute
 // false successes, and raise no false alarm.
 import { describe, expect, test } from "vitest";
-import { createMachine } from "../../src/eval/unrolling/create-machine.ts";
-import { lostPath, pathsIn, sampleBehaviours, testClaim } from "../../src/certificate/cross-check/index.ts";
-import { checkInductive } from "../../src/certificate/induction/check-inductive.ts";
-import { namedActions } from "../../src/eval/problem/named-actions.ts";
-import { silentReporter } from "../../src/eval/verdict/report.ts";
+import { createMachine } from "../../encodings/unrolling/create-machine.ts";
+import { lostPath, pathsIn, sampleBehaviours, testClaim } from "../../src/engines/shared/cross-check/index.ts";
+import { checkInductive } from "../../src/proofs/induction/check-inductive.ts";
+import { namedActions } from "../../src/semantics/problem/named-actions.ts";
+import { silentReporter } from "../../src/semantics/verdict/report.ts";
 import { check, induct, memoryHost, prove } from "../../src/index.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
 import { pose } from "../../src/frontend/model/index.ts";
-import { crossChecked } from "../../src/certificate/cross-check/cross-checked.ts";
-import { begin } from "../../src/task/run.ts";
+import { crossChecked } from "../../src/engines/shared/cross-check/cross-checked.ts";
+import { begin } from "../../src/commands/task/run.ts";
 import { createSolver } from "../../src/solver/index.ts";
-import { initialStep, predicate } from "../../src/eval/symbolic/index.ts";
+import { initialStep, predicate } from "../../encodings/tla/index.ts";
 import { modelValue } from "../../src/core/value/index.ts";
 import { earned, evidenceFor } from "../earned.ts";
 

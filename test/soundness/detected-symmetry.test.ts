@@ -1,10 +1,10 @@
 // The search reaches f = (a :> 1 @@ b :> 0) first, so that state represents its image, in which b has the 1.
 import { expect, test } from "vitest";
-import { check } from "../../src/api/check.ts";
+import { check } from "../../src/commands/api/check.ts";
 import type { Problem } from "../../src/core/ir/ir.ts";
 import { explore } from "../with-verdict.ts";
-import { silentReporter } from "../../src/eval/verdict/report.ts";
-import { toText } from "../../src/report/index.ts";
+import { silentReporter } from "../../src/semantics/verdict/report.ts";
+import { toText } from "../../src/commands/report/index.ts";
 import { localHelpers } from "../engines/bfs/local-helpers.ts";
 import { plainOptions } from "../engines/bfs/plain-options.ts";
 import { problemOf } from "../fuzz/problem-of.ts";

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { readModel } from "../../src/frontend/model/read-model.ts";
 import { explore, memoryHost } from "../../src/index.ts";
-import { bounded } from "../portfolio/alone.ts";
+import { bounded } from "../commands/portfolio/alone.ts";
 import { module } from "../apps/cli/talus.ts";
 
 const r = String.raw;

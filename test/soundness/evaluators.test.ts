@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import type { Problem } from "../../src/core/ir/ir.ts";
 import { memoryHost } from "../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
-import { prove } from "../portfolio/alone.ts";
+import { prove } from "../commands/portfolio/alone.ts";
 import { disagreement } from "../fuzz/agreement.ts";
 import { problemOf } from "../fuzz/problem-of.ts";
 import { boundedVerdict, explicitVerdict } from "./search-verdicts.ts";

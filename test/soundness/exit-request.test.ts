@@ -1,13 +1,13 @@
 // A spec may end the search with TLCSet("exit", TRUE). Its POSTCONDITION is then decided, and nothing else is.
 import { expect, test } from "vitest";
-import { exitCodeOf } from "../../src/answer/index.ts";
-import { check, dfs, explore } from "../../src/api/index.ts";
+import { exitCodeOf } from "../../src/commands/answer/index.ts";
+import { check, dfs, explore } from "../../src/commands/api/index.ts";
 import { closingMessages } from "../../src/apps/tlc/count-messages.ts";
 import { endingOf } from "../../src/apps/tlc/ending.ts";
 import { memoryHost } from "../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
 import type { Model } from "../../src/frontend/model/index.ts";
-import { toText } from "../../src/report/index.ts";
+import { toText } from "../../src/commands/report/index.ts";
 
 const spec = String.raw`---- MODULE Count ----
 EXTENDS Naturals, TLC

@@ -1,8 +1,8 @@
 // The explicit search reports an evaluation error in a fairness condition or a temporal property, as TLC does, even
 // if the verdict does not depend on that value.
 import { expect, test } from "vitest";
-import { createEvaluator } from "../../src/eval/explicit/index.ts";
-import { Translator } from "../../src/eval/temporal/translate.ts";
+import { createEvaluator } from "../../src/semantics/evaluator/index.ts";
+import { Translator } from "../../src/semantics/temporal/translate.ts";
 import { pose } from "../../src/frontend/model/index.ts";
 import { explore } from "../../src/index.ts";
 import { modelOfLines } from "./model-of-lines.ts";

@@ -1,6 +1,6 @@
 // State fingerprints do not collide for large states that differ only at their beginning.
 import { expect, test } from "vitest";
-import { explore } from "../portfolio/alone.ts";
+import { explore } from "../commands/portfolio/alone.ts";
 import { modelOfLines, nodes } from "./model-of-lines.ts";
 
 // The values 54050 and 117977 are chosen so that the two memories collide under the hash function of Talus 0.2.0. A

@@ -2,10 +2,10 @@
 // claim about that state provable, so these tests check that false claims about k = 3 stay unproved.
 import { afterAll, expect, test } from "vitest";
 import { checksOf } from "../../src/core/ir/checks-of.ts";
-import { createEvaluator } from "../../src/eval/explicit/index.ts";
-import { freeVariables } from "../../src/eval/first-order/bound-variables.ts";
-import { NotLifted } from "../../src/eval/first-order/lifted.ts";
-import { SizeQuestions } from "../../src/eval/first-order/size-questions.ts";
+import { createEvaluator } from "../../src/semantics/evaluator/index.ts";
+import { freeVariables } from "../../encodings/first-order/bound-variables.ts";
+import { NotLifted } from "../../encodings/first-order/lifted.ts";
+import { SizeQuestions } from "../../encodings/first-order/size-questions.ts";
 import { pose } from "../../src/frontend/model/index.ts";
 import { quantifiedSolver } from "../../src/solver/index.ts";
 import { modelOfLines } from "./model-of-lines.ts";

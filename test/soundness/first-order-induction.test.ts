@@ -1,17 +1,17 @@
 // The induction check over unbounded data, as certificate validation runs it: it proves no false invariant, and its
 // cross-check stops an encoding that does.
 import { afterEach, expect, test, vi } from "vitest";
-import { induct } from "../../src/api/induct.ts";
-import { seededSampleOf } from "../../src/certificate/cross-check/index.ts";
-import { checkInductive, type InductReport } from "../../src/certificate/induction/check-inductive.ts";
+import { induct } from "../../src/commands/api/induct.ts";
+import { seededSampleOf } from "../../src/engines/shared/cross-check/index.ts";
+import { checkInductive, type InductReport } from "../../src/proofs/induction/check-inductive.ts";
 import { checksOf } from "../../src/core/ir/checks-of.ts";
-import { Auxiliaries } from "../../src/eval/first-order/auxiliaries.ts";
-import { Probe } from "../../src/certificate/cross-check/index.ts";
-import { Lifter } from "../../src/eval/first-order/lifter.ts";
-import { Vocabulary } from "../../src/eval/first-order/sorts.ts";
-import { silentReporter } from "../../src/eval/verdict/report.ts";
+import { Auxiliaries } from "../../encodings/first-order/auxiliaries.ts";
+import { Probe } from "../../src/engines/shared/cross-check/index.ts";
+import { Lifter } from "../../encodings/first-order/lifter.ts";
+import { Vocabulary } from "../../encodings/first-order/sorts.ts";
+import { silentReporter } from "../../src/semantics/verdict/report.ts";
 import { pose } from "../../src/frontend/model/index.ts";
-import { begin } from "../../src/task/run.ts";
+import { begin } from "../../src/commands/task/run.ts";
 import { modelOfLines, nodes } from "./model-of-lines.ts";
 
 afterEach(() => vi.restoreAllMocks());

@@ -1,12 +1,12 @@
 // A proof for any number of nodes, made from a model with three, succeeds exactly if the model with four nodes has no
 // error.
 import { afterAll, expect, test } from "vitest";
-import { freeSets } from "../../src/eval/first-order/free-sets.ts";
-import { holdForAll } from "../../src/eval/first-order/hold-for-all.ts";
-import { createEvaluator } from "../../src/eval/explicit/index.ts";
+import { freeSets } from "../../encodings/first-order/free-sets.ts";
+import { holdForAll } from "../../encodings/first-order/hold-for-all.ts";
+import { createEvaluator } from "../../src/semantics/evaluator/index.ts";
 import { checksOf } from "../../src/core/ir/checks-of.ts";
 import { type Model, pose } from "../../src/frontend/model/index.ts";
-import { explore } from "../portfolio/alone.ts";
+import { explore } from "../commands/portfolio/alone.ts";
 import { quantifiedSolver } from "../../src/solver/index.ts";
 import { modelOfLines, nodes } from "./model-of-lines.ts";
 

@@ -1,6 +1,6 @@
 // TLC caches the first use of a name. If that use applies a function, the function stays lazy and hides its errors.
 import { expect, test } from "vitest";
-import { check } from "../../src/api/check.ts";
+import { check } from "../../src/commands/api/check.ts";
 import { modelOfLines } from "./model-of-lines.ts";
 
 const record = "[a |-> [i \\in 0..2 |-> 1 \\div (2 - i) > 5], z |-> x]";

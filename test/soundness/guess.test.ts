@@ -1,7 +1,7 @@
 // Guess of the module Apalache is a free choice where Init or Next makes it, and unknown anywhere else.
 import { expect, test } from "vitest";
 import { printValue } from "../../src/core/value/index.ts";
-import { createEvaluator, EvaluationError } from "../../src/eval/explicit/index.ts";
+import { createEvaluator, EvaluationError } from "../../src/semantics/evaluator/index.ts";
 import { pose } from "../../src/frontend/model/index.ts";
 import { check, exitCodeOf, explore, memoryHost, type Model, prove, simulate } from "../../src/index.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";

@@ -1,16 +1,16 @@
 // The prover may hold an unbounded counter constant to get finite domains. That must not hide a deadlock.
 import { expect, test } from "vitest";
 import { holdCounters, mayHideDeadlock } from "../../src/core/ir/hold-counters.ts";
-import { silentReporter } from "../../src/eval/verdict/report.ts";
-import { prove } from "../../src/proof/provers/ic3/prove.ts";
+import { silentReporter } from "../../src/semantics/verdict/report.ts";
+import { prove } from "../../src/proofs/provers/ic3/prove.ts";
 import { pose } from "../../src/frontend/model/index.ts";
-import { crossChecked } from "../../src/certificate/cross-check/cross-checked.ts";
-import { begin } from "../../src/task/run.ts";
-import { engineOptions } from "../../src/proof/task.ts";
-import { defaultSystemLimits } from "../../src/transforms/finite-domains/build-system.ts";
+import { crossChecked } from "../../src/engines/shared/cross-check/cross-checked.ts";
+import { begin } from "../../src/commands/task/run.ts";
+import { engineOptions } from "../../src/proofs/task.ts";
+import { defaultSystemLimits } from "../../encodings/finite-domains/build-system.ts";
 import { modelOfLines } from "./model-of-lines.ts";
 import { earned, evidenceFor } from "../earned.ts";
-import { verdictsOf } from "../../src/eval/verdict/conclude.ts";
+import { verdictsOf } from "../../src/semantics/verdict/conclude.ts";
 
 /** Builds a model with a counter `n`, and a log that only reachability bounds. After one write, the only step left is
  *  `last`, which decides the new value of n. */

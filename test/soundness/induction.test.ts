@@ -1,6 +1,6 @@
 // The induction check covers every state of its candidate.
 import { expect, test } from "vitest";
-import { induct } from "../../src/api/induct.ts";
+import { induct } from "../../src/commands/api/induct.ts";
 import { modelOfLines } from "./model-of-lines.ts";
 
 /** Returns the verdict of `induct` for the candidate `y \in 0..2 /\ candidate`. */

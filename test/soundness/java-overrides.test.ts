@@ -16,7 +16,7 @@ import {
   readModel,
   simulate,
 } from "../../src/index.ts";
-import { bundleHost, bundleOf } from "../../src/jobs/bundle.ts";
+import { bundleHost, bundleOf } from "../../src/commands/jobs/bundle.ts";
 
 type Files = Readonly<Record<string, string>>;
 

@@ -1,13 +1,13 @@
 // An answer keeps everything that the run has established, also beside an error.
 import { expect, test } from "vitest";
-import { type Checked, exitCodeOf } from "../../src/answer/index.ts";
-import { explore } from "../../src/api/index.ts";
+import { type Checked, exitCodeOf } from "../../src/commands/answer/index.ts";
+import { explore } from "../../src/commands/api/index.ts";
 import { pose } from "../../src/frontend/model/index.ts";
-import { afterEvent, newAttempt } from "../../src/portfolio/attempt.ts";
-import { checkAbilities, mergeAttempts } from "../../src/run/answer/merge-attempts.ts";
-import { begin } from "../../src/task/run.ts";
-import { filesOf, toJson, toText } from "../../src/report/index.ts";
-import { bounded, simulate } from "../portfolio/alone.ts";
+import { afterEvent, newAttempt } from "../../src/commands/portfolio/attempt.ts";
+import { checkAbilities, mergeAttempts } from "../../src/commands/runner/answer/merge-attempts.ts";
+import { begin } from "../../src/commands/task/run.ts";
+import { filesOf, toJson, toText } from "../../src/commands/report/index.ts";
+import { bounded, simulate } from "../commands/portfolio/alone.ts";
 import { modelOfLines } from "./model-of-lines.ts";
 
 const statuses = ({ obligations = [] }: Checked) =>

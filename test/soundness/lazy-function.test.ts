@@ -1,7 +1,7 @@
 // A lazy function marks a key while it computes its value, to detect circular definitions. An unsupported operator in
 // the body must not leave that mark behind.
 import { expect, test } from "vitest";
-import { createMachine, initialStep, predicate } from "../../src/eval/symbolic/index.ts";
+import { createMachine, initialStep, predicate } from "../../encodings/tla/index.ts";
 import { problemOf } from "../fuzz/problem-of.ts";
 
 const r = String.raw;

@@ -1,10 +1,10 @@
 // `--length` means the same in every engine, and in merged jobs.
 import { expect, test } from "vitest";
-import { engineNames, exitCodeOf } from "../../src/answer/index.ts";
-import { toJson } from "../../src/report/index.ts";
-import { check } from "../../src/api/check.ts";
-import { runRow } from "../../src/run/run-alone.ts";
-import { onlyFindsViolations, strategies } from "../../src/portfolio/strategies.ts";
+import { engineNames, exitCodeOf } from "../../src/commands/answer/index.ts";
+import { toJson } from "../../src/commands/report/index.ts";
+import { check } from "../../src/commands/api/check.ts";
+import { runRow } from "../../src/commands/runner/run-alone.ts";
+import { onlyFindsViolations, strategies } from "../../src/commands/portfolio/strategies.ts";
 import { talus } from "../apps/cli/talus.ts";
 import { counterModel, splitAndMerge } from "./counter-model.ts";
 

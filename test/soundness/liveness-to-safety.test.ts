@@ -1,14 +1,14 @@
 // The liveness-to-safety reduction proves no false property.
 import { expect, test } from "vitest";
-import { createEvaluator } from "../../src/eval/explicit/index.ts";
+import { createEvaluator } from "../../src/semantics/evaluator/index.ts";
 import { pose } from "../../src/frontend/model/index.ts";
-import { explore, prove } from "../portfolio/alone.ts";
-import { begin } from "../../src/task/run.ts";
-import { proveByProgress, proveLiveness } from "../../src/proof/liveness/prove-liveness.ts";
-import { monitorsOf } from "../../src/transforms/liveness-to-safety/monitor.ts";
+import { explore, prove } from "../commands/portfolio/alone.ts";
+import { begin } from "../../src/commands/task/run.ts";
+import { proveByProgress, proveLiveness } from "../../src/proofs/liveness/prove-liveness.ts";
+import { monitorsOf } from "../../src/proofs/liveness-to-safety/monitor.ts";
 import { modelOfLines } from "./model-of-lines.ts";
-import { type ModelTask, monitorPortfolio } from "../../src/portfolio/prove-model.ts";
-import { verdictOf } from "../../src/eval/verdict/conclude.ts";
+import { type ModelTask, monitorPortfolio } from "../../src/commands/portfolio/prove-model.ts";
+import { verdictOf } from "../../src/semantics/verdict/conclude.ts";
 
 const livenessTask = (task: ModelTask) => ({
   ...task,

@@ -1,17 +1,17 @@
 // Merging the results of engines or jobs never strengthens a claim.
 import { expect, test } from "vitest";
-import { Disagreement } from "../../src/certificate/cross-check/index.ts";
-import type { Verdict } from "../../src/eval/verdict/verdict.ts";
+import { Disagreement } from "../../src/engines/shared/cross-check/index.ts";
+import type { Verdict } from "../../src/semantics/verdict/verdict.ts";
 import { toText } from "../../src/index.ts";
-import { fileOfAnswer, readJob } from "../../src/jobs/index.ts";
-import { prove } from "../../src/api/prove.ts";
-import { jobStarter } from "../../src/jobs/start-jobs.ts";
-import { afterEvent, type Attempt, newAttempt } from "../../src/portfolio/attempt.ts";
-import { isShortest } from "../../src/portfolio/join-attempts.ts";
-import { checkAbilities, mergeAttempts } from "../../src/run/answer/merge-attempts.ts";
+import { fileOfAnswer, readJob } from "../../src/commands/jobs/index.ts";
+import { prove } from "../../src/commands/api/prove.ts";
+import { jobStarter } from "../../src/commands/jobs/start-jobs.ts";
+import { afterEvent, type Attempt, newAttempt } from "../../src/commands/portfolio/attempt.ts";
+import { isShortest } from "../../src/commands/portfolio/join-attempts.ts";
+import { checkAbilities, mergeAttempts } from "../../src/commands/runner/answer/merge-attempts.ts";
 import { pose } from "../../src/frontend/model/index.ts";
-import { begin } from "../../src/task/run.ts";
-import { type Objective, terminationOf } from "../../src/portfolio/check-termination.ts";
+import { begin } from "../../src/commands/task/run.ts";
+import { type Objective, terminationOf } from "../../src/commands/portfolio/check-termination.ts";
 import { counterModel, splitAndMerge } from "./counter-model.ts";
 import { earned, evidenceFor } from "../earned.ts";
 

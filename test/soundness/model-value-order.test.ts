@@ -1,6 +1,6 @@
 // Model values are ordered as in TLC, separately for each model.
 import { expect, test } from "vitest";
-import { sweep } from "../../src/api/sweep.ts";
+import { sweep } from "../../src/commands/api/sweep.ts";
 import { printValue } from "../../src/core/value/index.ts";
 import { type Checked, check, explore, type Model, memoryHost, readModel } from "../../src/index.ts";
 

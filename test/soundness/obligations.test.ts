@@ -1,17 +1,17 @@
 // Every configured check is listed with its status, and an unchecked one is never a success.
 import { expect, test } from "vitest";
-import { type Checked, exitCodeOf } from "../../src/answer/index.ts";
-import { toJson, toText } from "../../src/report/index.ts";
+import { type Checked, exitCodeOf } from "../../src/commands/answer/index.ts";
+import { toJson, toText } from "../../src/commands/report/index.ts";
 import { outcomeOfCutShort } from "../../src/apps/cli/cut-short.ts";
 import { readOptions } from "../../src/apps/cli/read-options.ts";
 import type { Model, ModelRequest } from "../../src/frontend/model/index.ts";
-import { check, explore, induct, prove } from "../../src/api/index.ts";
-import { sweep } from "../../src/api/sweep.ts";
+import { check, explore, induct, prove } from "../../src/commands/api/index.ts";
+import { sweep } from "../../src/commands/api/sweep.ts";
 import { counterModel, splitAndMerge } from "./counter-model.ts";
-import { Disagreement } from "../../src/certificate/cross-check/disagreement.ts";
-import { answerToText } from "../../src/jobs/answer-text.ts";
-import { unanswered } from "../../src/jobs/index.ts";
-import { scopeOf } from "../../src/api/scope.ts";
+import { Disagreement } from "../../src/engines/shared/cross-check/disagreement.ts";
+import { answerToText } from "../../src/commands/jobs/answer-text.ts";
+import { unanswered } from "../../src/commands/jobs/index.ts";
+import { scopeOf } from "../../src/commands/api/scope.ts";
 
 const definitions = `CONSTANT N
 Next == x' = (x + 1) % N

@@ -1,13 +1,13 @@
 // The partial results ("drafts") that a run emits before it ends. In their exit codes, 12 is a violated invariant, and
 // 20 is unknown.
 import { expect, test } from "vitest";
-import { type Checked, exitCodeOf } from "../../src/answer/index.ts";
-import { toText } from "../../src/report/index.ts";
-import { check } from "../../src/api/check.ts";
-import { induct } from "../../src/api/induct.ts";
-import { sweep } from "../../src/api/sweep.ts";
+import { type Checked, exitCodeOf } from "../../src/commands/answer/index.ts";
+import { toText } from "../../src/commands/report/index.ts";
+import { check } from "../../src/commands/api/check.ts";
+import { induct } from "../../src/commands/api/induct.ts";
+import { sweep } from "../../src/commands/api/sweep.ts";
 import { counterModel } from "./counter-model.ts";
-import type { Options } from "../../src/api/options.ts";
+import type { Options } from "../../src/commands/api/options.ts";
 
 const model = counterModel(
   "CONSTANT N\nNext == x' = (x + 1) % 4\nSafe == x \\in 0..N",

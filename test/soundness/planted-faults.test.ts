@@ -1,22 +1,22 @@
 // The cross-check refutes a bounded success and a first-order proof whose encoding is wrong.
 import { afterEach, expect, test, vi } from "vitest";
-import { isSampleWithin, sampleOf, sampleWith, testClaim } from "../../src/certificate/cross-check/index.ts";
-import { crossCheckAnySize } from "../../src/certificate/induction/cross-check-any-size.ts";
-import { crossCheckFirstOrder } from "../../src/certificate/induction/cross-check-first-order.ts";
-import { createEvaluator } from "../../src/eval/explicit/index.ts";
-import { SizeQuestions } from "../../src/eval/first-order/size-questions.ts";
-import { predicates } from "../../src/eval/symbolic/operators/predicates.ts";
+import { isSampleWithin, sampleOf, sampleWith, testClaim } from "../../src/engines/shared/cross-check/index.ts";
+import { crossCheckAnySize } from "../../src/proofs/induction/cross-check-any-size.ts";
+import { crossCheckFirstOrder } from "../../src/proofs/induction/cross-check-first-order.ts";
+import { createEvaluator } from "../../src/semantics/evaluator/index.ts";
+import { SizeQuestions } from "../../encodings/first-order/size-questions.ts";
+import { predicates } from "../../encodings/tla/operators/predicates.ts";
 import { pose } from "../../src/frontend/model/index.ts";
 import { check } from "../../src/index.ts";
-import { begin } from "../../src/task/run.ts";
-import { crossChecked } from "../../src/certificate/cross-check/cross-checked.ts";
+import { begin } from "../../src/commands/task/run.ts";
+import { crossChecked } from "../../src/engines/shared/cross-check/cross-checked.ts";
 import { Budget } from "../../src/runtime/index.ts";
 import { FALSE } from "../../src/solver/term/term-table.ts";
 import { bounded, complete, proved, unknown } from "../tables/verdicts.ts";
 import { modelOfLines } from "./model-of-lines.ts";
 import { evidenceFor } from "../earned.ts";
-import { withOmissions } from "../../src/eval/verdict/evidence.ts";
-import { notChecked } from "../../src/eval/verdict/omission.ts";
+import { withOmissions } from "../../src/semantics/verdict/evidence.ts";
+import { notChecked } from "../../src/semantics/verdict/omission.ts";
 
 const r = String.raw;
 afterEach(() => void vi.restoreAllMocks());

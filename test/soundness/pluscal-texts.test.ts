@@ -1,17 +1,17 @@
 // Which text of a PlusCal module is checked, and which warning says so. pluscal/Lift.tla is the output of tla2tools 1.7.4.
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import type { Checked } from "../../src/answer/index.ts";
+import type { Checked } from "../../src/commands/answer/index.ts";
 import { checksumOf } from "../../src/base/checksum.ts";
 import { findAlgorithm, translate } from "../../src/frontend/pluscal/index.ts";
 import * as talus from "../../src/index.ts";
 import { modelOf, run } from "../frontend/model/project.ts";
 import { translated, withoutChecksums } from "../frontend/pluscal/translated.ts";
 import { splitAndMerge } from "./counter-model.ts";
-import { runPlan } from "../../src/run/run-plan.ts";
-import type { Search } from "../../src/run/stage.ts";
-import { plusCalTexts } from "../../src/run/stages/pluscal-texts.ts";
-import type { Options } from "../../src/task/options.ts";
+import { runPlan } from "../../src/commands/runner/run-plan.ts";
+import type { Search } from "../../src/commands/runner/stage.ts";
+import { plusCalTexts } from "../../src/commands/stages/pluscal-texts.ts";
+import type { Options } from "../../src/commands/task/options.ts";
 
 const withBothTexts = (model: Checked["model"], options: Options, search: Search) =>
   runPlan([plusCalTexts], { name: "check", search }, model, options);

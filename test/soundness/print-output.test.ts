@@ -1,8 +1,8 @@
 // The output of Print and PrintT in each command.
 import { expect, test } from "vitest";
-import { check } from "../../src/api/check.ts";
-import { dfs } from "../../src/api/dfs.ts";
-import { explore } from "../portfolio/alone.ts";
+import { check } from "../../src/commands/api/check.ts";
+import { dfs } from "../../src/commands/api/dfs.ts";
+import { explore } from "../commands/portfolio/alone.ts";
 import { counterModel } from "./counter-model.ts";
 import { memoryHost } from "../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";

@@ -1,9 +1,9 @@
 // Cutting recursion at its depth limit gives neither a proof nor a counterexample.
 import { expect, test } from "vitest";
 import { Budget } from "../../src/runtime/index.ts";
-import { checkInductive } from "../../src/certificate/induction/check-inductive.ts";
-import { endless } from "../../src/eval/symbolic/index.ts";
-import { silentReporter } from "../../src/eval/verdict/report.ts";
+import { checkInductive } from "../../src/proofs/induction/check-inductive.ts";
+import { endless } from "../../encodings/tla/index.ts";
+import { silentReporter } from "../../src/semantics/verdict/report.ts";
 import { problemOf } from "../fuzz/problem-of.ts";
 
 const r = String.raw;

@@ -4,9 +4,9 @@ import type { Problem } from "../../src/core/ir/ir.ts";
 import { makeTuple, printValue, type Value } from "../../src/core/value/index.ts";
 import { explore } from "../with-verdict.ts";
 import type { ExploreResult } from "../../src/engines/bfs/explore-options.ts";
-import { silentReporter } from "../../src/eval/verdict/report.ts";
-import type { Verdict } from "../../src/eval/verdict/verdict.ts";
-import { permute, symmetryGroup } from "../../src/transforms/symmetry/symmetry.ts";
+import { silentReporter } from "../../src/semantics/verdict/report.ts";
+import type { Verdict } from "../../src/semantics/verdict/verdict.ts";
+import { permute, symmetryGroup } from "../../src/engines/shared/symmetry/symmetry.ts";
 import { plainOptions } from "../engines/bfs/plain-options.ts";
 import { told } from "../engines/bfs/told.ts";
 

@@ -1,7 +1,7 @@
 // The answer for several models claims only what holds for each of them.
 import { expect, test } from "vitest";
-import { explore, induct, prove } from "../../src/api/index.ts";
-import { sweep } from "../../src/api/sweep.ts";
+import { explore, induct, prove } from "../../src/commands/api/index.ts";
+import { sweep } from "../../src/commands/api/sweep.ts";
 import type { Model } from "../../src/frontend/model/index.ts";
 import { modelOfLines, nodes } from "./model-of-lines.ts";
 

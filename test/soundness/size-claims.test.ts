@@ -1,11 +1,11 @@
 // A claim for other sizes states its conditions, and is made only if every copy of a set and every assumption allow it.
 import { expect, test } from "vitest";
-import type { Checked } from "../../src/answer/index.ts";
+import type { Checked } from "../../src/commands/answer/index.ts";
 import type { Model } from "../../src/frontend/model/index.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
 import { induct, memoryHost, prove } from "../../src/index.ts";
-import { filesOf, toJson } from "../../src/report/index.ts";
-import { sizesLines } from "../../src/report/qualifications.ts";
+import { filesOf, toJson } from "../../src/commands/report/index.ts";
+import { sizesLines } from "../../src/commands/report/qualifications.ts";
 
 const r = String.raw;
 type Modules = Readonly<Record<string, string>>;

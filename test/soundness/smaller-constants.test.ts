@@ -1,10 +1,10 @@
 // A proof through smaller instances claims nothing that holds only for them.
 import { expect, test } from "vitest";
-import type { ProofResult } from "../../src/proof/task.ts";
+import type { ProofResult } from "../../src/proofs/task.ts";
 import { pose } from "../../src/frontend/model/index.ts";
-import { begin } from "../../src/task/run.ts";
-import { proveModel } from "../../src/portfolio/prove-model.ts";
-import { proveSmaller } from "../../src/proof/provers/smaller.ts";
+import { begin } from "../../src/commands/task/run.ts";
+import { proveModel } from "../../src/commands/portfolio/prove-model.ts";
+import { proveSmaller } from "../../src/proofs/provers/smaller.ts";
 import { modelOfLines, nodes } from "./model-of-lines.ts";
 import { type WithVerdict, withVerdict } from "../with-verdict.ts";
 

@@ -1,6 +1,6 @@
 // An action may receive `x'` before it chooses a value for it. No route by which it arrives may cache the first choice.
 import { expect, test } from "vitest";
-import { check } from "../../src/api/check.ts";
+import { check } from "../../src/commands/api/check.ts";
 import { modelOfLines } from "./model-of-lines.ts";
 
 /** Bodies of an operator of `v` that pass its value on to `Op`. */

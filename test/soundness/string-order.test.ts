@@ -1,6 +1,6 @@
 // TLC orders strings by their first occurrence, and Talus alphabetically. A success that depends on it gets W611.
 import { expect, test } from "vitest";
-import type { Checked } from "../../src/answer/index.ts";
+import type { Checked } from "../../src/commands/answer/index.ts";
 import { check, dfs, explore, induct, prove } from "../../src/index.ts";
 import { modelOfLines } from "./model-of-lines.ts";
 

@@ -4,9 +4,9 @@
 import { expect, test } from "vitest";
 import { explore } from "../../src/engines/bfs/explore.ts";
 import type { Problem } from "../../src/core/ir/ir.ts";
-import { silentReporter } from "../../src/eval/verdict/report.ts";
+import { silentReporter } from "../../src/semantics/verdict/report.ts";
 import type { Model } from "../../src/frontend/model/index.ts";
-import { explore as exploreModel } from "../portfolio/alone.ts";
+import { explore as exploreModel } from "../commands/portfolio/alone.ts";
 import { plainOptions } from "../engines/bfs/plain-options.ts";
 import { problemOf } from "../fuzz/problem-of.ts";
 import { modelOfLines, nodes } from "./model-of-lines.ts";

@@ -1,6 +1,6 @@
 // Symmetry reduction turns itself off if the spec distinguishes a model value.
 import { expect, test } from "vitest";
-import { exchangesOf } from "../../src/transforms/symmetry/exchanges-of.ts";
+import { exchangesOf } from "../../src/engines/shared/symmetry/exchanges-of.ts";
 import type { GuardedName } from "../../src/core/ir/equivariance.ts";
 import type { Problem } from "../../src/core/ir/ir.ts";
 import { problemOf } from "../fuzz/problem-of.ts";

@@ -3,7 +3,7 @@
 import { expect, test } from "vitest";
 import { pose } from "../../src/frontend/model/index.ts";
 import { check, explore } from "../../src/index.ts";
-import { needsOneThread } from "../../src/search/needs-one-thread.ts";
+import { needsOneThread } from "../../src/engines/shared/states/needs-one-thread.ts";
 import { modelOfLines } from "./model-of-lines.ts";
 
 const r = String.raw;

@@ -1,6 +1,6 @@
 // TLA+ does not define when TLCGet and TLCSet are evaluated. The expected values are those of TLC.
 import { expect, test } from "vitest";
-import { check } from "../../src/api/check.ts";
+import { check } from "../../src/commands/api/check.ts";
 import type { Model } from "../../src/frontend/model/index.ts";
 import { modelOfLines } from "./model-of-lines.ts";
 

@@ -1,7 +1,7 @@
 // The bounded search tries only short elements of `Seq(S)`. From the step with such a truncated choice on, no depth
 // counts as searched completely.
 import { expect, test } from "vitest";
-import { bounded } from "../portfolio/alone.ts";
+import { bounded } from "../commands/portfolio/alone.ts";
 import { counterModel } from "./counter-model.ts";
 
 test("an interrupted search claims no depth beyond a truncated choice", async () => {

@@ -1,11 +1,11 @@
 // The cross-check on random states finds planted encoding faults that no walk reaches.
 import { afterEach, expect, test, vi } from "vitest";
-import { operators } from "../../src/eval/symbolic/operators/builtins.ts";
-import { type Context, fail } from "../../src/eval/symbolic/context.ts";
-import { lessOrEqual } from "../../src/eval/symbolic/operators/integers.ts";
-import { merge } from "../../src/eval/symbolic/values/merge.ts";
-import { type BuiltinExpr, type Rule, valueOf } from "../../src/eval/symbolic/operators/operands.ts";
-import { predicates } from "../../src/eval/symbolic/operators/predicates.ts";
+import { operators } from "../../encodings/tla/operators/builtins.ts";
+import { type Context, fail } from "../../encodings/tla/context.ts";
+import { lessOrEqual } from "../../encodings/tla/operators/integers.ts";
+import { merge } from "../../encodings/tla/values/merge.ts";
+import { type BuiltinExpr, type Rule, valueOf } from "../../encodings/tla/operators/operands.ts";
+import { predicates } from "../../encodings/tla/operators/predicates.ts";
 import { induct, prove } from "../../src/index.ts";
 import { not, type Term } from "../../src/solver/term/term-table.ts";
 import { modelOfLines } from "./model-of-lines.ts";

@@ -1,16 +1,16 @@
 // `talus test` fails a model that checks less than its entry records, whichever engine checks it.
 import { describe, expect, test } from "vitest";
-import type { EngineName } from "../../src/answer/index.ts";
+import type { EngineName } from "../../src/commands/answer/index.ts";
 import { check, explore, memoryHost, type Model, readModel } from "../../src/index.ts";
-import { runRow } from "../../src/run/run-alone.ts";
-import { strategies } from "../../src/portfolio/strategies.ts";
-import { checkedLines } from "../../src/suite/checked-lines.ts";
-import { differences } from "../../src/suite/differences.ts";
-import type { Expectation } from "../../src/suite/expectation.ts";
-import type { Found } from "../../src/suite/found.ts";
-import { foundOf, withSize } from "../../src/suite/found-of.ts";
-import { expectationOf } from "../../src/suite/record.ts";
-import { warningsOf } from "../../src/suite/warnings-of.ts";
+import { runRow } from "../../src/commands/runner/run-alone.ts";
+import { strategies } from "../../src/commands/portfolio/strategies.ts";
+import { checkedLines } from "../../src/commands/suite/checked-lines.ts";
+import { differences } from "../../src/commands/suite/differences.ts";
+import type { Expectation } from "../../src/commands/suite/expectation.ts";
+import type { Found } from "../../src/commands/suite/found.ts";
+import { foundOf, withSize } from "../../src/commands/suite/found-of.ts";
+import { expectationOf } from "../../src/commands/suite/record.ts";
+import { warningsOf } from "../../src/commands/suite/warnings-of.ts";
 
 const small = String.raw`---- MODULE M ----
 EXTENDS Naturals, TLC

@@ -1,7 +1,7 @@
 // TLC evaluates the predicate of a filter at every element of an interval, however wide.
 import { expect, test } from "vitest";
-import { type Checked, exitCodeOf } from "../../src/answer/index.ts";
-import { check, dfs, explore, induct, prove } from "../../src/api/index.ts";
+import { type Checked, exitCodeOf } from "../../src/commands/answer/index.ts";
+import { check, dfs, explore, induct, prove } from "../../src/commands/api/index.ts";
 import type { Model } from "../../src/frontend/model/index.ts";
 import { counterModel } from "./counter-model.ts";
 

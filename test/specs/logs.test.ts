@@ -3,8 +3,8 @@ import { expect, test } from "vitest";
 import { diskHost } from "../../src/frontend/model/disk-host.ts";
 import type { ModelRequest } from "../../src/frontend/model/index.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
-import { answerLines } from "../../src/api/answer-lines.ts";
-import { startLiveRun } from "../../src/api/logs/live-run.ts";
+import { answerLines } from "../../src/commands/api/answer-lines.ts";
+import { startLiveRun } from "../../src/commands/api/logs/live-run.ts";
 
 const raft = { spec: "specs/etcd-raft/Invariants.tla", config: "specs/etcd-raft/Invariants_Static.cfg" };
 const paxos = { spec: "specs/multi-paxos/MultiPaxos.tla" };

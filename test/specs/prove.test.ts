@@ -1,7 +1,7 @@
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { provingOf } from "../proof/ic3/prove-text.ts";
+import { provingOf } from "../proofs/ic3/prove-text.ts";
 
 /** What is said of one model in `expect.json`. */
 interface Expectation {

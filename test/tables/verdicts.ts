@@ -1,6 +1,6 @@
 // Verdicts about the invariant P of a model with one variable. A trace is given by the values of x.
 import { noSpan } from "../../src/base/span.ts";
-import type { Claim, Unknown, Verdict } from "../../src/eval/verdict/verdict.ts";
+import type { Claim, Unknown, Verdict } from "../../src/semantics/verdict/verdict.ts";
 import { earned } from "../earned.ts";
 
 type More<Kind> = Partial<Extract<Claim, { kind: Kind }>>;

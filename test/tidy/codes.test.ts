@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { sourceFiles } from "./sources.ts";
 
 /** Every entry of a catalogue, `E101: {`, with its file. */
-const entries = sourceFiles(["src"], [".ts"]).flatMap((file) =>
+const entries = sourceFiles(["src", "encodings"], [".ts"]).flatMap((file) =>
   [...file.text.matchAll(/^ {2}([EWN]\d{3}): \{/gm)].map((match) => ({ code: match[1], path: file.path })),
 );
 

@@ -32,30 +32,30 @@ const layers: readonly (string | readonly string[])[] = [
   "encodings",
   "src/solver/sat",
   "src/solver",
-  "src/eval/explicit",
-  "src/eval/symbolic",
-  "src/eval/problem",
-  "src/eval/verdict",
-  "src/eval/unrolling",
-  "src/eval/temporal",
-  "src/eval/lasso",
-  "src/eval/replay",
-  "src/eval/first-order",
-  "src/transforms/text",
-  "src/transforms/finite-domains",
-  "src/transforms/predicates",
-  "src/transforms/integers",
-  "src/transforms/lemmas",
-  "src/transforms/liveness-to-safety",
-  "src/transforms/resize",
-  "src/transforms/symmetry",
-  "src/transforms/random",
-  "src/certificate/cross-check",
-  "src/certificate/induction", // below the engines, since Houdini and certificate validation both use it
-  "src/certificate/invariant",
-  "src/certificate/validate",
-  "src/certificate/tlaps",
-  "src/search",
+  "src/semantics/evaluator",
+  "encodings/tla",
+  "src/semantics/problem",
+  "src/semantics/verdict",
+  "encodings/unrolling",
+  "src/semantics/temporal",
+  "src/semantics/lasso",
+  "src/semantics/replay",
+  "encodings/first-order",
+  "src/frontend/print",
+  "encodings/finite-domains",
+  "src/proofs/predicates",
+  "src/proofs/integers",
+  "src/proofs/lemmas",
+  "src/proofs/liveness-to-safety",
+  "encodings/first-order/resize",
+  "src/engines/shared/symmetry",
+  "src/frontend/generate/random",
+  "src/engines/shared/cross-check",
+  "src/proofs/induction", // below the engines, since Houdini and certificate validation both use it
+  "src/proofs/certificate/invariant",
+  "src/proofs/certificate/validate",
+  "src/proofs/certificate/tlaps",
+  "src/engines/shared/states",
   "src/engines",
   "src/analysis/profile",
   "src/analysis/export",
@@ -68,14 +68,14 @@ const layers: readonly (string | readonly string[])[] = [
   "src/analysis/growth",
   "src/analysis/test-generation",
   "src/analysis/mutation",
-  "src/answer", // above the analyses, whose results an answer contains
-  "src/task/catalogue.ts",
-  "src/proof",
-  ["src/task", "src/portfolio"],
-  "src/run",
-  "src/report",
-  ["src/api", "src/jobs", "src/suite"],
-  "src/cluster",
+  "src/commands/answer", // above the analyses, whose results an answer contains
+  "src/commands/task/catalogue.ts",
+  "src/proofs",
+  ["src/commands/task", "src/commands/portfolio"],
+  "src/commands/runner",
+  "src/commands/report",
+  ["src/commands/api", "src/commands/jobs", "src/commands/suite"],
+  "src/commands/cluster",
   ["src/index.ts", "src/browser.ts"],
   "src/apps/language",
   "src/apps/web",
@@ -85,8 +85,8 @@ const layers: readonly (string | readonly string[])[] = [
 /** Folders that must not know each other, whatever their layers: the two evaluators share no evaluation code, so that
  *  each can judge the other. */
 const strangers: readonly (readonly [string, string])[] = [
-  ["src/eval/explicit", "src/eval/symbolic"],
-  ["src/eval/explicit", "src/transforms/finite-domains"],
+  ["src/semantics/evaluator", "encodings/tla"],
+  ["src/semantics/evaluator", "encodings/finite-domains"],
   ["src/solver/sat", "encodings"],
 ];
 
@@ -126,7 +126,7 @@ const forClients = /^src\/(apps|api|report|jobs|suite|cluster|browser\.ts|base|r
 
 test("clients reach the checker only through the API", () => {
   const ofClients = imports.filter(({ from }) => from.startsWith("src/apps/"));
-  expect(ofClients.filter(({ to }) => to.startsWith("src/api/"))).not.toEqual([]);
+  expect(ofClients.filter(({ to }) => to.startsWith("src/commands/api/"))).not.toEqual([]);
   const wrong = ofClients.filter(({ to }) => !forClients.test(to));
   expect(wrong.map(({ from, to }) => `${from} imports ${to}`)).toEqual([]);
 });

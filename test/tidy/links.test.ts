@@ -80,7 +80,7 @@ test("the site's navigation and home page resolve, and reach every page", () => 
 });
 
 test("every page that the source code names exists", () => {
-  const missing = sourceFiles(["src"], [".ts", ".tsx"]).flatMap(({ path, text }) =>
+  const missing = sourceFiles(["src", "encodings"], [".ts", ".tsx"]).flatMap(({ path, text }) =>
     (text.match(/\bdocs\/[\w/-]+\.md/g) ?? []).filter((page) => !pages.has(page)).map((page) => `${path}: ${page}`),
   );
   expect(missing).toEqual([]);

@@ -11,7 +11,7 @@ const harmless: Readonly<Record<string, readonly string[]>> = {
     "frontend/syntax/parse.ts: grammar",
     "frontend/syntax/scan.ts: lexer",
     "frontend/syntax/tokens.ts: names",
-    "report/page-template.node.ts: cachedTemplate",
+    "commands/report/page-template.node.ts: cachedTemplate",
     "runtime/threads-at-once.node.ts: ofMachine",
     "runtime/tuning.ts: table",
     "solver/z3/z3-in-page.ts: compiled",
@@ -20,22 +20,22 @@ const harmless: Readonly<Record<string, readonly string[]>> = {
   "written before each use, or restored after it": [
     "core/value/hash.ts: second",
     "core/value/legacy-hash.ts: secondLane",
-    "eval/explicit/runtime/demand.ts: demand",
-    "eval/explicit/runtime/wide-filters.ts: trustedAbove",
+    "semantics/evaluator/runtime/demand.ts: demand",
+    "semantics/evaluator/runtime/wide-filters.ts: trustedAbove",
     "runtime/thread-grant.ts: grantOfWorker",
     "solver/sat/collect.ts: scratch",
   ],
   "an empty collection that is never changed": [
     "engines/bfs/state-graph.ts: noSuccessors",
-    "eval/explicit/compile/context.ts: emptyEnvironment",
-    "eval/first-order/lifter.ts: noLocals",
+    "semantics/evaluator/compile/context.ts: emptyEnvironment",
+    "encodings/first-order/lifter.ts: noLocals",
   ],
   "a cache that saves no counted work": ["core/diagnostic/position.ts: known"],
   "a counter of unique ids": [
     "core/value/nodes.ts: #count",
-    "transforms/symmetry/legacy-symmetric-hash.ts: #nextId",
-    "transforms/symmetry/symmetric-hash.ts: #count",
-    "transforms/symmetry/value-summaries.ts: #count",
+    "engines/shared/symmetry/legacy-symmetric-hash.ts: #nextId",
+    "engines/shared/symmetry/symmetric-hash.ts: #count",
+    "engines/shared/symmetry/value-summaries.ts: #count",
   ],
   "the state of a process, thread or page, and not of a model": [
     "apps/web/trace-answers.ts: opened",
@@ -69,7 +69,7 @@ function variablesOf(code: string): readonly string[] {
 }
 
 test("a module with mutable state resets it between calls, or says why it need not", () => {
-  const found = sourceFiles(["src"], [".ts", ".tsx"]).flatMap(({ path, text }) => {
+  const found = sourceFiles(["src", "encodings"], [".ts", ".tsx"]).flatMap(({ path, text }) => {
     const code = codeOnly(text);
     if (code.includes("resetBetweenCalls(")) return [];
     return variablesOf(code).map((name) => `${path.replace("src/", "")}: ${name}`);

@@ -16,7 +16,7 @@ test.each([
 });
 
 test("no recipe or template installs Talus from the registry", () => {
-  const places = ["README.md", "CONTRIBUTING.md", "action.yml", "docs", "editors", "specs", "src"];
+  const places = ["README.md", "CONTRIBUTING.md", "action.yml", "docs", "editors", "specs", "src", "encodings"];
   const recipes = sourceFiles(places, [".md", ".yml", ".json", ".ts", ".tsx"]).flatMap(({ path, text }) => {
     const found = fromRegistry.exec(text.replace(/",\s+/g, '", '));
     return found === null ? [] : [`${path}: ${found[0]}`];

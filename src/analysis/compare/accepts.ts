@@ -1,10 +1,10 @@
 import type { Problem } from "../../core/ir/ir.ts";
 import type { EncodingName } from "../../../encodings/index.ts";
 import { type CheckLimits, createSolver, type SolverName } from "../../solver/index.ts";
-import { type StateSym, type Step, initialStep, isUnsupported, nextStep } from "../../eval/symbolic/index.ts";
-import { createMachine } from "../../eval/unrolling/create-machine.ts";
+import { type StateSym, type Step, initialStep, isUnsupported, nextStep } from "../../../encodings/tla/index.ts";
+import { createMachine } from "../../../encodings/unrolling/create-machine.ts";
 import type { Trace } from "../../core/trace/trace.ts";
-import { expanded, isState } from "../../eval/unrolling/symbolic-states.ts";
+import { expanded, isState } from "../../../encodings/unrolling/symbolic-states.ts";
 
 /** What the symbolic engine says of a trace: one of the spec's, or the first state (from 0) that it cannot reach so,
  *  or why it cannot tell. */

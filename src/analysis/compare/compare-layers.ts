@@ -1,11 +1,11 @@
-import { EvaluationError } from "../../eval/explicit/index.ts";
+import { EvaluationError } from "../../semantics/evaluator/index.ts";
 import type { Problem } from "../../core/ir/ir.ts";
-import { isUnsupported } from "../../eval/symbolic/index.ts";
+import { isUnsupported } from "../../../encodings/tla/index.ts";
 import type { Engines } from "./engines.ts";
 import { explicitLayers } from "./explicit-layers.ts";
 import { firstOnlyIn, type Listed, type LostState, lostStateText } from "./lost-state.ts";
 import type { Point } from "./point.ts";
-import { type Layer, type LayerSettings, NoAnswer } from "../../eval/unrolling/symbolic-states.ts";
+import { type Layer, type LayerSettings, NoAnswer } from "../../../encodings/unrolling/symbolic-states.ts";
 
 /** What the layers say, and the first state that only one side has. */
 export interface LayerComparison {

@@ -5,15 +5,15 @@ import type { Budget } from "../../runtime/index.ts";
 import { withoutChecks } from "../../core/ir/checks-of.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import type { Trace } from "../../core/trace/trace.ts";
-import { ReplayRefused } from "../../eval/verdict/confirm.ts";
-import { confirmLasso, walkOf } from "../../eval/lasso/index.ts";
-import { type CheckOptions, silentReporter } from "../../eval/verdict/report.ts";
+import { ReplayRefused } from "../../semantics/verdict/confirm.ts";
+import { confirmLasso, walkOf } from "../../semantics/lasso/index.ts";
+import { type CheckOptions, silentReporter } from "../../semantics/verdict/report.ts";
 import type { AcceptanceOptions } from "./accepts.ts";
 import type { Engines } from "./engines.ts";
 import { type Opinion, type Opinions, opinionIn, opinionsOf } from "./opinion.ts";
 import type { PartyName, Point } from "./point.ts";
-import { verdictsOf } from "../../eval/verdict/conclude.ts";
-import type { Evidence } from "../../eval/verdict/evidence.ts";
+import { verdictsOf } from "../../semantics/verdict/conclude.ts";
+import type { Evidence } from "../../semantics/verdict/evidence.ts";
 
 /** The checkers' results on the temporal properties. */
 export interface LivenessComparison {

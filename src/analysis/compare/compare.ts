@@ -1,15 +1,15 @@
 import type { Budget } from "../../runtime/index.ts";
 import { chooseEncoding } from "../../../encodings/index.ts";
-import { createLevelled, replay } from "../../eval/explicit/index.ts";
+import { createLevelled, replay } from "../../semantics/evaluator/index.ts";
 import { withoutChecks } from "../../core/ir/checks-of.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { type CheckLimits, isSolverName } from "../../solver/index.ts";
 import type { Trace } from "../../core/trace/trace.ts";
-import { checkAssumptions } from "../../eval/verdict/check-assumptions.ts";
-import { ReplayRefused } from "../../eval/verdict/confirm.ts";
+import { checkAssumptions } from "../../semantics/verdict/check-assumptions.ts";
+import { ReplayRefused } from "../../semantics/verdict/confirm.ts";
 import type { ExploreOptions, ExploreResult } from "../../engines/bfs/explore-options.ts";
-import { type CheckOptions, type Reporter, silentReporter } from "../../eval/verdict/report.ts";
-import type { Evidence } from "../../eval/verdict/evidence.ts";
+import { type CheckOptions, type Reporter, silentReporter } from "../../semantics/verdict/report.ts";
+import type { Evidence } from "../../semantics/verdict/evidence.ts";
 import type { AcceptanceOptions } from "./accepts.ts";
 import { compareLayers, type LayerComparison } from "./compare-layers.ts";
 import { compareLiveness, type LivenessComparison, noLiveness } from "./compare-liveness.ts";
@@ -23,7 +23,7 @@ import { type PartyName, type Point, refusedPoint } from "./point.ts";
 import { type Opinions, opinionPoints } from "./opinion.ts";
 import { partyPoints } from "./party-points.ts";
 import { type Asked, lostByExplore, stateAlone, wayTo } from "./way-to.ts";
-import { verdictOf } from "../../eval/verdict/conclude.ts";
+import { verdictOf } from "../../semantics/verdict/conclude.ts";
 
 export interface CompareOptions extends CheckOptions {
   /** States that the enumeration makes at most. */

@@ -2,7 +2,7 @@ import { checkBounded } from "../../engines/bmc/index.ts";
 import { checkLiveness, explore } from "../../engines/bfs/explore.ts";
 import { acceptsTrace } from "./accepts.ts";
 import { enumerate } from "./enumerate.ts";
-import { symbolicLayers } from "../../eval/unrolling/symbolic-states.ts";
+import { symbolicLayers } from "../../../encodings/unrolling/symbolic-states.ts";
 
 /** The engines that `talus compare` runs against each other. They are passed as a parameter so that tests can
  *  substitute faulty ones. */

@@ -1,9 +1,9 @@
 import { invariant } from "../../base/invariant.ts";
-import { EvaluationError, type Evaluator, Judge, type Tell, createLevelled } from "../../eval/explicit/index.ts";
+import { EvaluationError, type Evaluator, Judge, type Tell, createLevelled } from "../../semantics/evaluator/index.ts";
 import type { Expr, Problem } from "../../core/ir/ir.ts";
 import type { ActionLabel, Trace, TraceState } from "../../core/trace/trace.ts";
 import type { Value } from "../../core/value/value.ts";
-import { kindOfProperty } from "../../eval/verdict/verdict-words.ts";
+import { kindOfProperty } from "../../semantics/verdict/verdict-words.ts";
 import { type Fault, faultOfError, faultText, throwLimit } from "./fault.ts";
 import { StateMap, sameState } from "../../core/value/state-map.ts";
 

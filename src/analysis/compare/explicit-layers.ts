@@ -1,9 +1,9 @@
-import { type Evaluator, EvaluationError, Judge, createLevelled } from "../../eval/explicit/index.ts";
+import { type Evaluator, EvaluationError, Judge, createLevelled } from "../../semantics/evaluator/index.ts";
 import type { Expr, Problem } from "../../core/ir/ir.ts";
 import type { Value } from "../../core/value/value.ts";
 import { throwLimit } from "./fault.ts";
 import { StateMap } from "../../core/value/state-map.ts";
-import type { Layer } from "../../eval/unrolling/symbolic-states.ts";
+import type { Layer } from "../../../encodings/unrolling/symbolic-states.ts";
 
 /** The states after exactly 0, 1, ..., `depth` steps, as the explicit evaluator enumerates them; the counterpart of
  *  `symbolicLayers`. Ends after a layer that fails or has more than `limit` states. */

@@ -1,8 +1,8 @@
-import { type EvaluationError, isAssertion } from "../../eval/explicit/index.ts";
+import { type EvaluationError, isAssertion } from "../../semantics/evaluator/index.ts";
 import type { Check } from "../../core/ir/ir.ts";
 import type { Trace } from "../../core/trace/trace.ts";
-import type { Verdict } from "../../eval/verdict/verdict.ts";
-import { placeOfError } from "../../eval/verdict/verdict-words.ts";
+import type { Verdict } from "../../semantics/verdict/verdict.ts";
+import { placeOfError } from "../../semantics/verdict/verdict-words.ts";
 
 /** What is wrong, in the words of a verdict, apart from where: what two checkers have to say alike of the same state. */
 export type Fault = Bare<Extract<Verdict, { readonly trace: Trace }>>;

@@ -1,5 +1,5 @@
 import type { Problem } from "../../core/ir/ir.ts";
-import { ReplayRefused } from "../../eval/verdict/confirm.ts";
+import { ReplayRefused } from "../../semantics/verdict/confirm.ts";
 import type { Finding } from "./enumerate.ts";
 import { faultText } from "./fault.ts";
 import { nearest, type Party } from "./party.ts";

@@ -1,8 +1,8 @@
 // Compares the checkers ("parties") on temporal properties. Each checker has a result, its "opinion", on each property.
 // The opinions on one property make one row of the comparison table, a `Point`.
 import type { Trace } from "../../core/trace/trace.ts";
-import { walkOf } from "../../eval/lasso/index.ts";
-import type { Verdict } from "../../eval/verdict/verdict.ts";
+import { walkOf } from "../../semantics/lasso/index.ts";
+import type { Verdict } from "../../semantics/verdict/verdict.ts";
 import { faultOf, faultText } from "./fault.ts";
 import type { PartyName, Point } from "./point.ts";
 

@@ -4,8 +4,8 @@ import type { Enumeration, Finding } from "./enumerate.ts";
 import { type Fault, faultOf, faultText } from "./fault.ts";
 import type { LostState } from "./lost-state.ts";
 import type { PartyName } from "./point.ts";
-import type { Evidence } from "../../eval/verdict/evidence.ts";
-import { verdictOf } from "../../eval/verdict/conclude.ts";
+import type { Evidence } from "../../semantics/verdict/evidence.ts";
+import { verdictOf } from "../../semantics/verdict/conclude.ts";
 
 /** What one checker says, in the terms that all are compared in. */
 export interface Party {

@@ -1,5 +1,5 @@
 import { type Frame, type Part, unfold } from "../../frontend/config/part.ts";
-import { EvaluationError } from "../../eval/explicit/index.ts";
+import { EvaluationError } from "../../semantics/evaluator/index.ts";
 import type { Expr } from "../../core/ir/ir.ts";
 import { readableValue } from "../../core/trace/index.ts";
 import { equalValues, type Value } from "../../core/value/index.ts";
@@ -8,7 +8,7 @@ import { leavesOf, type NamedValue, type Reason } from "./reason.ts";
 import { evaluate, instancesOf, type Scene } from "./scene.ts";
 import { whyNotMember } from "./non-member.ts";
 import { algorithmAt, quote } from "./quote.ts";
-import { sourceText } from "../../eval/problem/source-text.ts";
+import { sourceText } from "../../semantics/problem/source-text.ts";
 
 /** Instances of a quantifier that are looked at. */
 const most = 2000;

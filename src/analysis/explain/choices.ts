@@ -10,15 +10,15 @@ import {
   type Solver,
   type SolverName,
 } from "../../solver/index.ts";
-import { isUnsupported, type Machine, rootContext, predicate } from "../../eval/symbolic/index.ts";
+import { isUnsupported, type Machine, rootContext, predicate } from "../../../encodings/tla/index.ts";
 import { tuning } from "../../runtime/index.ts";
-import { Assertions } from "../../eval/unrolling/assertions.ts";
-import { createMachine } from "../../eval/unrolling/create-machine.ts";
-import { equal } from "../../eval/symbolic/values/equal.ts";
+import { Assertions } from "../../../encodings/unrolling/assertions.ts";
+import { createMachine } from "../../../encodings/unrolling/create-machine.ts";
+import { equal } from "../../../encodings/tla/values/equal.ts";
 import { type Term, not } from "../../solver/term/term-table.ts";
 import { overlap } from "./assignment.ts";
-import { NoAnswer } from "../../eval/unrolling/symbolic-states.ts";
-import type { Counterexample } from "../../eval/verdict/verdict.ts";
+import { NoAnswer } from "../../../encodings/unrolling/symbolic-states.ts";
+import type { Counterexample } from "../../semantics/verdict/verdict.ts";
 import { type Fact, factExpr, factsOf } from "./facts.ts";
 import type { Flow } from "./flow.ts";
 import { badTerm, throwAtLimit, type Unrolling, unroll } from "./unroll.ts";

@@ -1,5 +1,5 @@
 import { close, type Frame, type Part, unfold } from "../../frontend/config/part.ts";
-import { EvaluationError, witnessesIn } from "../../eval/explicit/index.ts";
+import { EvaluationError, witnessesIn } from "../../semantics/evaluator/index.ts";
 import type { Expr } from "../../core/ir/ir.ts";
 import { readableValue } from "../../core/trace/index.ts";
 import type { Value } from "../../core/value/index.ts";

@@ -1,7 +1,7 @@
 import { type Part, unfold } from "../../frontend/config/part.ts";
 import type { Span } from "../../base/span.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
-import { EvaluationError } from "../../eval/explicit/index.ts";
+import { EvaluationError } from "../../semantics/evaluator/index.ts";
 import { children } from "../../core/ir/children.ts";
 import type { Binding, Expr } from "../../core/ir/ir.ts";
 import { readableValue } from "../../core/trace/index.ts";

@@ -2,9 +2,9 @@
 import { mayHaveOther } from "../../core/ir/effects.ts";
 import type { Expr } from "../../core/ir/ir.ts";
 import type { Value } from "../../core/value/index.ts";
-import { EvaluationError } from "../../eval/explicit/index.ts";
+import { EvaluationError } from "../../semantics/evaluator/index.ts";
 import { metered, spend, ticks, ticksPerSecond, tuning } from "../../runtime/index.ts";
-import { StateIdentity } from "../../search/state-identity.ts";
+import { StateIdentity } from "../../engines/shared/states/state-identity.ts";
 import type { Scene } from "./scene.ts";
 
 /** Whether an expression may depend on more than the state, or change something, so that no further search may run. */

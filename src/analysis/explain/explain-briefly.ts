@@ -2,7 +2,7 @@ import type { Sources } from "../../core/diagnostic/index.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { mentionedVariables } from "../../core/ir/mentioned-variables.ts";
 import { hasSummary } from "../../core/value/summary.ts";
-import type { Counterexample } from "../../eval/verdict/verdict.ts";
+import type { Counterexample } from "../../semantics/verdict/verdict.ts";
 import { metered, ticksPerSecond, tuning } from "../../runtime/index.ts";
 import { flowOf } from "./flow.ts";
 import { guardsOf } from "./guards.ts";

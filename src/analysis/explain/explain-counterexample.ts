@@ -11,7 +11,7 @@ import { type EnablingStep, enablingSteps, messageWrites, narrowFlow } from "./e
 import { followGuards } from "./follow-guards.ts";
 import { deliveryFaults, losses, type MessageFault } from "./message-faults.ts";
 import { failureSubject } from "./subjects.ts";
-import type { Counterexample } from "../../eval/verdict/verdict.ts";
+import type { Counterexample } from "../../semantics/verdict/verdict.ts";
 import { nameSteps } from "./name-steps.ts";
 import { type Race, racesOf } from "./races.ts";
 import { type Why, whyOf } from "./why.ts";

@@ -3,7 +3,7 @@
 import type { Problem } from "../../core/ir/ir.ts";
 import type { Location } from "../../core/trace/index.ts";
 import { equalValues, exactText, type Value, valueAt } from "../../core/value/index.ts";
-import { EvaluationError, witnessesIn } from "../../eval/explicit/index.ts";
+import { EvaluationError, witnessesIn } from "../../semantics/evaluator/index.ts";
 import { overlap } from "./assignment.ts";
 import type { Deliveries, Delivery, Message } from "./deliveries.ts";
 import { type State, withEdit } from "./edit-state.ts";

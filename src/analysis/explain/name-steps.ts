@@ -9,7 +9,7 @@ import {
   isUnlistable,
   type Levelled,
   witnessesIn,
-} from "../../eval/explicit/index.ts";
+} from "../../semantics/evaluator/index.ts";
 import { type ActionTree, ActionTrees, slotCount, slotOf } from "./action-tree.ts";
 
 /** Labels each step with the innermost named action that it takes: `RequestVote(s1, s2)` for `MCNextAsync(s1)`. The

@@ -1,7 +1,7 @@
 import { remember } from "../../base/remember.ts";
 import { freeLocals } from "../../core/ir/free-locals.ts";
 import { reachable } from "../../core/ir/reachable.ts";
-import { oneLine, sourceText } from "../../eval/problem/source-text.ts";
+import { oneLine, sourceText } from "../../semantics/problem/source-text.ts";
 import type { Part } from "../../frontend/config/part.ts";
 import { findAlgorithm, type Found } from "../../frontend/pluscal/find-algorithm.ts";
 import { inlineText } from "../../frontend/print/inline-text.ts";

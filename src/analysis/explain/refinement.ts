@@ -5,7 +5,7 @@ import type { Span } from "../../base/span.ts";
 import { type Part, unfold, unfoldFully } from "../../frontend/config/part.ts";
 import type { Expr } from "../../core/ir/ir.ts";
 import { equalValues, type Value } from "../../core/value/index.ts";
-import { sourceText } from "../../eval/problem/source-text.ts";
+import { sourceText } from "../../semantics/problem/source-text.ts";
 import { because, isOfLibrary } from "./because.ts";
 import { labelText, visitActions } from "./disabled.ts";
 import type { Reason } from "./reason.ts";

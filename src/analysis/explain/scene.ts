@@ -7,12 +7,12 @@ import {
   createLevelled,
   isUnlistable,
   witnessesIn,
-} from "../../eval/explicit/index.ts";
+} from "../../semantics/evaluator/index.ts";
 import { freeLocals } from "../../core/ir/free-locals.ts";
 import type { Binding, Expr, Program } from "../../core/ir/ir.ts";
 import { perProgram } from "../../core/ir/per-program.ts";
 import type { Trace, TraceState } from "../../core/trace/index.ts";
-import { differences } from "../../eval/explicit/witnesses.ts";
+import { differences } from "../../semantics/evaluator/witnesses.ts";
 import type { Value } from "../../core/value/index.ts";
 
 /** The state, or the step (then `next` is not null), that something is explained in. Only the explicit evaluator is

@@ -3,14 +3,14 @@
 // line that could not be matched, and the actions that came closest to matching it.
 import { type Part, unfold } from "../../frontend/config/part.ts";
 import type { Sources } from "../../core/diagnostic/index.ts";
-import { EvaluationError } from "../../eval/explicit/index.ts";
+import { EvaluationError } from "../../semantics/evaluator/index.ts";
 import type { Argument, Expr, Problem, Program } from "../../core/ir/ir.ts";
 import { evaluatedParts, reachable } from "../../core/ir/reachable.ts";
 import type { Trace } from "../../core/trace/index.ts";
 import type { Value } from "../../core/value/index.ts";
 import { type DisabledAction, disabledAction, type Label } from "./disabled.ts";
 import { evaluate, makeScene, type Scene } from "./scene.ts";
-import { sourceText } from "../../eval/problem/source-text.ts";
+import { sourceText } from "../../semantics/problem/source-text.ts";
 import { speaksOfNext } from "./speaks-of-next.ts";
 import { visitChoices } from "./visit-choices.ts";
 

@@ -1,7 +1,7 @@
 // Builds the tests of counterfactual.ts, for a step and for the failure at the end of a counterexample.
 import type { Expr, Problem } from "../../core/ir/ir.ts";
-import { EvaluationError, isUnlistable } from "../../eval/explicit/index.ts";
-import type { Counterexample } from "../../eval/verdict/verdict.ts";
+import { EvaluationError, isUnlistable } from "../../semantics/evaluator/index.ts";
+import type { Counterexample } from "../../semantics/verdict/verdict.ts";
 import { close, type Part, unfold } from "../../frontend/config/part.ts";
 import { spend, ticks } from "../../runtime/index.ts";
 import type { Subject } from "./counterfactual.ts";

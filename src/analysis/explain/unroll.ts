@@ -10,12 +10,12 @@ import {
   stateTargets,
   stepTargets,
   type Target,
-} from "../../eval/symbolic/index.ts";
+} from "../../../encodings/tla/index.ts";
 import type { Term } from "../../solver/term/term-table.ts";
-import { kindOfProperty } from "../../eval/verdict/verdict-words.ts";
-import type { Assertions } from "../../eval/unrolling/assertions.ts";
-import { NoAnswer, expanded } from "../../eval/unrolling/symbolic-states.ts";
-import type { Counterexample } from "../../eval/verdict/verdict.ts";
+import { kindOfProperty } from "../../semantics/verdict/verdict-words.ts";
+import type { Assertions } from "../../../encodings/unrolling/assertions.ts";
+import { NoAnswer, expanded } from "../../../encodings/unrolling/symbolic-states.ts";
+import type { Counterexample } from "../../semantics/verdict/verdict.ts";
 
 /** All behaviours of a spec of the length of a trace. */
 export interface Unrolling {

@@ -4,16 +4,16 @@ import {
   EvaluationError,
   evaluationDiagnostic,
   type Successor,
-} from "../../eval/explicit/index.ts";
-import { maxSetSize } from "../../eval/explicit/runtime/lazy.ts";
+} from "../../semantics/evaluator/index.ts";
+import { maxSetSize } from "../../semantics/evaluator/runtime/lazy.ts";
 import { abandonAfter, tuning } from "../../runtime/index.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { type ActionLabel, type Trace, type TraceState, unrolled } from "../../core/trace/index.ts";
 import { equalValues, type Value } from "../../core/value/index.ts";
-import { errorVerdict } from "../../eval/verdict/error-verdict.ts";
-import { limitVerdict } from "../../eval/verdict/limit-verdict.ts";
-import { replayTrace, type TraceReplay, type Violation } from "../../eval/replay/index.ts";
-import type { Counterexample, Verdict } from "../../eval/verdict/verdict.ts";
+import { errorVerdict } from "../../semantics/verdict/error-verdict.ts";
+import { limitVerdict } from "../../semantics/verdict/limit-verdict.ts";
+import { replayTrace, type TraceReplay, type Violation } from "../../semantics/replay/index.ts";
+import type { Counterexample, Verdict } from "../../semantics/verdict/verdict.ts";
 import { witnessesOfStep } from "./scene.ts";
 import { witnessedSuccessors } from "./witnessed-successors.ts";
 

@@ -21,7 +21,7 @@ import {
   remediesOf,
   type UnfairAction,
 } from "./unfair-actions.ts";
-import { sourceText } from "../../eval/problem/source-text.ts";
+import { sourceText } from "../../semantics/problem/source-text.ts";
 
 /** A fairness condition that allows a loop although its action is not taken there. */
 export interface IdleAction {

@@ -3,7 +3,7 @@ import type { Part } from "../../frontend/config/part.ts";
 import type { Diagnostic, Sources } from "../../core/diagnostic/index.ts";
 import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
 import type { Trace } from "../../core/trace/index.ts";
-import type { Counterexample } from "../../eval/verdict/verdict.ts";
+import type { Counterexample } from "../../semantics/verdict/verdict.ts";
 import { because } from "./because.ts";
 import { type DisabledAction, disabledActions } from "./disabled.ts";
 import { type Erring, erringAction, erringPart } from "./erring.ts";

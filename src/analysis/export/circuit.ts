@@ -1,9 +1,9 @@
 import { InternalError } from "../../base/invariant.ts";
 import type { Program } from "../../core/ir/ir.ts";
-import type { TransitionSystem } from "../../transforms/finite-domains/transition-system.ts";
+import type { TransitionSystem } from "../../../encodings/finite-domains/transition-system.ts";
 import { cone } from "../../solver/term/cone.ts";
 import { FALSE, TRUE, type Term, nodeKind } from "../../solver/term/term-table.ts";
-import { bitText } from "../../transforms/finite-domains/bit-text.ts";
+import { bitText } from "../../../encodings/finite-domains/bit-text.ts";
 
 /** A literal of a circuit as AIGER has it: 0 is false, 1 is true, and a variable times two, plus one if negated. Inputs
  *  come first, then latches, then gates, whose arguments have smaller numbers. */

@@ -1,7 +1,7 @@
 import { call, literal } from "../../core/ir/build.ts";
 import type { Problem } from "../../core/ir/ir.ts";
-import { definitionKey, keyOf, namedActions } from "../../eval/problem/named-actions.ts";
-import { takenDefinition } from "../../eval/problem/taken-action.ts";
+import { definitionKey, keyOf, namedActions } from "../../semantics/problem/named-actions.ts";
+import { takenDefinition } from "../../semantics/problem/taken-action.ts";
 import type { Goal } from "./goal.ts";
 
 /** Returns a goal for each named action: a step on which Next takes it. */

@@ -3,9 +3,9 @@ import { mayHaveOther } from "../../core/ir/effects.ts";
 import type { Check, Problem } from "../../core/ir/ir.ts";
 import type { Trace } from "../../core/trace/trace.ts";
 import { isResumable } from "../../engines/simulation/is-resumable.ts";
-import type { Counterexample, Verdict } from "../../eval/verdict/verdict.ts";
-import { searchedExpressions } from "../../search/aspect.ts";
-import { hiddenInput } from "../../search/hidden-input.ts";
+import type { Counterexample, Verdict } from "../../semantics/verdict/verdict.ts";
+import { searchedExpressions } from "../../engines/shared/states/aspect.ts";
+import { hiddenInput } from "../../engines/shared/states/hidden-input.ts";
 import { type Goal, type GoalResult, problemOfGoals } from "./goal.ts";
 import { obstacleIn } from "./obstacle-in.ts";
 

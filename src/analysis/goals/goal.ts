@@ -2,7 +2,7 @@ import type { Span } from "../../base/span.ts";
 import { call, implication, prime } from "../../core/ir/build.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
 import type { Check, Expr, Problem } from "../../core/ir/ir.ts";
-import { aspectOf } from "../../search/aspect.ts";
+import { aspectOf } from "../../engines/shared/states/aspect.ts";
 
 /** A predicate that must hold in all initial states, in all states, or on all steps. */
 export type Negation = Pick<Check, "about" | "expr">;

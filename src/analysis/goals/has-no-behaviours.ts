@@ -1,7 +1,7 @@
 import type { Problem } from "../../core/ir/ir.ts";
-import { EvaluationError } from "../../eval/explicit/index.ts";
+import { EvaluationError } from "../../semantics/evaluator/index.ts";
 import { abandonAfter, tuning } from "../../runtime/index.ts";
-import { traverseGraph } from "../../search/traverse-graph.ts";
+import { traverseGraph } from "../../engines/shared/states/traverse-graph.ts";
 
 /** Whether a short enumeration of Init shows that no initial state is within the constraints. */
 export function hasNoBehaviours(problem: Problem): boolean {

@@ -2,8 +2,8 @@ import { checksOf } from "../../core/ir/checks-of.ts";
 import { mayHaveOther, mayReadRegister, writesRegister } from "../../core/ir/effects.ts";
 import type { Check, NamedExpr, Problem } from "../../core/ir/ir.ts";
 import { isResumable } from "../../engines/simulation/is-resumable.ts";
-import { searchedExpressions } from "../../search/aspect.ts";
-import { readsDeadlockFlag } from "../../search/hidden-input.ts";
+import { searchedExpressions } from "../../engines/shared/states/aspect.ts";
+import { readsDeadlockFlag } from "../../engines/shared/states/hidden-input.ts";
 import { problemOfGoals } from "./goal.ts";
 
 const isUnrepeatable = mayHaveOther(["print", "assert", "outside", "write-file", "config", "property", "level"]);

@@ -1,13 +1,13 @@
 import type { Check } from "../../core/ir/ir.ts";
 import type { TraceState } from "../../core/trace/trace.ts";
-import { EvaluationError, type Tell, truthOf } from "../../eval/explicit/index.ts";
-import { confirm } from "../../eval/verdict/confirm.ts";
-import { createModelValues } from "../../eval/verdict/check-assumptions.ts";
-import type { Verdict } from "../../eval/verdict/verdict.ts";
+import { EvaluationError, type Tell, truthOf } from "../../semantics/evaluator/index.ts";
+import { confirm } from "../../semantics/verdict/confirm.ts";
+import { createModelValues } from "../../semantics/verdict/check-assumptions.ts";
+import type { Verdict } from "../../semantics/verdict/verdict.ts";
 import { abandonAfter, type Budget, LimitReached, spend, ticks, tuning } from "../../runtime/index.ts";
-import { type SearchTools, searchTools } from "../../search/search-tools.ts";
-import { SharedSearch } from "../../search/shared-search.ts";
-import { type Arrival, traverseGraph } from "../../search/traverse-graph.ts";
+import { type SearchTools, searchTools } from "../../engines/shared/states/search-tools.ts";
+import { SharedSearch } from "../../engines/shared/states/shared-search.ts";
+import { type Arrival, traverseGraph } from "../../engines/shared/states/traverse-graph.ts";
 import { problemOfGoals } from "./goal.ts";
 import type { GoalTable } from "./goal-table.ts";
 

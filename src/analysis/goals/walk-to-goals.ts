@@ -5,7 +5,7 @@ import type { Path, Violation } from "../../engines/simulation/path.ts";
 import { Replayer } from "../../engines/simulation/replayer.ts";
 import { Stepper } from "../../engines/simulation/stepper.ts";
 import { abandonAfter, tuning, workwatch } from "../../runtime/index.ts";
-import type { SearchTools } from "../../search/search-tools.ts";
+import type { SearchTools } from "../../engines/shared/states/search-tools.ts";
 import { problemOfGoals } from "./goal.ts";
 import type { GoalTable } from "./goal-table.ts";
 import type { GoalSearch } from "./search-goals.ts";

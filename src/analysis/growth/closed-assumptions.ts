@@ -3,10 +3,10 @@ import { freeLocals } from "../../core/ir/free-locals.ts";
 import type { Argument, Binding, DefId, Definition, Expr, Problem, Program } from "../../core/ir/ir.ts";
 import { mentionedVariables } from "../../core/ir/mentioned-variables.ts";
 import { reaches } from "../../core/ir/reaches.ts";
-import { splitConjuncts } from "../../eval/problem/split-conjuncts.ts";
+import { splitConjuncts } from "../../semantics/problem/split-conjuncts.ts";
 import { close, defining, type Frame, unfold } from "../../frontend/config/part.ts";
 import type { Lowered } from "../../frontend/lower/lowered.ts";
-import { searchedExpressions } from "../../search/aspect.ts";
+import { searchedExpressions } from "../../engines/shared/states/aspect.ts";
 
 /** Returns the conjuncts of all assumptions, and a program that can evaluate them. An assumption of an instance
  *  with parameters is applied to each use of the instance. */

@@ -1,6 +1,6 @@
 import type { Problem } from "../../core/ir/ir.ts";
 import type { Budget } from "../../runtime/index.ts";
-import { countReachable, ValueCounter, type ValueCounts } from "../../search/value-counter.ts";
+import { countReachable, ValueCounter, type ValueCounts } from "../../engines/shared/states/value-counter.ts";
 import { canSample, sampleWithin } from "./sampling.ts";
 
 /** Counts the values of each variable by a search of its own. Returns null unless `canSample`, or if it reaches no state. */

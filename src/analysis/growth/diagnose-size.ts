@@ -1,7 +1,7 @@
 import type { Problem, Program } from "../../core/ir/ir.ts";
 import type { ActionLabel } from "../../core/trace/index.ts";
 import type { QuintSpec } from "../../core/trace/quint-notation.ts";
-import { createLevelled, type Levelled } from "../../eval/explicit/index.ts";
+import { createLevelled, type Levelled } from "../../semantics/evaluator/index.ts";
 import { type Part, unfoldFully } from "../../frontend/config/part.ts";
 import { abandonAfter, type Budget, tuning } from "../../runtime/index.ts";
 import { assignmentOf } from "../explain/assignment.ts";
@@ -10,7 +10,7 @@ import { stepScene } from "../explain/scene.ts";
 import { takenPart } from "../explain/taken-part.ts";
 import { problemOfGoals } from "../goals/index.ts";
 import { coneOfInfluence } from "./cone-of-influence.ts";
-import { ValueCounter, type ValueCounts } from "../../search/value-counter.ts";
+import { ValueCounter, type ValueCounts } from "../../engines/shared/states/value-counter.ts";
 import { growingMeasures } from "./growing-measures.ts";
 import { type MeasureText, measureText } from "./measure-text.ts";
 import type { Measure, MeasureKind } from "./measures.ts";

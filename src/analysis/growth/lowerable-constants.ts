@@ -2,10 +2,10 @@ import { reference } from "../../core/ir/build.ts";
 import type { DefId, Expr, Problem, Program } from "../../core/ir/ir.ts";
 import { evaluatedParts, reachable } from "../../core/ir/reachable.ts";
 import { atomsIn, equalValues, makeSet, printValue, type Value } from "../../core/value/index.ts";
-import { createEvaluator, EvaluationError, type Evaluator } from "../../eval/explicit/index.ts";
+import { createEvaluator, EvaluationError, type Evaluator } from "../../semantics/evaluator/index.ts";
 import type { Lowered } from "../../frontend/lower/lowered.ts";
 import { metered, tuning } from "../../runtime/index.ts";
-import { withValues } from "../../transforms/resize/with-values.ts";
+import { withValues } from "../../../encodings/first-order/resize/with-values.ts";
 import { closedAssumptions } from "./closed-assumptions.ts";
 import { limitingOperators, operandsOf } from "./operands.ts";
 

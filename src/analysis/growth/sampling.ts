@@ -1,9 +1,9 @@
 import type { Problem } from "../../core/ir/ir.ts";
 import { mayCreateModelValue } from "../../core/ir/may-create-model-value.ts";
 import { isResumable } from "../../engines/simulation/is-resumable.ts";
-import { EvaluationError } from "../../eval/explicit/index.ts";
+import { EvaluationError } from "../../semantics/evaluator/index.ts";
 import { abandonAfter, type Budget, LimitReached, observeWork } from "../../runtime/index.ts";
-import { aspectOf } from "../../search/aspect.ts";
+import { aspectOf } from "../../engines/shared/states/aspect.ts";
 
 /** Whether the behaviours can be sampled without any effect on a search, such as on its order of model values. */
 export function canSample(problem: Problem): boolean {

@@ -3,7 +3,7 @@ import { freeLocals } from "../../core/ir/free-locals.ts";
 import type { Argument, Problem } from "../../core/ir/ir.ts";
 import { mentionedVariables } from "../../core/ir/mentioned-variables.ts";
 import { atomsIn, isInteger, type Value } from "../../core/value/index.ts";
-import { EvaluationError, type Evaluator } from "../../eval/explicit/index.ts";
+import { EvaluationError, type Evaluator } from "../../semantics/evaluator/index.ts";
 import type { Measure } from "./measures.ts";
 import { limitingOperators, operandsOf } from "./operands.ts";
 

@@ -3,10 +3,10 @@
 // find every property that one counterexample violates.
 import type { Problem } from "../../core/ir/ir.ts";
 import type { Trace } from "../../core/trace/index.ts";
-import { createLevelled, replay } from "../../eval/explicit/index.ts";
-import { judgeLasso } from "../../eval/lasso/index.ts";
-import { replayTrace, type Violation } from "../../eval/replay/index.ts";
-import type { Verdict } from "../../eval/verdict/verdict.ts";
+import { createLevelled, replay } from "../../semantics/evaluator/index.ts";
+import { judgeLasso } from "../../semantics/lasso/index.ts";
+import { replayTrace, type Violation } from "../../semantics/replay/index.ts";
+import type { Verdict } from "../../semantics/verdict/verdict.ts";
 import { readsEnabled } from "../../frontend/mutation/reads-enabled.ts";
 
 /** Returns a test of whether a trace is a behaviour of the mutant. */

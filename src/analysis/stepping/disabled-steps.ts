@@ -3,7 +3,7 @@ import { groupBy } from "../../base/group-by.ts";
 import type { Sources } from "../../core/diagnostic/index.ts";
 import type { Expr, Problem, Program } from "../../core/ir/ir.ts";
 import type { Trace } from "../../core/trace/index.ts";
-import { namedActions } from "../../eval/problem/named-actions.ts";
+import { namedActions } from "../../semantics/problem/named-actions.ts";
 import { close } from "../../frontend/config/part.ts";
 import { disabledAction, labelText, visitActions } from "../explain/disabled.ts";
 import { type DisabledAction, type Label, makeScene } from "../explain/index.ts";

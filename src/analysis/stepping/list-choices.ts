@@ -7,8 +7,8 @@ import { perProgram } from "../../core/ir/per-program.ts";
 import { type ActionLabel, actionText, readableAction, type Trace, type TraceState } from "../../core/trace/index.ts";
 import { compareValues, makeTuple } from "../../core/value/index.ts";
 import { StateMap } from "../../core/value/state-map.ts";
-import { createLevelled, truthOf } from "../../eval/explicit/index.ts";
-import { takenAction } from "../../eval/problem/taken-action.ts";
+import { createLevelled, truthOf } from "../../semantics/evaluator/index.ts";
+import { takenAction } from "../../semantics/problem/taken-action.ts";
 import { nameSteps } from "../explain/index.ts";
 
 /** An enabled step, or an initial state. */

@@ -3,7 +3,7 @@ import { noSpan, type Span } from "../../base/span.ts";
 import { call, junction, literal } from "../../core/ir/build.ts";
 import type { DefId, Definition, Expr, Program } from "../../core/ir/ir.ts";
 import { mentionsPrime } from "../../core/ir/mentions-prime.ts";
-import { keyOf } from "../../eval/problem/named-actions.ts";
+import { keyOf } from "../../semantics/problem/named-actions.ts";
 import type { Goal } from "./goal.ts";
 import type { Target } from "./steps-through.ts";
 import { valueBranches } from "./value-branches.ts";

@@ -1,7 +1,7 @@
 import type { Sources } from "../../core/diagnostic/index.ts";
 import { isResumable } from "../../engines/simulation/is-resumable.ts";
-import { labelCallers } from "../../eval/problem/label-callers.ts";
-import type { Reporter } from "../../eval/verdict/report.ts";
+import { labelCallers } from "../../semantics/problem/label-callers.ts";
+import type { Reporter } from "../../semantics/verdict/report.ts";
 import { type Budget, type Limit, tuning } from "../../runtime/index.ts";
 import { type Goal as Formula, problemOfGoals } from "../goals/index.ts";
 import { buildSuite, outcomesOf } from "./build-suite.ts";

@@ -1,5 +1,5 @@
-import { EvaluationError } from "../../eval/explicit/index.ts";
-import { keyOf, namedActions } from "../../eval/problem/named-actions.ts";
+import { EvaluationError } from "../../semantics/evaluator/index.ts";
+import { keyOf, namedActions } from "../../semantics/problem/named-actions.ts";
 import { actionGoals, type Goal as Formula, premisesOf } from "../goals/index.ts";
 import { branchesOf } from "./branches.ts";
 import { isLimitOfEvaluation } from "./evaluation-limits.ts";

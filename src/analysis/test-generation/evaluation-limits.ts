@@ -1,4 +1,4 @@
-import { EvaluationError, isAbandoned, isUnlistable, type Tell } from "../../eval/explicit/index.ts";
+import { EvaluationError, isAbandoned, isUnlistable, type Tell } from "../../semantics/evaluator/index.ts";
 
 /** Whether an error says only that a set was too large or an evaluation too long, and not that the spec is wrong. */
 export function isLimitOfEvaluation(error: unknown): boolean {

@@ -10,7 +10,7 @@ import {
   Judge,
   type Levelled,
   witnessesIn,
-} from "../../eval/explicit/index.ts";
+} from "../../semantics/evaluator/index.ts";
 import { spend, ticks, tuning } from "../../runtime/index.ts";
 import { isLimitOfEvaluation, throwError } from "./evaluation-limits.ts";
 import type { WithNext } from "./goal.ts";

@@ -6,8 +6,8 @@ import type { Span } from "../../base/span.ts";
 import { children } from "../../core/ir/children.ts";
 import type { Argument, Expr } from "../../core/ir/ir.ts";
 import { equalValues, type Value } from "../../core/value/index.ts";
-import type { Probes } from "../../eval/explicit/compile/probes.ts";
-import type { Outcome } from "../../eval/explicit/runtime/lazy.ts";
+import type { Probes } from "../../semantics/evaluator/compile/probes.ts";
+import type { Outcome } from "../../semantics/evaluator/runtime/lazy.ts";
 import { spend, ticks } from "../../runtime/index.ts";
 
 /** A part of Init or Next that a step has passed, with the values that it has chosen there. */

@@ -1,9 +1,9 @@
 import { makeSet, type Value } from "../../core/value/index.ts";
-import { type Choices, Sampler, StepSampler } from "../../eval/explicit/index.ts";
-import type { Site } from "../../eval/explicit/runtime/failure.ts";
-import type { AnySet } from "../../eval/explicit/runtime/lazy-sets.ts";
-import { isNarrow } from "../../eval/explicit/runtime/sampler.ts";
-import { isMember } from "../../eval/explicit/runtime/step-sampler.ts";
+import { type Choices, Sampler, StepSampler } from "../../semantics/evaluator/index.ts";
+import type { Site } from "../../semantics/evaluator/runtime/failure.ts";
+import type { AnySet } from "../../semantics/evaluator/runtime/lazy-sets.ts";
+import { isNarrow } from "../../semantics/evaluator/runtime/sampler.ts";
+import { isMember } from "../../semantics/evaluator/runtime/step-sampler.ts";
 
 /** A `StepSampler` that can also search all choices, with given values in place of each wide set. */
 export class CandidateSampler extends StepSampler {

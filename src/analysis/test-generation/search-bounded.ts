@@ -3,9 +3,9 @@
 import { noSpan as span } from "../../base/span.ts";
 import { call, junction, literal, prime, variable } from "../../core/ir/build.ts";
 import type { Check, Expr, Problem, Program, VariableId } from "../../core/ir/ir.ts";
-import { verdictOf } from "../../eval/verdict/conclude.ts";
-import type { Evidence } from "../../eval/verdict/evidence.ts";
-import { silentReporter } from "../../eval/verdict/report.ts";
+import { verdictOf } from "../../semantics/verdict/conclude.ts";
+import type { Evidence } from "../../semantics/verdict/evidence.ts";
+import { silentReporter } from "../../semantics/verdict/report.ts";
 import { LimitReached, tuning } from "../../runtime/index.ts";
 import { type Goal as Formula, predicateGoal, problemOfGoals, withinConstraints } from "../goals/index.ts";
 import type { Generation } from "./generation.ts";

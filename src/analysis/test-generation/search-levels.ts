@@ -1,7 +1,7 @@
-import { createLevelled } from "../../eval/explicit/index.ts";
-import type { Reporter } from "../../eval/verdict/report.ts";
+import { createLevelled } from "../../semantics/evaluator/index.ts";
+import type { Reporter } from "../../semantics/verdict/report.ts";
 import { abandonAfter, checkpoint, type Limit, spend, stopwatch, tuning, workwatch } from "../../runtime/index.ts";
-import { type Arrival, traverseGraph } from "../../search/traverse-graph.ts";
+import { type Arrival, traverseGraph } from "../../engines/shared/states/traverse-graph.ts";
 import { isLimitOfEvaluation, throwError } from "./evaluation-limits.ts";
 import type { Generation } from "./generation.ts";
 import { type Edge, newNode, type StateNode } from "./state-graph.ts";

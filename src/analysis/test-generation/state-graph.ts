@@ -1,6 +1,6 @@
 import type { ActionLabel, TraceState } from "../../core/trace/index.ts";
 import { equalValues, type Value } from "../../core/value/index.ts";
-import type { Choices } from "../../eval/explicit/index.ts";
+import type { Choices } from "../../semantics/evaluator/index.ts";
 import type { Observations } from "./outcome-probes.ts";
 
 /** A state in the explored graph. */

@@ -5,7 +5,7 @@ import type { Expr, Program } from "../../core/ir/ir.ts";
 import { makeTuple } from "../../core/value/index.ts";
 import { hashOf, sameState, StateMap } from "../../core/value/state-map.ts";
 import { readsLevel } from "../../engines/simulation/is-resumable.ts";
-import { createLevelled, type Levelled, type Successor, truthOf } from "../../eval/explicit/index.ts";
+import { createLevelled, type Levelled, type Successor, truthOf } from "../../semantics/evaluator/index.ts";
 import { spend, ticks, tuning } from "../../runtime/index.ts";
 import type { Goal as Formula } from "../goals/index.ts";
 import type { Branch } from "./branches.ts";

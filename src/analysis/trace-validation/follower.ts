@@ -1,8 +1,8 @@
 // The core of trace validation. A log rarely determines the whole state, so the `Follower` tracks the set of all states
 // that match the lines so far, the "candidates", as a subset construction does. A line is rejected when that set would
 // become empty.
-import { createLevelled, EvaluationError, type Levelled, truthOf } from "../../eval/explicit/index.ts";
-import { labelCallers } from "../../eval/problem/label-callers.ts";
+import { createLevelled, EvaluationError, type Levelled, truthOf } from "../../semantics/evaluator/index.ts";
+import { labelCallers } from "../../semantics/problem/label-callers.ts";
 import type { Diagnostic, Sources } from "../../core/diagnostic/index.ts";
 import type { Check, Expr, Problem } from "../../core/ir/ir.ts";
 import { actionsOf, type LogLine, textOf } from "../../core/log/index.ts";

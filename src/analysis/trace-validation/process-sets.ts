@@ -3,7 +3,7 @@ import { children } from "../../core/ir/children.ts";
 import type { Argument, Expr, LocalId, Problem, Program } from "../../core/ir/ir.ts";
 import { evaluatedParts, reachable } from "../../core/ir/reachable.ts";
 import { keyText } from "../../core/log/index.ts";
-import { createEvaluator, EvaluationError } from "../../eval/explicit/index.ts";
+import { createEvaluator, EvaluationError } from "../../semantics/evaluator/index.ts";
 
 /** Constant sets that may be sets of processes; elements are written as by `keyText`. */
 export interface ProcessSets {

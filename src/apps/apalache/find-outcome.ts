@@ -1,14 +1,14 @@
 // Decides what `talus apalache check` and `simulate` report. Printing is left to `run-apalache.ts`.
-import { type Checked, isCounterexample, type NoError, noErrorIn, type Verdict } from "../../answer/index.ts";
-import { longestBehaviour } from "../../api/apalache-queries.ts";
+import { type Checked, isCounterexample, type NoError, noErrorIn, type Verdict } from "../../commands/answer/index.ts";
+import { longestBehaviour } from "../../commands/api/apalache-queries.ts";
 import { invariant } from "../../base/invariant.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import type { Trace } from "../../core/trace/index.ts";
 import { type Model, pose } from "../../frontend/model/index.ts";
-import { check } from "../../api/check.ts";
+import { check } from "../../commands/api/check.ts";
 import type { SearchRequest } from "./arguments.ts";
 import { withInvariantFilter } from "./read-apalache-model.ts";
-import type { Options } from "../../api/options.ts";
+import type { Options } from "../../commands/api/options.ts";
 import { simulateRuns } from "./simulate-runs.ts";
 
 /** The result of `check` or `simulate`. */

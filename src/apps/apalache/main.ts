@@ -1,7 +1,7 @@
 // `talus apalache`: Apalache's command line, output directory and exit codes over `check` and `simulate`.
 // This process reads the arguments and prints; `run-apalache.ts` does the rest in a supervised one.
-import { steps, whyUnknown } from "../../answer/headline.ts";
-import { version } from "../../report/version.ts";
+import { steps, whyUnknown } from "../../commands/answer/headline.ts";
+import { version } from "../../commands/report/version.ts";
 import { cutCauses } from "../../runtime/cut-causes.ts";
 import { supervise } from "../../runtime/supervise.node.ts";
 import type { DropInMain } from "../cli/drop-ins.ts";

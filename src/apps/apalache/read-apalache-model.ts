@@ -1,4 +1,4 @@
-import { levelText } from "../../api/apalache-queries.ts";
+import { levelText } from "../../commands/api/apalache-queries.ts";
 import { diskHost } from "../../frontend/model/disk-host.ts";
 import type { Model, ModelRequest } from "../../frontend/model/index.ts";
 import { memoryHost } from "../../frontend/model/memory-host.ts";

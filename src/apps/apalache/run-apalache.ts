@@ -1,9 +1,9 @@
 // The supervised half of `talus apalache`. Scripts match Apalache's lines and file names, so their wording is fixed.
 import { randomInt } from "node:crypto";
 import { basename, join, resolve } from "node:path";
-import { exitCodeOfVerdict, exitCodes } from "../../answer/exit-code.ts";
-import { type Counterexample, headline, type Verdict } from "../../answer/index.ts";
-import { version } from "../../report/version.ts";
+import { exitCodeOfVerdict, exitCodes } from "../../commands/answer/exit-code.ts";
+import { type Counterexample, headline, type Verdict } from "../../commands/answer/index.ts";
+import { version } from "../../commands/report/version.ts";
 import { type Diagnostic, hasErrors, renderDiagnostics } from "../../core/diagnostic/index.ts";
 import { printTrace, type Trace } from "../../core/trace/index.ts";
 import { timeText } from "../../core/trace/tlc-message.ts";
@@ -15,7 +15,7 @@ import { type ApalacheRequest, apalacheCodes, exitLine, stepLine } from "./argum
 import { findOutcome, type Passed } from "./find-outcome.ts";
 import { readApalacheModel } from "./read-apalache-model.ts";
 import { apalacheTraceFiles } from "./trace-files.ts";
-import { violatedConjunct } from "../../api/apalache-queries.ts";
+import { violatedConjunct } from "../../commands/api/apalache-queries.ts";
 
 /** Everything that the steps of one run share. */
 interface Run extends Session {

@@ -1,8 +1,8 @@
-import { type Checked, type NoError, noErrorIn } from "../../answer/index.ts";
-import type { Options } from "../../api/options.ts";
-import { sampleWalks } from "../../api/sample-walks.ts";
-import { isUnsupportedByWalks, simulate } from "../../api/simulate.ts";
-import { symbolicRuns } from "../../api/apalache-queries.ts";
+import { type Checked, type NoError, noErrorIn } from "../../commands/answer/index.ts";
+import type { Options } from "../../commands/api/options.ts";
+import { sampleWalks } from "../../commands/api/sample-walks.ts";
+import { isUnsupportedByWalks, simulate } from "../../commands/api/simulate.ts";
+import { symbolicRuns } from "../../commands/api/apalache-queries.ts";
 import { plural } from "../../base/format-count.ts";
 import type { Trace } from "../../core/trace/index.ts";
 import { type Model, pose } from "../../frontend/model/index.ts";

@@ -1,6 +1,6 @@
-import { type Counterexample, headline } from "../../answer/index.ts";
-import type { OutFile } from "../../report/index.ts";
-import { tlcMessage } from "../../report/trace-files.ts";
+import { type Counterexample, headline } from "../../commands/answer/index.ts";
+import type { OutFile } from "../../commands/report/index.ts";
+import { tlcMessage } from "../../commands/report/trace-files.ts";
 import { withPortableMeta } from "../../core/trace/portable-itf.ts";
 import { toItf, toTlcTool, type Trace } from "../../core/trace/index.ts";
 import { domainList, makeTuple, printValue, rangeList, shownRecord, type Value } from "../../core/value/index.ts";

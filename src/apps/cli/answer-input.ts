@@ -1,13 +1,13 @@
 import { createInterface } from "node:readline";
-import { exitCodeOfErrors, exitCodes } from "../../answer/exit-code.ts";
+import { exitCodeOfErrors, exitCodes } from "../../commands/answer/exit-code.ts";
 import { type Diagnostic, hasErrors, renderDiagnostics } from "../../core/diagnostic/index.ts";
 import { diskHost } from "../../frontend/model/disk-host.ts";
 import { pose } from "../../frontend/model/index.ts";
 import { valueFlowCatalogue } from "../../frontend/value-flow/catalogue.ts";
-import { readSpec } from "../../api/read-spec.ts";
-import { answerLines } from "../../api/answer-lines.ts";
-import { startLiveRun } from "../../api/logs/live-run.ts";
-import { nothingChecked } from "../../api/logs/log-pass.ts";
+import { readSpec } from "../../commands/api/read-spec.ts";
+import { answerLines } from "../../commands/api/answer-lines.ts";
+import { startLiveRun } from "../../commands/api/logs/live-run.ts";
+import { nothingChecked } from "../../commands/api/logs/log-pass.ts";
 import type { Settings } from "./settings.ts";
 import type { Signals } from "./signals.ts";
 import type { Terminal } from "./terminal.ts";

@@ -2,7 +2,7 @@ import { Parser } from "yargs/helpers";
 import { nearest } from "../../base/nearest.ts";
 import { commandWord } from "./command-word.ts";
 import { foreignCommands, foreignOptions } from "./foreign-options.ts";
-import type { CommandName } from "../../answer/index.ts";
+import type { CommandName } from "../../commands/answer/index.ts";
 import { type GivenOptions, type OptionEntry, type OptionName, options, takesOption } from "./options.ts";
 import { UsageError } from "./usage-error.ts";
 import type { Changes } from "./settings.ts";

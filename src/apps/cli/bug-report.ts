@@ -3,10 +3,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { InternalError } from "../../base/invariant.ts";
 import { describePlace, visible } from "../../core/diagnostic/index.ts";
-import { version } from "../../report/version.ts";
+import { version } from "../../commands/report/version.ts";
 import { diskHost } from "../../frontend/model/disk-host.ts";
 import { epochMilliseconds } from "../../runtime/clock.ts";
-import { addressRedactor } from "../../cluster/address.ts";
+import { addressRedactor } from "../../commands/cluster/address.ts";
 import { buildId } from "../../base/build-id.ts";
 
 /** What is said about a bug of Talus. */

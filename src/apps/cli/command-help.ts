@@ -1,4 +1,4 @@
-import type { CommandName } from "../../answer/index.ts";
+import type { CommandName } from "../../commands/answer/index.ts";
 
 /** The headings of `talus --help`, in order. */
 export const commandGroups = {

@@ -1,4 +1,4 @@
-import type { CommandName } from "../../answer/index.ts";
+import type { CommandName } from "../../commands/answer/index.ts";
 
 /** Returns the preferred name of a command on the command line. The `CommandName`, which JSON reports and the library
  *  use, is accepted as an alias. */

@@ -1,6 +1,6 @@
-import type { Answer, Checked, CommandName } from "../../answer/index.ts";
-import type { InductOptions } from "../../api/induct.ts";
-import type { Options } from "../../api/options.ts";
+import type { Answer, Checked, CommandName } from "../../commands/answer/index.ts";
+import type { InductOptions } from "../../commands/api/induct.ts";
+import type { Options } from "../../commands/api/options.ts";
 import type { Model } from "../../frontend/model/index.ts";
 import type { Settings } from "./settings.ts";
 import type { Signals } from "./signals.ts";
@@ -22,7 +22,7 @@ interface Task {
 }
 
 const askSimulate = async (model: Model, options: Options): Promise<Checked> =>
-  (await import("../../api/simulate.ts")).simulate(model, {
+  (await import("../../commands/api/simulate.ts")).simulate(model, {
     ...options,
     onFound: (found) => options.onDraft?.(found, Infinity),
   });
@@ -31,85 +31,94 @@ const askSimulate = async (model: Model, options: Options): Promise<Checked> =>
 export const commands: Readonly<Record<CommandName, Command>> = {
   check: {
     ask: async (model, options, { cluster, sweep }) => {
-      const { check } = await import("../../api/check.ts");
+      const { check } = await import("../../commands/api/check.ts");
       if (cluster !== null && sweep.length > 0)
-        return (await import("../../cluster/sweep-on-cluster.ts")).sweepOnCluster(model, sweep, options, cluster);
+        return (await import("../../commands/cluster/sweep-on-cluster.ts")).sweepOnCluster(
+          model,
+          sweep,
+          options,
+          cluster,
+        );
       if (cluster !== null)
-        return (await import("../../cluster/check-on-cluster.ts")).checkOnCluster(model, options, cluster);
-      if (sweep.length > 0) return (await import("../../api/sweep.ts")).sweep(model, sweep, options, check);
+        return (await import("../../commands/cluster/check-on-cluster.ts")).checkOnCluster(model, options, cluster);
+      if (sweep.length > 0) return (await import("../../commands/api/sweep.ts")).sweep(model, sweep, options, check);
       return check(model, options);
     },
   },
   prove: {
-    ask: async (model, options) => (await import("../../api/prove.ts")).prove(model, options),
+    ask: async (model, options) => (await import("../../commands/api/prove.ts")).prove(model, options),
   },
   induct: {
     ask: async (model, options, { cluster, sweep }) => {
-      const { induct } = await import("../../api/induct.ts");
+      const { induct } = await import("../../commands/api/induct.ts");
       const ask = async (one: Model, own: InductOptions): Promise<Checked> =>
         cluster === null
           ? induct(one, own)
-          : (await import("../../cluster/induct-on-cluster.ts")).inductOnCluster(one, own, cluster);
+          : (await import("../../commands/cluster/induct-on-cluster.ts")).inductOnCluster(one, own, cluster);
       const induction = { candidate: [], ...options, length: Math.max(1, options.length ?? 1) };
       if (sweep.length === 0) return ask(model, induction);
-      return (await import("../../api/sweep.ts")).sweep(model, sweep, induction, ask);
+      return (await import("../../commands/api/sweep.ts")).sweep(model, sweep, induction, ask);
     },
   },
   explore: {
     ask: async (model, options, { simulate, coverage }) => {
       if (simulate) return askSimulate(model, { ...options, length: options.depth });
       // which action finds a state first is chance where several threads search
-      return (await import("../../api/explore.ts")).explore(model, coverage ? { workers: 1, ...options } : options);
+      return (await import("../../commands/api/explore.ts")).explore(
+        model,
+        coverage ? { workers: 1, ...options } : options,
+      );
     },
   },
   simulate: { ask: askSimulate },
   dfs: {
-    ask: async (model, options) => (await import("../../api/dfs.ts")).dfs(model, options),
+    ask: async (model, options) => (await import("../../commands/api/dfs.ts")).dfs(model, options),
   },
   compare: {
     ask: async (model, options) =>
-      (await import("../../api/compare.ts")).compare(model, { tlc: process.env.TLA2TOOLS_JAR, ...options }),
+      (await import("../../commands/api/compare.ts")).compare(model, { tlc: process.env.TLA2TOOLS_JAR, ...options }),
   },
   mutate: {
     ask: async (model, options, { cluster }) =>
       cluster === null
-        ? (await import("../../api/mutate.ts")).mutate(model, options)
-        : (await import("../../cluster/mutate-on-cluster.ts")).mutateOnCluster(model, options, cluster),
+        ? (await import("../../commands/api/mutate.ts")).mutate(model, options)
+        : (await import("../../commands/cluster/mutate-on-cluster.ts")).mutateOnCluster(model, options, cluster),
   },
   test: {
     run: async (settings, terminal, signals) => (await import("./run-tests.ts")).runTests(settings, terminal, signals),
   },
   replay: {
-    ask: async (model, options) => (await import("../../api/replay.ts")).replay(model, { trace: "", ...options }),
+    ask: async (model, options) =>
+      (await import("../../commands/api/replay.ts")).replay(model, { trace: "", ...options }),
   },
   step: {
     ask: async (model, options, { steps, state }) =>
-      (await import("../../api/step.ts")).step(model, { ...options, steps, state }),
+      (await import("../../commands/api/step.ts")).step(model, { ...options, steps, state }),
   },
   trace: {
-    ask: async (model, options) => (await import("../../api/trace.ts")).trace(model, { logs: [], ...options }),
+    ask: async (model, options) => (await import("../../commands/api/trace.ts")).trace(model, { logs: [], ...options }),
   },
   tests: {
-    ask: async (model, options) => (await import("../../api/tests.ts")).tests(model, options),
+    ask: async (model, options) => (await import("../../commands/api/tests.ts")).tests(model, options),
   },
   explain: {
-    ask: async (model, options) => (await import("../../api/explain.ts")).explain(model, options),
+    ask: async (model, options) => (await import("../../commands/api/explain.ts")).explain(model, options),
   },
   export: {
-    ask: async (model, options) => (await import("../../api/export.ts")).exportModel(model, options),
+    ask: async (model, options) => (await import("../../commands/api/export.ts")).exportModel(model, options),
   },
   parse: {
-    ask: async (model, options) => (await import("../../api/parse.ts")).parse(model, options),
+    ask: async (model, options) => (await import("../../commands/api/parse.ts")).parse(model, options),
   },
   init: {
-    ask: async (model, options) => (await import("../../api/configure.ts")).configure(model, options),
+    ask: async (model, options) => (await import("../../commands/api/configure.ts")).configure(model, options),
   },
   translate: {
-    ask: async (model, options) => (await import("../../api/translate.ts")).translate(model, options),
+    ask: async (model, options) => (await import("../../commands/api/translate.ts")).translate(model, options),
   },
   eval: {
     ask: async (model, options, { expression, state }) =>
-      (await import("../../api/evaluate.ts")).evaluate(model, expression, { ...options, state }),
+      (await import("../../commands/api/evaluate.ts")).evaluate(model, expression, { ...options, state }),
   },
   split: {
     run: async (settings, terminal) => (await import("./jobs/split.ts")).split(settings, terminal),
@@ -120,11 +129,11 @@ export const commands: Readonly<Record<CommandName, Command>> = {
   },
   merge: {
     read: async ({ paths }) => {
-      const { modelOfRun, folderReader } = await import("../../jobs/index.ts");
+      const { modelOfRun, folderReader } = await import("../../commands/jobs/index.ts");
       return modelOfRun(folderReader(paths[0]));
     },
     ask: async (model, options, { paths }) => {
-      const { mergeRun, folderReader } = await import("../../jobs/index.ts");
+      const { mergeRun, folderReader } = await import("../../commands/jobs/index.ts");
       return mergeRun(model, folderReader(paths[0]), options);
     },
   },

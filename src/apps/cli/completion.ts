@@ -1,5 +1,5 @@
 // The completion scripts for bash, zsh and fish, generated from the tables of commands and options.
-import type { CommandName } from "../../answer/index.ts";
+import type { CommandName } from "../../commands/answer/index.ts";
 import { commands } from "./commands.ts";
 import { type OptionEntry, options, optionsOf } from "./options.ts";
 import { UsageError } from "./usage-error.ts";

@@ -1,19 +1,19 @@
 // Builds the outcome of a run that a time limit, a memory limit or Ctrl-C has killed.
-import type { CommandName, Checked, Verdict } from "../../answer/index.ts";
-import { essential, plain } from "../../report/index.ts";
+import type { CommandName, Checked, Verdict } from "../../commands/answer/index.ts";
+import { essential, plain } from "../../commands/report/index.ts";
 import { type Outcome, withSections, outcomeOf } from "./outcome.ts";
 import type { ProfileForms, RunOrder } from "./run-order.ts";
 import { diagnosticToJson, renderDiagnostics, type Diagnostic } from "../../core/diagnostic/index.ts";
 import { cliDiagnostic } from "./catalogue.ts";
 import { epochMilliseconds } from "../../runtime/clock.ts";
 import { noSpan } from "../../base/span.ts";
-import { exitCodes } from "../../answer/exit-code.ts";
+import { exitCodes } from "../../commands/answer/exit-code.ts";
 import { memoryAdvice } from "./unknown-advice.ts";
-import type { StateProgress } from "../../api/options.ts";
-import { killedWithin, type Scope } from "../../api/scope.ts";
+import type { StateProgress } from "../../commands/api/options.ts";
+import { killedWithin, type Scope } from "../../commands/api/scope.ts";
 import { cutCauses } from "../../runtime/cut-causes.ts";
 import type { CutReason } from "../../runtime/supervised-messages.ts";
-import { whyUnknown } from "../../answer/headline.ts";
+import { whyUnknown } from "../../commands/answer/headline.ts";
 import { unreadModel } from "../../frontend/model/index.ts";
 
 /** The supervisor's record of what the child process reported before it was killed. */

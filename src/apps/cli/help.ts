@@ -1,8 +1,8 @@
 import { type Paint, paintFor } from "../../core/diagnostic/paint.ts";
 import { wrapWords } from "../../core/diagnostic/wrap-words.ts";
 import { commandGroups, commandHelp } from "./command-help.ts";
-import { exitCodes } from "../../answer/exit-code.ts";
-import type { CommandName } from "../../answer/index.ts";
+import { exitCodes } from "../../commands/answer/exit-code.ts";
+import type { CommandName } from "../../commands/answer/index.ts";
 import { type OptionEntry, optionGroups, optionsOf } from "./options.ts";
 import { commandWord } from "./command-word.ts";
 import { dropIns } from "./drop-ins.ts";

@@ -1,4 +1,4 @@
-import type { CommandName } from "../../answer/index.ts";
+import type { CommandName } from "../../commands/answer/index.ts";
 import { isQuintSpec } from "../../base/path.ts";
 import { noSpan } from "../../base/span.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";

@@ -1,6 +1,6 @@
-import { exitCodes } from "../../answer/exit-code.ts";
-import { errorReport } from "../../report/report.ts";
-import { version } from "../../report/version.ts";
+import { exitCodes } from "../../commands/answer/exit-code.ts";
+import { errorReport } from "../../commands/report/report.ts";
+import { version } from "../../commands/report/version.ts";
 import { prestartChild, reuseChildren } from "../../runtime/supervise.node.ts";
 import { maxThreadsError } from "../../runtime/threads-at-once.node.ts";
 import type { Settings } from "./settings.ts";

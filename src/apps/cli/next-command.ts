@@ -5,9 +5,9 @@ import {
   failedCheck,
   isAboutUndefined,
   isCounterexample,
-} from "../../answer/index.ts";
-import { constraintOn, mainGrowths } from "../../answer/diagnosis.ts";
-import { commandLine, type GivenOption, optionsOfRequest } from "../../report/index.ts";
+} from "../../commands/answer/index.ts";
+import { constraintOn, mainGrowths } from "../../commands/answer/diagnosis.ts";
+import { commandLine, type GivenOption, optionsOfRequest } from "../../commands/report/index.ts";
 import { inDirectory } from "../../base/path.ts";
 import { withConstraint } from "../../frontend/model/with-constraint.ts";
 import { tuning } from "../../runtime/index.ts";

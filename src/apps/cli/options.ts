@@ -1,4 +1,4 @@
-import type { CommandName } from "../../answer/index.ts";
+import type { CommandName } from "../../commands/answer/index.ts";
 import { modelOptions } from "./options/model-options.ts";
 import type { OptionEntry, OptionTable } from "./options/option-entry.ts";
 import { outputOptions } from "./options/output-options.ts";

@@ -1,4 +1,4 @@
-import { type Answer, type Checked, exitCodeOf, exitCodes } from "../../answer/index.ts";
+import { type Answer, type Checked, exitCodeOf, exitCodes } from "../../commands/answer/index.ts";
 import {
   filesOf,
   type OutFile,
@@ -10,12 +10,12 @@ import {
   sectionsOf,
   textOf,
   verdictsText,
-} from "../../report/index.ts";
+} from "../../commands/report/index.ts";
 import { directoryOf } from "../../base/path.ts";
 import { type Diagnostic, renderDiagnostics, hasErrors, type Sources } from "../../core/diagnostic/index.ts";
 import { inLanguageOf } from "../../core/trace/quint-notation.ts";
 import type { Config } from "../../frontend/config/config.ts";
-import { whyIncomplete } from "../../api/why-incomplete.ts";
+import { whyIncomplete } from "../../commands/api/why-incomplete.ts";
 import { noSpan } from "../../base/span.ts";
 import { cliDiagnostic } from "./catalogue.ts";
 import { nextCommand } from "./next-command.ts";

@@ -1,7 +1,7 @@
 import { paintFor } from "../../core/diagnostic/index.ts";
 import { epochMilliseconds, repeatEvery } from "../../runtime/clock.ts";
 import { formatCount, formatLargeCount, plural } from "../../base/format-count.ts";
-import type { Reporter, StateProgress, StepProgress } from "../../api/options.ts";
+import type { Reporter, StateProgress, StepProgress } from "../../commands/api/options.ts";
 
 /** A reporter that writes to a person; `end` leaves the terminal clean and must be called before anything else is
  *  printed. Steps that are reported afterwards are not shown. */

@@ -1,4 +1,4 @@
-import type { CommandName } from "../../answer/index.ts";
+import type { CommandName } from "../../commands/answer/index.ts";
 import { ignoredOptions } from "./ignored-options.ts";
 import { type GivenOptions, type OptionName, optionsOf } from "./options.ts";
 import { optionValue } from "./options/option-value.ts";

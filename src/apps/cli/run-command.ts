@@ -6,8 +6,8 @@ import {
   renderDiagnostic,
   wrapWords,
 } from "../../core/diagnostic/index.ts";
-import { exitCodes } from "../../answer/exit-code.ts";
-import type { CommandName } from "../../answer/index.ts";
+import { exitCodes } from "../../commands/answer/exit-code.ts";
+import type { CommandName } from "../../commands/answer/index.ts";
 import type { InductionSession } from "./induction-session.ts";
 import type { Settings } from "./settings.ts";
 import { EarlyVerdict } from "./early-verdict.ts";

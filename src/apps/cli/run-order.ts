@@ -1,11 +1,11 @@
 // The child's side of a supervised run. `run-supervised.ts` sends it a `RunOrder`, the command with its settings, and
 // receives the messages that it emits.
-import type { Answer, CommandName, Profile } from "../../answer/index.ts";
-import type { Options, StepProgress } from "../../api/options.ts";
-import { earlyWarnings } from "../../api/early-warnings.ts";
-import { readSpec } from "../../api/read-spec.ts";
-import { scopeOf, type Scope } from "../../api/scope.ts";
-import { hashOf } from "../../suite/inputs.ts";
+import type { Answer, CommandName, Profile } from "../../commands/answer/index.ts";
+import type { Options, StepProgress } from "../../commands/api/options.ts";
+import { earlyWarnings } from "../../commands/api/early-warnings.ts";
+import { readSpec } from "../../commands/api/read-spec.ts";
+import { scopeOf, type Scope } from "../../commands/api/scope.ts";
+import { hashOf } from "../../commands/suite/inputs.ts";
 import { invariant } from "../../base/invariant.ts";
 import { restrictDataAccess, type DataAccess } from "../../frontend/model/data-access.ts";
 import { diskHost } from "../../frontend/model/disk-host.ts";
@@ -18,9 +18,9 @@ import { commands } from "./commands.ts";
 import { fileStamp } from "./file-stamp.ts";
 import { messagesOf, type Outcome, outcomeOf } from "./outcome.ts";
 import type { Settings } from "./settings.ts";
-import { type OutFile, profileFiles, profileJson, profileText } from "../../report/index.ts";
+import { type OutFile, profileFiles, profileJson, profileText } from "../../commands/report/index.ts";
 import type { Model } from "../../frontend/model/index.ts";
-import { type HintStore, hintsInFile } from "../../api/hint-stores.ts";
+import { type HintStore, hintsInFile } from "../../commands/api/hint-stores.ts";
 
 interface Supervisor extends Pick<Options, "signal" | "poll"> {
   readonly emit: (message: RunMessage) => void;
@@ -60,7 +60,7 @@ export async function runOrder(order: RunOrder, { emit, signal, poll }: Supervis
   });
   const answer = await row.ask(model, currentOptions(), settings);
   if (!settings.explain || answer.kind !== "checked") return format(answer);
-  const { explainAnswer } = await import("../../api/explain-with.ts");
+  const { explainAnswer } = await import("../../commands/api/explain-with.ts");
   return format(await explainAnswer(answer, currentOptions()));
 }
 

@@ -5,7 +5,7 @@ import type { KnownSoFar } from "./cut-short.ts";
 import type { Outcome } from "./outcome.ts";
 import type { RunMessage, RunOrder } from "./run-order.ts";
 import type { Signals } from "./signals.ts";
-import type { Reporter } from "../../api/options.ts";
+import type { Reporter } from "../../commands/api/options.ts";
 import type { InductionSession, ResultStore } from "./induction-session.ts";
 
 interface RunHooks {

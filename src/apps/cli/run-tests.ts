@@ -1,7 +1,7 @@
 import { appendFileSync, readFileSync } from "node:fs";
 import { basename, dirname } from "node:path";
 import { type Diagnostic, hasErrors, renderDiagnostic, renderDiagnostics } from "../../core/diagnostic/index.ts";
-import { exitCodes } from "../../answer/index.ts";
+import { exitCodes } from "../../commands/answer/index.ts";
 import {
   afterUpdate,
   allWarnings,
@@ -17,7 +17,7 @@ import {
   suiteText,
   testModels,
   type Tested,
-} from "../../suite/index.ts";
+} from "../../commands/suite/index.ts";
 import type { Settings } from "./settings.ts";
 import type { Signals } from "./signals.ts";
 import type { Terminal } from "./terminal.ts";

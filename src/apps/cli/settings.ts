@@ -1,4 +1,4 @@
-import type { PlainOptions } from "../../api/options.ts";
+import type { PlainOptions } from "../../commands/api/options.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import type { ModelRequest } from "../../frontend/model/index.ts";
 

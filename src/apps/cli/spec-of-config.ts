@@ -14,7 +14,7 @@ export async function specOfConfig(request: ModelRequest, tell: (text: string) =
   if (isThere(namesake, host)) return namesake;
   const folder = directoryOf(config);
   const files = (host.list?.(folder) ?? []).map((file) => inDirectory(folder, file));
-  const { inferModule } = await import("../../suite/infer-module.ts");
+  const { inferModule } = await import("../../commands/suite/infer-module.ts");
   const inferred = inferModule(config, files, host, { libraries, pluscal });
   const hint = `name the spec too: SPEC.tla ${config}`;
   if (inferred === null) throw new UsageError(`cannot tell which spec '${config}' belongs to`, hint);

@@ -1,10 +1,10 @@
 // `talus step` on a terminal. Each answer is a supervised run with all steps so far, so the limits and Ctrl-C work as
 // in any command, and an edit of the spec takes effect with the next step.
 import { createInterface, type ReadLineOptions } from "node:readline";
-import { exitCodes } from "../../answer/exit-code.ts";
+import { exitCodes } from "../../commands/answer/exit-code.ts";
 import { renderDiagnostic, wrapWords } from "../../core/diagnostic/index.ts";
 import { isJsonObject } from "../../core/trace/from-tlc-json.ts";
-import { textOf } from "../../report/index.ts";
+import { textOf } from "../../commands/report/index.ts";
 import { epochMilliseconds } from "../../runtime/clock.ts";
 import { WarmChild } from "../../runtime/warm-child.node.ts";
 import type { Outcome } from "./outcome.ts";

@@ -1,6 +1,6 @@
 import { terminalText } from "../../core/diagnostic/terminal-text.ts";
 import { escapeGithubLog } from "../../base/escape.ts";
-import { addressRedactor } from "../../cluster/address.ts";
+import { addressRedactor } from "../../commands/cluster/address.ts";
 
 /** The streams of the process and what they can show. */
 export interface Terminal {

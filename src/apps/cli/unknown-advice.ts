@@ -1,8 +1,14 @@
-import { type Checked, type CommandName, type EngineSummary, type Unknown, unmet } from "../../answer/index.ts";
-import { mainEngines, onlyFindsViolations } from "../../api/engines.ts";
-import { commandLine, optionsOfRequest } from "../../report/index.ts";
+import {
+  type Checked,
+  type CommandName,
+  type EngineSummary,
+  type Unknown,
+  unmet,
+} from "../../commands/answer/index.ts";
+import { mainEngines, onlyFindsViolations } from "../../commands/api/engines.ts";
+import { commandLine, optionsOfRequest } from "../../commands/report/index.ts";
 import { takesOption } from "./options.ts";
-import type { Options } from "../../api/options.ts";
+import type { Options } from "../../commands/api/options.ts";
 
 export const memoryAdvice = "To fit in memory: raise --memory, or use smaller constants";
 

@@ -1,6 +1,6 @@
 import { accessSync, constants, existsSync, lstatSync, mkdirSync, readFileSync, statSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
-import type { OutFile } from "../../report/index.ts";
+import type { OutFile } from "../../commands/report/index.ts";
 import { noSpan } from "../../base/span.ts";
 import { type Diagnostic, visible } from "../../core/diagnostic/index.ts";
 import { cliDiagnostic } from "./catalogue.ts";

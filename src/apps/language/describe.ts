@@ -7,7 +7,7 @@ import { docOf } from "./builtin-docs.ts";
 import { commentAt } from "./comment-at.ts";
 import type { Local, Meaning } from "./occurrence.ts";
 import type { View } from "./view.ts";
-import { definitionValue } from "../../api/definition-value.ts";
+import { definitionValue } from "../../commands/api/definition-value.ts";
 
 /** The information that an editor shows about a name, on hover and in completions. */
 export interface Description {

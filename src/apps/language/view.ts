@@ -7,7 +7,7 @@ import { namesOfModule } from "./names-of-module.ts";
 import type { Occurrence } from "./occurrence.ts";
 import { lookup } from "../../frontend/lower/module-scope.ts";
 import { directoryOf, inDirectory } from "../../base/path.ts";
-import { moduleOf } from "../../suite/find-cases.ts";
+import { moduleOf } from "../../commands/suite/find-cases.ts";
 
 /** The source of files, unsaved editor buffers included, and the parsers for them. */
 export interface Environment {

@@ -32,7 +32,7 @@ import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { userName } from "../../base/platform.node.ts";
-import { version } from "../../report/version.ts";
+import { version } from "../../commands/report/version.ts";
 import { libraryModules } from "../../frontend/module/library/index.ts";
 
 /** Registers the handlers for requests about the name at a position, such as definition, hover and rename. */

@@ -5,7 +5,7 @@ import { runSupervised } from "../cli/run-supervised.ts";
 import { noSettings, type Settings } from "../cli/settings.ts";
 import { systemRefusal } from "../cli/system-refusal.ts";
 import { epochMilliseconds } from "../../runtime/clock.ts";
-import type { Reporter } from "../../api/options.ts";
+import type { Reporter } from "../../commands/api/options.ts";
 import { newInductionSession } from "../cli/induction-session.ts";
 
 /** The commands that an editor can run. */

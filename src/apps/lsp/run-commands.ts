@@ -11,7 +11,7 @@ import type { Settings } from "../cli/settings.ts";
 import { editorCommands, type ClaimResult, runClaim, type RunAnswer, type RunRequest } from "./run-claim.ts";
 import { isFile, pathOf, type Workspace } from "./workspace.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
-import type { Reporter } from "../../api/options.ts";
+import type { Reporter } from "../../commands/api/options.ts";
 
 /** Provides the commands that code lenses offer for a claim. */
 export interface RunCommands {

@@ -5,8 +5,8 @@ import {
   StreamMessageReader,
   StreamMessageWriter,
 } from "vscode-languageserver/node";
-import { exitCodes } from "../../answer/exit-code.ts";
-import { version } from "../../report/version.ts";
+import { exitCodes } from "../../commands/answer/exit-code.ts";
+import { version } from "../../commands/report/version.ts";
 import type { Settings } from "../cli/settings.ts";
 import type { Signals } from "../cli/signals.ts";
 import type { Terminal } from "../cli/terminal.ts";

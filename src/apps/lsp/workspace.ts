@@ -16,7 +16,7 @@ import {
 } from "../language/index.ts";
 import { diskHost } from "../../frontend/model/disk-host.ts";
 import { memoryHost } from "../../frontend/model/memory-host.ts";
-import { entriesOf, isToolFolder } from "../../suite/find-files.ts";
+import { entriesOf, isToolFolder } from "../../commands/suite/find-files.ts";
 
 /** The editor's open documents, overlaid on the disk, and the cached analyses of them. Paths use forward slashes. */
 export class Workspace {

@@ -1,5 +1,5 @@
 import { nearest } from "../../base/nearest.ts";
-import { isObject } from "../../suite/read-expectations.ts";
+import { isObject } from "../../commands/suite/read-expectations.ts";
 import { argumentSchemas, type Tool } from "./tools.ts";
 
 const typeNames = { string: "a string", number: "a number", boolean: "true or false", array: "an array of strings" };

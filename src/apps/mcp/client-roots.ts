@@ -1,7 +1,7 @@
 import { fileURLToPath } from "node:url";
 import type * as Protocol from "@modelcontextprotocol/server";
 import { tuning } from "../../runtime/tuning.ts";
-import { isObject } from "../../suite/read-expectations.ts";
+import { isObject } from "../../commands/suite/read-expectations.ts";
 
 /**
  * Returns the MCP client's roots, the folders of the user's project. The protocol has two ways to ask for them:

@@ -1,5 +1,5 @@
 // Shortens the text of an answer for an agent.
-import type { Section } from "../../report/index.ts";
+import type { Section } from "../../commands/report/index.ts";
 
 /** A numbered step of an explanation. The states of a trace follow empty lines. */
 const numberedStep = /^(?=[ \d]{4} ) *\d+ \S/;

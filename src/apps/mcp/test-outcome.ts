@@ -1,9 +1,9 @@
 import { renderDiagnostics } from "../../core/diagnostic/index.ts";
 import type { DataAccess } from "../../frontend/model/data-access.ts";
-import { essential, plain } from "../../report/index.ts";
-import { allWarnings, suiteJson, suiteText, testModels } from "../../suite/index.ts";
+import { essential, plain } from "../../commands/report/index.ts";
+import { allWarnings, suiteJson, suiteText, testModels } from "../../commands/suite/index.ts";
 import type { Settings } from "../cli/settings.ts";
-import type { Reporter } from "../../api/options.ts";
+import type { Reporter } from "../../commands/api/options.ts";
 import type { ToolOutcome } from "./call-tool.ts";
 
 /** Runs `talus test` for an agent. It neither reads nor writes the cache, whose results come from runs without

@@ -1,4 +1,4 @@
-import type { CommandName } from "../../answer/index.ts";
+import type { CommandName } from "../../commands/answer/index.ts";
 import { type OptionEntry, options } from "../cli/options.ts";
 
 /** A tool that an agent can call: a command, with some of its options. */

@@ -2,7 +2,7 @@
 // This process reads the arguments and prints; `run-verify.ts` does the rest in a supervised one.
 import { spawn } from "node:child_process";
 import { constants } from "node:os";
-import { whyUnknown } from "../../answer/headline.ts";
+import { whyUnknown } from "../../commands/answer/headline.ts";
 import { commandLine } from "../../base/platform.node.ts";
 import { cutCauses } from "../../runtime/cut-causes.ts";
 import { supervise } from "../../runtime/supervise.node.ts";

@@ -1,6 +1,6 @@
 // `verify` may run several searches. The spec is compiled once, and translated for each of them.
 import { existsSync } from "node:fs";
-import { falseAssumptions, isTrueAtEnd } from "../../api/quint-queries.ts";
+import { falseAssumptions, isTrueAtEnd } from "../../commands/api/quint-queries.ts";
 import type { Trace } from "../../core/trace/index.ts";
 import { diskHost } from "../../frontend/model/disk-host.ts";
 import type { Model } from "../../frontend/model/index.ts";

@@ -1,10 +1,10 @@
-import { violatedIn } from "../../api/quint-queries.ts";
-import { readSpec } from "../../api/read-spec.ts";
-import { tests } from "../../api/tests.ts";
+import { violatedIn } from "../../commands/api/quint-queries.ts";
+import { readSpec } from "../../commands/api/read-spec.ts";
+import { tests } from "../../commands/api/tests.ts";
 import { renderDiagnostics } from "../../core/diagnostic/index.ts";
 import { withPortableMeta } from "../../core/trace/portable-itf.ts";
 import { diskHost } from "../../frontend/model/disk-host.ts";
-import { testItf } from "../../report/test-itf.ts";
+import { testItf } from "../../commands/report/test-itf.ts";
 import type { MbtRequest } from "./mbt-arguments.ts";
 
 export interface MbtResult {

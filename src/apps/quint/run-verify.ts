@@ -1,6 +1,6 @@
 // The supervised half of `talus quint verify`. Scripts match Quint's lines, so their wording is fixed.
-import { headline, isCounterexample, type Verdict } from "../../answer/index.ts";
-import { satisfiesChecks } from "../../api/quint-queries.ts";
+import { headline, isCounterexample, type Verdict } from "../../commands/answer/index.ts";
+import { satisfiesChecks } from "../../commands/api/quint-queries.ts";
 import { plural } from "../../base/format-count.ts";
 import { type Diagnostic, renderDiagnostics, type Sources } from "../../core/diagnostic/index.ts";
 import { toItf, type Trace } from "../../core/trace/index.ts";

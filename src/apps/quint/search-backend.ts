@@ -1,8 +1,8 @@
 // The searches that stand in for Quint's two backends.
 import { randomInt } from "node:crypto";
-import { isCounterexample, noErrorIn, type Verdict } from "../../answer/index.ts";
-import { check } from "../../api/check.ts";
-import { explore } from "../../api/explore.ts";
+import { isCounterexample, noErrorIn, type Verdict } from "../../commands/answer/index.ts";
+import { check } from "../../commands/api/check.ts";
+import { explore } from "../../commands/api/explore.ts";
 import { tlcText } from "../../core/trace/tlc-message.ts";
 import type { Model } from "../../frontend/model/index.ts";
 import { findOutcome, type Outcome } from "../apalache/find-outcome.ts";

@@ -1,11 +1,11 @@
 // TLC's messages about state counts: progress, closing statistics and coverage.
 import { isAcceptedAtExit } from "./ending.ts";
-import type { Checked } from "../../answer/index.ts";
+import type { Checked } from "../../commands/answer/index.ts";
 import { formatCount } from "../../base/format-count.ts";
 import { actionPlace } from "../../core/trace/index.ts";
 import { timeText, type TlcMessage } from "../../core/trace/tlc-message.ts";
-import type { StateProgress } from "../../api/options.ts";
-import { type ActionCount, outDegree, withUntakenActions } from "../../api/searched-graph.ts";
+import type { StateProgress } from "../../commands/api/options.ts";
+import { type ActionCount, outDegree, withUntakenActions } from "../../commands/api/searched-graph.ts";
 import { messageCodes } from "./message-codes.ts";
 
 /** Reports the number of distinct initial states. */

@@ -1,8 +1,8 @@
 // The files of `-dump` and `-dump dot`. Other tools parse them line by line, so they follow TLC's layout exactly.
 import { actionText } from "../../core/trace/index.ts";
 import { tlcState } from "../../core/trace/to-tlc.ts";
-import type { Checked } from "../../answer/index.ts";
-import { type Edge, searchedGraph } from "../../api/searched-graph.ts";
+import type { Checked } from "../../commands/answer/index.ts";
+import { type Edge, searchedGraph } from "../../commands/api/searched-graph.ts";
 
 /** Returns a string literal of the DOT language. */
 export const dotString = (text: string): string => `"${text.trim().replace(/[\\"]/g, "\\$&").replaceAll("\n", "\\n")}"`;

@@ -1,5 +1,5 @@
 // The verdicts and the exit code of `talus tlc`. A success needs a `NoError`, which only `noErrorIn` returns.
-import { exitCodeOfVerdict, exitCodes } from "../../answer/exit-code.ts";
+import { exitCodeOfVerdict, exitCodes } from "../../commands/answer/exit-code.ts";
 import {
   type Checked,
   headline,
@@ -14,12 +14,12 @@ import {
   type Success,
   type Unknown,
   type Verdict,
-} from "../../answer/index.ts";
+} from "../../commands/answer/index.ts";
 import { invariant } from "../../base/invariant.ts";
 import type { TlcMessage } from "../../core/trace/tlc-message.ts";
 import { messageCodes } from "./message-codes.ts";
 import type { Span } from "../../base/span.ts";
-import { tlcMessage } from "../../report/trace-files.ts";
+import { tlcMessage } from "../../commands/report/trace-files.ts";
 import { type Diagnostic, renderDiagnostics } from "../../core/diagnostic/index.ts";
 import { actionPlace } from "../../core/trace/index.ts";
 import { tlcState, traceMessages } from "../../core/trace/to-tlc.ts";

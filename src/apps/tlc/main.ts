@@ -1,8 +1,8 @@
 // `talus tlc`: TLC's command line, output and exit codes over `explore` and `simulate`. This process reads the
 // arguments and prints; `run-tlc.ts` does the rest in a supervised one.
-import { exitCodes } from "../../answer/exit-code.ts";
-import { whyUnknown } from "../../answer/headline.ts";
-import { version } from "../../report/version.ts";
+import { exitCodes } from "../../commands/answer/exit-code.ts";
+import { whyUnknown } from "../../commands/answer/headline.ts";
+import { version } from "../../commands/report/version.ts";
 import { finishedMessage, type TlcMessage, tlcText } from "../../core/trace/tlc-message.ts";
 import { processStart } from "../../runtime/clock.ts";
 import { cutCauses } from "../../runtime/cut-causes.ts";

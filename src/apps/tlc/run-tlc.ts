@@ -3,14 +3,14 @@ import { randomInt } from "node:crypto";
 import { appendFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { processors } from "../../base/platform.node.ts";
-import { type Checked, isCounterexample } from "../../answer/index.ts";
-import { version } from "../../report/version.ts";
+import { type Checked, isCounterexample } from "../../commands/answer/index.ts";
+import { version } from "../../commands/report/version.ts";
 import { type Diagnostic, hasErrors } from "../../core/diagnostic/index.ts";
 import { actionPlace } from "../../core/trace/index.ts";
 import { finishedMessage, timeText, type TlcMessage, tlcText } from "../../core/trace/tlc-message.ts";
 import type { Model } from "../../frontend/model/index.ts";
-import { explore } from "../../api/explore.ts";
-import { type Sampled, sampleWalks } from "../../api/sample-walks.ts";
+import { explore } from "../../commands/api/explore.ts";
+import { type Sampled, sampleWalks } from "../../commands/api/sample-walks.ts";
 import { tuning } from "../../runtime/index.ts";
 import type { Session } from "../cli/drop-ins.ts";
 import { OutputError, prepareOutput, writeOutput } from "../cli/write-output.ts";
@@ -22,7 +22,7 @@ import { messageCodes } from "./message-codes.ts";
 import { readTlcModel } from "./read-tlc-model.ts";
 import { traceText, walkText } from "./trace-formats.ts";
 import { sanyReport, toolMessages } from "./tool-locations.ts";
-import type { Options } from "../../api/options.ts";
+import type { Options } from "../../commands/api/options.ts";
 
 const defaultCheckpointMinutes = 30;
 

@@ -1,5 +1,5 @@
 // The protocol between a page and the engine in its web worker.
-import type { TracePage } from "../../report/index.ts";
+import type { TracePage } from "../../commands/report/index.ts";
 import type { ModelRequest } from "../../frontend/model/index.ts";
 import type { Trace, TraceState } from "../../core/trace/index.ts";
 

@@ -1,11 +1,11 @@
 // The engine's side of the trace viewer: it computes successors, evaluates expressions and extends modified traces.
-import { headline, isCounterexample } from "../../answer/index.ts";
-import { pageOfCounterexample } from "../../report/index.ts";
+import { headline, isCounterexample } from "../../commands/answer/index.ts";
+import { pageOfCounterexample } from "../../commands/report/index.ts";
 import { memoryHost } from "../../frontend/model/memory-host.ts";
 import type { Model } from "../../frontend/model/index.ts";
 import { readIndependentModel } from "../../frontend/model/read-model.ts";
 import { withValueOrderOf } from "../../frontend/model/value-order.ts";
-import { type WhatIf, whatIf } from "../../api/what-if.ts";
+import { type WhatIf, whatIf } from "../../commands/api/what-if.ts";
 import { readableValue, reviveTrace } from "../../core/trace/index.ts";
 import type { Handlers, TraceQueries } from "./queries.ts";
 

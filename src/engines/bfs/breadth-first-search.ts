@@ -1,28 +1,28 @@
 import { every, LimitReached, spend, ticks, tuning, workwatch } from "../../runtime/index.ts";
-import { Asymmetry } from "../../eval/explicit/index.ts";
+import { Asymmetry } from "../../semantics/evaluator/index.ts";
 import { isOutOfMemory } from "../../runtime/is-out-of-memory.ts";
 import { markPhase } from "../../runtime/mark-phase.ts";
-import type { Forecast, Reporter } from "../../eval/verdict/report.ts";
-import type { Verdict } from "../../eval/verdict/verdict.ts";
-import { addCounts, type Counts, type SearchStatistics } from "../../search/counters.ts";
+import type { Forecast, Reporter } from "../../semantics/verdict/report.ts";
+import type { Verdict } from "../../semantics/verdict/verdict.ts";
+import { addCounts, type Counts, type SearchStatistics } from "../shared/states/counters.ts";
 import { type Checkpoint, type Checkpoints, restoreStore, saveStore } from "./disk/checkpoint.ts";
 import type { BreadthFirstSettings } from "./explore-options.ts";
-import { exitVerdict, isExitRequested } from "../../search/exit-request.ts";
-import type { Finding } from "../../search/finding.ts";
-import { periodicCheck } from "../../search/periodic-check.ts";
-import { rebuildTrace } from "../../search/rebuild-trace.ts";
+import { exitVerdict, isExitRequested } from "../shared/states/exit-request.ts";
+import type { Finding } from "../shared/states/finding.ts";
+import { periodicCheck } from "../shared/states/periodic-check.ts";
+import { rebuildTrace } from "../shared/states/rebuild-trace.ts";
 import { LevelSizes } from "./level-sizes.ts";
 import { type AtomPlan, planAtoms } from "./liveness/atom-plan.ts";
 import { SearchThreads } from "./search-threads.ts";
 import { type Edges, StateGraph } from "./state-graph.ts";
 import { StateStack } from "./state-stack.ts";
 import { StateStore } from "./state-store.ts";
-import type { SearchTools } from "../../search/search-tools.ts";
+import type { SearchTools } from "../shared/states/search-tools.ts";
 import { type Violation, violationFilter } from "./violations.ts";
-import { groupSize } from "../../transforms/symmetry/detected-orbits.ts";
-import type { Reach } from "../../eval/verdict/coverage.ts";
-import { evidenceOf } from "../../eval/verdict/evidence.ts";
-import { restrictionsOf } from "../../eval/verdict/restriction.ts";
+import { groupSize } from "../shared/symmetry/detected-orbits.ts";
+import type { Reach } from "../../semantics/verdict/coverage.ts";
+import { evidenceOf } from "../../semantics/verdict/evidence.ts";
+import { restrictionsOf } from "../../semantics/verdict/restriction.ts";
 
 /** Thrown through the threads' round to end the search. */
 class Ended {

@@ -1,4 +1,4 @@
-import { sharedBuffer } from "../../search/shared-buffer.ts";
+import { sharedBuffer } from "../shared/states/shared-buffer.ts";
 
 const firstPage = 1 << 14;
 const largestPage = 1 << 16;

@@ -1,17 +1,17 @@
-import type { Periodic } from "../../search/periodic-check.ts";
+import type { Periodic } from "../shared/states/periodic-check.ts";
 import { type Budget, type ThreadGrant, tuning } from "../../runtime/index.ts";
 import type { LearningOptions } from "./learned/learner.ts";
 import type { Profiler } from "../../core/profile/index.ts";
 import type { Value } from "../../core/value/value.ts";
-import type { SearchStatistics } from "../../search/counters.ts";
+import type { SearchStatistics } from "../shared/states/counters.ts";
 import type { Checkpoints } from "./disk/checkpoint.ts";
 import type { Disk } from "./disk/disk.ts";
 import type { StartHelper } from "./helpers.ts";
-import type { EngineDetails, Evidence } from "../../eval/verdict/evidence.ts";
-import type { GoesOn } from "../../eval/verdict/report.ts";
+import type { EngineDetails, Evidence } from "../../semantics/verdict/evidence.ts";
+import type { GoesOn } from "../../semantics/verdict/report.ts";
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
-import type { Aspect } from "../../search/aspect.ts";
-import type { Orbits } from "../../transforms/symmetry/detected-orbits.ts";
+import type { Aspect } from "../shared/states/aspect.ts";
+import type { Orbits } from "../shared/symmetry/detected-orbits.ts";
 
 /** What an explicit search is asked to do. */
 export interface ExploreOptions {

@@ -2,34 +2,34 @@ import { invariant } from "../../base/invariant.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
 import { writesRegister } from "../../core/ir/effects.ts";
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
-import { Asymmetry, EvaluationError } from "../../eval/explicit/index.ts";
+import { Asymmetry, EvaluationError } from "../../semantics/evaluator/index.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { LivenessSearch } from "./liveness/index.ts";
-import { trueOfAll } from "../../eval/temporal/true-of-all.ts";
-import { engineDiagnostic } from "../../eval/verdict/catalogue.ts";
-import { checkAssumptions } from "../../eval/verdict/check-assumptions.ts";
-import { limitOrError } from "../../eval/verdict/limit-verdict.ts";
+import { trueOfAll } from "../../semantics/temporal/true-of-all.ts";
+import { engineDiagnostic } from "../../semantics/verdict/catalogue.ts";
+import { checkAssumptions } from "../../semantics/verdict/check-assumptions.ts";
+import { limitOrError } from "../../semantics/verdict/limit-verdict.ts";
 import type { Budget } from "../../runtime/index.ts";
-import { type Reporter, silentReporter } from "../../eval/verdict/report.ts";
-import type { Untaken } from "../../eval/verdict/untaken.ts";
-import { isExitVerdict, type Unknown, type Verdict } from "../../eval/verdict/verdict.ts";
-import type { SearchStatistics } from "../../search/counters.ts";
+import { type Reporter, silentReporter } from "../../semantics/verdict/report.ts";
+import type { Untaken } from "../../semantics/verdict/untaken.ts";
+import { isExitVerdict, type Unknown, type Verdict } from "../../semantics/verdict/verdict.ts";
+import type { SearchStatistics } from "../shared/states/counters.ts";
 import type { ExploreOptions, ExploreResult } from "./explore-options.ts";
-import { type Aspect, aspectOf } from "../../search/aspect.ts";
-import { asksForQueue } from "../../search/facts.ts";
-import { needsOneThread } from "../../search/needs-one-thread.ts";
-import { asymmetricConstant } from "../../transforms/symmetry/asymmetric-constant.ts";
+import { type Aspect, aspectOf } from "../shared/states/aspect.ts";
+import { asksForQueue } from "../shared/states/facts.ts";
+import { needsOneThread } from "../shared/states/needs-one-thread.ts";
+import { asymmetricConstant } from "../shared/symmetry/asymmetric-constant.ts";
 import { afterViolations } from "./violations.ts";
-import { afterSearch, asksOnlyPostcondition } from "../../search/after-search.ts";
+import { afterSearch, asksOnlyPostcondition } from "../shared/states/after-search.ts";
 import { BreadthFirstSearch } from "./breadth-first-search.ts";
-import { type SearchTools, searchTools } from "../../search/search-tools.ts";
-import { SharedSearch } from "../../search/shared-search.ts";
-import type { PermutationGroup } from "../../transforms/symmetry/generate-group.ts";
-import { symmetryGroup } from "../../transforms/symmetry/symmetry.ts";
+import { type SearchTools, searchTools } from "../shared/states/search-tools.ts";
+import { SharedSearch } from "../shared/states/shared-search.ts";
+import type { PermutationGroup } from "../shared/symmetry/generate-group.ts";
+import { symmetryGroup } from "../shared/symmetry/symmetry.ts";
 import { markPhase } from "../../runtime/mark-phase.ts";
-import { vacuityOf } from "../../search/vacuity-of.ts";
-import { hiddenInput } from "../../search/hidden-input.ts";
-import { groupOfOrbits, type Orbits } from "../../transforms/symmetry/detected-orbits.ts";
+import { vacuityOf } from "../shared/states/vacuity-of.ts";
+import { hiddenInput } from "../shared/states/hidden-input.ts";
+import { groupOfOrbits, type Orbits } from "../shared/symmetry/detected-orbits.ts";
 import { mayDetectSymmetry, withDetectedSymmetry } from "./with-detected-symmetry.ts";
 import {
   cover,
@@ -39,10 +39,10 @@ import {
   type Reach,
   safetyOf,
   untilStopped,
-} from "../../eval/verdict/coverage.ts";
-import { type Evidence, evidenceOf, isAboutSearch, mapFindings } from "../../eval/verdict/evidence.ts";
-import { evaluation } from "../../eval/verdict/obligation.ts";
-import { asSample } from "../../search/as-sample.ts";
+} from "../../semantics/verdict/coverage.ts";
+import { type Evidence, evidenceOf, isAboutSearch, mapFindings } from "../../semantics/verdict/evidence.ts";
+import { evaluation } from "../../semantics/verdict/obligation.ts";
+import { asSample } from "../shared/states/as-sample.ts";
 
 /** Checks every reachable state, in breadth-first order, as TLC does: so the first violation that is found is a
  *  shortest one. It finishes only when no state is left, or none within `depth`. Properties of whole behaviours are

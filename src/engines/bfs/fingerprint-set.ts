@@ -1,5 +1,5 @@
 import { invariant } from "../../base/invariant.ts";
-import { sharedBuffer } from "../../search/shared-buffer.ts";
+import { sharedBuffer } from "../shared/states/shared-buffer.ts";
 import type { Disk, StoredFile } from "./disk/disk.ts";
 import { emptyIndex, FingerprintFile, type FingerprintIndex } from "./disk/fingerprint-file.ts";
 

@@ -1,10 +1,10 @@
 import type { LearningOptions } from "./learned/learner.ts";
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
-import type { Aspect } from "../../search/aspect.ts";
-import type { Fingerprints } from "../../search/state-identity.ts";
-import type { Counts } from "../../search/counters.ts";
-import type { Finding } from "../../search/finding.ts";
-import type { SharedMemory } from "../../search/shared-search.ts";
+import type { Aspect } from "../shared/states/aspect.ts";
+import type { Fingerprints } from "../shared/states/state-identity.ts";
+import type { Counts } from "../shared/states/counters.ts";
+import type { Finding } from "../shared/states/finding.ts";
+import type { SharedMemory } from "../shared/states/shared-search.ts";
 import type { SetMemory } from "./fingerprint-set.ts";
 import type { ExpandedBatch, SpeculativeRound } from "./speculation/speculation.ts";
 import type { NewStates } from "./state-store.ts";
@@ -12,7 +12,7 @@ import type { Violation } from "./violations.ts";
 import type { QueuedBatch } from "./state-batches.ts";
 import type { Edges } from "./state-graph.ts";
 import type { LogPages } from "./value-log.ts";
-import type { Orbits } from "../../transforms/symmetry/detected-orbits.ts";
+import type { Orbits } from "../shared/symmetry/detected-orbits.ts";
 
 /** What a helper thread begins with, besides the problem. */
 export interface HelperStart {

@@ -4,22 +4,22 @@ import { markPhase } from "../../runtime/mark-phase.ts";
 import { invariant } from "../../base/invariant.ts";
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import type { Problem } from "../../core/ir/ir.ts";
-import { aspectOf } from "../../search/aspect.ts";
+import { aspectOf } from "../shared/states/aspect.ts";
 import { DiskFailure } from "./disk/disk.ts";
 import { openReader } from "./disk/file-access.node.ts";
 import { recordingDataFiles } from "./disk/model-identity.node.ts";
 import { Explorer } from "./explorer.ts";
-import type { Facts } from "../../search/facts.ts";
-import type { Finding } from "../../search/finding.ts";
+import type { Facts } from "../shared/states/facts.ts";
+import type { Finding } from "../shared/states/finding.ts";
 import { FingerprintSet } from "./fingerprint-set.ts";
 import type { HelperReply, HelperRequest, HelperStart } from "./helper-protocol.ts";
 import { planAtoms } from "./liveness/atom-plan.ts";
-import { searchTools } from "../../search/search-tools.ts";
-import { SharedSearch } from "../../search/shared-search.ts";
+import { searchTools } from "../shared/states/search-tools.ts";
+import { SharedSearch } from "../shared/states/shared-search.ts";
 import { StateCodec } from "./state-codec.ts";
 import type { Edges } from "./state-graph.ts";
-import { symmetryGroup } from "../../transforms/symmetry/symmetry.ts";
-import { groupOfOrbits } from "../../transforms/symmetry/detected-orbits.ts";
+import { symmetryGroup } from "../shared/symmetry/symmetry.ts";
+import { groupOfOrbits } from "../shared/symmetry/detected-orbits.ts";
 
 /** Unwinds the evaluation of a helper when the search was stopped while it waited for room, or listed successors. */
 class Stopped {}

@@ -1,8 +1,8 @@
 import type { MessagePort } from "node:worker_threads";
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import { isOutOfMemory } from "../../runtime/is-out-of-memory.ts";
-import type { Counts } from "../../search/counters.ts";
-import { sharedBuffer } from "../../search/shared-buffer.ts";
+import type { Counts } from "../shared/states/counters.ts";
+import { sharedBuffer } from "../shared/states/shared-buffer.ts";
 import type { SetMemory } from "./fingerprint-set.ts";
 import type { HelperReply, HelperRequest, HelperStart, ThreadNews } from "./helper-protocol.ts";
 import type { SpeculativeRound } from "./speculation/speculation.ts";

@@ -1,4 +1,4 @@
-import type { Trend } from "../../eval/verdict/report.ts";
+import type { Trend } from "../../semantics/verdict/report.ts";
 import { tuning } from "../../runtime/index.ts";
 
 /** Records the sizes of the levels of a breadth-first search, and forecasts the total number of states from them. */

@@ -1,4 +1,4 @@
-import type { Moment } from "../../eval/explicit/index.ts";
+import type { Moment } from "../../semantics/evaluator/index.ts";
 import type { StateGraph } from "./state-graph.ts";
 
 /** Reconstructs the level and the queue length that a single-threaded search had just after it expanded a state. TLC

@@ -9,10 +9,10 @@ import { evaluationSecondsLeft, LimitReached, muteWork, tuning, workwatch } from
 import { markPhase } from "../../runtime/mark-phase.ts";
 import { nextTurn } from "../../runtime/next-turn.ts";
 import { threadsAtOnce } from "../../runtime/threads-at-once.node.ts";
-import { isExitRequested } from "../../search/exit-request.ts";
-import type { Finding } from "../../search/finding.ts";
-import type { SearchTools } from "../../search/search-tools.ts";
-import type { SharedSearch } from "../../search/shared-search.ts";
+import { isExitRequested } from "../shared/states/exit-request.ts";
+import type { Finding } from "../shared/states/finding.ts";
+import type { SearchTools } from "../shared/states/search-tools.ts";
+import type { SharedSearch } from "../shared/states/shared-search.ts";
 import { DiskFailure } from "./disk/disk.ts";
 import { Explorer } from "./explorer.ts";
 import { FlatRate, type Totals } from "./flat-rate.ts";

@@ -1,6 +1,6 @@
 // The state graph that the liveness check searches for fair cycles, in compressed sparse row form.
 import type { Value } from "../../core/value/value.ts";
-import type { Moment } from "../../eval/explicit/index.ts";
+import type { Moment } from "../../semantics/evaluator/index.ts";
 import { IntList } from "../../base/int-list.ts";
 import { LimitReached } from "../../runtime/index.ts";
 import { BitRows } from "./bit-rows.ts";

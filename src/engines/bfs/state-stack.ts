@@ -1,4 +1,4 @@
-import type { Moment } from "../../eval/explicit/index.ts";
+import type { Moment } from "../../semantics/evaluator/index.ts";
 import { BatchReader, type QueuedBatch } from "./state-batches.ts";
 import { type Edges, type StateGraph, unexpanded } from "./state-graph.ts";
 

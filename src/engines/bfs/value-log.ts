@@ -2,7 +2,7 @@ import { invariant } from "../../base/invariant.ts";
 import { BytePages } from "./byte-pages.ts";
 import type { ByteWriter } from "./byte-writer.ts";
 import { ByteReader } from "./byte-writer.ts";
-import { sharedBuffer } from "../../search/shared-buffer.ts";
+import { sharedBuffer } from "../shared/states/shared-buffer.ts";
 
 /** What one thread has to be told to read another's log up to some point: all memory that was made since it was last
  *  told. */

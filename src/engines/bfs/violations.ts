@@ -1,6 +1,6 @@
 // Support for searches that continue after a violation, as with TLC's `-continue`.
-import type { Verdict } from "../../eval/verdict/verdict.ts";
-import type { Claim } from "../../search/finding.ts";
+import type { Verdict } from "../../semantics/verdict/verdict.ts";
+import type { Claim } from "../shared/states/finding.ts";
 
 /** A violation after which the search continues. */
 export interface Violation {

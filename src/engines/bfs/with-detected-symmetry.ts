@@ -1,10 +1,10 @@
 // Decides when a search uses a symmetry that the model does not declare. It starts without one, so that a small model
 // pays nothing and keeps its count of states.
 import type { Problem } from "../../core/ir/ir.ts";
-import { Asymmetry } from "../../eval/explicit/index.ts";
-import type { Reporter, StepProgress } from "../../eval/verdict/report.ts";
+import { Asymmetry } from "../../semantics/evaluator/index.ts";
+import type { Reporter, StepProgress } from "../../semantics/verdict/report.ts";
 import { tuning, workwatch } from "../../runtime/index.ts";
-import { detectedOrbits, groupSize, type Orbits } from "../../transforms/symmetry/detected-orbits.ts";
+import { detectedOrbits, groupSize, type Orbits } from "../shared/symmetry/detected-orbits.ts";
 import type { ExploreOptions, ExploreResult } from "./explore-options.ts";
 
 /** Runs a search from the initial states, reduced by `orbits` if they are given. */

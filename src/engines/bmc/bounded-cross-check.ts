@@ -10,15 +10,15 @@ import {
   sampleWith,
   testClaim,
   Walker,
-} from "../../certificate/cross-check/index.ts";
-import type { Walk } from "../../certificate/cross-check/probe-walk.ts";
+} from "../shared/cross-check/index.ts";
+import type { Walk } from "../shared/cross-check/probe-walk.ts";
 import { checksOf, withoutNamed } from "../../core/ir/checks-of.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import type { Trace } from "../../core/trace/trace.ts";
-import { withTotals } from "../../eval/explicit/runtime/totals.ts";
-import type { EncodedPredicate, Machine, StateSym } from "../../eval/symbolic/index.ts";
-import type { CheckOptions } from "../../eval/verdict/report.ts";
-import type { Verdict } from "../../eval/verdict/verdict.ts";
+import { withTotals } from "../../semantics/evaluator/runtime/totals.ts";
+import type { EncodedPredicate, Machine, StateSym } from "../../../encodings/tla/index.ts";
+import type { CheckOptions } from "../../semantics/verdict/report.ts";
+import type { Verdict } from "../../semantics/verdict/verdict.ts";
 import { tuning } from "../../runtime/index.ts";
 import { knowsIntegers } from "../../solver/names.ts";
 import type { Solver } from "../../solver/solver.ts";

@@ -1,11 +1,11 @@
 import { noSpan } from "../../base/span.ts";
-import { type Machine, type StateSym, evaluateBool, rootContext } from "../../eval/symbolic/index.ts";
-import type { Failure } from "../../eval/symbolic/context.ts";
-import { equal } from "../../eval/symbolic/values/equal.ts";
-import { isLimit } from "../../eval/symbolic/unwinding.ts";
+import { type Machine, type StateSym, evaluateBool, rootContext } from "../../../encodings/tla/index.ts";
+import type { Failure } from "../../../encodings/tla/context.ts";
+import { equal } from "../../../encodings/tla/values/equal.ts";
+import { isLimit } from "../../../encodings/tla/unwinding.ts";
 import { FALSE, TRUE, type Term, not } from "../../solver/term/term-table.ts";
-import { type Formula, isTail } from "../../eval/temporal/formula.ts";
-import type { Atom } from "../../eval/temporal/translate.ts";
+import { type Formula, isTail } from "../../semantics/temporal/formula.ts";
+import type { Atom } from "../../semantics/temporal/translate.ts";
 
 /** Atoms over the states of an unrolled behaviour, each evaluated once for each place. */
 export class SymbolicAtoms {

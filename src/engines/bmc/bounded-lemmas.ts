@@ -1,7 +1,7 @@
 // Strengthens bounded model checking over integers with lemmas: invariants that another engine has proved.
-import { isUnsupported, type Machine, type Step } from "../../eval/symbolic/index.ts";
-import { extensionOf } from "../../eval/unrolling/extension.ts";
-import type { CheckOptions, Lemmas } from "../../eval/verdict/report.ts";
+import { isUnsupported, type Machine, type Step } from "../../../encodings/tla/index.ts";
+import { extensionOf } from "../../../encodings/unrolling/extension.ts";
+import type { CheckOptions, Lemmas } from "../../semantics/verdict/report.ts";
 import { tuning } from "../../runtime/index.ts";
 import { isProgram, knowsIntegers } from "../../solver/names.ts";
 import { type Answer, budgetSpent, type Solver } from "../../solver/solver.ts";

@@ -1,27 +1,27 @@
 import type { Assignment } from "../../../encodings/integer-encoding.ts";
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
-import { createEvaluator, EvaluationError } from "../../eval/explicit/index.ts";
+import { createEvaluator, EvaluationError } from "../../semantics/evaluator/index.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
 import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
 import { tuning } from "../../runtime/index.ts";
 import { isProgram } from "../../solver/names.ts";
 import { type Answer, budgetSpent } from "../../solver/solver.ts";
-import { exceededBy, type Machine, type StateSym, Unsupported, isUnsupported } from "../../eval/symbolic/index.ts";
+import { exceededBy, type Machine, type StateSym, Unsupported, isUnsupported } from "../../../encodings/tla/index.ts";
 import { FALSE, type Term, not } from "../../solver/term/term-table.ts";
 import type { TraceState } from "../../core/trace/trace.ts";
-import { confirmLasso } from "../../eval/lasso/index.ts";
-import { nothingFair } from "../../eval/verdict/no-states.ts";
-import { type Verdict, type Unknown, unknownVerdict } from "../../eval/verdict/verdict.ts";
+import { confirmLasso } from "../../semantics/lasso/index.ts";
+import { nothingFair } from "../../semantics/verdict/no-states.ts";
+import { type Verdict, type Unknown, unknownVerdict } from "../../semantics/verdict/verdict.ts";
 import { type Closing, closingOf, formulaTerm, SymbolicAtoms, termWithStuttering } from "./bounded-formula.ts";
-import { type Formula, isTail } from "../../eval/temporal/formula.ts";
-import { mayNeedStuttering, stutteringReason } from "../../eval/temporal/needs-stuttering.ts";
-import { stringsIn } from "../../eval/problem/mentioned-strings.ts";
-import { NotCheckable } from "../../eval/temporal/quantifier-scopes.ts";
-import { type Atom, Translator } from "../../eval/temporal/translate.ts";
+import { type Formula, isTail } from "../../semantics/temporal/formula.ts";
+import { mayNeedStuttering, stutteringReason } from "../../semantics/temporal/needs-stuttering.ts";
+import { stringsIn } from "../../semantics/problem/mentioned-strings.ts";
+import { NotCheckable } from "../../semantics/temporal/quantifier-scopes.ts";
+import { type Atom, Translator } from "../../semantics/temporal/translate.ts";
 import { boundedReplay, unlessSpurious } from "./bounded-replay.ts";
-import type { CheckOptions } from "../../eval/verdict/report.ts";
-import { confirmSteps } from "../../eval/verdict/confirm.ts";
-import { type Omission, undecidedChecks } from "../../eval/verdict/omission.ts";
+import type { CheckOptions } from "../../semantics/verdict/report.ts";
+import { confirmSteps } from "../../semantics/verdict/confirm.ts";
+import { type Omission, undecidedChecks } from "../../semantics/verdict/omission.ts";
 
 /** What a bounded search lends: the states so far, when the last one may be part of a behaviour that does not end, a
  *  solver, and a way back. */

@@ -1,9 +1,9 @@
 // Two guards around the replay of a solver's counterexample. They turn a replay that cannot succeed, for a known
 // reason, into an `unknown` verdict.
-import { type Verdict, unknownVerdict } from "../../eval/verdict/verdict.ts";
+import { type Verdict, unknownVerdict } from "../../semantics/verdict/verdict.ts";
 import { metered, ticksPerSecond, tuning } from "../../runtime/index.ts";
 import { InternalError } from "../../base/invariant.ts";
-import type { Machine } from "../../eval/symbolic/index.ts";
+import type { Machine } from "../../../encodings/tla/index.ts";
 
 /** Runs a replay on a work budget, because it may enumerate a huge interval. If the budget runs out, the verdict is
  *  `unknown` up to `depth`. `about` names the check, for the message. */

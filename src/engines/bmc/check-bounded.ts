@@ -1,27 +1,27 @@
 import type { Problem } from "../../core/ir/ir.ts";
 import { createSolver, isSolverName, LemmaLog } from "../../solver/index.ts";
-import { type Exchange, IncomparableRecords, OrderMatters } from "../../eval/symbolic/index.ts";
-import { createMachine, mostComposites } from "../../eval/unrolling/create-machine.ts";
-import { checkAssumptions } from "../../eval/verdict/check-assumptions.ts";
-import type { CheckOptions, Reporter } from "../../eval/verdict/report.ts";
-import { type Finding, isSuccess } from "../../eval/verdict/verdict.ts";
-import { type Evidence, evidenceOf } from "../../eval/verdict/evidence.ts";
-import { exchangesOf } from "../../transforms/symmetry/exchanges-of.ts";
+import { type Exchange, IncomparableRecords, OrderMatters } from "../../../encodings/tla/index.ts";
+import { createMachine, mostComposites } from "../../../encodings/unrolling/create-machine.ts";
+import { checkAssumptions } from "../../semantics/verdict/check-assumptions.ts";
+import type { CheckOptions, Reporter } from "../../semantics/verdict/report.ts";
+import { type Finding, isSuccess } from "../../semantics/verdict/verdict.ts";
+import { type Evidence, evidenceOf } from "../../semantics/verdict/evidence.ts";
+import { exchangesOf } from "../shared/symmetry/exchanges-of.ts";
 import { noUnwinding, raiseLimits, type UnwindingLimits } from "./raise-limits.ts";
 import { enumerated, mayNeedEnumeration, type RecordEncoding, RecordEncodingChange } from "./record-growth.ts";
 import { Search } from "./search.ts";
 import { invariant } from "../../base/invariant.ts";
 import { chooseEncoding } from "../../../encodings/index.ts";
-import { createLevelled } from "../../eval/explicit/levelled.ts";
+import { createLevelled } from "../../semantics/evaluator/levelled.ts";
 import { tuning } from "../../runtime/index.ts";
 import { isClearInPart, pastUndefined, type Searched } from "./past-undefined.ts";
 import { RandomRuns } from "./random-runs.ts";
 import { plural } from "../../base/format-count.ts";
 import { FALSE } from "../../solver/term/term-table.ts";
-import { mentionedStrings } from "../../eval/problem/mentioned-strings.ts";
+import { mentionedStrings } from "../../semantics/problem/mentioned-strings.ts";
 import { type DrawSearch, withDraws } from "./with-draws.ts";
-import { verdictOf, verdictsOf } from "../../eval/verdict/conclude.ts";
-import { noBehaviours } from "../../eval/verdict/coverage.ts";
+import { verdictOf, verdictsOf } from "../../semantics/verdict/conclude.ts";
+import { noBehaviours } from "../../semantics/verdict/coverage.ts";
 
 /** The behaviours that a search covers. */
 interface Scope {

@@ -1,4 +1,4 @@
-import type { Target } from "../../eval/symbolic/index.ts";
+import type { Target } from "../../../encodings/tla/index.ts";
 import { tuning } from "../../runtime/index.ts";
 import type { Answer } from "../../solver/solver.ts";
 import { not, type Term } from "../../solver/term/term-table.ts";

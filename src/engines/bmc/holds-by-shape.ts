@@ -1,5 +1,5 @@
 import type { NamedExpr } from "../../core/ir/ir.ts";
-import { type Machine, type StateSym, evaluateBool, rootContext } from "../../eval/symbolic/index.ts";
+import { type Machine, type StateSym, evaluateBool, rootContext } from "../../../encodings/tla/index.ts";
 import { TRUE } from "../../solver/term/term-table.ts";
 
 /** Thrown where an evaluation would leave something out. */

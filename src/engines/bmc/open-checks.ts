@@ -1,8 +1,8 @@
 import { checksOf, withoutNamed } from "../../core/ir/checks-of.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import type { Wrong } from "../../core/ir/wrong.ts";
-import { isUnsupported, locationOf, type Target } from "../../eval/symbolic/index.ts";
-import type { Omission } from "../../eval/verdict/omission.ts";
+import { isUnsupported, locationOf, type Target } from "../../../encodings/tla/index.ts";
+import type { Omission } from "../../semantics/verdict/omission.ts";
 import { subjectOf } from "./subject.ts";
 import { tuning } from "../../runtime/index.ts";
 import type { IntegerTable } from "../../solver/term/integer-table.ts";

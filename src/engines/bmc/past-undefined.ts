@@ -1,12 +1,12 @@
 // Decides the verdict of a bounded search that met an undefined value, such as a CHOOSE without a match; see
 // NOTE(undefined values).
 import type { Problem } from "../../core/ir/ir.ts";
-import type { UndefinedValue } from "../../eval/verdict/error-verdict.ts";
-import { engineDiagnostic } from "../../eval/verdict/catalogue.ts";
-import type { CheckOptions } from "../../eval/verdict/report.ts";
-import { errorIn, type Evidence, evidenceOf } from "../../eval/verdict/evidence.ts";
-import type { Verdict } from "../../eval/verdict/verdict.ts";
-import { verdictsOf } from "../../eval/verdict/conclude.ts";
+import type { UndefinedValue } from "../../semantics/verdict/error-verdict.ts";
+import { engineDiagnostic } from "../../semantics/verdict/catalogue.ts";
+import type { CheckOptions } from "../../semantics/verdict/report.ts";
+import { errorIn, type Evidence, evidenceOf } from "../../semantics/verdict/evidence.ts";
+import type { Verdict } from "../../semantics/verdict/verdict.ts";
+import { verdictsOf } from "../../semantics/verdict/conclude.ts";
 
 /** The result of a search, and the first undefined value that it skipped. */
 export interface Searched extends Evidence {

@@ -1,9 +1,9 @@
-import { evaluationDiagnostic } from "../../eval/explicit/catalogue.ts";
+import { evaluationDiagnostic } from "../../semantics/evaluator/catalogue.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
 import type { Check, Problem } from "../../core/ir/ir.ts";
-import { type Machine, type StateSym, type Target, failing, predicate } from "../../eval/symbolic/index.ts";
+import { type Machine, type StateSym, type Target, failing, predicate } from "../../../encodings/tla/index.ts";
 import { FALSE, type Term, not } from "../../solver/term/term-table.ts";
-import { type Verdict, unknownVerdict } from "../../eval/verdict/verdict.ts";
+import { type Verdict, unknownVerdict } from "../../semantics/verdict/verdict.ts";
 
 /** What would show that a predicate of _POSSIBLE can be true: the counterexample to its negation. */
 export interface Witness {

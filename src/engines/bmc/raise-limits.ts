@@ -1,7 +1,7 @@
 // Bounded model checking starts with its cheapest encodings. If they cannot express the spec, the search is repeated
 // with higher limits; this file chooses them.
-import type { Limits, Machine } from "../../eval/symbolic/index.ts";
-import type { CheckOptions } from "../../eval/verdict/report.ts";
+import type { Limits, Machine } from "../../../encodings/tla/index.ts";
+import type { CheckOptions } from "../../semantics/verdict/report.ts";
 import { tuning } from "../../runtime/index.ts";
 
 /** The fields of `Limits` that may grow from one search to the next. `Limits` documents each. */

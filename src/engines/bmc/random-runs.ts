@@ -1,8 +1,8 @@
 import type { Expr, Problem, Program } from "../../core/ir/ir.ts";
 import { assignmentTo, type Chooser, positiveBinders } from "../../core/ir/positive-binders.ts";
 import { splitNext } from "../../core/ir/split-next.ts";
-import { Sampler } from "../../eval/explicit/index.ts";
-import type { Step } from "../../eval/symbolic/index.ts";
+import { Sampler } from "../../semantics/evaluator/index.ts";
+import type { Step } from "../../../encodings/tla/index.ts";
 
 /** A node in the tree of the action sequences that runs have taken. Fully explored subtrees are removed. */
 interface Prefix {

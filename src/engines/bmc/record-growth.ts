@@ -1,11 +1,11 @@
 // Decides how bounded model checking encodes the records in sets and bags. By default, each possible record has a cell
 // (a guarded element) of its own. If there are too many for one shape of record, the search restarts with that shape
 // marked as "rich", and those records get symbolic fields; see NOTE(rich records).
-import { countRecords, type Machine, type Step } from "../../eval/symbolic/index.ts";
-import type { CheckOptions } from "../../eval/verdict/report.ts";
-import type { Evidence } from "../../eval/verdict/evidence.ts";
+import { countRecords, type Machine, type Step } from "../../../encodings/tla/index.ts";
+import type { CheckOptions } from "../../semantics/verdict/report.ts";
+import type { Evidence } from "../../semantics/verdict/evidence.ts";
 import { tuning } from "../../runtime/index.ts";
-import { verdictsOf } from "../../eval/verdict/conclude.ts";
+import { verdictsOf } from "../../semantics/verdict/conclude.ts";
 
 /** The record shapes that a search encodes symbolically, and the growth at which it adds further shapes. */
 export interface RecordEncoding {

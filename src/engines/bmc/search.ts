@@ -19,19 +19,19 @@ import {
   restrictions,
   stateTargets,
   stepTargets,
-} from "../../eval/symbolic/index.ts";
+} from "../../../encodings/tla/index.ts";
 import { FALSE, type Term, not } from "../../solver/term/term-table.ts";
 import type { Assignment } from "../../../encodings/integer-encoding.ts";
 import { withLemmas } from "./bounded-lemmas.ts";
 import { BoundedLiveness } from "./bounded-liveness.ts";
-import { trueOfAll } from "../../eval/temporal/true-of-all.ts";
-import type { CheckOptions, Reporter } from "../../eval/verdict/report.ts";
-import { type Verdict, unknownVerdict } from "../../eval/verdict/verdict.ts";
-import { isStackOverflow } from "../../eval/explicit/runtime/failure.ts";
-import { Assertions } from "../../eval/unrolling/assertions.ts";
-import { EncodingCutShort, watchEncoding } from "../../eval/unrolling/watch-encoding.ts";
+import { trueOfAll } from "../../semantics/temporal/true-of-all.ts";
+import type { CheckOptions, Reporter } from "../../semantics/verdict/report.ts";
+import { type Verdict, unknownVerdict } from "../../semantics/verdict/verdict.ts";
+import { isStackOverflow } from "../../semantics/evaluator/runtime/failure.ts";
+import { Assertions } from "../../../encodings/unrolling/assertions.ts";
+import { EncodingCutShort, watchEncoding } from "../../../encodings/unrolling/watch-encoding.ts";
 import { BoundedCrossCheck } from "./bounded-cross-check.ts";
-import { differs } from "../../eval/unrolling/differs.ts";
+import { differs } from "../../../encodings/unrolling/differs.ts";
 import { PossibleSearch, type Witness } from "./possible.ts";
 import { emptyChecks, enabledAction, exchanges, possibility, repetition, type Subject } from "./subject.ts";
 import { Vacuity } from "./vacuity.ts";
@@ -39,12 +39,12 @@ import { OpenChecks } from "./open-checks.ts";
 import { raiseLimits } from "./raise-limits.ts";
 import { type RecordEncoding, reviewRecordEncoding } from "./record-growth.ts";
 import { replayModel, TargetSearch, type Unrolling, witnessedStates } from "./target-search.ts";
-import { isAboutUndefined, type UndefinedValue } from "../../eval/verdict/error-verdict.ts";
+import { isAboutUndefined, type UndefinedValue } from "../../semantics/verdict/error-verdict.ts";
 import type { RandomRuns } from "./random-runs.ts";
-import type { Omission } from "../../eval/verdict/omission.ts";
-import { cover, idsOf, type Reach, safetyOf, untilStopped } from "../../eval/verdict/coverage.ts";
-import { type Evidence, evidenceOf, withOmissions } from "../../eval/verdict/evidence.ts";
-import { constraintsOf } from "../../eval/verdict/restriction.ts";
+import type { Omission } from "../../semantics/verdict/omission.ts";
+import { cover, idsOf, type Reach, safetyOf, untilStopped } from "../../semantics/verdict/coverage.ts";
+import { type Evidence, evidenceOf, withOmissions } from "../../semantics/verdict/evidence.ts";
+import { constraintsOf } from "../../semantics/verdict/restriction.ts";
 
 /** A solver, the options that it was created with, and the actions to unroll: null for all. */
 interface Solving {

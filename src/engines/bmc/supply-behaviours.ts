@@ -2,12 +2,12 @@
 // behaviours that reach them, and the explicit evaluator recomputes these, so that the cross-check can walk on from
 // there.
 import type { Assignment } from "../../../encodings/integer-encoding.ts";
-import type { Probe } from "../../certificate/cross-check/index.ts";
+import type { Probe } from "../shared/cross-check/index.ts";
 import type { Trace, TraceState } from "../../core/trace/trace.ts";
-import { keyOf } from "../../eval/problem/named-actions.ts";
-import { isUnsupported, type Machine, type Step } from "../../eval/symbolic/index.ts";
-import { partsOf } from "../../eval/symbolic/values/parts.ts";
-import { fittingBehaviours } from "../../eval/verdict/confirm-totals.ts";
+import { keyOf } from "../../semantics/problem/named-actions.ts";
+import { isUnsupported, type Machine, type Step } from "../../../encodings/tla/index.ts";
+import { partsOf } from "../../../encodings/tla/values/parts.ts";
+import { fittingBehaviours } from "../../semantics/verdict/confirm-totals.ts";
 import type { Term } from "../../solver/term/term-table.ts";
 import { choicesOf, concreteStates, type Unrolling } from "./target-search.ts";
 

@@ -15,11 +15,11 @@ import {
   type Step,
   type Target,
   withoutPlaceholders,
-} from "../../eval/symbolic/index.ts";
-import type { Assertions } from "../../eval/unrolling/assertions.ts";
-import { differs } from "../../eval/unrolling/differs.ts";
-import { confirm, undecidedDeadlock } from "../../eval/verdict/confirm.ts";
-import type { Verdict } from "../../eval/verdict/verdict.ts";
+} from "../../../encodings/tla/index.ts";
+import type { Assertions } from "../../../encodings/unrolling/assertions.ts";
+import { differs } from "../../../encodings/unrolling/differs.ts";
+import { confirm, undecidedDeadlock } from "../../semantics/verdict/confirm.ts";
+import type { Verdict } from "../../semantics/verdict/verdict.ts";
 import { tuning } from "../../runtime/index.ts";
 import { type Answer, budgetSpent } from "../../solver/solver.ts";
 import { instantiate } from "../../solver/term/instantiate.ts";
@@ -28,8 +28,8 @@ import { excludeCases } from "./exclude-cases.ts";
 import type { OpenChecks } from "./open-checks.ts";
 import { counterexample, errorAt, type Subject, subjectOf } from "./subject.ts";
 import { boundedReplay, unlessSpurious } from "./bounded-replay.ts";
-import { confirmTotals } from "../../eval/verdict/confirm-totals.ts";
-import type { Choices } from "../../eval/explicit/replay.ts";
+import { confirmTotals } from "../../semantics/verdict/confirm-totals.ts";
+import type { Choices } from "../../semantics/evaluator/replay.ts";
 import type { Value } from "../../core/value/value.ts";
 
 /** The part of a bounded search that its queries need. */

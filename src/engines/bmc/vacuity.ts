@@ -4,11 +4,11 @@ import { checksOf } from "../../core/ir/checks-of.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { mentionedVariables } from "../../core/ir/mentioned-variables.ts";
 import type { Answer } from "../../solver/solver.ts";
-import type { Machine, StateSym, Step, Target } from "../../eval/symbolic/index.ts";
+import type { Machine, StateSym, Step, Target } from "../../../encodings/tla/index.ts";
 import { FALSE, type Term, TRUE } from "../../solver/term/term-table.ts";
-import { engineDiagnostic } from "../../eval/verdict/catalogue.ts";
+import { engineDiagnostic } from "../../semantics/verdict/catalogue.ts";
 import { holdsByShape } from "./holds-by-shape.ts";
-import { noStates } from "../../eval/verdict/no-states.ts";
+import { noStates } from "../../semantics/verdict/no-states.ts";
 
 /** Asks the solver of the search, under what it has asserted so far, for at most so many work seconds. */
 export type Ask = (assumptions: readonly Term[], workSeconds: number) => Promise<Answer>;

@@ -2,13 +2,13 @@
 // draw is a nondeterministic choice; see NOTE(random choices).
 import { plural } from "../../base/format-count.ts";
 import type { Problem } from "../../core/ir/ir.ts";
-import { neverDone, type Reporter } from "../../eval/verdict/report.ts";
-import { errorIn, type Evidence, mapFindings, withdrawn, withOmissions } from "../../eval/verdict/evidence.ts";
-import { isSuccess, type Verdict, unknownVerdict } from "../../eval/verdict/verdict.ts";
+import { neverDone, type Reporter } from "../../semantics/verdict/report.ts";
+import { errorIn, type Evidence, mapFindings, withdrawn, withOmissions } from "../../semantics/verdict/evidence.ts";
+import { isSuccess, type Verdict, unknownVerdict } from "../../semantics/verdict/verdict.ts";
 import type { Hoisted } from "../../frontend/generate/index.ts";
-import { mayDisable, withRandomChoices } from "../../transforms/random/index.ts";
-import type { Omission } from "../../eval/verdict/omission.ts";
-import { verdictOf, verdictsOf } from "../../eval/verdict/conclude.ts";
+import { mayDisable, withRandomChoices } from "../../frontend/generate/random/index.ts";
+import type { Omission } from "../../semantics/verdict/omission.ts";
+import { verdictOf, verdictsOf } from "../../semantics/verdict/conclude.ts";
 
 /** Runs one search. `isRewritten` means that the problem differs from the original, so the original's lemmas do not
  *  apply and no partial result is final. */

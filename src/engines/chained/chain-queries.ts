@@ -2,7 +2,7 @@ import type { Assignment } from "../../../encodings/integer-encoding.ts";
 import { invariant } from "../../base/invariant.ts";
 import type { Check, Problem } from "../../core/ir/ir.ts";
 import type { Wrong } from "../../core/ir/wrong.ts";
-import type { Counterexample } from "../../eval/verdict/verdict.ts";
+import type { Counterexample } from "../../semantics/verdict/verdict.ts";
 import { abandonAfter, type Budget, tuning, workwatch } from "../../runtime/index.ts";
 import type { Answer, Solver } from "../../solver/index.ts";
 import { FALSE, not, type Term, type TermTable } from "../../solver/term/term-table.ts";

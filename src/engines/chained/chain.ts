@@ -27,9 +27,9 @@ import {
   stepTargets,
   type Sym,
   type Target,
-} from "../../eval/symbolic/index.ts";
-import { merge } from "../../eval/symbolic/values/merge.ts";
-import type { Assertions } from "../../eval/unrolling/assertions.ts";
+} from "../../../encodings/tla/index.ts";
+import { merge } from "../../../encodings/tla/values/merge.ts";
+import type { Assertions } from "../../../encodings/unrolling/assertions.ts";
 import { FALSE, not, type Term, TRUE } from "../../solver/term/term-table.ts";
 import type { Candidate } from "./replay-candidate.ts";
 

@@ -1,5 +1,5 @@
 // Chooses the order in which the actions get their turns in each layer of the chained search.
-import { Probe, sampleOf } from "../../certificate/cross-check/index.ts";
+import { Probe, sampleOf } from "../shared/cross-check/index.ts";
 import type { Expr, Problem, Program } from "../../core/ir/ir.ts";
 import { tuning } from "../../runtime/index.ts";
 

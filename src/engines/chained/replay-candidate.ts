@@ -4,12 +4,18 @@ import type { Check, Problem } from "../../core/ir/ir.ts";
 import type { Wrong } from "../../core/ir/wrong.ts";
 import type { Trace, TraceState } from "../../core/trace/trace.ts";
 import { equalValues } from "../../core/value/compare.ts";
-import { isInfiniteValue } from "../../eval/explicit/evaluation-error.ts";
-import { createLevelled, EvaluationError, isUnlistable, type Levelled, replay } from "../../eval/explicit/index.ts";
-import { Judge } from "../../eval/explicit/judge.ts";
-import type { Choices } from "../../eval/explicit/replay.ts";
-import { confirm } from "../../eval/verdict/confirm.ts";
-import type { Counterexample } from "../../eval/verdict/verdict.ts";
+import { isInfiniteValue } from "../../semantics/evaluator/evaluation-error.ts";
+import {
+  createLevelled,
+  EvaluationError,
+  isUnlistable,
+  type Levelled,
+  replay,
+} from "../../semantics/evaluator/index.ts";
+import { Judge } from "../../semantics/evaluator/judge.ts";
+import type { Choices } from "../../semantics/evaluator/replay.ts";
+import { confirm } from "../../semantics/verdict/confirm.ts";
+import type { Counterexample } from "../../semantics/verdict/verdict.ts";
 import { metered, ticksPerSecond, tuning } from "../../runtime/index.ts";
 
 /** A behaviour from a solver's model, with the error that it should end in. `chosen[i]` holds the choices that lead to

@@ -4,22 +4,22 @@ import { chooseEncoding } from "../../../encodings/index.ts";
 import { plural } from "../../base/format-count.ts";
 import type { Expr, Problem } from "../../core/ir/ir.ts";
 import { splitActions } from "../../core/ir/split-actions.ts";
-import { createLevelled } from "../../eval/explicit/index.ts";
-import { isUnsupported, type Machine } from "../../eval/symbolic/index.ts";
-import { Assertions } from "../../eval/unrolling/assertions.ts";
-import { createMachine, mostComposites } from "../../eval/unrolling/create-machine.ts";
-import { watchEncoding } from "../../eval/unrolling/watch-encoding.ts";
-import { checkAssumptions } from "../../eval/verdict/check-assumptions.ts";
-import type { Reporter } from "../../eval/verdict/report.ts";
-import { errorIn, type Evidence, evidenceOf } from "../../eval/verdict/evidence.ts";
-import type { Verdict } from "../../eval/verdict/verdict.ts";
+import { createLevelled } from "../../semantics/evaluator/index.ts";
+import { isUnsupported, type Machine } from "../../../encodings/tla/index.ts";
+import { Assertions } from "../../../encodings/unrolling/assertions.ts";
+import { createMachine, mostComposites } from "../../../encodings/unrolling/create-machine.ts";
+import { watchEncoding } from "../../../encodings/unrolling/watch-encoding.ts";
+import { checkAssumptions } from "../../semantics/verdict/check-assumptions.ts";
+import type { Reporter } from "../../semantics/verdict/report.ts";
+import { errorIn, type Evidence, evidenceOf } from "../../semantics/verdict/evidence.ts";
+import type { Verdict } from "../../semantics/verdict/verdict.ts";
 import { abandonAfter, type Budget, every, LimitReached, stopwatch, tuning, workwatch } from "../../runtime/index.ts";
 import { createSolver, LemmaLog, type Solver } from "../../solver/index.ts";
 import { Chain, type ChainTarget } from "./chain.ts";
 import { ChainQueries, type Hit } from "./chain-queries.ts";
 import { orderActions } from "./order-actions.ts";
 import { type Actions, splitInstances } from "./split-instances.ts";
-import { noBehaviours } from "../../eval/verdict/coverage.ts";
+import { noBehaviours } from "../../semantics/verdict/coverage.ts";
 
 export interface ChainedOptions {
   /** The maximum number of steps of a counterexample; Infinity for no bound. */

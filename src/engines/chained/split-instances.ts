@@ -4,9 +4,9 @@ import { mentionsPrime } from "../../core/ir/mentions-prime.ts";
 import { distribute } from "../../core/ir/split-actions.ts";
 import { makeSet } from "../../core/value/construct.ts";
 import type { Value } from "../../core/value/value.ts";
-import { constantValues } from "../../eval/problem/constant-values.ts";
-import { createMachine, rootContext } from "../../eval/symbolic/index.ts";
-import { isOnlyData } from "../../eval/symbolic/actions/is-only-data.ts";
+import { constantValues } from "../../semantics/problem/constant-values.ts";
+import { createMachine, rootContext } from "../../../encodings/tla/index.ts";
+import { isOnlyData } from "../../../encodings/tla/actions/is-only-data.ts";
 import { tuning } from "../../runtime/index.ts";
 
 /** Actions, and the program with the definitions that they need. */

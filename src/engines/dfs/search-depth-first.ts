@@ -1,21 +1,21 @@
 import { withoutChecks } from "../../core/ir/checks-of.ts";
 import type { Problem } from "../../core/ir/ir.ts";
-import { checkAssumptions } from "../../eval/verdict/check-assumptions.ts";
+import { checkAssumptions } from "../../semantics/verdict/check-assumptions.ts";
 import { type Budget, LimitReached } from "../../runtime/index.ts";
-import type { Reporter } from "../../eval/verdict/report.ts";
-import { restrictionsOf } from "../../eval/verdict/restriction.ts";
-import { isExitVerdict, type Verdict } from "../../eval/verdict/verdict.ts";
-import { type Evidence, evidenceOf } from "../../eval/verdict/evidence.ts";
-import { exitVerdict, isExitRequested } from "../../search/exit-request.ts";
-import { Expander, type State, type Visitor } from "../../search/expander.ts";
-import type { Claim } from "../../search/finding.ts";
-import { concludePath } from "../../search/rebuild-trace.ts";
-import { type SearchTools, searchTools } from "../../search/search-tools.ts";
-import { SharedSearch } from "../../search/shared-search.ts";
-import { vacuityOf } from "../../search/vacuity-of.ts";
-import { cover, type Reach, safetyOf, untilStopped } from "../../eval/verdict/coverage.ts";
-import { asSample } from "../../search/as-sample.ts";
-import { afterSearch, asksOnlyPostcondition } from "../../search/after-search.ts";
+import type { Reporter } from "../../semantics/verdict/report.ts";
+import { restrictionsOf } from "../../semantics/verdict/restriction.ts";
+import { isExitVerdict, type Verdict } from "../../semantics/verdict/verdict.ts";
+import { type Evidence, evidenceOf } from "../../semantics/verdict/evidence.ts";
+import { exitVerdict, isExitRequested } from "../shared/states/exit-request.ts";
+import { Expander, type State, type Visitor } from "../shared/states/expander.ts";
+import type { Claim } from "../shared/states/finding.ts";
+import { concludePath } from "../shared/states/rebuild-trace.ts";
+import { type SearchTools, searchTools } from "../shared/states/search-tools.ts";
+import { SharedSearch } from "../shared/states/shared-search.ts";
+import { vacuityOf } from "../shared/states/vacuity-of.ts";
+import { cover, type Reach, safetyOf, untilStopped } from "../../semantics/verdict/coverage.ts";
+import { asSample } from "../shared/states/as-sample.ts";
+import { afterSearch, asksOnlyPostcondition } from "../shared/states/after-search.ts";
 
 export interface DepthFirstOptions {
   /** The maximum number of steps. */

@@ -1,12 +1,12 @@
 // The diagrams hold every state, so they ignore VIEW and SYMMETRY. A declaration without a value is still an error.
 import { effectOf, mayHaveOther } from "../../core/ir/effects.ts";
 import type { Expr, NamedExpr, Problem, Program } from "../../core/ir/ir.ts";
-import { EvaluationError } from "../../eval/explicit/index.ts";
-import { isUnsupported } from "../../eval/symbolic/index.ts";
-import type { Verdict } from "../../eval/verdict/verdict.ts";
+import { EvaluationError } from "../../semantics/evaluator/index.ts";
+import { isUnsupported } from "../../../encodings/tla/index.ts";
+import type { Verdict } from "../../semantics/verdict/verdict.ts";
 import { close, type Part, unfoldFully } from "../../frontend/config/part.ts";
 import { tuning } from "../../runtime/index.ts";
-import { ConcreteSteps } from "../../search/concrete-steps.ts";
+import { ConcreteSteps } from "../shared/states/concrete-steps.ts";
 import { pathToError } from "./find-errors.ts";
 import { ZERO } from "./node-table.ts";
 import { incomplete } from "./pace.ts";

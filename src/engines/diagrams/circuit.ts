@@ -1,7 +1,7 @@
 import { invariant } from "../../base/invariant.ts";
 import { noSpan } from "../../base/span.ts";
 import type { Expr, Problem } from "../../core/ir/ir.ts";
-import { type Branch, nextBranches } from "../../eval/symbolic/actions/step.ts";
+import { type Branch, nextBranches } from "../../../encodings/tla/actions/step.ts";
 import {
   evaluate,
   listSets,
@@ -14,15 +14,15 @@ import {
   stepTargets,
   type Target,
   Unsupported,
-} from "../../eval/symbolic/index.ts";
-import type { Sym } from "../../eval/symbolic/values/sym.ts";
-import { mostComposites } from "../../eval/unrolling/create-machine.ts";
-import type { Omission } from "../../eval/verdict/omission.ts";
+} from "../../../encodings/tla/index.ts";
+import type { Sym } from "../../../encodings/tla/values/sym.ts";
+import { mostComposites } from "../../../encodings/unrolling/create-machine.ts";
+import type { Omission } from "../../semantics/verdict/omission.ts";
 import { spend, ticks } from "../../runtime/index.ts";
 import { disjuncts } from "../../solver/term/disjuncts.ts";
 import { FALSE, nodeKind, not, type Term, type TermTable, TRUE } from "../../solver/term/term-table.ts";
-import { proofMachine } from "../../transforms/finite-domains/proof-machine.ts";
-import type { Domains, Slot } from "../../search/domains.ts";
+import { proofMachine } from "../../../encodings/finite-domains/proof-machine.ts";
+import type { Domains, Slot } from "../shared/states/domains.ts";
 import { SymbolicState, type Update } from "./symbolic-state.ts";
 
 /** One branch through Next. Its terms are over the current state and over inputs, which stand for its choices. */

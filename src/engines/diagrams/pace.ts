@@ -1,6 +1,6 @@
 // Runs the stages of the search, which are synchronous generators, within a budget.
-import { isUnsupported } from "../../eval/symbolic/index.ts";
-import type { Unknown } from "../../eval/verdict/verdict.ts";
+import { isUnsupported } from "../../../encodings/tla/index.ts";
+import type { Unknown } from "../../semantics/verdict/verdict.ts";
 import { type Budget, LimitReached, observeWork } from "../../runtime/index.ts";
 
 export const incomplete = (detail: string): Unknown => ({ kind: "unknown", depth: -1, reason: "incomplete", detail });

@@ -1,10 +1,10 @@
 import { noSpan } from "../../base/span.ts";
-import { Unsupported } from "../../eval/symbolic/index.ts";
+import { Unsupported } from "../../../encodings/tla/index.ts";
 import { abandonAfter, LimitReached, tuning, workwatch } from "../../runtime/index.ts";
-import type { State } from "../../search/expander.ts";
+import type { State } from "../shared/states/expander.ts";
 import { Circuit } from "./circuit.ts";
-import type { ConcreteSteps } from "../../search/concrete-steps.ts";
-import { type DomainLimits, Domains } from "../../search/domains.ts";
+import type { ConcreteSteps } from "../shared/states/concrete-steps.ts";
+import { type DomainLimits, Domains } from "../shared/states/domains.ts";
 import { candidateOrders, extendedOrder, type Order } from "./orders.ts";
 import { Relations } from "./relations.ts";
 import { Saturation } from "./saturation.ts";

@@ -1,18 +1,18 @@
 // The search with decision diagrams; docs/internals/decision-diagrams.md describes it.
 import { maxCount } from "../../base/format-count.ts";
 import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
-import { keyOf } from "../../eval/problem/named-actions.ts";
-import { checkAssumptions } from "../../eval/verdict/check-assumptions.ts";
-import { notChecked } from "../../eval/verdict/omission.ts";
-import type { Reporter, StepProgress } from "../../eval/verdict/report.ts";
-import { type Evidence, evidenceOf, withOmissions } from "../../eval/verdict/evidence.ts";
-import { type Untaken, untakenActions, untakenFindings } from "../../eval/verdict/untaken.ts";
-import type { Verdict } from "../../eval/verdict/verdict.ts";
+import { keyOf } from "../../semantics/problem/named-actions.ts";
+import { checkAssumptions } from "../../semantics/verdict/check-assumptions.ts";
+import { notChecked } from "../../semantics/verdict/omission.ts";
+import type { Reporter, StepProgress } from "../../semantics/verdict/report.ts";
+import { type Evidence, evidenceOf, withOmissions } from "../../semantics/verdict/evidence.ts";
+import { type Untaken, untakenActions, untakenFindings } from "../../semantics/verdict/untaken.ts";
+import type { Verdict } from "../../semantics/verdict/verdict.ts";
 import { type Budget, stopwatch, tuning, workwatch } from "../../runtime/index.ts";
-import { searchedExpressions } from "../../search/aspect.ts";
-import { symmetryError } from "../../transforms/symmetry/symmetry.ts";
+import { searchedExpressions } from "../shared/states/aspect.ts";
+import { symmetryError } from "../shared/symmetry/symmetry.ts";
 import { hasEffect, viewError } from "./check-reductions.ts";
-import { ConcreteSteps } from "../../search/concrete-steps.ts";
+import { ConcreteSteps } from "../shared/states/concrete-steps.ts";
 import { findError, pathToError } from "./find-errors.ts";
 import { checkLiveness, leftOpen } from "./liveness/check-liveness.ts";
 import { LivenessSearch } from "./liveness/liveness-search.ts";
@@ -20,7 +20,7 @@ import { gaveUp, incomplete, limitOf, resume } from "./pace.ts";
 import { type Limits, Reachability } from "./reachability.ts";
 import type { Diagram } from "./state-sets.ts";
 import { validate } from "./validate.ts";
-import { allStates, cover, safetyOf } from "../../eval/verdict/coverage.ts";
+import { allStates, cover, safetyOf } from "../../semantics/verdict/coverage.ts";
 
 export interface DiagramOptions {
   readonly budget: Budget;

@@ -1,10 +1,10 @@
 import { invariant } from "../../base/invariant.ts";
-import { Disagreement } from "../../certificate/cross-check/disagreement.ts";
-import { Judge } from "../../eval/explicit/index.ts";
+import { Disagreement } from "../shared/cross-check/disagreement.ts";
+import { Judge } from "../../semantics/evaluator/index.ts";
 import { tuning, workwatch } from "../../runtime/index.ts";
-import type { State } from "../../search/expander.ts";
-import type { ConcreteSteps } from "../../search/concrete-steps.ts";
-import type { Domains } from "../../search/domains.ts";
+import type { State } from "../shared/states/expander.ts";
+import type { ConcreteSteps } from "../shared/states/concrete-steps.ts";
+import type { Domains } from "../shared/states/domains.ts";
 import { leadInto } from "./lead-into.ts";
 import type { Diagram } from "./state-sets.ts";
 

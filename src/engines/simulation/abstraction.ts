@@ -3,9 +3,9 @@
 import type { Problem } from "../../core/ir/ir.ts";
 import { evaluatedParts, reachable } from "../../core/ir/reachable.ts";
 import { domainList, hashValue, isFunction, rangeList, type Value } from "../../core/value/index.ts";
-import { constantValues } from "../../eval/problem/constant-values.ts";
+import { constantValues } from "../../semantics/problem/constant-values.ts";
 import { metered, spend, ticks, tuning } from "../../runtime/index.ts";
-import type { State } from "../../search/expander.ts";
+import type { State } from "../shared/states/expander.ts";
 import { mix } from "./mix.ts";
 
 /** Hashes values without the names of nodes (processes), so that symmetric states get the same hash. The nodes are

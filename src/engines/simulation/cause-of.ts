@@ -1,5 +1,5 @@
 import type { Span } from "../../base/span.ts";
-import type { Verdict } from "../../eval/verdict/verdict.ts";
+import type { Verdict } from "../../semantics/verdict/verdict.ts";
 
 /** Identifies an error apart from its trace: a violated check, the location of an evaluation error or assertion, or
  *  deadlock. */

@@ -1,6 +1,6 @@
 import type { Value } from "../../core/value/index.ts";
 import { spend, ticks, tuning } from "../../runtime/index.ts";
-import type { State } from "../../search/expander.ts";
+import type { State } from "../shared/states/expander.ts";
 import { type Abstraction, partsOf } from "./abstraction.ts";
 import { mix } from "./mix.ts";
 

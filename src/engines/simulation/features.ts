@@ -9,7 +9,7 @@
 import type { Check, Problem } from "../../core/ir/ir.ts";
 import type { Value } from "../../core/value/index.ts";
 import { spend, ticks, tuning } from "../../runtime/index.ts";
-import type { State } from "../../search/expander.ts";
+import type { State } from "../shared/states/expander.ts";
 import { Abstraction, partsOf } from "./abstraction.ts";
 import { type Archive, type Cell, mainFamily } from "./archive.ts";
 import { Components } from "./components.ts";

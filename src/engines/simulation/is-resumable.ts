@@ -3,7 +3,7 @@
 import { type Effect, effectOf, mayHave, mayHaveOther } from "../../core/ir/effects.ts";
 import type { Argument, Problem, Program } from "../../core/ir/ir.ts";
 import { evaluatedParts } from "../../core/ir/reachable.ts";
-import { searchedExpressions } from "../../search/aspect.ts";
+import { searchedExpressions } from "../shared/states/aspect.ts";
 
 /** Whether a walk can be resumed from a state and its depth alone. That is the precondition of guided search and of
  *  minimization. It fails if the spec uses registers, statistics, random values or file output. */

@@ -1,9 +1,9 @@
 import type { Expr, NamedExpr } from "../../core/ir/ir.ts";
 import type { Wrong } from "../../core/ir/wrong.ts";
-import { EvaluationError } from "../../eval/explicit/index.ts";
-import { type Lasso, lassoEvaluator, NoMeaning } from "../../eval/lasso/evaluate-lasso.ts";
+import { EvaluationError } from "../../semantics/evaluator/index.ts";
+import { type Lasso, lassoEvaluator, NoMeaning } from "../../semantics/lasso/evaluate-lasso.ts";
 import { spend, ticks } from "../../runtime/index.ts";
-import type { SearchTools } from "../../search/search-tools.ts";
+import type { SearchTools } from "../shared/states/search-tools.ts";
 import { equalStates, type Goal, type Path, prefixesOf } from "./path.ts";
 
 /** Turns a temporal property, given by its conjuncts, into a goal on finite paths, so that lassos can be minimized like

@@ -1,4 +1,4 @@
-import type { Verdict } from "../../eval/verdict/verdict.ts";
+import type { Verdict } from "../../semantics/verdict/verdict.ts";
 import { causeOf } from "./cause-of.ts";
 
 /** Merges the errors that independent searches report. Invariant: there are at most `maxErrors`, all of different

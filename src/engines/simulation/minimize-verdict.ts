@@ -2,13 +2,13 @@
 // `Minimizer` then works on that path.
 import type { Problem } from "../../core/ir/ir.ts";
 import type { Trace } from "../../core/trace/trace.ts";
-import { type Counterexample, isCounterexample, type Verdict } from "../../eval/verdict/verdict.ts";
-import type { Evidence } from "../../eval/verdict/evidence.ts";
+import { type Counterexample, isCounterexample, type Verdict } from "../../semantics/verdict/verdict.ts";
+import type { Evidence } from "../../semantics/verdict/evidence.ts";
 import { type Budget, metered, ticksPerSecond, tuning } from "../../runtime/index.ts";
-import { aspectOf } from "../../search/aspect.ts";
-import type { Facts } from "../../search/facts.ts";
-import { searchTools } from "../../search/search-tools.ts";
-import { SharedSearch } from "../../search/shared-search.ts";
+import { aspectOf } from "../shared/states/aspect.ts";
+import type { Facts } from "../shared/states/facts.ts";
+import { searchTools } from "../shared/states/search-tools.ts";
+import { SharedSearch } from "../shared/states/shared-search.ts";
 import { type Cause, causeOf } from "./cause-of.ts";
 import { GuidedWalker } from "./guided-walk.ts";
 import { hasResumableLassos, isResumable } from "./is-resumable.ts";

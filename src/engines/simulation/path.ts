@@ -3,8 +3,8 @@
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import type { Wrong } from "../../core/ir/wrong.ts";
 import { equalValues } from "../../core/value/compare.ts";
-import type { Choices } from "../../eval/explicit/index.ts";
-import type { State } from "../../search/expander.ts";
+import type { Choices } from "../../semantics/evaluator/index.ts";
+import type { State } from "../shared/states/expander.ts";
 
 /** How a state was generated. `action` is an index into `Stepper.actions`, and is unused for an initial state.
  *  `choices` records the nondeterministic choices inside the action, so that the step can be repeated. */

@@ -1,9 +1,9 @@
 import { spend, ticks } from "../../runtime/index.ts";
-import type { Verdict } from "../../eval/verdict/verdict.ts";
-import { Expander, type State, type Visitor } from "../../search/expander.ts";
-import type { Claim } from "../../search/finding.ts";
-import { concludePath } from "../../search/rebuild-trace.ts";
-import type { SearchTools } from "../../search/search-tools.ts";
+import type { Verdict } from "../../semantics/verdict/verdict.ts";
+import { Expander, type State, type Visitor } from "../shared/states/expander.ts";
+import type { Claim } from "../shared/states/finding.ts";
+import { concludePath } from "../shared/states/rebuild-trace.ts";
+import type { SearchTools } from "../shared/states/search-tools.ts";
 import { type Cause, causeAt } from "./cause-of.ts";
 
 /** Takes random walks through the states of a spec. All successors of a state on the way are judged; one of those within

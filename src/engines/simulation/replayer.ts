@@ -1,13 +1,13 @@
 import { invariant } from "../../base/invariant.ts";
 import type { Expr } from "../../core/ir/ir.ts";
 import type { Trace, TraceState } from "../../core/trace/trace.ts";
-import { EvaluationError, type Evaluator, replay, StepSampler } from "../../eval/explicit/index.ts";
-import { confirmLasso } from "../../eval/lasso/index.ts";
-import { confirm } from "../../eval/verdict/confirm.ts";
-import { errorVerdict } from "../../eval/verdict/error-verdict.ts";
-import type { Verdict } from "../../eval/verdict/verdict.ts";
+import { EvaluationError, type Evaluator, replay, StepSampler } from "../../semantics/evaluator/index.ts";
+import { confirmLasso } from "../../semantics/lasso/index.ts";
+import { confirm } from "../../semantics/verdict/confirm.ts";
+import { errorVerdict } from "../../semantics/verdict/error-verdict.ts";
+import type { Verdict } from "../../semantics/verdict/verdict.ts";
 import { tuning } from "../../runtime/index.ts";
-import type { SearchTools } from "../../search/search-tools.ts";
+import type { SearchTools } from "../shared/states/search-tools.ts";
 import { equalStates, type Path, prefixesOf, type Step, type Violation } from "./path.ts";
 
 /** Confirms the results of guided search on the original Init and Next, so that its shortcuts (split actions, skipped

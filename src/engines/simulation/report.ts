@@ -1,11 +1,11 @@
 // Builds the results of `simulate`. Walks cannot prove anything, so a run without an error (a "miss") is `unknown`.
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import type { Problem } from "../../core/ir/ir.ts";
-import { type WalkCoverage, coverageWarnings } from "../../eval/verdict/walk-coverage.ts";
+import { type WalkCoverage, coverageWarnings } from "../../semantics/verdict/walk-coverage.ts";
 import { type Limit, LimitReached } from "../../runtime/index.ts";
-import { constraintsOf, restrictionText } from "../../eval/verdict/restriction.ts";
-import { isCounterexample, type Verdict } from "../../eval/verdict/verdict.ts";
-import { type EngineDetails, type Evidence, evidenceOf } from "../../eval/verdict/evidence.ts";
+import { constraintsOf, restrictionText } from "../../semantics/verdict/restriction.ts";
+import { isCounterexample, type Verdict } from "../../semantics/verdict/verdict.ts";
+import { type EngineDetails, type Evidence, evidenceOf } from "../../semantics/verdict/evidence.ts";
 
 export type SimulateResult = Evidence<SimulateDetails>;
 

@@ -1,5 +1,5 @@
 import { tuning } from "../../runtime/index.ts";
-import type { State } from "../../search/expander.ts";
+import type { State } from "../shared/states/expander.ts";
 import { type Path, prefixesOf, type Violation } from "./path.ts";
 import type { StepChecker } from "./step-checker.ts";
 import type { Stepper } from "./stepper.ts";

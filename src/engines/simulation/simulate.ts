@@ -2,21 +2,21 @@ import { formatCount } from "../../base/format-count.ts";
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import type { Profiler } from "../../core/profile/index.ts";
-import { checkAssumptions } from "../../eval/verdict/check-assumptions.ts";
-import { type WalkCoverage, noCoverage } from "../../eval/verdict/walk-coverage.ts";
-import { noStates } from "../../eval/verdict/no-states.ts";
-import type { GoesOn, Reporter, StepProgress } from "../../eval/verdict/report.ts";
-import { isCounterexample, type Verdict, unknownVerdict } from "../../eval/verdict/verdict.ts";
+import { checkAssumptions } from "../../semantics/verdict/check-assumptions.ts";
+import { type WalkCoverage, noCoverage } from "../../semantics/verdict/walk-coverage.ts";
+import { noStates } from "../../semantics/verdict/no-states.ts";
+import type { GoesOn, Reporter, StepProgress } from "../../semantics/verdict/report.ts";
+import { isCounterexample, type Verdict, unknownVerdict } from "../../semantics/verdict/verdict.ts";
 import { type Budget, type Limit, LimitReached, tuning, uncounted, workwatch } from "../../runtime/index.ts";
-import { dependsOnOrder, mayFailByOrder } from "../../search/hidden-input.ts";
-import { type SearchTools, searchTools } from "../../search/search-tools.ts";
-import { SharedSearch } from "../../search/shared-search.ts";
+import { dependsOnOrder, mayFailByOrder } from "../shared/states/hidden-input.ts";
+import { type SearchTools, searchTools } from "../shared/states/search-tools.ts";
+import { SharedSearch } from "../shared/states/shared-search.ts";
 import { type Cause, causeOf } from "./cause-of.ts";
 import { isResumable } from "./is-resumable.ts";
 import { errorsReport, missReport, reportOf, type SimulateResult } from "./report.ts";
 import { guidedSimulation, type Minimization, type Simulation, uniformSimulation } from "./simulations.ts";
 import { takeWalks } from "./take-walks.ts";
-import { allStates, cover, noBehaviours, safetyOf } from "../../eval/verdict/coverage.ts";
+import { allStates, cover, noBehaviours, safetyOf } from "../../semantics/verdict/coverage.ts";
 
 export interface SimulateOptions {
   /** Walks to take; absent: see `tuning.simulate`. */

@@ -1,10 +1,10 @@
 // The two strategies of `simulate`, uniform and guided, behind one interface.
-import { randomFrom } from "../../eval/explicit/runtime/random.ts";
-import type { WalkCoverage } from "../../eval/verdict/walk-coverage.ts";
-import { isCounterexample, type Verdict } from "../../eval/verdict/verdict.ts";
+import { randomFrom } from "../../semantics/evaluator/runtime/random.ts";
+import type { WalkCoverage } from "../../semantics/verdict/walk-coverage.ts";
+import { isCounterexample, type Verdict } from "../../semantics/verdict/verdict.ts";
 import { type Budget, tuning } from "../../runtime/index.ts";
-import type { SearchTools } from "../../search/search-tools.ts";
-import { untakenBy } from "../../search/vacuity-of.ts";
+import type { SearchTools } from "../shared/states/search-tools.ts";
+import { untakenBy } from "../shared/states/vacuity-of.ts";
 import { type Cause, causeOf } from "./cause-of.ts";
 import { GuidedWalker } from "./guided-walk.ts";
 import { Minimizer } from "./minimize.ts";

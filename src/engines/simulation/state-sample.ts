@@ -1,11 +1,11 @@
-import { sampleOf } from "../../certificate/cross-check/index.ts";
-import { statesWithin } from "../../certificate/cross-check/sample.ts";
+import { sampleOf } from "../shared/cross-check/index.ts";
+import { statesWithin } from "../shared/cross-check/sample.ts";
 import { withoutChecks } from "../../core/ir/checks-of.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { StateMap } from "../../core/value/state-map.ts";
-import { silentReporter } from "../../eval/verdict/report.ts";
+import { silentReporter } from "../../semantics/verdict/report.ts";
 import { metered, ticksPerSecond, tuning } from "../../runtime/index.ts";
-import type { State } from "../../search/expander.ts";
+import type { State } from "../shared/states/expander.ts";
 import { GuidedWalker } from "./guided-walk.ts";
 import { isResumable } from "./is-resumable.ts";
 import { toolsFor } from "./simulate.ts";

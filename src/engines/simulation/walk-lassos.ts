@@ -3,12 +3,12 @@
 import type { Problem } from "../../core/ir/ir.ts";
 import type { Trace } from "../../core/trace/trace.ts";
 import { StateMap } from "../../core/value/state-map.ts";
-import { createLevelled, EvaluationError } from "../../eval/explicit/index.ts";
-import { randomFrom } from "../../eval/explicit/runtime/random.ts";
-import { type Lasso, lassoEvaluator, NoMeaning } from "../../eval/lasso/evaluate-lasso.ts";
-import { confirmLasso } from "../../eval/lasso/index.ts";
-import type { Verdict } from "../../eval/verdict/verdict.ts";
-import type { State } from "../../search/expander.ts";
+import { createLevelled, EvaluationError } from "../../semantics/evaluator/index.ts";
+import { randomFrom } from "../../semantics/evaluator/runtime/random.ts";
+import { type Lasso, lassoEvaluator, NoMeaning } from "../../semantics/lasso/evaluate-lasso.ts";
+import { confirmLasso } from "../../semantics/lasso/index.ts";
+import type { Verdict } from "../../semantics/verdict/verdict.ts";
+import type { State } from "../shared/states/expander.ts";
 
 /** Returns a test of the temporal properties on three lassos of a walk: stuttering in a random state, its longest
  *  cycle, and stuttering in its last state. The test returns null if none is both fair and a violation. It calls

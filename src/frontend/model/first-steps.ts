@@ -7,7 +7,7 @@ const prefix = "first steps: ";
 
 /**
  * Restricts a problem to the behaviours whose first steps are the given actions, as named by `splitNext`. This splits
- * one search into independent jobs. Precondition: `canSplitByAction` in jobs/split-job.ts.
+ * one search into independent jobs. Precondition: `canSplitByAction` in commands/jobs/split-job.ts.
  *
  * The jobs for all actions together cover the whole problem. A state within a restriction keeps all its steps, and a
  * shortest path never revisits a state. So a breadth-first search finds each state in the job for the first steps of

@@ -2,13 +2,13 @@ import { expect, test } from "vitest";
 import { Budget } from "../../../src/runtime/index.ts";
 import { conclusion, type Engines, pointsOf, realEngines } from "../../../src/analysis/compare/index.ts";
 import { compareEngines } from "../../../src/analysis/compare/compare.ts";
-import { ReplayRefused } from "../../../src/eval/verdict/confirm.ts";
-import { silentReporter } from "../../../src/eval/verdict/report.ts";
-import type { Verdict } from "../../../src/eval/verdict/verdict.ts";
+import { ReplayRefused } from "../../../src/semantics/verdict/confirm.ts";
+import { silentReporter } from "../../../src/semantics/verdict/report.ts";
+import type { Verdict } from "../../../src/semantics/verdict/verdict.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 import { problemOfRow, rows } from "./rows.ts";
 import { earned, evidenceFor } from "../../earned.ts";
-import { verdictOf } from "../../../src/eval/verdict/conclude.ts";
+import { verdictOf } from "../../../src/semantics/verdict/conclude.ts";
 
 const violating = problemOf(
   "---- MODULE Spec ----\nEXTENDS Integers\nVARIABLE x\nInit == x \\in 0..1\nNext == x' = x + 2\nSmall == x < 4\nOdd == x # 7\n====",

@@ -1,17 +1,17 @@
 // `compare` reports the first difference between the engines. Each test replaces one engine by a faulty one.
 import { expect, test } from "vitest";
-import { toText } from "../../../src/report/index.ts";
+import { toText } from "../../../src/commands/report/index.ts";
 import { conclusion, type Engines, realEngines } from "../../../src/analysis/compare/index.ts";
-import { NoAnswer } from "../../../src/eval/unrolling/symbolic-states.ts";
-import type { Verdict } from "../../../src/eval/verdict/verdict.ts";
+import { NoAnswer } from "../../../encodings/unrolling/symbolic-states.ts";
+import type { Verdict } from "../../../src/semantics/verdict/verdict.ts";
 import { withoutChecks } from "../../../src/core/ir/checks-of.ts";
 import type { Problem } from "../../../src/core/ir/ir.ts";
 import { type Model, pose } from "../../../src/frontend/model/index.ts";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
-import { compare } from "../../../src/api/index.ts";
+import { compare } from "../../../src/commands/api/index.ts";
 import { earned, evidenceFor } from "../../earned.ts";
-import { evidenceOf } from "../../../src/eval/verdict/evidence.ts";
+import { evidenceOf } from "../../../src/semantics/verdict/evidence.ts";
 
 /** A counter that steps by 2 modulo 8, from 0 or from 1. */
 const spec = `---- MODULE Spec ----

@@ -4,7 +4,7 @@ import { because } from "../../../src/analysis/explain/because.ts";
 import type { Reason } from "../../../src/analysis/explain/index.ts";
 import { readsOf, readText } from "../../../src/analysis/explain/reads.ts";
 import { makeScene } from "../../../src/analysis/explain/scene.ts";
-import { createEvaluator } from "../../../src/eval/explicit/index.ts";
+import { createEvaluator } from "../../../src/semantics/evaluator/index.ts";
 import { printValue } from "../../../src/core/value/index.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 

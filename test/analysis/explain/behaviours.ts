@@ -1,9 +1,9 @@
 import type { Choices } from "../../../src/analysis/explain/index.ts";
 import { factExpr } from "../../../src/analysis/explain/facts.ts";
-import { createEvaluator, EvaluationError, type Evaluator } from "../../../src/eval/explicit/index.ts";
+import { createEvaluator, EvaluationError, type Evaluator } from "../../../src/semantics/evaluator/index.ts";
 import { checksOf } from "../../../src/core/ir/checks-of.ts";
 import type { Problem } from "../../../src/core/ir/ir.ts";
-import type { Counterexample } from "../../../src/eval/verdict/verdict.ts";
+import type { Counterexample } from "../../../src/semantics/verdict/verdict.ts";
 import { propertyOf } from "../../../src/analysis/explain/why.ts";
 import type { ActionLabel, TraceState } from "../../../src/core/trace/index.ts";
 import { equalValues, type Value } from "../../../src/core/value/index.ts";

@@ -2,8 +2,8 @@ import { Budget } from "../../../src/runtime/index.ts";
 import { checkBounded } from "../../with-verdict.ts";
 import { type Choices, type Explained, explainCounterexample } from "../../../src/analysis/explain/index.ts";
 import { choicesOf } from "../../../src/analysis/explain/choices.ts";
-import { silentReporter } from "../../../src/eval/verdict/report.ts";
-import { type Counterexample, isCounterexample } from "../../../src/eval/verdict/verdict.ts";
+import { silentReporter } from "../../../src/semantics/verdict/report.ts";
+import { type Counterexample, isCounterexample } from "../../../src/semantics/verdict/verdict.ts";
 import type { Problem } from "../../../src/core/ir/ir.ts";
 
 /** The counterexample that bounded checking finds, or null. */

@@ -1,10 +1,10 @@
 // Builds behaviours from scripts of action labels, and explains them.
 import { readdirSync, readFileSync } from "node:fs";
-import type { Checked } from "../../../src/answer/index.ts";
+import type { Checked } from "../../../src/commands/answer/index.ts";
 import { explainCounterexample, type Explained, verdictOfTrace } from "../../../src/analysis/explain/index.ts";
-import { layoutOf } from "../../../src/report/text/explain-layout.ts";
-import { sections } from "../../../src/report/text/explain-text.ts";
-import { whatIf } from "../../../src/api/what-if.ts";
+import { layoutOf } from "../../../src/commands/report/text/explain-layout.ts";
+import { sections } from "../../../src/commands/report/text/explain-text.ts";
+import { whatIf } from "../../../src/commands/api/what-if.ts";
 import { actionText, type Trace, type TraceState } from "../../../src/core/trace/index.ts";
 import type { Problem } from "../../../src/core/ir/ir.ts";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";

@@ -18,10 +18,10 @@ import {
   type Value,
   valueAt,
 } from "../../../src/core/value/index.ts";
-import { createLevelled, EvaluationError, witnessesIn } from "../../../src/eval/explicit/index.ts";
+import { createLevelled, EvaluationError, witnessesIn } from "../../../src/semantics/evaluator/index.ts";
 import { abandonAfter } from "../../../src/runtime/index.ts";
-import { differences } from "../../../src/eval/explicit/witnesses.ts";
-import type { Successor } from "../../../src/eval/explicit/evaluator.ts";
+import { differences } from "../../../src/semantics/evaluator/witnesses.ts";
+import type { Successor } from "../../../src/semantics/evaluator/evaluator.ts";
 
 export interface CheckedNeeds {
   readonly claims: number;

@@ -1,7 +1,7 @@
 // Explanations follow the elements of sets, bags and queues, and name duplicated, lost and overtaken messages.
 import { describe, expect, test } from "vitest";
-import { explanationJson } from "../../../src/report/explain-json.ts";
-import { pageOfCounterexample } from "../../../src/report/trace-page.ts";
+import { explanationJson } from "../../../src/commands/report/explain-json.ts";
+import { pageOfCounterexample } from "../../../src/commands/report/trace-page.ts";
 import { explained, type Scripted, scripted, section, specs } from "./explained.ts";
 import { checkNeeds } from "./false-needs.ts";
 

@@ -3,7 +3,7 @@ import type { TracePlace } from "../../../src/analysis/explain/index.ts";
 import { guardsOf } from "../../../src/analysis/explain/guards.ts";
 import { takenPart } from "../../../src/analysis/explain/taken-part.ts";
 import { makeScene } from "../../../src/analysis/explain/scene.ts";
-import { createEvaluator, EvaluationError, type Evaluator } from "../../../src/eval/explicit/index.ts";
+import { createEvaluator, EvaluationError, type Evaluator } from "../../../src/semantics/evaluator/index.ts";
 import type { Problem } from "../../../src/core/ir/ir.ts";
 import { propertyOf } from "../../../src/analysis/explain/why.ts";
 import { type ActionLabel, actionText } from "../../../src/core/trace/index.ts";

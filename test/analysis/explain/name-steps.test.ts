@@ -1,8 +1,8 @@
 // Explanations name the innermost action of each step, with its arguments.
 import { expect, test } from "vitest";
 import { nameSteps } from "../../../src/analysis/explain/index.ts";
-import { explore } from "../../../src/api/explore.ts";
-import { toJson, toText } from "../../../src/report/index.ts";
+import { explore } from "../../../src/commands/api/explore.ts";
+import { toJson, toText } from "../../../src/commands/report/index.ts";
 import { actionText, type Trace } from "../../../src/core/trace/index.ts";
 import { metered, ticksPerSecond } from "../../../src/runtime/index.ts";
 import { scripted } from "./explained.ts";

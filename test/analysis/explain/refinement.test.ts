@@ -1,7 +1,7 @@
 // The explanation of a failed refinement shows the abstract state, and the abstract action that comes closest.
 import { expect, test } from "vitest";
-import { explain } from "../../../src/api/explain.ts";
-import { toJson } from "../../../src/report/index.ts";
+import { explain } from "../../../src/commands/api/explain.ts";
+import { toJson } from "../../../src/commands/report/index.ts";
 import { scripted, section, specs } from "./explained.ts";
 
 /** A behaviour of specs/Chain.tla in which a client reads a value that the abstract log has not committed. */

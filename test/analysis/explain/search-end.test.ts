@@ -1,9 +1,9 @@
 // When a trace spec cannot match a line of its log, `explore` names the line and the conjunct that fails.
 import { expect, test } from "vitest";
-import { searchEndLines } from "../../../src/report/text/verdict-text.ts";
+import { searchEndLines } from "../../../src/commands/report/text/verdict-text.ts";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
-import { explore } from "../../../src/api/index.ts";
+import { explore } from "../../../src/commands/api/index.ts";
 
 /** The start of a trace spec; each test appends its own Next. `l` is the index of the next line of the log. */
 const spec = `---- MODULE Follow ----

@@ -1,6 +1,6 @@
 // The explanation of a lasso says why each fairness condition allows its loop.
 import { expect, test } from "vitest";
-import { fairnessSentences } from "../../../src/report/fairness.ts";
+import { fairnessSentences } from "../../../src/commands/report/fairness.ts";
 import { explainCounterexample, verdictOfTrace } from "../../../src/analysis/explain/index.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 

@@ -1,8 +1,8 @@
 import { execFileSync } from "node:child_process";
 import { asciiAiger, binaryAiger, circuitOf, hornClauses } from "../../../src/analysis/export/index.ts";
 import type { Problem } from "../../../src/core/ir/ir.ts";
-import { createMachine } from "../../../src/eval/symbolic/index.ts";
-import { buildSystem } from "../../../src/transforms/finite-domains/build-system.ts";
+import { createMachine } from "../../../encodings/tla/index.ts";
+import { buildSystem } from "../../../encodings/finite-domains/build-system.ts";
 
 /** A problem in all the formats of `talus export`. */
 export interface Exported {

@@ -6,7 +6,7 @@ import fc from "fast-check";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { problemOf } from "../../fuzz/problem-of.ts";
 import { specArbitrary } from "../../fuzz/spec-arbitrary.ts";
-import { enumerate } from "../../proof/ic3/enumerate.ts";
+import { enumerate } from "../../proofs/ic3/enumerate.ts";
 import { specProblem } from "../../engines/spec-problem.ts";
 import { type Exported, exportProblem, isOnPath } from "./export-text.ts";
 import { installed } from "../../installed.ts";

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { createEvaluator } from "../../../src/eval/explicit/evaluator.ts";
+import { createEvaluator } from "../../../src/semantics/evaluator/evaluator.ts";
 import { checksOf } from "../../../src/core/ir/checks-of.ts";
 import type { Check, Problem } from "../../../src/core/ir/ir.ts";
 import { printValue } from "../../../src/core/value/print.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { diagnoseSize, type Growth } from "../../../src/analysis/growth/index.ts";
-import { constraintOn } from "../../../src/answer/diagnosis.ts";
+import { constraintOn } from "../../../src/commands/answer/diagnosis.ts";
 import { invariant } from "../../../src/base/invariant.ts";
 import { pose } from "../../../src/frontend/model/index.ts";
 import { Budget } from "../../../src/runtime/index.ts";

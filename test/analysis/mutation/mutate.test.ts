@@ -3,7 +3,7 @@ import { createRequire } from "node:module";
 import { Ajv } from "ajv";
 import { describe, expect, test } from "vitest";
 import { compareEngines, refutes } from "../../../bench/mutate/agreement.ts";
-import { type MutateOptions, mutantModel, mutantsOf, mutateWith } from "../../../src/api/mutate.ts";
+import { type MutateOptions, mutantModel, mutantsOf, mutateWith } from "../../../src/commands/api/mutate.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
 import {
   diskHost,
@@ -16,8 +16,8 @@ import {
   toJson,
   toText,
 } from "../../../src/index.ts";
-import { checkMutant } from "../../../src/run/mutant-portfolio.ts";
-import type { MutantChecker } from "../../../src/jobs/mutant-checkers.ts";
+import { checkMutant } from "../../../src/commands/runner/mutant-portfolio.ts";
+import type { MutantChecker } from "../../../src/commands/jobs/mutant-checkers.ts";
 import { earned, evidenceFor } from "../../earned.ts";
 
 function modelOf(body: string, config: string, head = "VARIABLE x\nInit == x = 0") {

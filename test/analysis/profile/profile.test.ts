@@ -6,7 +6,7 @@ import { nothingOutside } from "../../../src/core/outside/index.ts";
 import type { Expr } from "../../../src/core/ir/ir.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
-import { check, explore } from "../../../src/api/index.ts";
+import { check, explore } from "../../../src/commands/api/index.ts";
 import { noSpan } from "../../../src/base/span.ts";
 
 const expression = (): Expr => ({ kind: "set", elements: [], span: noSpan });

@@ -2,7 +2,7 @@ import { Budget } from "../../../src/runtime/index.ts";
 import { checkBounded } from "../../../src/engines/bmc/index.ts";
 import { explore } from "../../../src/engines/bfs/explore.ts";
 import { type Profile, summarize } from "../../../src/analysis/profile/index.ts";
-import { silentReporter } from "../../../src/eval/verdict/report.ts";
+import { silentReporter } from "../../../src/semantics/verdict/report.ts";
 import type { Expr } from "../../../src/core/ir/ir.ts";
 import { Profiler } from "../../../src/core/profile/index.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";

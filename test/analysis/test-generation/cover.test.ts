@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { actionText } from "../../../src/core/trace/index.ts";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
-import { tests, type TestsOptions } from "../../../src/api/index.ts";
+import { tests, type TestsOptions } from "../../../src/commands/api/index.ts";
 
 const lock = `---- MODULE Lock ----
 EXTENDS Integers

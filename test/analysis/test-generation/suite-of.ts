@@ -1,6 +1,6 @@
 import { assert, expect } from "vitest";
 import { actionText } from "../../../src/core/trace/index.ts";
-import { replayTrace } from "../../../src/eval/replay/index.ts";
+import { replayTrace } from "../../../src/semantics/replay/index.ts";
 import { pose } from "../../../src/frontend/model/index.ts";
 import { exitCodeOf, tests, type TestsOptions } from "../../../src/index.ts";
 import { withTuning } from "../../override-tuning.ts";

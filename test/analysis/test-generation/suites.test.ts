@@ -1,6 +1,6 @@
 // Suites for wide choices, for the criterion "all", and under limits.
 import { expect, test } from "vitest";
-import { killedWithin } from "../../../src/api/scope.ts";
+import { killedWithin } from "../../../src/commands/api/scope.ts";
 import { logOfTrace } from "../../../src/core/log/log-of-trace.ts";
 import { follow, type TestsOptions } from "../../../src/index.ts";
 import { suiteOf } from "./suite-of.ts";

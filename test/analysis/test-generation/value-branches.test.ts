@@ -1,6 +1,6 @@
 // Branch coverage includes IF and CASE inside expressions that compute a value.
 import { expect, test } from "vitest";
-import { tests } from "../../../src/api/index.ts";
+import { tests } from "../../../src/commands/api/index.ts";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
 

@@ -1,6 +1,6 @@
-import { exitCodeOf } from "../../../src/answer/index.ts";
-import { trace, type TraceOptions } from "../../../src/api/index.ts";
-import { toText } from "../../../src/report/index.ts";
+import { exitCodeOf } from "../../../src/commands/answer/index.ts";
+import { trace, type TraceOptions } from "../../../src/commands/api/index.ts";
+import { toText } from "../../../src/commands/report/index.ts";
 import { diskHost } from "../../../src/frontend/model/disk-host.ts";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";

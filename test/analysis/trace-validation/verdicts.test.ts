@@ -1,6 +1,6 @@
 // The verdicts and messages of trace validation.
 import { describe, expect, test } from "vitest";
-import { follow } from "../../../src/api/index.ts";
+import { follow } from "../../../src/commands/api/index.ts";
 import { tuning } from "../../../src/runtime/index.ts";
 import { door, type Log, type Settings, validate } from "./validate.ts";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { certificateConfig } from "../../../src/certificate/validate/certificate-config.ts";
+import { certificateConfig } from "../../../src/proofs/certificate/validate/certificate-config.ts";
 import { parseConfig } from "../../../src/frontend/config/parse-config.ts";
 import { modelValue } from "../../../src/core/value/index.ts";
 

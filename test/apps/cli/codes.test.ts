@@ -1,12 +1,12 @@
 // The help pages of diagnostic codes, their examples, and docs/guide/codes.md.
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
-import type { Answer } from "../../../src/answer/index.ts";
+import type { Answer } from "../../../src/commands/answer/index.ts";
 import { codePage, codes } from "../../../src/apps/cli/codes/code-page.ts";
 import { codeExamples } from "../../../src/apps/cli/codes/code-examples.ts";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
-import { explore } from "../../portfolio/alone.ts";
+import { explore } from "../../commands/portfolio/alone.ts";
 import { sourceFiles } from "../../tidy/sources.ts";
 import { talus } from "./talus.ts";
 
@@ -61,7 +61,7 @@ async function codesIn(language: "tla" | "cfg", text: string): Promise<readonly 
 }
 
 test("every code has a page", () => {
-  const defined = sourceFiles(["src"], [".ts"]).flatMap(({ text }) =>
+  const defined = sourceFiles(["src", "encodings"], [".ts"]).flatMap(({ text }) =>
     [...text.matchAll(/^ {2}([EWN]\d{3}): \{/gm)].map(([, code]) => code),
   );
   expect([...codes].sort()).toEqual(defined.sort());

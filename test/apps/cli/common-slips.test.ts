@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
 import { nextCommand } from "../../../src/apps/cli/next-command.ts";
-import { explore } from "../../portfolio/alone.ts";
+import { explore } from "../../commands/portfolio/alone.ts";
 import { module, talus } from "./talus.ts";
 
 const exploreText = (lines: readonly string[], config = "INIT Init NEXT Next") =>

@@ -3,9 +3,9 @@ import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { EarlyVerdict } from "../../../src/apps/cli/early-verdict.ts";
 import { type Outcome, outcomeOf as outcomeOfAnswer } from "../../../src/apps/cli/outcome.ts";
 import type { RunOrder } from "../../../src/apps/cli/run-order.ts";
-import type { Checked } from "../../../src/answer/index.ts";
-import { explain } from "../../../src/api/explain.ts";
-import { prove } from "../../portfolio/alone.ts";
+import type { Checked } from "../../../src/commands/answer/index.ts";
+import { explain } from "../../../src/commands/api/explain.ts";
+import { prove } from "../../commands/portfolio/alone.ts";
 import { modelOfLines } from "../../soundness/model-of-lines.ts";
 import type { Terminal } from "../../../src/apps/cli/terminal.ts";
 

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { toText } from "../../../src/report/index.ts";
+import { toText } from "../../../src/commands/report/index.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
-import { explore } from "../../portfolio/alone.ts";
+import { explore } from "../../commands/portfolio/alone.ts";
 import { withEnoughTime } from "../../with-enough-time.ts";
 import { check, module, type Run, type Settings, talus } from "./talus.ts";
 

@@ -1,6 +1,6 @@
 // The help texts agree with the command and option tables.
 import { expect, test } from "vitest";
-import type { CommandName } from "../../../src/answer/index.ts";
+import type { CommandName } from "../../../src/commands/answer/index.ts";
 import { type Request, readArguments } from "../../../src/apps/cli/arguments.ts";
 import { commands } from "../../../src/apps/cli/commands.ts";
 import { completionScript } from "../../../src/apps/cli/completion.ts";

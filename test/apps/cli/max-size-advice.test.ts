@@ -1,7 +1,7 @@
 // An induction that holds only up to a size says how to raise it.
 import { expect, test } from "vitest";
-import { exitCodeOf } from "../../../src/answer/index.ts";
-import { induct } from "../../../src/api/index.ts";
+import { exitCodeOf } from "../../../src/commands/answer/index.ts";
+import { induct } from "../../../src/commands/api/index.ts";
 import { unknownAdvice } from "../../../src/apps/cli/unknown-advice.ts";
 import { modelOfLines } from "../../soundness/model-of-lines.ts";
 

@@ -3,12 +3,12 @@
 import { cpSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, vi } from "vitest";
-import type { CommandName } from "../../../src/answer/index.ts";
+import type { CommandName } from "../../../src/commands/answer/index.ts";
 import { commandWord } from "../../../src/apps/cli/command-word.ts";
 import type { Settings } from "../../../src/apps/cli/settings.ts";
 import { runClaim } from "../../../src/apps/lsp/run-claim.ts";
 import { callTool } from "../../../src/apps/mcp/call-tool.ts";
-import { freePort, hasRedis, startRedis } from "../../jobs/redis.ts";
+import { freePort, hasRedis, startRedis } from "../../commands/jobs/redis.ts";
 import { temporaryFolder } from "../../temporary-folder.ts";
 import { baseLines, files } from "./option-examples.ts";
 import { type Run, talus } from "./talus.ts";

@@ -4,7 +4,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, mkdirSync, writeFileSyn
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import type { CommandName } from "../../../src/answer/index.ts";
+import type { CommandName } from "../../../src/commands/answer/index.ts";
 import { readArguments } from "../../../src/apps/cli/arguments.ts";
 import { commandWord } from "../../../src/apps/cli/command-word.ts";
 import { commands } from "../../../src/apps/cli/commands.ts";

@@ -1,5 +1,5 @@
 // The inputs of option-effects.test.ts. `@` stands for the folder of the files.
-import type { CommandName } from "../../../src/answer/index.ts";
+import type { CommandName } from "../../../src/commands/answer/index.ts";
 
 /** `x` climbs to N. The other definitions are values for options such as `--init`, `--next` and `--inv`. */
 const spec = (name: string, imports: string): string => String.raw`---- MODULE ${name} ----

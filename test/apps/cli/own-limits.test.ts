@@ -1,10 +1,10 @@
 // A limit of the explicit evaluator gives `unknown`, never an error of the spec, wherever it is reached.
 import { expect, test } from "vitest";
-import { type Answer, type CommandName, exitCodeOf } from "../../../src/answer/index.ts";
-import { toJson, toText } from "../../../src/report/index.ts";
+import { type Answer, type CommandName, exitCodeOf } from "../../../src/commands/answer/index.ts";
+import { toJson, toText } from "../../../src/commands/report/index.ts";
 import { commands } from "../../../src/apps/cli/commands.ts";
 import { readOptions } from "../../../src/apps/cli/read-options.ts";
-import { evaluationCatalogue } from "../../../src/eval/explicit/index.ts";
+import { evaluationCatalogue } from "../../../src/semantics/evaluator/index.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
 
@@ -106,7 +106,7 @@ async function run(command: CommandName, module: string, config: string): Promis
 
 test("each limit of the catalogue is in the table", () => {
   const ours = Object.entries(evaluationCatalogue).flatMap(([code, entry]) => ("limit" in entry ? [code] : []));
-  // a complete spec cannot reach the first two, and test/api/time-limits.test.ts has the others
+  // a complete spec cannot reach the first two, and test/commands/api/time-limits.test.ts has the others
   expect(ours.filter((code) => limits[code] === undefined)).toEqual(["E533", "E537", "E542", "E543"]);
 });
 

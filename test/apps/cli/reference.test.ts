@@ -1,10 +1,10 @@
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
-import { exitCodes } from "../../../src/answer/exit-code.ts";
+import { exitCodes } from "../../../src/commands/answer/exit-code.ts";
 import { optionHead, optionText, listCommands } from "../../../src/apps/cli/help.ts";
 import { type OptionEntry, options } from "../../../src/apps/cli/options.ts";
-import type { CommandName } from "../../../src/answer/index.ts";
+import type { CommandName } from "../../../src/commands/answer/index.ts";
 import { commandWord } from "../../../src/apps/cli/command-word.ts";
 
 const root = fileURLToPath(new URL("../../..", import.meta.url));

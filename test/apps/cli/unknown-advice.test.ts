@@ -1,9 +1,9 @@
 // The advice that follows an `unknown` verdict.
 import { expect, test } from "vitest";
-import { type Checked, type EngineSummary, headline } from "../../../src/answer/index.ts";
+import { type Checked, type EngineSummary, headline } from "../../../src/commands/answer/index.ts";
 import { nextCommand } from "../../../src/apps/cli/next-command.ts";
 import { DiskFailure } from "../../../src/engines/bfs/disk/disk.ts";
-import type { Verdict } from "../../../src/eval/verdict/verdict.ts";
+import type { Verdict } from "../../../src/semantics/verdict/verdict.ts";
 import { check, explore, type Model, prove, simulate, toText } from "../../../src/index.ts";
 import { modelOf } from "../../frontend/model/project.ts";
 

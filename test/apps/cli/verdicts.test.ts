@@ -1,16 +1,16 @@
 import { expect, test } from "vitest";
-import type { Checked } from "../../../src/answer/answer.ts";
-import { exitCodeOfVerdict, exitCodes } from "../../../src/answer/exit-code.ts";
-import { headline } from "../../../src/answer/headline.ts";
-import { toJson } from "../../../src/report/to-json.ts";
+import type { Checked } from "../../../src/commands/answer/answer.ts";
+import { exitCodeOfVerdict, exitCodes } from "../../../src/commands/answer/exit-code.ts";
+import { headline } from "../../../src/commands/answer/headline.ts";
+import { toJson } from "../../../src/commands/report/to-json.ts";
 import type { Diagnostic } from "../../../src/core/diagnostic/index.ts";
-import type { Verdict, Restriction } from "../../../src/eval/verdict/verdict.ts";
+import type { Verdict, Restriction } from "../../../src/semantics/verdict/verdict.ts";
 import { unreadModel } from "../../../src/frontend/model/index.ts";
 import type { Trace } from "../../../src/core/trace/index.ts";
 import { earned, evidenceFor } from "../../earned.ts";
-import { verdictsOf } from "../../../src/eval/verdict/conclude.ts";
-import { type Evidence, evidenceOf, withOmissions } from "../../../src/eval/verdict/evidence.ts";
-import { notChecked } from "../../../src/eval/verdict/omission.ts";
+import { verdictsOf } from "../../../src/semantics/verdict/conclude.ts";
+import { type Evidence, evidenceOf, withOmissions } from "../../../src/semantics/verdict/evidence.ts";
+import { notChecked } from "../../../src/semantics/verdict/omission.ts";
 import { type WithVerdict, withVerdict } from "../../with-verdict.ts";
 
 const span = { file: "X.tla", start: 0, end: 1 };

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { shortenAnswer } from "../../../src/apps/mcp/shorten-answer.ts";
-import { essential, plain, titled, traceSections } from "../../../src/report/text/section.ts";
+import { essential, plain, titled, traceSections } from "../../../src/commands/report/text/section.ts";
 
 const many = (count: number, line: (i: number) => string) => Array.from({ length: count }, (_, i) => line(i + 1));
 

@@ -1,7 +1,7 @@
 // `talus tlc`: the command line, output and files of TLC.
 import { existsSync, readdirSync, symlinkSync } from "node:fs";
 import { expect, test } from "vitest";
-import { explore } from "../../../src/api/explore.ts";
+import { explore } from "../../../src/commands/api/explore.ts";
 import { readTlcArguments } from "../../../src/apps/tlc/arguments.ts";
 import { endingOf } from "../../../src/apps/tlc/ending.ts";
 import { replaceTool } from "../../../src/apps/tlc/other-tools.ts";

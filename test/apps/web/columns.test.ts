@@ -1,6 +1,6 @@
 // How the trace viewer groups variables into tables.
 import { expect, test } from "vitest";
-import { pageOfTrace } from "../../../src/report/index.ts";
+import { pageOfTrace } from "../../../src/commands/report/index.ts";
 import { layoutVariables, pathOf } from "../../../src/apps/web/trace/columns.ts";
 import { placeText } from "../../../src/core/trace/index.ts";
 import { scripted } from "../../analysis/explain/explained.ts";

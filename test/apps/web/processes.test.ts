@@ -1,6 +1,6 @@
 // How the trace page infers processes and messages.
 import { expect, test } from "vitest";
-import { whatIf } from "../../../src/api/what-if.ts";
+import { whatIf } from "../../../src/commands/api/what-if.ts";
 import { endsOf, messagesOf } from "../../../src/apps/web/trace/messages-of.ts";
 import { processesOf } from "../../../src/apps/web/trace/processes.ts";
 import type { TraceState } from "../../../src/core/trace/index.ts";

@@ -13,8 +13,8 @@ import {
   type Value,
 } from "../../../src/core/value/index.ts";
 import { legacyHash, legacySecondLane } from "../../../src/core/value/legacy-hash.ts";
-import { generateGroup } from "../../../src/transforms/symmetry/generate-group.ts";
-import { SymmetricHash } from "../../../src/transforms/symmetry/symmetric-hash.ts";
+import { generateGroup } from "../../../src/engines/shared/symmetry/generate-group.ts";
+import { SymmetricHash } from "../../../src/engines/shared/symmetry/symmetric-hash.ts";
 import { isLong } from "../../long-checks.ts";
 
 const bits = isLong ? 22 : 14;

@@ -4,17 +4,17 @@ import fs from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, test, vi } from "vitest";
-import { type Checked, exitCodeOf, headline } from "../../../src/answer/index.ts";
+import { type Checked, exitCodeOf, headline } from "../../../src/commands/answer/index.ts";
 import { changesSince, identify } from "../../../src/engines/bfs/disk/model-identity.node.ts";
 import { Helpers } from "../../../src/engines/bfs/helpers.ts";
 import { diskHost } from "../../../src/frontend/model/disk-host.ts";
 import { type Model, type ModelRequest, pose } from "../../../src/frontend/model/index.ts";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
-import { explore } from "../../portfolio/alone.ts";
+import { explore } from "../../commands/portfolio/alone.ts";
 import { modelOfLines, nodes } from "../../soundness/model-of-lines.ts";
 import { intercept, noSpace, resultOf, scratchFolder, shift } from "./stored-search.ts";
-import type { ExploreOptions } from "../../../src/api/explore.ts";
+import type { ExploreOptions } from "../../../src/commands/api/explore.ts";
 
 const manifest = "talus-checkpoint.json";
 

@@ -1,11 +1,11 @@
 // A search that continues after violations, as with TLC's `-continue`.
 import { expect, test } from "vitest";
-import { type Checked, exitCodeOf, headline } from "../../../src/answer/index.ts";
-import { toJson } from "../../../src/report/index.ts";
-import { explore } from "../../portfolio/alone.ts";
+import { type Checked, exitCodeOf, headline } from "../../../src/commands/answer/index.ts";
+import { toJson } from "../../../src/commands/report/index.ts";
+import { explore } from "../../commands/portfolio/alone.ts";
 import { modelOfLines } from "../../soundness/model-of-lines.ts";
 import { shift } from "./stored-search.ts";
-import type { ExploreOptions } from "../../../src/api/explore.ts";
+import type { ExploreOptions } from "../../../src/commands/api/explore.ts";
 
 /** The states form a binary tree: 1, then 2 and 3, then 4 to 7. */
 const lines = [

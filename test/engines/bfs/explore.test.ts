@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { explore } from "../../../src/engines/bfs/explore.ts";
 import type { ExploreOptions } from "../../../src/engines/bfs/explore-options.ts";
-import { silentReporter } from "../../../src/eval/verdict/report.ts";
+import { silentReporter } from "../../../src/semantics/verdict/report.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 import { cases, moduleText } from "./cases.ts";
 import { told } from "./told.ts";

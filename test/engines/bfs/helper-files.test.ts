@@ -1,11 +1,11 @@
 // Helper threads see the same environment and data files as the main thread, also if the model's host is not the disk.
 import { expect, test } from "vitest";
-import { exitCodeOf } from "../../../src/answer/index.ts";
-import { toText } from "../../../src/report/index.ts";
+import { exitCodeOf } from "../../../src/commands/answer/index.ts";
+import { toText } from "../../../src/commands/report/index.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
 import type { FileHost } from "../../../src/frontend/module/loaded.ts";
-import { explore } from "../../../src/api/index.ts";
+import { explore } from "../../../src/commands/api/index.ts";
 
 /** Invariants that hold only if a thread can read this input. */
 const invariants = {

@@ -2,7 +2,7 @@
 // Next and Inv each have one EXCEPT outside the domain of `f`, which gives the warning W501.
 import { expect, test } from "vitest";
 import { explore } from "../../../src/engines/bfs/explore.ts";
-import { silentReporter } from "../../../src/eval/verdict/report.ts";
+import { silentReporter } from "../../../src/semantics/verdict/report.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 import { localHelpers } from "./local-helpers.ts";
 import { plainOptions } from "./plain-options.ts";

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { Budget } from "../../../src/runtime/index.ts";
 import { explore, simulate, type WithVerdict } from "../../with-verdict.ts";
 import type { ExploreOptions, ExploreResult } from "../../../src/engines/bfs/explore-options.ts";
-import { type Reporter, silentReporter, type StepProgress } from "../../../src/eval/verdict/report.ts";
+import { type Reporter, silentReporter, type StepProgress } from "../../../src/semantics/verdict/report.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 import { withEnoughTime } from "../../with-enough-time.ts";
 import { told } from "./told.ts";

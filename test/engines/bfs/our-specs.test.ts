@@ -11,7 +11,7 @@ import type { ExploreResult } from "../../../src/engines/bfs/explore-options.ts"
 import { temporaryFolder } from "../../temporary-folder.ts";
 import { isLong } from "../../long-checks.ts";
 import { DiskFolder } from "../../../src/engines/bfs/disk/disk-folder.node.ts";
-import { silentReporter } from "../../../src/eval/verdict/report.ts";
+import { silentReporter } from "../../../src/semantics/verdict/report.ts";
 
 interface Expectation {
   readonly spec: string;

@@ -4,7 +4,7 @@ import { explore } from "../../with-verdict.ts";
 import { Explorer } from "../../../src/engines/bfs/explorer.ts";
 import { FlatRate } from "../../../src/engines/bfs/flat-rate.ts";
 import { Payoff } from "../../../src/engines/bfs/learned/payoff.ts";
-import { silentReporter } from "../../../src/eval/verdict/report.ts";
+import { silentReporter } from "../../../src/semantics/verdict/report.ts";
 import { Budget, spend, ThreadGrant, tuning, workwatch } from "../../../src/runtime/index.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 import { localHelpers } from "./local-helpers.ts";

@@ -1,12 +1,12 @@
 // Spilling: a search whose states exceed its memory moves them to disk, with the same result.
 import fs from "node:fs";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { headline } from "../../../src/answer/index.ts";
+import { headline } from "../../../src/commands/answer/index.ts";
 import { DiskFolder } from "../../../src/engines/bfs/disk/disk-folder.node.ts";
 import { FingerprintSet } from "../../../src/engines/bfs/fingerprint-set.ts";
 import { Helpers } from "../../../src/engines/bfs/helpers.ts";
-import { explore } from "../../portfolio/alone.ts";
-import { optionsOf } from "../../../src/portfolio/plan-check.ts";
+import { explore } from "../../commands/portfolio/alone.ts";
+import { optionsOf } from "../../../src/commands/portfolio/plan-check.ts";
 import { modelOfLines } from "../../soundness/model-of-lines.ts";
 import { intercept, noSpace, resultOf, scratchFolder, shift } from "./stored-search.ts";
 

@@ -3,7 +3,7 @@ import fs from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { onTestFinished, vi } from "vitest";
-import { type Checked, headline } from "../../../src/answer/index.ts";
+import { type Checked, headline } from "../../../src/commands/answer/index.ts";
 import { printValue } from "../../../src/core/value/print.ts";
 import type { Model } from "../../../src/frontend/model/index.ts";
 import { modelOfLines } from "../../soundness/model-of-lines.ts";

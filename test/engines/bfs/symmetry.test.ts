@@ -6,8 +6,8 @@ import { functionOfSorted, makeTuple, modelValue, setOfSorted } from "../../../s
 import type { Value } from "../../../src/core/value/value.ts";
 import { explore } from "../../../src/engines/bfs/explore.ts";
 import type { ExploreOptions } from "../../../src/engines/bfs/explore-options.ts";
-import { silentReporter } from "../../../src/eval/verdict/report.ts";
-import { SymmetricHash } from "../../../src/transforms/symmetry/symmetric-hash.ts";
+import { silentReporter } from "../../../src/semantics/verdict/report.ts";
+import { SymmetricHash } from "../../../src/engines/shared/symmetry/symmetric-hash.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 import "../../random-seed.ts";
 import { told } from "./told.ts";

@@ -1,5 +1,5 @@
 import type { ExploreResult } from "../../../src/engines/bfs/explore-options.ts";
-import { verdictOf } from "../../../src/eval/verdict/conclude.ts";
+import { verdictOf } from "../../../src/semantics/verdict/conclude.ts";
 
 /** The outcome and the counts of a search in one line; see `cases.ts`. */
 export function told(result: ExploreResult): string {

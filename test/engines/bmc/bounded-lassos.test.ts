@@ -2,16 +2,16 @@
 import { expect, test } from "vitest";
 import { closingOf } from "../../../src/engines/bmc/bounded-formula.ts";
 import { checkBounded } from "../../../src/engines/bmc/index.ts";
-import { initialStep, nextStep, type StateSym } from "../../../src/eval/symbolic/index.ts";
-import { Assertions } from "../../../src/eval/unrolling/assertions.ts";
-import { createMachine } from "../../../src/eval/unrolling/create-machine.ts";
-import { silentReporter } from "../../../src/eval/verdict/report.ts";
+import { initialStep, nextStep, type StateSym } from "../../../encodings/tla/index.ts";
+import { Assertions } from "../../../encodings/unrolling/assertions.ts";
+import { createMachine } from "../../../encodings/unrolling/create-machine.ts";
+import { silentReporter } from "../../../src/semantics/verdict/report.ts";
 import { createSolver } from "../../../src/solver/index.ts";
 import { FALSE } from "../../../src/solver/term/term-table.ts";
-import { initOf, nextOf, specOf } from "../../eval/explicit/spec.ts";
+import { initOf, nextOf, specOf } from "../../semantics/evaluator/spec.ts";
 import { explicitVerdict } from "../../soundness/search-verdicts.ts";
 import { plainOptions } from "../bfs/plain-options.ts";
-import { verdictsOf } from "../../../src/eval/verdict/conclude.ts";
+import { verdictsOf } from "../../../src/semantics/verdict/conclude.ts";
 
 test("a walk on a ring of six closes only loops of even length", async () => {
   const spec = specOf(`VARIABLE x

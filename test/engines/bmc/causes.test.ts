@@ -3,8 +3,8 @@
 import { expect, test } from "vitest";
 import { Budget } from "../../../src/runtime/index.ts";
 import { checkBounded } from "../../with-verdict.ts";
-import { silentReporter } from "../../../src/eval/verdict/report.ts";
-import type { Verdict } from "../../../src/eval/verdict/verdict.ts";
+import { silentReporter } from "../../../src/semantics/verdict/report.ts";
+import type { Verdict } from "../../../src/semantics/verdict/verdict.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 
 interface Row {

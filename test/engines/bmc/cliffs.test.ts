@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { type ProfileNode, Profiler } from "../../../src/core/profile/index.ts";
 import { checkBounded } from "../../with-verdict.ts";
-import { type CheckOptions, silentReporter } from "../../../src/eval/verdict/report.ts";
+import { type CheckOptions, silentReporter } from "../../../src/semantics/verdict/report.ts";
 import { Budget, workwatch } from "../../../src/runtime/index.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 

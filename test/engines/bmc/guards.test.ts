@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { Budget } from "../../../src/runtime/index.ts";
 import { checkBounded, explore } from "../../with-verdict.ts";
-import { silentReporter } from "../../../src/eval/verdict/report.ts";
+import { silentReporter } from "../../../src/semantics/verdict/report.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 
 /** Conjuncts of actions that assign nothing, and whether TLC meets an error in them. It goes on once for each way to

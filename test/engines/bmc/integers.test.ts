@@ -2,14 +2,14 @@
 import { expect, onTestFinished, test, vi } from "vitest";
 import { Budget } from "../../../src/runtime/index.ts";
 import { checkBounded, type WithVerdict } from "../../with-verdict.ts";
-import { createEvaluator, replay } from "../../../src/eval/explicit/index.ts";
-import { silentReporter } from "../../../src/eval/verdict/report.ts";
-import { initialStep, nextStep } from "../../../src/eval/symbolic/index.ts";
-import { createMachine } from "../../../src/eval/unrolling/create-machine.ts";
+import { createEvaluator, replay } from "../../../src/semantics/evaluator/index.ts";
+import { silentReporter } from "../../../src/semantics/verdict/report.ts";
+import { initialStep, nextStep } from "../../../encodings/tla/index.ts";
+import { createMachine } from "../../../encodings/unrolling/create-machine.ts";
 import type { Problem } from "../../../src/core/ir/ir.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 import { OpenChecks } from "../../../src/engines/bmc/open-checks.ts";
-import { verdictsOf } from "../../../src/eval/verdict/conclude.ts";
+import { verdictsOf } from "../../../src/semantics/verdict/conclude.ts";
 
 /** Builds a spec with one variable `x`. The set `Big` has 2^60 elements. `invariants` are separated by semicolons. */
 function problem(init: string, next: string, invariants: string, deadlock = false): Problem {

@@ -4,7 +4,7 @@ import { afterEach, expect, test, vi } from "vitest";
 import { BoundedLiveness, type Unrolled } from "../../../src/engines/bmc/bounded-liveness.ts";
 import { budgetSpent } from "../../../src/solver/solver.ts";
 import { modelOf } from "../../frontend/model/project.ts";
-import { bounded } from "../../portfolio/alone.ts";
+import { bounded } from "../../commands/portfolio/alone.ts";
 
 const gossip = readFileSync("bench/cases/symbolic/Gossip.tla", "utf8").trim().split("\n").slice(1, -1);
 

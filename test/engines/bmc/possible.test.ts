@@ -4,10 +4,10 @@ import { expect, test } from "vitest";
 import { Budget } from "../../../src/runtime/index.ts";
 import { checkBounded } from "../../../src/engines/bmc/index.ts";
 import { explore } from "../../with-verdict.ts";
-import { silentReporter } from "../../../src/eval/verdict/report.ts";
-import type { Verdict } from "../../../src/eval/verdict/verdict.ts";
+import { silentReporter } from "../../../src/semantics/verdict/report.ts";
+import type { Verdict } from "../../../src/semantics/verdict/verdict.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
-import { verdictsOf } from "../../../src/eval/verdict/conclude.ts";
+import { verdictsOf } from "../../../src/semantics/verdict/conclude.ts";
 
 const module = [
   "---- MODULE Spec ----",

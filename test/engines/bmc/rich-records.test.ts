@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { printValue } from "../../../src/core/value/print.ts";
 import { checkBounded, type WithVerdict } from "../../with-verdict.ts";
-import { type CheckOptions, silentReporter } from "../../../src/eval/verdict/report.ts";
+import { type CheckOptions, silentReporter } from "../../../src/semantics/verdict/report.ts";
 import { Budget } from "../../../src/runtime/index.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 

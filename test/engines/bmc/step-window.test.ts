@@ -2,10 +2,10 @@
 // change no verdict.
 import { expect, test } from "vitest";
 import { checkBounded } from "../../with-verdict.ts";
-import { silentReporter } from "../../../src/eval/verdict/report.ts";
-import { specOf } from "../../eval/explicit/spec.ts";
+import { silentReporter } from "../../../src/semantics/verdict/report.ts";
+import { specOf } from "../../semantics/evaluator/spec.ts";
 import { plainOptions } from "../bfs/plain-options.ts";
-import { verdictsOf } from "../../../src/eval/verdict/conclude.ts";
+import { verdictsOf } from "../../../src/semantics/verdict/conclude.ts";
 
 /** Searches nine steps of four logical clocks. `definition` is the body of P, which the configuration lists under
  *  `section`. */

@@ -1,8 +1,8 @@
 // The bounded search accepts any number of workers, and does the same work with each.
 import { expect, test } from "vitest";
-import { check } from "../../../src/api/check.ts";
+import { check } from "../../../src/commands/api/check.ts";
 import type { Model } from "../../../src/frontend/model/index.ts";
-import { bounded } from "../../portfolio/alone.ts";
+import { bounded } from "../../commands/portfolio/alone.ts";
 import { modelOfLines, nodes } from "../../soundness/model-of-lines.ts";
 
 /** A model of `size` counters, whose invariant Few says that fewer than `limit` are done. A counter needs three steps

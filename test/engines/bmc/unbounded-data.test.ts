@@ -1,8 +1,8 @@
 // Everyday idioms over unbounded data in the bounded search; see NOTE(unwinding).
 import { expect, test } from "vitest";
-import { check as checkModel, explain, explore, prove, replay } from "../../../src/api/index.ts";
+import { check as checkModel, explain, explore, prove, replay } from "../../../src/commands/api/index.ts";
 import { checkBounded } from "../../with-verdict.ts";
-import { silentReporter } from "../../../src/eval/verdict/report.ts";
+import { silentReporter } from "../../../src/semantics/verdict/report.ts";
 import { Budget } from "../../../src/runtime/index.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 import { modelOfLines } from "../../soundness/model-of-lines.ts";

@@ -3,7 +3,7 @@ import { Budget } from "../../../src/runtime/index.ts";
 import { assemble } from "../../../src/frontend/config/assemble.ts";
 import { parseConfig } from "../../../src/frontend/config/parse-config.ts";
 import { checkBounded } from "../../with-verdict.ts";
-import { silentReporter } from "../../../src/eval/verdict/report.ts";
+import { silentReporter } from "../../../src/semantics/verdict/report.ts";
 import { lower } from "../../../src/frontend/lower/lower.ts";
 import { load } from "../../../src/frontend/module/load.ts";
 

@@ -1,10 +1,10 @@
 // The chained search, in which each layer gives every action one optional turn. It only finds errors, so `unknown` is
 // its answer for a correct model.
 import { expect, test } from "vitest";
-import { check } from "../../../src/api/check.ts";
-import type { Checked } from "../../../src/answer/index.ts";
+import { check } from "../../../src/commands/api/check.ts";
+import type { Checked } from "../../../src/commands/answer/index.ts";
 import { printValue } from "../../../src/core/value/index.ts";
-import { chained } from "../../portfolio/alone.ts";
+import { chained } from "../../commands/portfolio/alone.ts";
 import { modelOfLines } from "../../soundness/model-of-lines.ts";
 
 /** Summarizes the verdict: the violated property or the kind of error, with the number of steps to it. */

@@ -1,10 +1,10 @@
 // The verdicts of depth-first search, compared with the bounded search.
 import { expect, test } from "vitest";
-import { headline } from "../../../src/answer/headline.ts";
+import { headline } from "../../../src/commands/answer/headline.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
-import { bounded } from "../../portfolio/alone.ts";
-import { dfs } from "../../../src/api/dfs.ts";
+import { bounded } from "../../commands/portfolio/alone.ts";
+import { dfs } from "../../../src/commands/api/dfs.ts";
 
 const spec = (...lines: readonly string[]): string =>
   ["---- MODULE Spec ----", "EXTENDS Integers, Sequences, TLC", "VARIABLE x", ...lines, "===="].join("\n");

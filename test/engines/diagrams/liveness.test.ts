@@ -1,12 +1,12 @@
 import { afterEach, expect, test, vi } from "vitest";
-import { type Checked, headline } from "../../../src/answer/index.ts";
-import { check } from "../../../src/api/check.ts";
+import { type Checked, headline } from "../../../src/commands/answer/index.ts";
+import { check } from "../../../src/commands/api/check.ts";
 import { Circuit } from "../../../src/engines/diagrams/circuit.ts";
 import { SlotChanges } from "../../../src/engines/diagrams/liveness/prune-edges.ts";
 import { Saturation } from "../../../src/engines/diagrams/saturation.ts";
 import { StateSets } from "../../../src/engines/diagrams/state-sets.ts";
-import { diagrams, explore, prove } from "../../portfolio/alone.ts";
-import { toText } from "../../../src/report/index.ts";
+import { diagrams, explore, prove } from "../../commands/portfolio/alone.ts";
+import { toText } from "../../../src/commands/report/index.ts";
 import { FALSE } from "../../../src/solver/term/term-table.ts";
 import { withTuning } from "../../override-tuning.ts";
 import { modelOfLines } from "../../soundness/model-of-lines.ts";

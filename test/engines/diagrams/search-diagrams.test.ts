@@ -1,12 +1,12 @@
 import { afterEach, expect, test, vi } from "vitest";
-import type { Checked } from "../../../src/answer/index.ts";
-import { check } from "../../../src/api/check.ts";
+import type { Checked } from "../../../src/commands/answer/index.ts";
+import { check } from "../../../src/commands/api/check.ts";
 import { Circuit } from "../../../src/engines/diagrams/circuit.ts";
-import { ConcreteSteps } from "../../../src/search/concrete-steps.ts";
+import { ConcreteSteps } from "../../../src/engines/shared/states/concrete-steps.ts";
 import { Saturation } from "../../../src/engines/diagrams/saturation.ts";
 import { SymbolicState } from "../../../src/engines/diagrams/symbolic-state.ts";
-import { diagrams } from "../../portfolio/alone.ts";
-import { toText } from "../../../src/report/index.ts";
+import { diagrams } from "../../commands/portfolio/alone.ts";
+import { toText } from "../../../src/commands/report/index.ts";
 import { withTuning } from "../../override-tuning.ts";
 import { modelOfLines } from "../../soundness/model-of-lines.ts";
 

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { Budget } from "../../../src/runtime/index.ts";
-import { aliasOf } from "../../../src/run/answer/apply-alias.ts";
+import { aliasOf } from "../../../src/commands/runner/answer/apply-alias.ts";
 import { checkBounded, explore, simulate } from "../../with-verdict.ts";
-import { silentReporter } from "../../../src/eval/verdict/report.ts";
+import { silentReporter } from "../../../src/semantics/verdict/report.ts";
 import { printValue } from "../../../src/core/value/print.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 

@@ -1,16 +1,16 @@
 // Coverage-guided random search.
 import { expect, test } from "vitest";
-import type { Checked } from "../../../src/answer/index.ts";
-import { dfs } from "../../../src/api/dfs.ts";
-import { toJson } from "../../../src/report/index.ts";
+import type { Checked } from "../../../src/commands/answer/index.ts";
+import { dfs } from "../../../src/commands/api/dfs.ts";
+import { toJson } from "../../../src/commands/report/index.ts";
 import { nextCommand } from "../../../src/apps/cli/next-command.ts";
 import { Abstraction } from "../../../src/engines/simulation/abstraction.ts";
 import { Archive } from "../../../src/engines/simulation/archive.ts";
-import { createEvaluator } from "../../../src/eval/explicit/index.ts";
+import { createEvaluator } from "../../../src/semantics/evaluator/index.ts";
 import { type Model, pose } from "../../../src/frontend/model/index.ts";
-import { simulate } from "../../portfolio/alone.ts";
+import { simulate } from "../../commands/portfolio/alone.ts";
 import { modelOfLines, nodes } from "../../soundness/model-of-lines.ts";
-import type { SimulateOptions } from "../../../src/api/simulate.ts";
+import type { SimulateOptions } from "../../../src/commands/api/simulate.ts";
 
 /** Builds a model in which `x` starts at 0 and `log` is empty. `To(n)` sets x. `Note` is a distraction: it is always
  *  enabled, with 40 successors that only extend the log. */

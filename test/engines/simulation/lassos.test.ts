@@ -1,9 +1,9 @@
 // Counterexamples and lassos are minimized.
 import { expect, test } from "vitest";
-import type { Checked } from "../../../src/answer/index.ts";
+import type { Checked } from "../../../src/commands/answer/index.ts";
 import type { Model } from "../../../src/frontend/model/index.ts";
-import { explore } from "../../portfolio/alone.ts";
-import { sampleWalks } from "../../../src/api/sample-walks.ts";
+import { explore } from "../../commands/portfolio/alone.ts";
+import { sampleWalks } from "../../../src/commands/api/sample-walks.ts";
 import { modelOfLines } from "../../soundness/model-of-lines.ts";
 
 /** Builds a model from the definitions of Next, Fair (a further fairness condition) and the property P. */

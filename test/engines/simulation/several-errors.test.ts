@@ -1,13 +1,13 @@
 // Simulation that goes on after its first error.
 import { describe, expect, test } from "vitest";
-import type { Checked } from "../../../src/answer/index.ts";
-import { toJson } from "../../../src/report/index.ts";
+import type { Checked } from "../../../src/commands/answer/index.ts";
+import { toJson } from "../../../src/commands/report/index.ts";
 import { Archive } from "../../../src/engines/simulation/archive.ts";
 import { MergedErrors } from "../../../src/engines/simulation/merged-errors.ts";
-import { isCounterexample, type Verdict } from "../../../src/eval/verdict/verdict.ts";
-import { simulate } from "../../portfolio/alone.ts";
+import { isCounterexample, type Verdict } from "../../../src/semantics/verdict/verdict.ts";
+import { simulate } from "../../commands/portfolio/alone.ts";
 import { modelOfLines } from "../../soundness/model-of-lines.ts";
-import type { SimulateOptions } from "../../../src/api/simulate.ts";
+import type { SimulateOptions } from "../../../src/commands/api/simulate.ts";
 import { withEnoughTime } from "../../with-enough-time.ts";
 
 /** Simulates a model in which `Up` counts x from 0 to 9. The invariant Deep is violated after 6 steps. Shallow is

@@ -4,12 +4,12 @@ import { expect, test } from "vitest";
 import type { SimulateResult } from "../../../src/engines/simulation/report.ts";
 import type { SimulateOptions } from "../../../src/engines/simulation/simulate.ts";
 import { simulate, type WithVerdict } from "../../with-verdict.ts";
-import { silentReporter } from "../../../src/eval/verdict/report.ts";
-import { createEvaluator, replay } from "../../../src/eval/explicit/index.ts";
+import { silentReporter } from "../../../src/semantics/verdict/report.ts";
+import { createEvaluator, replay } from "../../../src/semantics/evaluator/index.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 import { specProblem } from "../spec-problem.ts";
 import { cases, moduleText } from "../bfs/cases.ts";
-import { verdictsOf } from "../../../src/eval/verdict/conclude.ts";
+import { verdictsOf } from "../../../src/semantics/verdict/conclude.ts";
 
 function walks(
   problem: Parameters<typeof simulate>[0],

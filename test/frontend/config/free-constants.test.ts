@@ -2,9 +2,9 @@
 import { expect, test } from "vitest";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
-import { bounded, explore, prove, simulate } from "../../portfolio/alone.ts";
-import { dfs } from "../../../src/api/dfs.ts";
-import { induct } from "../../../src/api/induct.ts";
+import { bounded, explore, prove, simulate } from "../../commands/portfolio/alone.ts";
+import { dfs } from "../../../src/commands/api/dfs.ts";
+import { induct } from "../../../src/commands/api/induct.ts";
 
 /**
  * Runs a bounded search with `--cinit CInit` on a spec without a configuration. Returns the kind of verdict, the values

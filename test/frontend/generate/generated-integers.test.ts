@@ -3,8 +3,8 @@
 import { expect, test, vi } from "vitest";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
-import { bounded } from "../../portfolio/alone.ts";
-import { toText } from "../../../src/report/index.ts";
+import { bounded } from "../../commands/portfolio/alone.ts";
+import { toText } from "../../../src/commands/report/index.ts";
 import { Budget, tuning } from "../../../src/runtime/index.ts";
 
 const header = `---- MODULE Spec ----

@@ -2,14 +2,14 @@
 import { expect, test } from "vitest";
 import { Budget } from "../../../src/runtime/index.ts";
 import { checkBounded } from "../../../src/engines/bmc/index.ts";
-import { infinityAsLimit } from "../../../src/eval/verdict/limit-verdict.ts";
-import { silentReporter } from "../../../src/eval/verdict/report.ts";
+import { infinityAsLimit } from "../../../src/semantics/verdict/limit-verdict.ts";
+import { silentReporter } from "../../../src/semantics/verdict/report.ts";
 import { withGenerators } from "../../../src/frontend/generate/index.ts";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
-import { bounded } from "../../portfolio/alone.ts";
+import { bounded } from "../../commands/portfolio/alone.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
-import { verdictOf } from "../../../src/eval/verdict/conclude.ts";
+import { verdictOf } from "../../../src/semantics/verdict/conclude.ts";
 
 const config = "INIT Init\nNEXT Next\nINVARIANT Inv\nCHECK_DEADLOCK FALSE\n";
 

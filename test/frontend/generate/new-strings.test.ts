@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
-import { bounded } from "../../portfolio/alone.ts";
+import { bounded } from "../../commands/portfolio/alone.ts";
 
 /** Checks four steps of the definitions, directly and behind an INSTANCE. Expects the same verdict, and returns it. */
 async function verdictOf(definitions: string, config: string) {

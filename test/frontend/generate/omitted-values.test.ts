@@ -1,12 +1,12 @@
 // `Gen` must make only values of its type. If its uses show only a part of that type, a success is `unknown`, and so is
 // an error that could be due to an omitted value, such as a deadlock.
 import { expect, test } from "vitest";
-import { explain } from "../../../src/api/explain.ts";
-import { replay } from "../../../src/api/replay.ts";
+import { explain } from "../../../src/commands/api/explain.ts";
+import { replay } from "../../../src/commands/api/replay.ts";
 import type { Model } from "../../../src/frontend/model/index.ts";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
-import { bounded } from "../../portfolio/alone.ts";
+import { bounded } from "../../commands/portfolio/alone.ts";
 
 const r = String.raw;
 const steps = "INIT Init NEXT Next";

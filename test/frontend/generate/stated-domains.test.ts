@@ -1,7 +1,7 @@
 // Gen takes domains and ranges from Init. That must neither lose an initial state nor restrict a step.
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { bounded } from "../../portfolio/alone.ts";
+import { bounded } from "../../commands/portfolio/alone.ts";
 import { modelOf } from "../model/project.ts";
 
 /** Searches one step from a generated function f of functions, behind an INSTANCE. */

@@ -1,6 +1,6 @@
 // SANY exports a LOCAL operator that is declared RECURSIVE, and specs rely on that.
 import { expect, test } from "vitest";
-import { explore } from "../../../src/api/explore.ts";
+import { explore } from "../../../src/commands/api/explore.ts";
 import { modelOfLines } from "../../soundness/model-of-lines.ts";
 
 const library = (name: string, base: number, header = ""): string =>

@@ -1,6 +1,6 @@
 // The hints for common mistakes in a model.
 import { expect, test } from "vitest";
-import { readExpectations } from "../../../src/suite/read-expectations.ts";
+import { readExpectations } from "../../../src/commands/suite/read-expectations.ts";
 import { check } from "../../../src/index.ts";
 import { behaviour, modelOf, run } from "./project.ts";
 

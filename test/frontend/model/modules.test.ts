@@ -1,7 +1,7 @@
 // Finding and loading the modules of a model. The expected `summary` of a run is its exit code (0 for success, 12 for a
 // violated invariant), followed by the codes of its warnings.
 import { expect, test } from "vitest";
-import { bundleHost, bundleOf } from "../../../src/jobs/bundle.ts";
+import { bundleHost, bundleOf } from "../../../src/commands/jobs/bundle.ts";
 import { readModel } from "../../../src/index.ts";
 import { behaviour, modelOf, type Project, run } from "./project.ts";
 

@@ -1,6 +1,6 @@
 // Helpers for tests that run a few in-memory files through the library.
 import type { Diagnostic } from "../../../src/core/diagnostic/index.ts";
-import type { Verdict } from "../../../src/eval/verdict/verdict.ts";
+import type { Verdict } from "../../../src/semantics/verdict/verdict.ts";
 import { exitCodeOf, explore, memoryHost, type Model, type ModelRequest, readModel } from "../../../src/index.ts";
 
 /** Texts by path. A module is given by the lines of its body. */

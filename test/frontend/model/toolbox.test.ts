@@ -1,6 +1,6 @@
 // Reading models from the launch files of the TLA+ Toolbox.
 import { expect, test } from "vitest";
-import { bundleHost, bundleOf } from "../../../src/jobs/bundle.ts";
+import { bundleHost, bundleOf } from "../../../src/commands/jobs/bundle.ts";
 import { explore, filesOf, prove, readModel } from "../../../src/index.ts";
 import { modelOf, type Project, run } from "./project.ts";
 

@@ -3,7 +3,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Expr, Program } from "../../../src/core/ir/ir.ts";
 import { printValue } from "../../../src/core/value/index.ts";
-import { createEvaluator, EvaluationError } from "../../../src/eval/explicit/index.ts";
+import { createEvaluator, EvaluationError } from "../../../src/semantics/evaluator/index.ts";
 import { expressionModels } from "../../fuzz/wide/spec.ts";
 import { closedBody, modelOf, roundTrip, writtenDefinitions } from "./round-trip.ts";
 import { isLong } from "../../long-checks.ts";

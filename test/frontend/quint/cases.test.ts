@@ -4,10 +4,10 @@
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
-import { readSpec } from "../../../src/api/read-spec.ts";
+import { readSpec } from "../../../src/commands/api/read-spec.ts";
 import { diskHost } from "../../../src/frontend/model/disk-host.ts";
 import { check, exitCodeOf, explore, induct, type ModelRequest, prove, readModel, toText } from "../../../src/index.ts";
-import { mutate } from "../../../src/api/mutate.ts";
+import { mutate } from "../../../src/commands/api/mutate.ts";
 import { temporaryFolder } from "../../temporary-folder.ts";
 import { hasQuint, useOwnCache } from "./quint.ts";
 

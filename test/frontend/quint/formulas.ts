@@ -7,7 +7,7 @@ import { parseOutput } from "../../../src/frontend/quint/quint-ir.ts";
 import { noLocations } from "../../../src/frontend/quint/source-places.ts";
 import { type Entry, translateModule } from "../../../src/frontend/quint/translate-module.ts";
 import { printValue } from "../../../src/core/value/print.ts";
-import { createEvaluator, EvaluationError } from "../../../src/eval/explicit/index.ts";
+import { createEvaluator, EvaluationError } from "../../../src/semantics/evaluator/index.ts";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
 import { definitionOf } from "../../core/ir/lowered-program.ts";

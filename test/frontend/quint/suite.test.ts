@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { findCases } from "../../../src/suite/find-cases.ts";
+import { findCases } from "../../../src/commands/suite/find-cases.ts";
 import { diskHost } from "../../../src/frontend/model/disk-host.ts";
 import { talus } from "../../apps/cli/talus.ts";
 import { temporaryFolder } from "../../temporary-folder.ts";

@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { readSpec } from "../../../src/api/read-spec.ts";
+import { readSpec } from "../../../src/commands/api/read-spec.ts";
 import { diskHost } from "../../../src/frontend/model/disk-host.ts";
 import { check } from "../../../src/index.ts";
 import { temporaryFolder } from "../../temporary-folder.ts";

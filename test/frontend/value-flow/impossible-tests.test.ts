@@ -1,7 +1,7 @@
 // Warnings about comparisons that are never true: W360 for a misspelled string, W361 for records or tuples of different
 // shapes, and W362 for a property that tests a string which never occurs.
 import { describe, expect, test } from "vitest";
-import { diagnose } from "../../../src/api/check.ts";
+import { diagnose } from "../../../src/commands/api/check.ts";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
 

@@ -1,6 +1,6 @@
 // W365: a quantifier swallows the next item of an infix list.
 import { expect, test } from "vitest";
-import { diagnose } from "../../../src/api/check.ts";
+import { diagnose } from "../../../src/commands/api/check.ts";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
 

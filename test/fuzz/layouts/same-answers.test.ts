@@ -2,7 +2,7 @@
 // claim for other sizes is compared with complete searches at those sizes.
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import type { Checked } from "../../../src/answer/index.ts";
+import type { Checked } from "../../../src/commands/answer/index.ts";
 import { check, explore, prove } from "../../../src/index.ts";
 import { isLong } from "../../long-checks.ts";
 import { formNames, modelIn, type Protocol } from "./forms.ts";

@@ -1,6 +1,6 @@
 import { type Catalogue, type Severity, severityOf } from "../../../core/diagnostic/diagnostic.ts";
 import { type CodeExample, codeExamples } from "./code-examples.ts";
-import { apiCatalogue } from "../../../api/catalogue.ts";
+import { apiCatalogue } from "../../../commands/api/catalogue.ts";
 import { cliCatalogue } from "../catalogue.ts";
 import { paintFor } from "../../../core/diagnostic/paint.ts";
 import { wrapWords } from "../../../core/diagnostic/wrap-words.ts";

@@ -1,9 +1,9 @@
 import { basename, dirname } from "node:path";
-import { exitCodes } from "../../../answer/exit-code.ts";
+import { exitCodes } from "../../../commands/answer/exit-code.ts";
 import { buildId } from "../../../base/build-id.ts";
 import { type Diagnostic, renderDiagnostic } from "../../../core/diagnostic/index.ts";
-import { filesOfAnswer, isStopped, readJob, folderReader } from "../../../jobs/job-files.ts";
-import { runJob, sentenceOf } from "../../../jobs/run-job.ts";
+import { filesOfAnswer, isStopped, readJob, folderReader } from "../../../commands/jobs/job-files.ts";
+import { runJob, sentenceOf } from "../../../commands/jobs/run-job.ts";
 import type { Settings } from "../settings.ts";
 import type { Signals } from "../signals.ts";
 import type { Terminal } from "../terminal.ts";

@@ -1,16 +1,16 @@
 import { rmSync } from "node:fs";
 import { join } from "node:path";
-import { exitCodeOfErrors, exitCodes } from "../../../answer/exit-code.ts";
+import { exitCodeOfErrors, exitCodes } from "../../../commands/answer/exit-code.ts";
 import { type Diagnostic, hasErrors, renderDiagnostics, type Sources } from "../../../core/diagnostic/index.ts";
-import type { OutFile } from "../../../report/index.ts";
-import { continueRun, diagnoseSplit, splitRun } from "../../../jobs/split-run.ts";
+import type { OutFile } from "../../../commands/report/index.ts";
+import { continueRun, diagnoseSplit, splitRun } from "../../../commands/jobs/split-run.ts";
 import { diskHost } from "../../../frontend/model/disk-host.ts";
-import { readSpec } from "../../../api/read-spec.ts";
-import { folderReader, obsoleteFiles, readRun, runFile } from "../../../jobs/job-files.ts";
+import { readSpec } from "../../../commands/api/read-spec.ts";
+import { folderReader, obsoleteFiles, readRun, runFile } from "../../../commands/jobs/job-files.ts";
 import type { Settings } from "../settings.ts";
 import type { Terminal } from "../terminal.ts";
 import { resultsFolder, writeInto } from "../write-files.ts";
-import { packedFiles } from "../../../jobs/bundle.ts";
+import { packedFiles } from "../../../commands/jobs/bundle.ts";
 
 /** Runs `talus split`: writes the jobs of a check, and returns the exit code. */
 export async function split(settings: Settings, terminal: Terminal): Promise<number> {

@@ -1,14 +1,14 @@
 import { processors } from "../../../base/platform.node.ts";
-import { exitCodes } from "../../../answer/exit-code.ts";
-import { NoQueue } from "../../../cluster/connect.ts";
-import { work } from "../../../cluster/work.ts";
-import { runJob, sentenceOf } from "../../../jobs/run-job.ts";
+import { exitCodes } from "../../../commands/answer/exit-code.ts";
+import { NoQueue } from "../../../commands/cluster/connect.ts";
+import { work } from "../../../commands/cluster/work.ts";
+import { runJob, sentenceOf } from "../../../commands/jobs/run-job.ts";
 import type { Settings } from "../settings.ts";
 import type { Signals } from "../signals.ts";
 import type { Terminal } from "../terminal.ts";
 import { UsageError } from "../usage-error.ts";
 import { megabytesOfProcess, processesWithin } from "../../../runtime/memory.node.ts";
-import { shownUrl } from "../../../cluster/address.ts";
+import { shownUrl } from "../../../commands/cluster/address.ts";
 import { buildId } from "../../../base/build-id.ts";
 
 /** Runs `talus worker`: runs the jobs of a queue until Ctrl-C, and returns the exit code. */

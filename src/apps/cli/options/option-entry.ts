@@ -1,4 +1,4 @@
-import type { CommandName } from "../../../answer/index.ts";
+import type { CommandName } from "../../../commands/answer/index.ts";
 import type { Changes } from "../settings.ts";
 import type { OptionValue } from "./option-value.ts";
 

@@ -1,5 +1,5 @@
 import { UsageError } from "../usage-error.ts";
-import type { Options } from "../../../api/options.ts";
+import type { Options } from "../../../commands/api/options.ts";
 import { type FieldRole, fieldRoles } from "../../../core/log/log-line.ts";
 
 /** The text given for an option. Each method parses it as one kind of value, or throws `UsageError`. */

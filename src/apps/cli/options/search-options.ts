@@ -1,5 +1,5 @@
 import type { OptionTable } from "./option-entry.ts";
-import { engineNames, proverNames } from "../../../answer/engine-names.ts";
+import { engineNames, proverNames } from "../../../commands/answer/engine-names.ts";
 import { choice, readActors, readFields } from "./option-value.ts";
 
 /** The coverage criteria of test generation. */

@@ -1,21 +1,21 @@
 // The engine of the playground, which runs in a web worker. The workers of the portfolio run this script too.
-import { exitCodeOf, leadSentence, isCounterexample } from "../../../answer/index.ts";
-import { pageOfCounterexample, pageOfTrace, toText } from "../../../report/index.ts";
+import { exitCodeOf, leadSentence, isCounterexample } from "../../../commands/answer/index.ts";
+import { pageOfCounterexample, pageOfTrace, toText } from "../../../commands/report/index.ts";
 import { diagnosticToJson, hasErrors, renderDiagnostics, sortDiagnostics } from "../../../core/diagnostic/index.ts";
 import { pose } from "../../../frontend/model/index.ts";
 import { memoryHost } from "../../../frontend/model/memory-host.ts";
 import { readIndependentModel, readModel } from "../../../frontend/model/read-model.ts";
-import { check, diagnose } from "../../../api/check.ts";
-import { configure } from "../../../api/configure.ts";
-import { explain } from "../../../api/explain.ts";
-import { explore } from "../../../api/explore.ts";
-import { prove } from "../../../api/prove.ts";
-import { whatIf } from "../../../api/what-if.ts";
+import { check, diagnose } from "../../../commands/api/check.ts";
+import { configure } from "../../../commands/api/configure.ts";
+import { explain } from "../../../commands/api/explain.ts";
+import { explore } from "../../../commands/api/explore.ts";
+import { prove } from "../../../commands/api/prove.ts";
+import { whatIf } from "../../../commands/api/what-if.ts";
 import type { PageModel } from "../queries.ts";
 import { serve } from "../serve.ts";
 import { traceHandlers } from "../trace-answers.ts";
 import type { Command, PlaygroundQueries, RunResult } from "./queries.ts";
-import { serveEngines } from "../../../api/serve-engines.ts";
+import { serveEngines } from "../../../commands/api/serve-engines.ts";
 
 const read = ({ request, files }: PageModel) => readIndependentModel(request, memoryHost(files));
 const commandFunctions = { check, explore, prove, explain };

@@ -1,4 +1,4 @@
-import type { TracePage } from "../../../report/index.ts";
+import type { TracePage } from "../../../commands/report/index.ts";
 import type { JsonDiagnostic } from "../../../core/diagnostic/index.ts";
 import type { PageModel, TraceQueries } from "../queries.ts";
 

@@ -1,5 +1,5 @@
 import { useMemo, useState } from "preact/hooks";
-import type { GraphPage } from "../../../report/index.ts";
+import type { GraphPage } from "../../../commands/report/index.ts";
 import { unpackTrace } from "../../../core/trace/index.ts";
 import { ArrowHead } from "./arrow-head.tsx";
 import { layoutVariables } from "./columns.ts";

@@ -1,6 +1,6 @@
 // The entry point of a stored page: renders the trace, state graph, proof or overview that is embedded in it.
 import { render } from "preact";
-import type { GraphPage, ProofPage, ResultPage, TracePage } from "../../../report/index.ts";
+import type { GraphPage, ProofPage, ResultPage, TracePage } from "../../../commands/report/index.ts";
 import { remember } from "../../../base/remember.ts";
 import type { Ask, TraceQueries } from "../queries.ts";
 import { startEngine } from "../start-engine.ts";

@@ -1,6 +1,6 @@
 import type { ComponentChild } from "preact";
 import { useState } from "preact/hooks";
-import type { ProofCell, ProofPage, TracePage } from "../../../report/index.ts";
+import type { ProofCell, ProofPage, TracePage } from "../../../commands/report/index.ts";
 
 interface Props {
   readonly page: ProofPage;

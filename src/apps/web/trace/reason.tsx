@@ -1,5 +1,5 @@
 // Renders the explanation of a failure as a tree of subformulas, with their values and source locations.
-import type { DisabledJson, LeafJson, ReasonJson, RefinementJson, WhyJson } from "../../../report/index.ts";
+import type { DisabledJson, LeafJson, ReasonJson, RefinementJson, WhyJson } from "../../../commands/report/index.ts";
 import { keepArrows } from "./keep-arrows.tsx";
 
 /** Called when the user clicks a source location such as `Spec.tla:279:5`. */

@@ -1,7 +1,7 @@
 import type { ComponentChild } from "preact";
 import { useState } from "preact/hooks";
 import { fileName } from "../../../base/path.ts";
-import type { CheckRow, ResultPage, TracePage } from "../../../report/index.ts";
+import type { CheckRow, ResultPage, TracePage } from "../../../commands/report/index.ts";
 import { Pane, Splitter } from "../pane.tsx";
 import { type Lines, linesAt, Source } from "./source.tsx";
 

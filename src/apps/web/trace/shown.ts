@@ -1,4 +1,4 @@
-import type { PagePlace, TracePage, WhyJson } from "../../../report/index.ts";
+import type { PagePlace, TracePage, WhyJson } from "../../../commands/report/index.ts";
 import { type Trace, unpackTrace } from "../../../core/trace/index.ts";
 
 /** The behaviour on the screen: the trace of a page, unpacked, or one that the user has modified. */

@@ -1,4 +1,4 @@
-import { faultTitle, type StepEvent, messageEvents, raceEvents } from "../../../report/step-events.ts";
+import { faultTitle, type StepEvent, messageEvents, raceEvents } from "../../../commands/report/step-events.ts";
 import { keepArrows } from "./keep-arrows.tsx";
 import type { Shown } from "./shown.ts";
 import { stepTitle } from "./step-title.ts";

@@ -1,5 +1,5 @@
 import { useEffect, useLayoutEffect, useMemo, useState } from "preact/hooks";
-import type { TracePage } from "../../../report/index.ts";
+import type { TracePage } from "../../../commands/report/index.ts";
 import { readableAction, type Trace } from "../../../core/trace/index.ts";
 import { Pane, Splitter } from "../pane.tsx";
 import type { Ask } from "../queries.ts";

@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useState } from "preact/hooks";
-import type { TracePage } from "../../../report/index.ts";
+import type { TracePage } from "../../../commands/report/index.ts";
 import { sameState } from "../../../core/value/state-map.ts";
 import { inReadingOrder, reviveTrace, shorten, type Trace, type TraceState } from "../../../core/trace/index.ts";
 import type { Ask } from "../queries.ts";

@@ -4,18 +4,18 @@
 import type { Diagnostic } from "../../../core/diagnostic/diagnostic.ts";
 import { printValue } from "../../../core/value/print.ts";
 import type { Value } from "../../../core/value/value.ts";
-import type { Registers } from "../../../eval/explicit/index.ts";
-import type { Aspect } from "../../../search/aspect.ts";
-import type { Counts } from "../../../search/counters.ts";
-import type { SearchTools } from "../../../search/search-tools.ts";
-import { sharedBuffer } from "../../../search/shared-buffer.ts";
+import type { Registers } from "../../../semantics/evaluator/index.ts";
+import type { Aspect } from "../../shared/states/aspect.ts";
+import type { Counts } from "../../shared/states/counters.ts";
+import type { SearchTools } from "../../shared/states/search-tools.ts";
+import { sharedBuffer } from "../../shared/states/shared-buffer.ts";
 import { ByteReader, ByteWriter } from "../byte-writer.ts";
 import { visitFingerprints } from "../predecessors.ts";
 import { BatchReader, BatchWriter, type QueuedBatch } from "../state-batches.ts";
 import { StateCodec } from "../state-codec.ts";
 import { batchesIn } from "../state-queue.ts";
 import type { StateStore } from "../state-store.ts";
-import type { Fingerprints } from "../../../search/state-identity.ts";
+import type { Fingerprints } from "../../shared/states/state-identity.ts";
 import type { Violation } from "../violations.ts";
 import type { Disk, StoredFile } from "./disk.ts";
 

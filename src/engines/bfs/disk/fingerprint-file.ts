@@ -2,7 +2,7 @@
 // file is sorted by their high words, which are evenly distributed, so an index of equal-width buckets locates any
 // fingerprint with one read.
 import { spend, ticks } from "../../../runtime/index.ts";
-import { sharedBuffer } from "../../../search/shared-buffer.ts";
+import { sharedBuffer } from "../../shared/states/shared-buffer.ts";
 import type { Disk, FileReader, StoredFile } from "./disk.ts";
 
 /** The in-memory index that a thread needs to search the file. */

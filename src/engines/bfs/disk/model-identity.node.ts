@@ -5,7 +5,7 @@ import { evaluatedParts, reachable } from "../../../core/ir/reachable.ts";
 import { keysOf } from "../../../core/ir/system-property.ts";
 import { modelValue, modelValueOrder } from "../../../core/value/construct.ts";
 import type { Model } from "../../../frontend/model/index.ts";
-import { searchedExpressions } from "../../../search/aspect.ts";
+import { searchedExpressions } from "../../shared/states/aspect.ts";
 import { digestOf } from "./file-access.node.ts";
 import type { StorageRequest } from "./storage.ts";
 

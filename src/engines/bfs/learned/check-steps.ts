@@ -4,8 +4,8 @@ import { invariant } from "../../../base/invariant.ts";
 import { checksOf } from "../../../core/ir/checks-of.ts";
 import type { Check } from "../../../core/ir/ir.ts";
 import type { Value } from "../../../core/value/value.ts";
-import { EvaluationError, Judge, truthOf } from "../../../eval/explicit/index.ts";
-import type { SearchTools } from "../../../search/search-tools.ts";
+import { EvaluationError, Judge, truthOf } from "../../../semantics/evaluator/index.ts";
+import type { SearchTools } from "../../shared/states/search-tools.ts";
 import { areEqual } from "./layout.ts";
 import { betweenLabel, type LearnedSteps } from "./learned-steps.ts";
 

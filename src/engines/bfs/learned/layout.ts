@@ -5,7 +5,7 @@ import { domainList, isFunction, rangeList } from "../../../core/value/apply.ts"
 import { equalValues } from "../../../core/value/compare.ts";
 import type { FunctionValue, RecordValue, TupleValue, Value } from "../../../core/value/value.ts";
 import { tuning } from "../../../runtime/index.ts";
-import type { Shape } from "../../../search/view-shape.ts";
+import type { Shape } from "../../shared/states/view-shape.ts";
 import { Universe } from "./universe.ts";
 
 export type Mapping = FunctionValue | RecordValue | TupleValue;

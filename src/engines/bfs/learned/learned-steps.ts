@@ -4,7 +4,7 @@
 // - A step is stored as its action label and its writes: pairs of a slot and an id.
 import { IntList } from "../../../base/int-list.ts";
 import type { Value } from "../../../core/value/value.ts";
-import { Asymmetry, EvaluationError, type Evaluator } from "../../../eval/explicit/index.ts";
+import { Asymmetry, EvaluationError, type Evaluator } from "../../../semantics/evaluator/index.ts";
 import { spend, ticks, ticksSpent, tuning } from "../../../runtime/index.ts";
 import type { Bypass } from "./bypass.ts";
 import { DecisionTrees, unknown } from "./decision-trees.ts";

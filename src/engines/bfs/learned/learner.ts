@@ -2,8 +2,8 @@
 // states, rebuilds the cache when a state does not fit, and lets `Payoff` decide when learning is used at all.
 import type { Value } from "../../../core/value/value.ts";
 import { spend, ticks, tuning } from "../../../runtime/index.ts";
-import type { State } from "../../../search/expander.ts";
-import type { SearchTools } from "../../../search/search-tools.ts";
+import type { State } from "../../shared/states/expander.ts";
+import type { SearchTools } from "../../shared/states/search-tools.ts";
 import type { StateCodec } from "../state-codec.ts";
 import { Bypass } from "./bypass.ts";
 import { checkSteps } from "./check-steps.ts";

@@ -3,8 +3,8 @@
 import { mayHaveOther } from "../../../core/ir/effects.ts";
 import { checksOf } from "../../../core/ir/checks-of.ts";
 import type { Check, Expr, Problem } from "../../../core/ir/ir.ts";
-import type { Evaluator } from "../../../eval/explicit/index.ts";
-import type { SearchTools } from "../../../search/search-tools.ts";
+import type { Evaluator } from "../../../semantics/evaluator/index.ts";
+import type { SearchTools } from "../../shared/states/search-tools.ts";
 import type { Part } from "./layout.ts";
 import { SlotReads, type Subject } from "./slot-reads.ts";
 import { type Instance, InstanceSplitter } from "./split-instances.ts";

@@ -5,7 +5,7 @@ import { indexOfKey } from "../../../core/value/apply.ts";
 import { Hashed } from "../../../core/value/nodes.ts";
 import { anyUnlisted } from "../../../core/value/unlisted.ts";
 import type { Value } from "../../../core/value/value.ts";
-import { attempt, type ReadObserver } from "../../../eval/explicit/index.ts";
+import { attempt, type ReadObserver } from "../../../semantics/evaluator/index.ts";
 import { spend, ticks } from "../../../runtime/index.ts";
 import type { Layout, Mapping, Part } from "./layout.ts";
 

@@ -9,7 +9,7 @@ import { substitute } from "../../../core/ir/substitute.ts";
 import { throughNames } from "../../../core/ir/through-names.ts";
 import { setOfSorted } from "../../../core/value/construct.ts";
 import type { Value } from "../../../core/value/value.ts";
-import { Asymmetry, EvaluationError, type Evaluator } from "../../../eval/explicit/index.ts";
+import { Asymmetry, EvaluationError, type Evaluator } from "../../../semantics/evaluator/index.ts";
 import { metered, tuning } from "../../../runtime/index.ts";
 import { areEqual, type Part } from "./layout.ts";
 

@@ -1,7 +1,7 @@
 // Presents the cached steps of learned-steps.ts to the `Expander`. `KnownSteps` documents the methods.
 import { checksOf } from "../../../core/ir/checks-of.ts";
-import type { KnownSteps, State } from "../../../search/expander.ts";
-import type { SearchTools } from "../../../search/search-tools.ts";
+import type { KnownSteps, State } from "../../shared/states/expander.ts";
+import type { SearchTools } from "../../shared/states/search-tools.ts";
 import { requireTrue } from "./check-steps.ts";
 import { betweenLabel, type LearnedSteps } from "./learned-steps.ts";
 import type { VectorCodec } from "./vector-codec.ts";

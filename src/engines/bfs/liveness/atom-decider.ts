@@ -1,9 +1,9 @@
 import type { IntList } from "../../../base/int-list.ts";
 import { invariant } from "../../../base/invariant.ts";
 import type { Expr } from "../../../core/ir/ir.ts";
-import { EvaluationError, type Evaluator } from "../../../eval/explicit/index.ts";
+import { EvaluationError, type Evaluator } from "../../../semantics/evaluator/index.ts";
 import { finishesWithin, spend, ticks, ticksSpent, tuning } from "../../../runtime/index.ts";
-import type { State } from "../../../search/expander.ts";
+import type { State } from "../../shared/states/expander.ts";
 import { type AtomPlan, type Group, group } from "./atom-plan.ts";
 
 /** One thread's part of NOTE(atoms): it appends the bits of each state and step to the thread's `Edges`. After an error

@@ -5,8 +5,8 @@ import { localLimit } from "../../../core/ir/shift-locals.ts";
 import { makeTuple, setOfSorted } from "../../../core/value/construct.ts";
 import { close, type Part, unfoldFully } from "../../../frontend/config/part.ts";
 import { levelOf } from "../../../frontend/lower/levels.ts";
-import { Instances } from "../../../eval/temporal/instances.ts";
-import type { Atom } from "../../../eval/temporal/translate.ts";
+import { Instances } from "../../../semantics/temporal/instances.ts";
+import type { Atom } from "../../../semantics/temporal/translate.ts";
 
 /** The instances of one state predicate under a temporal quantifier, as of `ENABLED Send(p)` for each `p`. One loop
  *  evaluates them several times as fast as a compiled function for each, which is called too rarely to be optimized. */

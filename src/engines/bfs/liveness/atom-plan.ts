@@ -1,9 +1,9 @@
 import { mayHaveOther } from "../../../core/ir/effects.ts";
 import type { Problem } from "../../../core/ir/ir.ts";
 import { mayCreateModelValue } from "../../../core/ir/may-create-model-value.ts";
-import { EvaluationError } from "../../../eval/explicit/index.ts";
-import { atomsOf, type Formula } from "../../../eval/temporal/formula.ts";
-import { NotCheckable } from "../../../eval/temporal/quantifier-scopes.ts";
+import { EvaluationError } from "../../../semantics/evaluator/index.ts";
+import { atomsOf, type Formula } from "../../../semantics/temporal/formula.ts";
+import { NotCheckable } from "../../../semantics/temporal/quantifier-scopes.ts";
 import { type Family, familiesOf } from "./atom-families.ts";
 import { LivenessFormulas } from "./formulas.ts";
 

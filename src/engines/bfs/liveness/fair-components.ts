@@ -1,8 +1,8 @@
 import { type Budget, spend, ticks } from "../../../runtime/index.ts";
-import type { Conditions, Strong } from "../../../eval/temporal/conditions.ts";
+import type { Conditions, Strong } from "../../../semantics/temporal/conditions.ts";
 import { IntList } from "../../../base/int-list.ts";
 import type { Product } from "./product.ts";
-import type { Tableau } from "../../../eval/temporal/tableau.ts";
+import type { Tableau } from "../../../semantics/temporal/tableau.ts";
 import type { Valuation } from "./valuation.ts";
 
 /** What a cycle of the product has to satisfy: the conditions, and that the automaton keeps its promises. */

@@ -8,7 +8,7 @@ import {
   type Requirement,
   requirementsOf,
 } from "./fair-components.ts";
-import { type NodeLasso, withoutStuttering } from "../../../eval/temporal/without-stuttering.ts";
+import { type NodeLasso, withoutStuttering } from "../../../semantics/temporal/without-stuttering.ts";
 import type { Budget } from "../../../runtime/index.ts";
 
 /** A behaviour that satisfies everything, with a short way to its cycle; null if there is none. */

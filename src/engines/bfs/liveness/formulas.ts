@@ -1,8 +1,8 @@
 import { remember } from "../../../base/remember.ts";
 import type { NamedExpr, Problem } from "../../../core/ir/ir.ts";
-import { createLevelled, type Evaluator } from "../../../eval/explicit/index.ts";
-import type { Formula } from "../../../eval/temporal/formula.ts";
-import { Translator } from "../../../eval/temporal/translate.ts";
+import { createLevelled, type Evaluator } from "../../../semantics/evaluator/index.ts";
+import type { Formula } from "../../../semantics/temporal/formula.ts";
+import { Translator } from "../../../semantics/temporal/translate.ts";
 
 /** The temporal formulas of a problem, each translated once. A translation that fails throws at every call: NotCheckable
  *  or EvaluationError. */

@@ -1,5 +1,5 @@
 // liveness: properties about whole behaviours, by explicit search. Input: a problem with `liveness` and `fairness`.
-// Output: verdicts; a violation is a lasso, which `eval/lasso` has judged by definition, without any of the code
+// Output: verdicts; a violation is a lasso, which `semantics/lasso` has judged by definition, without any of the code
 // here. The negated property with the fairness becomes alternatives (`conditions.ts`); for each, a product of the state
 // graph with an automaton (`tableau.ts`) is searched for a component that keeps all promises (`fair-components.ts`).
 // Start reading at `liveness-search.ts`.

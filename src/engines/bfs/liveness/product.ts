@@ -1,7 +1,7 @@
 import { type Budget, spend, ticks } from "../../../runtime/index.ts";
 import { IntList } from "../../../base/int-list.ts";
 import type { StateGraph } from "../state-graph.ts";
-import type { Tableau } from "../../../eval/temporal/tableau.ts";
+import type { Tableau } from "../../../semantics/temporal/tableau.ts";
 import type { Valuation } from "./valuation.ts";
 
 /** A graph of pairs: a state of the spec, and what a formula still asks of the behaviour from there on. */

@@ -1,14 +1,14 @@
 import { InternalError, invariant } from "../../../base/invariant.ts";
 import { type Budget, spend, ticks } from "../../../runtime/index.ts";
-import { EvaluationError, evaluationDiagnostic, type Evaluator } from "../../../eval/explicit/index.ts";
+import { EvaluationError, evaluationDiagnostic, type Evaluator } from "../../../semantics/evaluator/index.ts";
 import type { Expr } from "../../../core/ir/ir.ts";
 import { printValue } from "../../../core/value/print.ts";
 import type { Value } from "../../../core/value/value.ts";
-import { atomsOf, type Formula } from "../../../eval/temporal/formula.ts";
+import { atomsOf, type Formula } from "../../../semantics/temporal/formula.ts";
 import type { AtomPlan } from "./atom-plan.ts";
 import type { StateGraph } from "../state-graph.ts";
-import { holds, type Truth } from "../../../eval/temporal/tableau.ts";
-import type { Atom } from "../../../eval/temporal/translate.ts";
+import { holds, type Truth } from "../../../semantics/temporal/tableau.ts";
+import type { Atom } from "../../../semantics/temporal/translate.ts";
 
 /** Thrown where an atom has no value: where it was looked at. */
 export class AtomFails extends Error {

@@ -1,4 +1,4 @@
-import { sharedBuffer } from "../../../search/shared-buffer.ts";
+import { sharedBuffer } from "../../shared/states/shared-buffer.ts";
 
 const slotWords = 3;
 const maxProbes = 8;

@@ -1,6 +1,6 @@
-import { addCounts, type Counts } from "../../../search/counters.ts";
-import type { SearchTools } from "../../../search/search-tools.ts";
-import { countsOf, emptyTally, type Tally } from "../../../search/tally.ts";
+import { addCounts, type Counts } from "../../shared/states/counters.ts";
+import type { SearchTools } from "../../shared/states/search-tools.ts";
+import { countsOf, emptyTally, type Tally } from "../../shared/states/tally.ts";
 import { ByteReader, ByteWriter } from "../byte-writer.ts";
 import { writeLink } from "../predecessors.ts";
 import { BatchReader, BatchWriter, type QueuedBatch } from "../state-batches.ts";

@@ -1,6 +1,6 @@
-import type { Expander } from "../../../search/expander.ts";
-import type { SharedSearch } from "../../../search/shared-search.ts";
-import { emptyTally, type Tally } from "../../../search/tally.ts";
+import type { Expander } from "../../shared/states/expander.ts";
+import type { SharedSearch } from "../../shared/states/shared-search.ts";
+import { emptyTally, type Tally } from "../../shared/states/tally.ts";
 import type { FingerprintSet } from "../fingerprint-set.ts";
 import type { NewStates } from "../state-store.ts";
 import { CandidateTable } from "./candidate-table.ts";

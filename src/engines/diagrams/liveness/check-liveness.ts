@@ -1,9 +1,9 @@
 import type { Problem } from "../../../core/ir/ir.ts";
-import { trueOfAll } from "../../../eval/temporal/true-of-all.ts";
-import { allStates, cover, idsOf } from "../../../eval/verdict/coverage.ts";
-import { type Evidence, evidenceOf, withOmissions } from "../../../eval/verdict/evidence.ts";
-import { type Omission, undecidedChecks } from "../../../eval/verdict/omission.ts";
-import type { Unknown } from "../../../eval/verdict/verdict.ts";
+import { trueOfAll } from "../../../semantics/temporal/true-of-all.ts";
+import { allStates, cover, idsOf } from "../../../semantics/verdict/coverage.ts";
+import { type Evidence, evidenceOf, withOmissions } from "../../../semantics/verdict/evidence.ts";
+import { type Omission, undecidedChecks } from "../../../semantics/verdict/omission.ts";
+import type { Unknown } from "../../../semantics/verdict/verdict.ts";
 import type { Budget } from "../../../runtime/index.ts";
 import { limitOf, resume } from "../pace.ts";
 import type { LivenessSearch } from "./liveness-search.ts";

@@ -1,16 +1,21 @@
 // The atoms of temporal formulas under the explicit evaluator, which confirms their errors and cross-checks their terms.
-import { Disagreement } from "../../../certificate/cross-check/disagreement.ts";
+import { Disagreement } from "../../shared/cross-check/disagreement.ts";
 import { printValue } from "../../../core/value/print.ts";
 import { sameState } from "../../../core/value/state-map.ts";
-import { EvaluationError, evaluationDiagnostic, type Evaluator, isUnlistable } from "../../../eval/explicit/index.ts";
-import { Unsupported } from "../../../eval/symbolic/index.ts";
-import type { Atom } from "../../../eval/temporal/translate.ts";
+import {
+  EvaluationError,
+  evaluationDiagnostic,
+  type Evaluator,
+  isUnlistable,
+} from "../../../semantics/evaluator/index.ts";
+import { Unsupported } from "../../../../encodings/tla/index.ts";
+import type { Atom } from "../../../semantics/temporal/translate.ts";
 import { spend, ticks, tuning, workwatch } from "../../../runtime/index.ts";
-import type { State } from "../../../search/expander.ts";
+import type { State } from "../../shared/states/expander.ts";
 import { not, type Term, TRUE } from "../../../solver/term/term-table.ts";
 import type { Transition } from "../circuit.ts";
-import type { ConcreteSteps } from "../../../search/concrete-steps.ts";
-import type { Domains } from "../../../search/domains.ts";
+import type { ConcreteSteps } from "../../shared/states/concrete-steps.ts";
+import type { Domains } from "../../shared/states/domains.ts";
 import { ZERO } from "../node-table.ts";
 import type { Vector } from "../state-sets.ts";
 import type { Predicates } from "./predicates.ts";

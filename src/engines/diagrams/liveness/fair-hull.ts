@@ -1,7 +1,7 @@
 // The fixpoint of Emerson and Lei (LICS 1986), with strong fairness as in Kesten, Pnueli and Raviv (ICALP 1998). It runs
 // forwards, so it needs only images and saturation.
-import type { Conditions } from "../../../eval/temporal/conditions.ts";
-import type { Formula } from "../../../eval/temporal/formula.ts";
+import type { Conditions } from "../../../semantics/temporal/conditions.ts";
+import type { Formula } from "../../../semantics/temporal/formula.ts";
 import { ZERO } from "../node-table.ts";
 import type { Predicates } from "./predicates.ts";
 import { type Automaton, staying } from "./product.ts";

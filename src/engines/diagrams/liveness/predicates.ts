@@ -1,6 +1,6 @@
 import { remember } from "../../../base/remember.ts";
-import { atomsOf, type Formula, type FormulaTable } from "../../../eval/temporal/formula.ts";
-import type { Atom, Translator } from "../../../eval/temporal/translate.ts";
+import { atomsOf, type Formula, type FormulaTable } from "../../../semantics/temporal/formula.ts";
+import type { Atom, Translator } from "../../../semantics/temporal/translate.ts";
 import { FALSE, not, type Term, TRUE } from "../../../solver/term/term-table.ts";
 import type { Circuit, Encoded, Transition } from "../circuit.ts";
 import type { Edge } from "./workspace.ts";

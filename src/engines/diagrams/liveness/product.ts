@@ -1,8 +1,8 @@
 // The product of the reachable states with a tableau. The tableau stays explicit: each of its states has a diagram.
 import { noSpan } from "../../../base/span.ts";
-import { Unsupported } from "../../../eval/symbolic/index.ts";
-import type { Formula } from "../../../eval/temporal/formula.ts";
-import { Tableau } from "../../../eval/temporal/tableau.ts";
+import { Unsupported } from "../../../../encodings/tla/index.ts";
+import type { Formula } from "../../../semantics/temporal/formula.ts";
+import { Tableau } from "../../../semantics/temporal/tableau.ts";
 import { tuning } from "../../../runtime/index.ts";
 import { TRUE } from "../../../solver/term/term-table.ts";
 import { ZERO } from "../node-table.ts";

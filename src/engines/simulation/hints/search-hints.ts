@@ -1,5 +1,5 @@
 import type { HintPath } from "../../../core/trace/hint-path.ts";
-import type { Verdict } from "../../../eval/verdict/verdict.ts";
+import type { Verdict } from "../../../semantics/verdict/verdict.ts";
 import { abandonAfter, type Budget, tuning, workwatch } from "../../../runtime/index.ts";
 import { Minimizer } from "../minimize.ts";
 import type { Path, Violation } from "../path.ts";

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { jsonOf } from "../../../../src/core/log/index.ts";
 import { diskHost } from "../../../../src/frontend/model/disk-host.ts";
 import { readModel } from "../../../../src/frontend/model/read-model.ts";
-import { tests } from "../../../../src/api/index.ts";
+import { tests } from "../../../../src/commands/api/index.ts";
 import { actionText, type Trace } from "../../../../src/core/trace/index.ts";
 import { type Bugs, Cluster } from "./implementation.ts";
 

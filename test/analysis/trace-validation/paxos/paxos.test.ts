@@ -1,11 +1,11 @@
 // Trace validation of logs from a Multi-Paxos implementation, with and without bugs.
 import { expect, test } from "vitest";
-import { headline } from "../../../../src/answer/index.ts";
-import { refusalSentence } from "../../../../src/report/index.ts";
+import { headline } from "../../../../src/commands/answer/index.ts";
+import { refusalSentence } from "../../../../src/commands/report/index.ts";
 import { diskHost } from "../../../../src/frontend/model/disk-host.ts";
 import { memoryHost } from "../../../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../../../src/frontend/model/read-model.ts";
-import { trace } from "../../../../src/api/index.ts";
+import { trace } from "../../../../src/commands/api/index.ts";
 import { type Bugs, Cluster } from "./implementation.ts";
 
 /** Validates the log of a random run with three acceptors and three proposers. Returns why it is rejected, or "". */

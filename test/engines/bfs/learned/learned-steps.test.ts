@@ -5,7 +5,7 @@ import { InternalError } from "../../../../src/base/invariant.ts";
 import { DecisionTrees } from "../../../../src/engines/bfs/learned/decision-trees.ts";
 import { LearnedSteps } from "../../../../src/engines/bfs/learned/learned-steps.ts";
 import { SlotReads } from "../../../../src/engines/bfs/learned/slot-reads.ts";
-import { explore } from "../../../portfolio/alone.ts";
+import { explore } from "../../../commands/portfolio/alone.ts";
 import { Budget, tuning } from "../../../../src/runtime/index.ts";
 import { problemOf } from "../../../fuzz/problem-of.ts";
 import { modelOfLines } from "../../../soundness/model-of-lines.ts";

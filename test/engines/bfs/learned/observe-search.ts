@@ -4,7 +4,7 @@ import { printValue } from "../../../../src/core/value/print.ts";
 import type { ExploreOptions } from "../../../../src/engines/bfs/explore-options.ts";
 import { explore } from "../../../with-verdict.ts";
 import { StepCursor } from "../../../../src/engines/bfs/learned/step-cursor.ts";
-import { silentReporter } from "../../../../src/eval/verdict/report.ts";
+import { silentReporter } from "../../../../src/semantics/verdict/report.ts";
 import { plainOptions } from "../plain-options.ts";
 
 /** Runs a search. `seen` is everything that learned steps must not change, including the order of the states. `learned`

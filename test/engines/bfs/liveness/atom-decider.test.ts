@@ -9,7 +9,7 @@ import type { ExploreOptions } from "../../../../src/engines/bfs/explore-options
 import { AtomDecider } from "../../../../src/engines/bfs/liveness/atom-decider.ts";
 import { group, planAtoms } from "../../../../src/engines/bfs/liveness/atom-plan.ts";
 import { StateGraph } from "../../../../src/engines/bfs/state-graph.ts";
-import { silentReporter } from "../../../../src/eval/verdict/report.ts";
+import { silentReporter } from "../../../../src/semantics/verdict/report.ts";
 import { pose } from "../../../../src/frontend/model/index.ts";
 import { modelOfLines } from "../../../soundness/model-of-lines.ts";
 import { explore } from "../../../with-verdict.ts";

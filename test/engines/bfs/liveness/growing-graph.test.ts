@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { explore } from "../../../../src/engines/bfs/explore.ts";
 import type { HelperReply } from "../../../../src/engines/bfs/helper-protocol.ts";
 import type { StartHelper } from "../../../../src/engines/bfs/helpers.ts";
-import { silentReporter } from "../../../../src/eval/verdict/report.ts";
+import { silentReporter } from "../../../../src/semantics/verdict/report.ts";
 import { type Model, pose } from "../../../../src/frontend/model/index.ts";
 import { memoryHost } from "../../../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../../../src/frontend/model/read-model.ts";

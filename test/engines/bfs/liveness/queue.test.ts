@@ -2,7 +2,7 @@
 // must be those of TLC.
 import { expect, test } from "vitest";
 import { explore } from "../../../../src/engines/bfs/explore.ts";
-import { silentReporter } from "../../../../src/eval/verdict/report.ts";
+import { silentReporter } from "../../../../src/semantics/verdict/report.ts";
 import { problemOf } from "../../../fuzz/problem-of.ts";
 import { plainOptions } from "../plain-options.ts";
 import { told } from "../told.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { explore } from "../../../with-verdict.ts";
-import { silentReporter } from "../../../../src/eval/verdict/report.ts";
+import { silentReporter } from "../../../../src/semantics/verdict/report.ts";
 import { problemOf } from "../../../fuzz/problem-of.ts";
 import { plainOptions } from "../plain-options.ts";
 

@@ -3,8 +3,8 @@
 import { expect, onTestFinished, test, vi } from "vitest";
 import { explore as search } from "../../../with-verdict.ts";
 import { FingerprintSet } from "../../../../src/engines/bfs/fingerprint-set.ts";
-import { silentReporter } from "../../../../src/eval/verdict/report.ts";
-import { explore } from "../../../portfolio/alone.ts";
+import { silentReporter } from "../../../../src/semantics/verdict/report.ts";
+import { explore } from "../../../commands/portfolio/alone.ts";
 import { problemOf } from "../../../fuzz/problem-of.ts";
 import { modelOfLines, nodes } from "../../../soundness/model-of-lines.ts";
 import { localHelpers } from "../local-helpers.ts";

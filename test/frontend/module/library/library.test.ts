@@ -1,11 +1,11 @@
 import { describe, expect, test } from "vitest";
-import { createEvaluator, EvaluationError } from "../../../../src/eval/explicit/index.ts";
+import { createEvaluator, EvaluationError } from "../../../../src/semantics/evaluator/index.ts";
 import { lower } from "../../../../src/frontend/lower/lower.ts";
 import type { Lowered } from "../../../../src/frontend/lower/lowered.ts";
 import { libraryModules } from "../../../../src/frontend/module/library/index.ts";
 import { load } from "../../../../src/frontend/module/load.ts";
 import { nothingOutside } from "../../../../src/core/outside/index.ts";
-import { createMachine, evaluateBool, rootContext } from "../../../../src/eval/symbolic/index.ts";
+import { createMachine, evaluateBool, rootContext } from "../../../../encodings/tla/index.ts";
 import { TRUE } from "../../../../src/solver/term/term-table.ts";
 import { libraryRows } from "./library-rows.ts";
 import { outsideRows } from "./outside-rows.ts";

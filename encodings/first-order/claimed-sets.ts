@@ -1,0 +1,13 @@
+import type { Program } from "../../src/core/ir/ir.ts";
+import type { SizeClaim } from "../../src/semantics/verdict/verdict.ts";
+import { type FreeSet, freeSets } from "./free-sets.ts";
+
+/** A set of a claim, with its definition. */
+export type ClaimedSet = FreeSet & SizeClaim["sets"][number];
+
+/** Returns the sets of a claim. Precondition: the claim is about this program, whose free sets have distinct names;
+ *  `counterpartIn` leads to those of another. */
+export const claimedSets = (program: Program, claim: SizeClaim | undefined): readonly ClaimedSet[] =>
+  (claim?.sets ?? []).flatMap((claimed) =>
+    freeSets(program).flatMap((set) => (set.name === claimed.name ? [{ ...set, ...claimed }] : [])),
+  );

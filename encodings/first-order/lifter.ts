@@ -1,0 +1,512 @@
+// The first-order encoder: an interpreter that evaluates expressions to lifted values (see lifted.ts). Start at
+// `#encode`. Operator arguments and LET definitions are bound by name, and encoded where they are used.
+import { spend, ticks } from "../../src/runtime/index.ts";
+import type { Evaluator } from "../../src/semantics/evaluator/index.ts";
+import { EvaluationError } from "../../src/semantics/evaluator/index.ts";
+import { freeLocals } from "../../src/core/ir/free-locals.ts";
+import type { Argument, Binding, DefId, Expr, LocalId, Parameter } from "../../src/core/ir/ir.ts";
+import { mentionedVariables } from "../../src/core/ir/mentioned-variables.ts";
+import { reaches } from "../../src/core/ir/reaches.ts";
+import { domainList, exactText, printValue, rangeList, type Value } from "../../src/core/value/index.ts";
+import { all, any, type Formula, no, not, yes } from "./formula.ts";
+import { choice } from "./choice.ts";
+import { exceptValue } from "./except-value.ts";
+import { functionValue } from "./function-value.ts";
+import { onceForEachKey } from "./once-for-each-key.ts";
+import { chosenFrom } from "./chosen-subsets.ts";
+import { countedQuorums } from "./counted-quorums.ts";
+import { enumerated } from "./enumeration.ts";
+import { type FreeSet, freeSets, type ListedQuorums, listedQuorums, mentions } from "./free-sets.ts";
+import { isOpaque, liftBuiltin } from "./lift-builtin.ts";
+import {
+  cases,
+  each,
+  functionOf,
+  ground,
+  type Lifted,
+  type LiftedFunction,
+  type LiftedSet,
+  listed,
+  nothing,
+  NotLifted,
+  partialCases,
+  same,
+  type Single,
+  truth,
+  truthOf,
+  withKeys,
+} from "./lifted.ts";
+import { ScopeCache } from "./scope-cache.ts";
+import { filtered, image, mapped, product } from "./sets.ts";
+import { truthsUntil } from "./short-circuit.ts";
+import type { Vocabulary } from "./sorts.ts";
+import { unenumerated } from "./unenumerated.ts";
+
+/** The values of the variables; undefined for one that is not assigned yet. */
+export type State = readonly (Lifted | undefined)[];
+
+/** The environment of an expression. If `primed` is set, variables are read from `next`, otherwise from `now`. */
+export interface Scope {
+  readonly locals: ReadonlyMap<LocalId, Bound>;
+  readonly now: State;
+  readonly next: State;
+  readonly primed: boolean;
+  /** The number of enclosing applications of recursive operators. Default 0. */
+  readonly unfoldings?: number;
+}
+
+/** The meaning of a local name: a value, or the closure of an argument or a LET definition. */
+type Bound =
+  | { readonly kind: "value"; readonly value: Lifted }
+  | {
+      readonly kind: "expression";
+      readonly body: Expr;
+      readonly parameters: readonly Parameter[];
+      readonly locals: ReadonlyMap<LocalId, Bound>;
+      readonly recursiveName?: string;
+    };
+
+const noLocals: Scope["locals"] = new Map();
+
+/** The maximum number of expressions that are encoded for one query. */
+const maxExpressions = 200_000;
+
+/** The maximum depth to which recursion is unfolded. */
+const maxUnfoldings = 24;
+
+/** The maximum length of a formula, in characters. */
+const maxText = 4_000_000;
+
+/** A longer formula gets a name, instead of being repeated at each use. */
+const maxRepeated = 100_000;
+
+/** The subsets of a set with more elements are not enumerated. */
+const maxFilteredElements = 12;
+
+/** Encodes expressions in first-order logic, for any size of the parameter sets. Throws NotLifted for an expression
+ *  that this logic cannot express. */
+export class Lifter {
+  readonly vocabulary: Vocabulary;
+  readonly evaluator: Evaluator;
+  /** A hypothesis may assume that the sets in its state are finite. */
+  readonly hasFiniteStates: boolean;
+  /** All parameter sets. Those in `#open` may have any size; the others keep their configured elements. */
+  readonly #sets: readonly FreeSet[];
+  readonly #open: readonly FreeSet[];
+  readonly #quorums: readonly ListedQuorums[];
+  /** Whether an expression mentions an element of a parameter set, directly or through definitions. */
+  readonly #depends: (e: Argument) => boolean;
+  readonly #dependsOnOpen: (e: Argument) => boolean;
+  readonly #isOver: () => boolean;
+  /** The results of `failures`, outside actions. */
+  readonly knownFailures = new ScopeCache<Formula>();
+  readonly #values = new ScopeCache<Lifted>();
+  #expressionCount = 0;
+
+  /** `open` are the parameter sets whose size is left open. `isOver` says that the budget is spent. */
+  constructor(
+    evaluator: Evaluator,
+    open: readonly FreeSet[],
+    vocabulary: Vocabulary,
+    isOver = (): boolean => false,
+    hasFiniteStates = false,
+  ) {
+    this.hasFiniteStates = hasFiniteStates;
+    this.#isOver = isOver;
+    const { program } = evaluator;
+    this.evaluator = evaluator;
+    this.vocabulary = vocabulary;
+    this.#sets = vocabulary.hasArithmetic ? [] : freeSets(program);
+    this.#open = open;
+    this.#quorums = listedQuorums(program, open);
+    const isLarge = vocabulary.hasArithmetic ? unenumerated(evaluator) : null;
+    const dependsOn = (sets: readonly FreeSet[]): ((e: Argument) => boolean) => {
+      const elements = new Set(sets.flatMap((s) => s.elements));
+      const test = reaches(
+        (e) => (e.kind === "literal" && mentions(e.value, elements)) || (e.kind === "builtin" && isOpaque(e)),
+      );
+      return (e) => test(program, e) || isLarge?.(e) === true;
+    };
+    this.#depends = dependsOn(this.#sets);
+    this.#dependsOnOpen = dependsOn(open);
+  }
+
+  /** Returns the formula of a Boolean expression. */
+  truth(e: Expr, scope: Scope): Formula {
+    return truthOf(this.value(e, scope));
+  }
+
+  /** Returns the value of a set expression. `isField` says that it is a field of a record set or a factor of a
+   *  product. */
+  set(e: Expr, scope: Scope, isField = false): LiftedSet {
+    return enumerated(this.value(e, scope), this.vocabulary, isField);
+  }
+
+  /** Returns the value of an expression, which is exact wherever `failures` is false. */
+  value(e: Expr, scope: Scope): Lifted {
+    return this.#values.get(e, scope, this.vocabulary, () => {
+      const value = this.#encode(e, scope);
+      // any other value keeps its identity, by which the frame rule and `fieldOfArgument` recognize it
+      if (value.kind === "integer" && value.term.length > maxRepeated)
+        return { ...value, term: this.bounded(value.term, "Int") };
+      const isLong = value.kind === "truth" && value.holds.length > maxRepeated;
+      return isLong ? truth(this.bounded(value.holds, "Bool")) : value;
+    });
+  }
+
+  /** Returns the term, or a name for a very long one, so that nested definitions do not multiply its text. */
+  bounded(term: Formula, sort: string): Formula {
+    if (term.length > maxText) throw new NotLifted("the spec is too large");
+    return term.length > maxRepeated ? this.vocabulary.shared(term, sort) : term;
+  }
+
+  #encode(e: Expr, scope: Scope): Lifted {
+    spend(ticks.firstOrderExpr);
+    if (++this.#expressionCount > maxExpressions || (this.#expressionCount % 256 === 0 && this.#isOver()))
+      throw new NotLifted("the spec is too large");
+    if (this.isFixed(e)) return ground(this.constant(e));
+    switch (e.kind) {
+      case "variable": {
+        const value = (scope.primed ? scope.next : scope.now)[e.variable];
+        if (value === undefined)
+          throw new NotLifted(`${this.evaluator.program.variables[e.variable].name} is read before it is constrained`);
+        return value;
+      }
+      case "local":
+        return this.#local(e.id, [], scope);
+      case "apply-local":
+        return this.#local(e.id, e.arguments, scope);
+      case "apply":
+        return (
+          this.#parameterSet(e.definition) ??
+          this.value(this.evaluator.program.definitions[e.definition].body, this.applied(e, scope))
+        );
+      case "let":
+        return this.value(e.body, this.defined(e.definitions, scope));
+      case "prime":
+        return this.value(e.body, { ...scope, primed: true });
+      case "and":
+        return truth(all(truthsUntil(this, e.items, scope, no)));
+      case "or":
+        return truth(any(truthsUntil(this, e.items, scope, yes)));
+      case "exists":
+        return truth(this.bind(e.bindings, scope, (inner) => this.truth(e.body, inner)));
+      case "forall":
+        return truth(not(this.bind(e.bindings, scope, (inner) => not(this.truth(e.body, inner)))));
+      case "if":
+        return this.#firstMatchingArm([{ guard: e.condition, value: e.then }], e.else, scope);
+      case "case":
+        return this.#firstMatchingArm(e.arms, e.other, scope);
+      case "unchanged":
+        return truth(same(this.value(e.body, { ...scope, primed: true }), this.value(e.body, scope)));
+      case "box-action":
+        return truth(
+          any([this.truth(e.action, scope), this.truth({ ...e, kind: "unchanged", body: e.subscript }, scope)]),
+        );
+      case "angle-action":
+        return truth(
+          all([this.truth(e.action, scope), not(this.truth({ ...e, kind: "unchanged", body: e.subscript }, scope))]),
+        );
+      case "set":
+        return listed(
+          e.elements.map((x) => this.value(x, scope)),
+          this.vocabulary.declare,
+        );
+      case "tuple":
+        return withKeys(
+          e.elements.map((_, i) => i + 1),
+          e.elements.map((x) => this.value(x, scope)),
+        );
+      case "record":
+        return withKeys(
+          e.fields.map((f) => f.name),
+          e.fields.map((f) => this.value(f.value, scope)),
+        );
+      case "product":
+        return product(
+          e.factors.map((_, i) => i + 1),
+          e.factors.map((x) => this.set(x, scope, true)),
+        );
+      case "record-set":
+        return product(
+          e.fields.map((f) => f.name),
+          e.fields.map((f) => this.set(f.value, scope, true)),
+        );
+      case "select": {
+        const key = this.value(e.argument, scope);
+        return each(this.value(e.function, scope), (v) => (v === nothing ? v : asFunction(v).at(key)));
+      }
+      case "except":
+        return exceptValue(this, e, scope);
+      case "filter":
+        return this.#filter(e, scope);
+      case "map": {
+        const sets = e.bindings.map((b) => this.set(b.set, scope));
+        const make = this.vocabulary.hasArithmetic ? image : mapped;
+        const set = make(sets, (values) => this.value(e.body, this.withValues(e.bindings, values, scope)));
+        return { ...set, has: onceForEachKey(this.vocabulary, set.has) };
+      }
+      case "function":
+        return functionValue(this, e, scope);
+      case "choose":
+        return choice(this, e, scope);
+      case "builtin":
+        return liftBuiltin(this, e, scope);
+      case "literal":
+        return this.#literal(e.value);
+      default:
+        throw new NotLifted(`${e.kind} depends on the number of elements`);
+    }
+  }
+
+  /** Returns the formula that some elements of the bindings' sets pass `check`. `by` selects the kind of quantifier. */
+  bind(
+    bindings: readonly Binding[],
+    scope: Scope,
+    check: (inner: Scope) => Formula,
+    by: "some" | "pick" | "split" | "sample" = "some",
+  ): Formula {
+    const sets = bindings.map((b) => this.set(b.set, scope));
+    const visit = (values: readonly Lifted[]): Formula =>
+      values.length === sets.length
+        ? check(this.withValues(bindings, values, scope))
+        : (sets[values.length][by] ?? sets[values.length].pick)((v) => visit([...values, v]));
+    return visit([]);
+  }
+
+  /** Whether the expression has the same value in every state, and for all sizes of the parameter sets. */
+  isFixed(e: Expr): boolean {
+    return !this.#depends(e) && this.#isConstant(e);
+  }
+
+  /** Like `isFixed`, but the value may contain elements of the parameter sets that keep their configured size. */
+  isOneValue(e: Expr): boolean {
+    return !this.#dependsOnOpen(e) && this.#isConstant(e);
+  }
+
+  readonly #isConstant = (e: Expr): boolean =>
+    freeLocals(e).size === 0 && mentionedVariables(this.evaluator.program, e).size === 0 && !this.#hasTooManySubsets(e);
+
+  /** Whether the expression filters too many subsets to enumerate, as `{s \in SUBSET (Node \X Node \X Node) : P}`
+   *  does. */
+  #hasTooManySubsets(e: Expr): boolean {
+    const whole = chosenFrom(e);
+    const value = whole === null ? null : this.tryConstant(whole);
+    return typeof value === "object" && value?.kind === "set" && value.elements.length > maxFilteredElements;
+  }
+
+  readonly #builtinResults = new Map<string, Value | null>();
+
+  /** Applies a built-in operator to concrete values; null if that fails. */
+  applyBuiltin(e: Extract<Expr, { kind: "builtin" }>, values: readonly Value[]): Value | null {
+    const key = `${e.operator} ${values.map(exactText).join(", ")}`;
+    const known = this.#builtinResults.get(key);
+    if (known !== undefined) return known;
+    const literals = values.map((value): Expr => ({ kind: "literal", value, span: e.span }));
+    const value = this.tryConstant({ ...e, arguments: literals });
+    this.#builtinResults.set(key, value);
+    return value;
+  }
+
+  /** The value of a constant expression; null if evaluating it fails. */
+  tryConstant(e: Expr): Value | null {
+    try {
+      return this.evaluator.constant(e);
+    } catch (error) {
+      if (error instanceof EvaluationError) return null;
+      throw error;
+    }
+  }
+
+  /** Evaluates an expression that `isFixed`. Throws NotLifted if that fails. */
+  constant(e: Expr): Value {
+    const value = this.tryConstant(e);
+    if (value === null) throw new NotLifted("a constant expression cannot be evaluated");
+    return value;
+  }
+
+  /** Whether the definition is a parameter set or lists its quorums. */
+  isParameterSet(definition: DefId): boolean {
+    return [...this.#sets, ...this.#quorums].some((set) => set.definition === definition);
+  }
+
+  /** Returns the parameter set or the listed quorums that the definition stands for; null for any other definition. */
+  #parameterSet(definition: DefId): LiftedSet | null {
+    const set = this.#sets.find((s) => s.definition === definition);
+    if (set !== undefined) return this.#sized(set);
+    const quorums = this.#quorums.find((q) => q.definition === definition);
+    if (quorums === undefined) return null;
+    const { name, of, elements } = quorums;
+    this.#sized(of);
+    return this.vocabulary.quorums(of.definition, { kind: "listed", definition, name, sets: elements });
+  }
+
+  /** Returns a parameter set as an uninterpreted sort. */
+  #sized(set: FreeSet): LiftedSet {
+    const open = this.#open.find((o) => o.definition === set.definition);
+    const names = open === undefined ? set.elements.map(printValue) : null;
+    return this.vocabulary.sized(set.definition, names, typeof set.elements[0] === "string", open?.minSize);
+  }
+
+  /** Returns the open parameter set that this value is; null for any other value. */
+  openSet(value: Lifted): FreeSet | null {
+    return this.#open.find((s) => this.#sized(s) === value) ?? null;
+  }
+
+  /** Lifts a concrete value, which may contain named elements of the parameter sets. */
+  #literal(value: Value): Lifted {
+    if (typeof value !== "object") return ground(value);
+    if (value.kind === "model") {
+      const set = this.#sets.find((s) => s.elements.includes(value));
+      if (set === undefined) return ground(value);
+      this.#sized(set);
+      return this.vocabulary.named(set.definition, value.name);
+    }
+    if (value.kind === "set")
+      return listed(
+        value.elements.map((v) => this.#literal(v)),
+        this.vocabulary.declare,
+      );
+    const keys = domainList(value);
+    if (keys.some((key) => this.#literal(key).kind !== "ground"))
+      throw new NotLifted("the domain of a constant function contains elements of a parameter set");
+    return withKeys(
+      keys,
+      rangeList(value).map((v) => this.#literal(v)),
+    );
+  }
+
+  /** Returns the scope in which the body of an applied operator is evaluated. */
+  applied(e: Extract<Expr, { kind: "apply" }>, scope: Scope): Scope {
+    const { parameters, recursive, name } = this.evaluator.program.definitions[e.definition];
+    const locals = this.#arguments(parameters, e.arguments, scope, noLocals);
+    return { ...(recursive ? this.unfolded(name, scope) : scope), locals };
+  }
+
+  /** Returns the scope for one more unfolding of a recursive definition. Unfolding ends only if constants decide the
+   *  recursion's conditions; otherwise this throws NotLifted at the limit. */
+  unfolded(name: string, scope: Scope): Scope {
+    const unfoldings = (scope.unfoldings ?? 0) + 1;
+    if (!this.vocabulary.hasArithmetic) throw new NotLifted(`${name} is recursive`);
+    if (unfoldings > maxUnfoldings)
+      throw new NotLifted(`the recursion of ${name} is too deep, or depends on the state`);
+    return { ...scope, unfoldings };
+  }
+
+  /** Returns `outer` with each parameter bound to its argument, as a closure over the caller's locals. */
+  #arguments(
+    parameters: readonly Parameter[],
+    args: readonly Argument[],
+    { locals }: Scope,
+    outer: ReadonlyMap<LocalId, Bound>,
+  ): ReadonlyMap<LocalId, Bound> {
+    if (parameters.length === 0) return outer;
+    const inner = new Map(outer);
+    parameters.forEach((p, i) => {
+      const arg = args[i];
+      const lambdaParameters = arg.kind === "lambda" ? arg.parameters : [];
+      inner.set(p.id, {
+        kind: "expression",
+        body: arg.kind === "lambda" ? arg.body : arg,
+        parameters: lambdaParameters,
+        locals,
+      });
+    });
+    return inner;
+  }
+
+  /** Returns the scope with these LET definitions added. */
+  defined(
+    definitions: readonly Pick<
+      Extract<Expr, { kind: "let" }>["definitions"][number],
+      "id" | "parameters" | "body" | "recursive" | "name"
+    >[],
+    scope: Scope,
+  ): Scope {
+    const locals = new Map(scope.locals);
+    for (const { id, parameters, body, recursive, name } of definitions) {
+      if (recursive && !this.vocabulary.hasArithmetic) throw new NotLifted(`${name} is recursive`);
+      locals.set(id, { kind: "expression", body, parameters, locals, ...(recursive ? { recursiveName: name } : {}) });
+    }
+    return { ...scope, locals };
+  }
+
+  /** Returns the body of a parameter or LET definition, with its scope; null if the local is bound to a value. */
+  expansion(
+    id: LocalId,
+    args: readonly Argument[],
+    scope: Scope,
+  ): { readonly body: Expr; readonly scope: Scope } | null {
+    const bound = scope.locals.get(id);
+    if (bound === undefined) throw new NotLifted("a name has no value here");
+    if (bound.kind === "value") return null;
+    const outer = bound.recursiveName === undefined ? scope : this.unfolded(bound.recursiveName, scope);
+    return {
+      body: bound.body,
+      scope: { ...outer, locals: this.#arguments(bound.parameters, args, scope, bound.locals) },
+    };
+  }
+
+  #local(id: LocalId, args: readonly Argument[], scope: Scope): Lifted {
+    const expansion = this.expansion(id, args, scope);
+    if (expansion !== null) return this.value(expansion.body, expansion.scope);
+    const bound = scope.locals.get(id);
+    if (bound?.kind !== "value") throw new NotLifted("a name has no value here");
+    return bound.value;
+  }
+
+  /** Returns the scope with the bound variables, and the parts of their tuple patterns, set to these values. */
+  withValues(bindings: readonly Binding[], values: readonly Lifted[], scope: Scope): Scope {
+    const locals = new Map(scope.locals);
+    bindings.forEach((b, i) => locals.set(b.variable.id, { kind: "value", value: values[i] }));
+    const patterns = bindings.flatMap((b, i) => {
+      const parts = b.variable.tuple ?? [];
+      if (parts.length > 0) each(values[i], (v) => withLength(v, parts.length));
+      return parts;
+    });
+    return patterns.length === 0 ? { ...scope, locals } : this.defined(patterns, { ...scope, locals });
+  }
+
+  /** Encodes CASE or IF. As in TLC, the first arm whose guard holds gives the value. */
+  #firstMatchingArm(
+    arms: readonly { readonly guard: Expr; readonly value: Expr }[],
+    other: Expr | null,
+    scope: Scope,
+  ): Lifted {
+    const guards = arms.map((arm) => this.truth(arm.guard, scope));
+    const before = (i: number): readonly Formula[] => guards.slice(0, i).map(not);
+    const branches = arms.map((arm, i) => ({ when: all([...before(i), guards[i]]), value: arm.value }));
+    const rest = other === null ? [] : [{ when: all(before(arms.length)), value: other }];
+    const possible = [...branches, ...rest].filter(({ when }) => when !== no);
+    const merge = other === null ? partialCases : cases;
+    return merge(possible.map(({ when, value }) => ({ when, value: this.value(value, scope) })));
+  }
+
+  #filter(e: Extract<Expr, { kind: "filter" }>, scope: Scope): Lifted {
+    if (this.isOneValue(e)) return this.#literal(this.constant(e));
+    const quorums = countedQuorums(this, e, scope);
+    if (quorums !== null) return quorums;
+    const base = this.set(e.binding.set, scope);
+    const passes = (v: Lifted): Formula => this.truth(e.body, this.withValues([e.binding], [v], scope));
+    const set = filtered(base, passes);
+    const { bounds } = base;
+    const size = (): Formula | undefined =>
+      bounds && this.vocabulary.auxiliaries.count(bounds.low, bounds.high, (term) => passes({ kind: "integer", term }));
+    return this.vocabulary.hasArithmetic ? { ...set, arbitrary: base.arbitrary, size } : set;
+  }
+}
+
+/** Returns the value as a function. Throws NotLifted if it is not one. */
+export function asFunction(v: Single): LiftedFunction {
+  const f = functionOf(v);
+  if (f === null) throw new NotLifted("a non-function value is applied");
+  return f;
+}
+
+/** Returns the value if it matches a tuple pattern of this length. Throws NotLifted otherwise. */
+function withLength(v: Single, length: number): Lifted {
+  const { keys } = asFunction(v);
+  if (keys?.length !== length || keys.some((key, i) => key !== i + 1))
+    throw new NotLifted("a value may not match a tuple pattern");
+  return v;
+}

@@ -1,0 +1,156 @@
+// The symbolic rules for the built-in operators whose value is a Boolean. Each returns the formula under which the
+// operator is TRUE, and records with `fail` the conditions under which TLC would report an error.
+import type { Span } from "../../../src/base/span.ts";
+import type { PredicateName } from "../../../src/core/ir/builtins.ts";
+import type { Expr } from "../../../src/core/ir/ir.ts";
+import { forMembership } from "../../../src/core/ir/lazy-functions.ts";
+import { isSettableKey } from "../../../src/core/ir/register-key.ts";
+import { FALSE, TRUE, type Term, not } from "../../../src/solver/term/term-table.ts";
+import { bagIn, isBag, isSubBag } from "./bags.ts";
+import { bindVariable } from "../bindings.ts";
+import { composed } from "../actions/compose.ts";
+import { comprehensionOf } from "./comprehension.ts";
+import { type Context, fail, isUnsupported, Unsupported, under } from "../context.ts";
+import { equal } from "../values/equal.ts";
+import { evaluate, evaluateBool, truth } from "../evaluate.ts";
+import { isInfinite } from "../values/infinite.ts";
+import { less, lessOrEqual } from "./integers.ts";
+import { member, subset } from "./member.ts";
+import { type BuiltinExpr, binary, operand, type Rule, unary, valueOf } from "./operands.ts";
+import { isSet, partsOf } from "../values/parts.ts";
+import type { Sym } from "../values/sym.ts";
+import { isHuge } from "./intervals.ts";
+import { anyDefined } from "../undefined-values.ts";
+import { requireTestable } from "./wide-filters.ts";
+
+/** The condition under which each built-in predicate holds. */
+export const predicates: { readonly [N in PredicateName]: Rule<Term> } = {
+  "=": binary(equal),
+  "#": negated(binary(equal)),
+  "~": (cx, e) => not(evaluateBool(cx, operand(e, 0))),
+  "=>": (cx, e) => {
+    if (cx.machine.program.skipsUndefined === true)
+      return anyDefined(cx, [(at) => not(evaluateBool(at, operand(e, 0))), (at) => evaluateBool(at, operand(e, 1))]);
+    const premise = evaluateBool(cx, operand(e, 0));
+    const inside = under(cx, premise);
+    return inside === null ? TRUE : cx.m.terms.implies(premise, evaluateBool(inside, operand(e, 1)));
+  },
+  "<=>": (cx, e) => cx.m.terms.iff(evaluateBool(cx, operand(e, 0)), evaluateBool(cx, operand(e, 1))),
+  "\\in": isMember,
+  "\\notin": negated(isMember),
+  "\\subseteq": binary(subset),
+  "\\cdot": (cx, e) => composed(cx, operand(e, 0), operand(e, 1)),
+  "<": binary(less),
+  ">": binary((cx, a, b, span) => less(cx, b, a, span)),
+  "\\leq": binary(lessOrEqual),
+  "\\geq": binary((cx, a, b, span) => lessOrEqual(cx, b, a, span)),
+  IsFiniteSet: unary(isFiniteSet),
+  WriteFile: (_, e) => {
+    throw new Unsupported("writing files needs an explicit search", e.span);
+  },
+  PrintT: unary(() => TRUE), // nothing is printed, but evaluating the operand may fail
+  Assert: (cx, e) => {
+    const holds = truth(cx, valueOf(cx, e, 0), e.span);
+    evaluateForErrors(cx, operand(e, 1));
+    fail(cx, not(holds), "assert", e.span);
+    return holds;
+  },
+  TLCSet: (cx, e) => {
+    const [key] = [0, 1].map((i) => evaluateForErrors(cx, operand(e, i)));
+    if (key !== null) fail(cx, not(isSettable(cx, key, e.span)), "kind", e.span);
+    return TRUE;
+  },
+  IsABag: unary(isBag),
+  BagIn: binary(bagIn),
+  "\\sqsubseteq": binary(isSubBag),
+};
+
+/** Records the failures of an operand whose value is not needed. An unsupported one, such as TLCGet(1) + 1, is skipped,
+ *  and gives null. */
+function evaluateForErrors(cx: Context, e: Expr): Sym | null {
+  try {
+    return evaluate(cx, e);
+  } catch (error) {
+    if (!isUnsupported(error)) throw error;
+    cx.machine.omitsErrors = true;
+    return null;
+  }
+}
+
+/** The condition under which TLCSet accepts the key. */
+function isSettable(cx: Context, key: Sym, span: Span): Term {
+  const { terms } = cx.m;
+  switch (key.kind) {
+    case "ground":
+      return isSettableKey(key.value) ? TRUE : FALSE;
+    case "integer":
+      return lessOrEqual(cx, cx.m.ground(0), key, span);
+    case "choice":
+    case "union":
+      return terms.any(key.alternatives.map(({ guard, value }) => terms.and(guard, isSettable(cx, value, span))));
+    default:
+      return FALSE;
+  }
+}
+
+function negated(rule: Rule<Term>): Rule<Term> {
+  return (cx, e) => not(rule(cx, e));
+}
+
+/** Membership in a set literal is a disjunction of equalities from left to right, as in TLC. All elements must be
+ *  defined, but they need not be comparable with each other. */
+function isMember(cx: Context, e: BuiltinExpr): Term {
+  const x = valueOf(cx, e, 0);
+  const set = forMembership(operand(e, 1));
+  if (set.kind !== "set") return memberOfExpression(cx, x, set, e.span);
+  let found: Term = FALSE;
+  let inside: Context | null = cx;
+  for (const element of set.elements.map((y) => evaluate(cx, y))) {
+    const isEqual: Term = equal(inside, x, element, e.span);
+    found = cx.m.terms.or(found, isEqual);
+    inside = under(inside, not(isEqual));
+    if (inside === null) break;
+  }
+  return found;
+}
+
+/** As in TLC, x \in {y \in S : P(y)} tests only x \in S and P(x) if S is a lazy set such as SUBSET T. If S is
+ *  enumerated, P is evaluated for all its elements. */
+function memberOfExpression(cx: Context, x: Sym, set: Expr, span: Span): Term {
+  const comprehension = comprehensionOf(cx, set);
+  if (comprehension === null || comprehension.kind !== "filter") return member(cx, x, evaluate(cx, set), span);
+  const [{ variable, set: base }] = comprehension.bindings;
+  const elements = evaluate(comprehension.cx, base);
+  if (isListed(cx, elements)) return member(cx, x, evaluate(cx, set), span);
+  const test = (inside: Context, y: Sym): Term =>
+    evaluateBool(bindVariable(inside, variable, y, span), comprehension.body);
+  if (isHuge(cx.m, elements)) requireTestable(comprehension.cx, elements, test, span);
+  const inBase = memberOfExpression(comprehension.cx, x, base, span);
+  const inside = under(comprehension.cx, inBase);
+  return inside === null ? FALSE : cx.m.terms.and(inBase, test(inside, x));
+}
+
+/** Whether TLC would enumerate the set, as opposed to keeping it lazy. */
+const isListed = ({ m }: Context, s: Sym): boolean =>
+  !isHuge(m, s) && partsOf(s).every((part) => part.value.kind !== "lazy" || part.value.set.kind === "interval");
+
+/** Encodes IsFiniteSet. It fails for a value that is not a set, and for a set whose finiteness TLC does not decide. */
+function isFiniteSet(cx: Context, s: Sym, span: Span): Term {
+  const infinite: Term[] = [];
+  for (const part of partsOf(s)) {
+    if (!isSet(part.value)) fail(cx, part.guard, "kind", span);
+    else if (isInfinite(part.value)) {
+      infinite.push(part.guard);
+      if (mayBeFinite(part.value)) fail(cx, part.guard, "infinite", span);
+    }
+  }
+  return not(cx.m.terms.any(infinite));
+}
+
+/** Whether `s` is a filter, intersection or difference of infinite sets, whose finiteness TLC does not decide. */
+const mayBeFinite = (s: Sym): boolean =>
+  s.kind === "lazy" &&
+  (s.set.kind === "filter" ||
+    s.set.kind === "bounded" ||
+    s.set.kind === "intersection" ||
+    (s.set.kind === "difference" && isInfinite(s.set.right)));

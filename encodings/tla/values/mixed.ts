@@ -1,0 +1,232 @@
+import { FALSE, TRUE, type Term, not } from "../../../src/solver/term/term-table.ts";
+import { compareValues } from "../../../src/core/value/compare.ts";
+import { KindMismatch, strictCompare, strictEqual } from "../../../src/core/value/strict.ts";
+import type { Value } from "../../../src/core/value/value.ts";
+import { countTrue } from "../operators/cardinality.ts";
+import { type Context, fail } from "../context.ts";
+import { equal } from "./equal.ts";
+import { sortOf } from "./parts.ts";
+import { IncomparableRecords, shapeOf } from "./rich-records.ts";
+import type { SymTable } from "./sym-table.ts";
+import type { Span } from "../../../src/base/span.ts";
+import type { Ground, Guarded, Sym } from "./sym.ts";
+import { groupBy } from "../../../src/base/group-by.ts";
+
+/** What the values at one place inside of others are: their sorts, and what is inside of them. */
+interface SortTree {
+  readonly sorts: Set<string>;
+  readonly inside: Map<string, SortTree>;
+}
+
+/** Fails where two elements are present that are of one sort and that TLC cannot compare all the same, as [v |-> 1]
+ *  and [v |-> "a"]. Looks at elements that are ground. Cost: linear, unless there are such elements. */
+export function requireAlike(cx: Context, cells: readonly Guarded<Sym>[], span: Span): void {
+  const composite = cells.filter(
+    (c): c is Guarded<Ground> =>
+      c.value.kind === "ground" && typeof c.value.value === "object" && c.value.value.kind !== "model",
+  );
+  if (composite.length < 2 || !areMixed(composite)) return;
+  composite.forEach((a, i) =>
+    composite.slice(i + 1).forEach((b) => {
+      if (refuses(a.value.value, b.value.value)) fail(cx, cx.m.terms.and(a.guard, b.guard), "compare", span);
+    }),
+  );
+}
+
+/** Fails where `x` is absent from a set, and cannot be compared with its least or its greatest element, as [v |-> "a"]
+ *  and {[v |-> 1]}. Precondition: the cells are ground and ascend. Cost: logarithmic, unless there are such cells. */
+export function requireAlikeElement(
+  cx: Context,
+  x: Ground,
+  isAbsent: Term,
+  cells: readonly Guarded<Sym>[],
+  span: Span,
+): void {
+  const { terms } = cx.m;
+  if (!meetsIncomparable(x, cells)) return;
+  for (const fromOneEnd of [cells, cells.toReversed()]) {
+    let isNext = isAbsent;
+    for (const { guard, value } of fromOneEnd) {
+      if (value.kind === "ground" && refuses(value.value, x.value)) fail(cx, terms.and(isNext, guard), "compare", span);
+      isNext = terms.and(isNext, not(guard));
+    }
+  }
+}
+
+/** Searches for `x` by bisection. Incomparable cells agree with it up to the mismatch, so they are its neighbours. */
+function meetsIncomparable(x: Ground, cells: readonly Guarded<Sym>[]): boolean {
+  for (let low = 0, high = cells.length; low < high; ) {
+    const middle = (low + high) >> 1;
+    const { value } = cells[middle];
+    if (value.kind !== "ground") return false;
+    if (refuses(value.value, x.value)) return true;
+    if (compareValues(value.value, x.value) < 0) low = middle + 1;
+    else high = middle;
+  }
+  return false;
+}
+
+/** Throws `IncomparableRecords` unless the cells that `requireAlike` skips can be compared with all others, whatever
+ *  their values are; see NOTE(rich records). Records of different shapes are unequal without an error. */
+export function requireAlikeSymbolic(m: SymTable, cells: readonly Guarded<Sym>[]): void {
+  const listed = cells.filter(({ value }) => !hasLazySet(value)); // the others are not expanded in any encoding
+  const groups = groupBy(listed, ({ value }) => shapeOf(m, value));
+  for (const [shape, group] of groups) {
+    const compared = shape === null ? group : [...group, ...(groups.get(null) ?? [])];
+    if (compared.length > 1 && compared.some(({ value }) => value.kind !== "ground") && mayBeMixed(compared))
+      throw new IncomparableRecords();
+  }
+}
+
+function hasLazySet(s: Sym): boolean {
+  if (s.kind === "union") return s.alternatives.some(({ value }) => hasLazySet(value));
+  if (s.kind === "set" || s.kind === "function") return s.cells.some(({ value }) => hasLazySet(value));
+  return s.kind === "lazy";
+}
+
+/** Fails where TLC, which compares two sets or domains of one size in ascending order, meets elements that it cannot
+ *  compare before it meets a difference. Precondition: all cells are ground. Cost: linear, unless kinds are mixed. */
+export function requireAlikeSets(
+  cx: Context,
+  left: readonly Guarded<Sym>[],
+  right: readonly Guarded<Sym>[],
+  span: Span,
+): void {
+  const isGround = (c: Guarded<Sym>): c is Guarded<Ground> => c.value.kind === "ground";
+  const [a, b] = [left.filter(isGround), right.filter(isGround)];
+  if (a.length === 0 || b.length === 0 || !areMixed([...a, ...b])) return;
+  const { terms } = cx.m;
+  const all = [...new Set([...a, ...b].map((c) => c.value))].sort((x, y) => compareValues(x.value, y.value));
+  const [inLeft, inRight] = [a, b].map((cells) => {
+    const guards = new Map(cells.map((c) => [c.value, c.guard]));
+    return all.map((element) => guards.get(element) ?? FALSE);
+  });
+  const met: Term[] = [];
+  let same: Term = TRUE;
+  for (const [i, element] of all.entries()) {
+    for (const [own, other] of [
+      [inLeft, inRight],
+      [inRight, inLeft],
+    ]) {
+      // the least element that only one side has meets the next element of the other side
+      let waiting = terms.all([same, own[i], not(other[i])]);
+      for (let j = i + 1; j < all.length && waiting !== FALSE; j++) {
+        if (other[j] === FALSE) continue;
+        const [x, y] = own === inLeft ? [element, all[j]] : [all[j], element];
+        if (refuses(x.value, y.value, strictEqual)) met.push(terms.and(waiting, other[j]));
+        waiting = terms.and(waiting, not(other[j]));
+      }
+    }
+    same = terms.and(same, terms.iff(inLeft[i], inRight[i]));
+  }
+  if (met.length > 0) fail(cx, terms.and(terms.any(met), sameSize(cx, left, right, span)), "compare", span);
+}
+
+/** When equally many cells are present on both sides. Precondition: the present cells of a side are distinct. */
+export function sameSize(
+  cx: Context,
+  left: readonly { readonly guard: Term }[],
+  right: readonly { readonly guard: Term }[],
+  span: Span,
+): Term {
+  const [m, n] = [left, right].map((cells) =>
+    countTrue(
+      cx,
+      cells.map((c) => c.guard),
+    ),
+  );
+  return equal(cx, m, n, span);
+}
+
+/** Returns two of the values that cannot be elements of one set; null if all can. */
+export function incomparablePair(values: readonly Ground[]): readonly [Ground, Ground] | null {
+  if (!areMixed(values.map((value) => ({ guard: TRUE, value })))) return null;
+  for (const [i, a] of values.entries()) {
+    const b = values.slice(i + 1).find(({ value }) => refuses(a.value, value));
+    if (b !== undefined) return [a, b];
+  }
+  return null;
+}
+
+/** Could it be that two of the values cannot be compared? */
+function areMixed(cells: readonly Guarded<Ground>[]): boolean {
+  const all: SortTree = { sorts: new Set(), inside: new Map() };
+  return cells.some((c) => adds(all, c.value.value));
+}
+
+/** The same for cells that need not be ground; true also where it is not known. */
+export function mayBeMixed(cells: readonly Guarded<Sym>[]): boolean {
+  const all: SortTree = { sorts: new Set(), inside: new Map() };
+  return cells.some((c) => addsPossible(all, c.value));
+}
+
+/** Adds all that `s` may be to a shape; true if that then has two sorts at one place. */
+function addsPossible(shape: SortTree, s: Sym): boolean {
+  switch (s.kind) {
+    case "ground":
+      return adds(shape, s.value);
+    case "choice":
+    case "union":
+      return s.alternatives.some((a) => addsPossible(shape, a.value));
+    case "bool":
+      return addsSort(shape, "boolean");
+    case "integer":
+      return addsSort(shape, "integer");
+    case "set":
+      return addsSort(shape, "set") || s.cells.some((c) => addsPossible(placeIn(shape, "element"), c.value));
+    case "function":
+      return (
+        addsSort(shape, "function") ||
+        s.cells.some(({ key, value }) => {
+          const isNamed = key.kind === "ground" && typeof key.value !== "object";
+          const place = isNamed ? `value ${String(key.value)}` : "value";
+          return addsPossible(placeIn(shape, "key"), key) || addsPossible(placeIn(shape, place), value);
+        })
+      );
+    case "lazy":
+    case "pointwise":
+      return true;
+  }
+}
+
+function addsSort({ sorts }: SortTree, sort: string): boolean {
+  sorts.add(sort);
+  return sorts.size > 1;
+}
+
+function placeIn({ inside }: SortTree, place: string): SortTree {
+  const known = inside.get(place) ?? { sorts: new Set(), inside: new Map() };
+  inside.set(place, known);
+  return known;
+}
+
+/** Adds a value to a shape; true if that then has two sorts at one place. */
+function adds(shape: SortTree, value: Value): boolean {
+  const sort = sortOf(value);
+  if (sort === "model") return false;
+  if (addsSort(shape, sort)) return true;
+  if (typeof value !== "object" || value.kind === "model") return false;
+  const add = (place: string, inner: Value): boolean => adds(placeIn(shape, place), inner);
+  switch (value.kind) {
+    case "set":
+      return value.elements.some((e) => add("element", e));
+    case "tuple":
+      return (value.elements.length > 0 && add("key", 1)) || value.elements.some((e, i) => add(`value ${i + 1}`, e));
+    case "record":
+      return value.fields.some((f) => add("key", f)) || value.fields.some((f, i) => add(`value ${f}`, value.values[i]));
+    case "function":
+      return value.keys.some(
+        (k, i) => add("key", k) || add(typeof k === "number" ? `value ${k}` : "value", value.values[i]),
+      );
+  }
+}
+
+function refuses(a: Value, b: Value, compare: (a: Value, b: Value) => unknown = strictCompare): boolean {
+  try {
+    compare(a, b);
+    return false;
+  } catch (error) {
+    if (error instanceof KindMismatch) return true;
+    throw error;
+  }
+}

@@ -1,0 +1,53 @@
+// The wording of a diagnosis, which a long run prints as a note and an undecided answer repeats.
+import type { Diagnosis, Growth } from "../../analysis/growth/index.ts";
+import { formatCount } from "../../base/format-count.ts";
+import { describePlace, type Sources } from "../../core/diagnostic/index.ts";
+
+const maxNamed = 3;
+
+/** Returns the first growth of each of the first few variables. */
+export function mainGrowths(growing: readonly Growth[]): readonly Growth[] {
+  const isFirst = (one: Growth): boolean => growing.find(({ variable }) => variable === one.variable) === one;
+  return growing.filter(isFirst).slice(0, maxNamed);
+}
+
+/** Names the parts of the state that keep growing, or else the variables with the most values. */
+export function diagnosisLines({ growing, sample }: Diagnosis, sources: Sources): readonly string[] {
+  if (growing.length > 0) return mainGrowths(growing).flatMap((growth) => growthLines(growth, sources));
+  const counts = sample.variables.slice(0, maxNamed).map(({ name, values }) => `${name} (${formatCount(values)})`);
+  return [`Variables with the most values in ${formatCount(sample.states)} sampled states: ${counts.join(", ")}.`];
+}
+
+function growthLines(
+  { expression, variable, kind, max, action, isUnread }: Growth,
+  sources: Sources,
+): readonly string[] {
+  const cause = action === null ? "a walk" : `${action.name} (${describePlace(action.span, sources)})`;
+  const amount = max > Number.MAX_SAFE_INTEGER ? max.toExponential(0) : formatCount(max);
+  return [
+    kind === "negative"
+      ? `${expression} keeps falling: ${cause} took it to -${amount}.`
+      : `${expression} keeps growing: ${cause} took it to ${amount}.`,
+    ...(isUnread
+      ? [`No guard, check, constraint or fairness condition depends on ${variable}: a VIEW can omit it.`]
+      : []),
+  ];
+}
+
+/** Returns a state constraint that lets each of these grow by `room`, in the language of the spec; null if none can be
+ *  written. */
+export function constraintOn(growing: readonly Growth[], room = 3): string | null {
+  const inQuint = growing.flatMap(({ quintBound, start }) =>
+    quintBound === undefined ? [] : [`${quintBound.before} ${Math.max(0, start) + room}${quintBound.after}`],
+  );
+  return inQuint.length > 0 ? inQuint.join(" and ") : tlaConstraintOn(growing, room);
+}
+
+/** Returns the same constraint in TLA+. */
+export function tlaConstraintOn(growing: readonly Growth[], room: number): string | null {
+  const bounds = growing.flatMap(({ boundPrefix, start }) =>
+    boundPrefix === null ? [] : [`${boundPrefix} ${Math.max(0, start) + room}`],
+  );
+  if (bounds.length <= 1) return bounds[0] ?? null;
+  return bounds.map((bound) => (bound.includes("\\") ? `(${bound})` : bound)).join(" /\\ ");
+}

@@ -1,0 +1,213 @@
+import { absurd } from "../../base/invariant.ts";
+import { restrictionText } from "../../semantics/verdict/restriction.ts";
+import type { Restriction, Unknown, Verdict } from "../../semantics/verdict/verdict.ts";
+import { asOperand } from "../../semantics/problem/as-operand.ts";
+import type { Hypothesis, Trace } from "../../core/trace/trace.ts";
+
+/** The sentence that says what was found, and how far it reaches. `brief`: the diagnostic stands below, so its message
+ *  is left out. `isTitled`: a title above says that it is a counterexample to induction. `hasBound`: the run was to
+ *  stop at a depth, and not at a limit. */
+export function headline(
+  verdict: Verdict,
+  {
+    brief = false,
+    isTitled = false,
+    hasBound = true,
+  }: Readonly<Partial<Record<"brief" | "isTitled" | "hasBound", boolean>>> = {},
+): string {
+  const hypothesis = "trace" in verdict && !isTitled ? verdict.trace.hypothesis : undefined;
+  if (hypothesis === undefined) return finding(verdict, brief, hasBound);
+  return `Counterexample to induction: ${finding(verdict, brief, hasBound).replace(/\.?$/, ".")} ${assumedSentence(hypothesis)}`;
+}
+
+/** Returns the sentence that states the induction hypothesis of a counterexample to induction. */
+export function assumedSentence({ candidate }: Hypothesis): string {
+  return `The first state satisfies ${candidate.map(asOperand).join(" /\\ ")}; it need not be reachable.`;
+}
+
+function finding(verdict: Verdict, brief: boolean, hasBound: boolean): string {
+  switch (verdict.kind) {
+    case "holds":
+      if (verdict.isProved === true) return proof(verdict);
+      if (verdict.isExit === true)
+        return `The postcondition holds; the spec ended ${verdict.isDepthFirst === true ? "a depth-first" : "the"} search with TLCSet("exit", TRUE).`;
+      if (verdict.sampled !== undefined)
+        return `No error in the visited states${within(verdict)}.${exception(verdict)}`;
+      if (verdict.depth < 0) return "Nothing was checked: no state satisfies the initial predicate.";
+      return verdict.complete
+        ? `No error in any reachable state${within(verdict)}: each is reached within ${steps(verdict.depth)}.${temporal(verdict)}${exception(verdict)}`
+        : boundedSentence(verdict, hasBound ? "bound reached" : "the run ended there");
+    case "proved":
+      return proof(verdict);
+    case "violated":
+      return violation(verdict);
+    case "deadlock":
+      return `Deadlock ${reached(verdict.trace)}: the last state has no successor.`;
+    case "assumption":
+      return assumption(verdict, brief);
+    case "assert":
+      return `An Assert failed ${reached(verdict.trace)}${brief ? "." : `: ${verdict.diagnostic.message.replace(/^Assert failed: /, "")}`}`;
+    case "evaluation-error":
+      return `${evaluationError(verdict)}${brief ? "." : `: ${verdict.diagnostic.message}.`}`;
+    case "unknown":
+      return unknown(verdict);
+    case "error": {
+      const first = verdict.diagnostics.find((d) => d.severity === "error");
+      if (!brief) return first?.message ?? "The input is invalid.";
+      // an evaluation may fail after the search, as in a POSTCONDITION
+      return first?.code.startsWith("E5")
+        ? "An expression cannot be evaluated."
+        : "The input is invalid; nothing was checked.";
+    }
+    default:
+      return absurd(verdict);
+  }
+}
+
+/** Returns the sentence for a success up to a depth. `cause` says why the search went no further. */
+function boundedSentence(verdict: Extract<Verdict, { kind: "holds" }>, cause: string): string {
+  const claim = `No error up to ${steps(verdict.depth)}${within(verdict)}`;
+  return `${claim} (${cause}: longer behaviours were not checked).${temporal(verdict)}${exception(verdict)}`;
+}
+
+/** ` within CONSTRAINT Bound`, where constraints kept the run from some states. */
+export function within({ within: restrictions = [] }: { readonly within?: readonly Restriction[] }): string {
+  const constraints = restrictions.filter((r) => r.kind !== "VIEW");
+  return constraints.length === 0 ? "" : ` within ${restrictionText(constraints)}`;
+}
+
+/** What is said of properties about whole behaviours. */
+function temporal(verdict: Extract<Verdict, { kind: "holds" }>): string {
+  const { temporal: names = [], complete, depth } = verdict;
+  if (names.length === 0) return "";
+  return complete
+    ? holdsOnGraph(names, verdict)
+    : ` No lasso of up to ${steps(depth)}${within(verdict)} violates ${names.join(" or ")}.`;
+}
+
+function holdsOnGraph(names: readonly string[], verdict: Extract<Verdict, { kind: "proved" | "holds" }>): string {
+  return holdsFairly(names, verdict, ", checked on the complete state graph");
+}
+
+function proof(verdict: Extract<Verdict, { kind: "proved" | "holds" }>): string {
+  const onGraph = verdict.kind === "proved" ? holdsOnGraph(verdict.byStateGraph ?? [], verdict) : "";
+  const proved = holdsFairly(verdict.temporal ?? [], verdict, "");
+  return `No error in any reachable state${within(verdict)} (proved without a bound).${proved}${onGraph}`;
+}
+
+/** `basis` ends the sentence of the properties that were not checked on a decision diagram. */
+function holdsFairly(
+  names: readonly string[],
+  verdict: Extract<Verdict, { kind: "proved" | "holds" }>,
+  basis: string,
+): string {
+  const sentence = (some: readonly string[], ending: string): string =>
+    some.length === 0
+      ? ""
+      : ` ${some.join(", ")} ${some.length === 1 ? "holds" : "hold"} for every fair behaviour${within(verdict)}${ending}.`;
+  const onDiagram = names.filter((name) => verdict.byDiagram?.includes(name));
+  const others = names.filter((name) => !onDiagram.includes(name));
+  return `${sentence(others, basis)}${sentence(onDiagram, ", checked on a decision diagram")}`;
+}
+
+/** What a search that found nothing has left out. */
+function exception({
+  except,
+  sampled,
+  within: restrictions = [],
+}: {
+  readonly except?: string;
+  readonly sampled?: string;
+  readonly within?: readonly Restriction[];
+}): string {
+  const view = restrictions.find((r) => r.kind === "VIEW");
+  const sample = sampled === undefined ? "" : ` The search is not exhaustive: the spec depends on ${sampled}.`;
+  return `${sample}${except === undefined ? "" : ` Not checked: ${except}.`}${view === undefined ? "" : ` States were deduplicated by VIEW ${view.name}.`}`;
+}
+
+/** `7 steps`, `1 step`. */
+export function steps(count: number): string {
+  return `${count} ${count === 1 ? "step" : "steps"}`;
+}
+
+/** How a trace is left behind: `after 7 steps`, `in the initial state`. */
+function reached(trace: Trace): string {
+  const first = trace.hypothesis === undefined ? "in the initial state" : "in the first state";
+  return trace.states.length <= 1 ? first : `after ${steps(trace.states.length - 1)}`;
+}
+
+function assumption(verdict: Extract<Verdict, { kind: "assumption" }>, brief: boolean): string {
+  const name = /^assumption \d+$/.test(verdict.name)
+    ? verdict.name.replace("a", "A")
+    : `The assumption ${verdict.name}`; // without a name: by its number
+  switch (verdict.diagnostic.code) {
+    case "E534":
+      return `${name} is false.`;
+    case "E535":
+      return `The postcondition ${verdict.name} is false.`;
+    case "E538":
+      return `${verdict.name} is not possible${brief ? "." : `: ${verdict.diagnostic.message}.`}`;
+    default:
+      return `${name} cannot be evaluated${brief ? "." : `: ${verdict.diagnostic.message}.`}`;
+  }
+}
+
+function violation(verdict: Extract<Verdict, { kind: "violated" }>): string {
+  switch (verdict.of) {
+    case "invariant":
+      if (verdict.trace.hypothesis !== undefined) return `${verdict.property} is false ${reached(verdict.trace)}.`;
+      return `Invariant ${verdict.property} is violated ${reached(verdict.trace)}.`;
+    case "action-property":
+      return `Property ${verdict.property} is violated by ${lastStep(verdict.trace)}.`;
+    case "initial-property":
+      return `Property ${verdict.property} is violated in the initial state.`;
+    case "liveness":
+      return livenessViolation(verdict);
+  }
+}
+
+/** A step has the number of the state that it leads to. */
+function lastStep({ states: { length } }: Trace): string {
+  return length < 2 ? "a stuttering step" : `step ${length} (from state ${length - 1} to state ${length})`;
+}
+
+function livenessViolation({ property, trace, queue }: Extract<Verdict, { kind: "violated" }>): string {
+  if (queue !== undefined)
+    return `Property ${property} is violated ${reached(trace)}: ${queue === 0 ? "the search ends there" : `${queue} ${queue === 1 ? "state is" : "states are"} still queued`}.`;
+  const last = trace.states.length;
+  const loop = (trace.loop ?? last - 1) + 1;
+  return `Property ${property} is violated by a behaviour that ${loop === last ? `stutters forever in state ${last}` : `loops from state ${last} back to state ${loop}`}.`;
+}
+
+function evaluationError(verdict: Extract<Verdict, { kind: "evaluation-error" }>): string {
+  const what = {
+    next: verdict.trace.states.length === 0 ? "Init" : "Next",
+    invariant: `Invariant ${verdict.property ?? ""}`,
+    property: `Property ${verdict.property ?? ""}`,
+  }[verdict.in];
+  const where = verdict.trace.states.length === 0 ? "" : ` ${reached(verdict.trace)}`;
+  return `${verdict.isWitness === true ? `Witness ${verdict.property}` : what.trim()} cannot be evaluated${where}`;
+}
+
+function unknown(verdict: Unknown): string {
+  const { otherwise, depth } = verdict;
+  const why = `Unknown: ${whyUnknown(verdict)}`;
+  if (otherwise === undefined && depth < 0) return `${why}. No depth was fully checked.`;
+  if (otherwise === undefined)
+    return `${why}. There is no error up to ${steps(depth)}${within(verdict)}; longer behaviours were not checked.${exception(verdict)}`;
+  const reach = otherwise === "no error" ? "" : ` up to ${steps(Math.max(0, depth))}`;
+  return `${why}; the rest of the search found no error${reach}${within(verdict)}.${exception(verdict)}`;
+}
+
+export const limitTexts = {
+  timeout: "the time limit was reached",
+  memory: "memory ran out",
+  interrupted: "interrupted",
+};
+
+/** Returns the reason of an `unknown` as a clause. */
+export function whyUnknown({ reason, detail, otherwise }: Pick<Unknown, "reason" | "detail" | "otherwise">): string {
+  if (reason === "incomplete") return detail.replace(/\.+$/, "");
+  // where all else is known, it matters which part is not
+  return otherwise === "no error" ? `${limitTexts[reason]}; ${detail}` : limitTexts[reason];
+}

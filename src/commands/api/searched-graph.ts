@@ -1,0 +1,60 @@
+import type { Checked } from "../answer/index.ts";
+import { EvaluationError } from "../../semantics/evaluator/index.ts";
+import { spend, ticks } from "../../runtime/index.ts";
+import { searchTools } from "../../engines/shared/states/search-tools.ts";
+import { SharedSearch } from "../../engines/shared/states/shared-search.ts";
+import { StateIdentity } from "../../engines/shared/states/state-identity.ts";
+import { type Arrival, traverseGraph } from "../../engines/shared/states/traverse-graph.ts";
+import { symmetryGroup } from "../../engines/shared/symmetry/symmetry.ts";
+import type { Problem } from "../../core/ir/ir.ts";
+import { namedActions } from "../../semantics/problem/named-actions.ts";
+import type { ActionCount } from "../../engines/shared/states/counters.ts";
+
+/** A step of the state graph. `from` is the fingerprint of its source, or null for an initial state. */
+export type Edge = Arrival & { readonly from: bigint | null; readonly depth: number };
+
+/** Yields the states and steps that `explore` has found under VIEW and SYMMETRY. The search keeps only fingerprints, so
+ *  this traverses the graph again, and stops after as many states as the search has found. Precondition: it finds the
+ *  same states. Throws if their number differs after a complete search. */
+export function* searchedGraph({ problem, warnings, details: { search } }: Checked, seed: number): Generator<Edge> {
+  if (problem === null || search === undefined || (search.distinct === 0 && !search.whole)) return;
+  const usedSymmetry = !warnings.some(({ code }) => code === "W607");
+  const symmetry = usedSymmetry ? symmetryGroup(problem).elements : [];
+  // The search has checked the symmetry, so this evaluator does not.
+  const { evaluator, facts } = searchTools(problem, { mode: "bfs", shared: new SharedSearch(1), seed });
+  const identity = new StateIdentity(evaluator, problem.view, symmetry);
+  const atLevel = (level: number): void => void (facts.level = level);
+  let count = 0;
+  try {
+    evaluator.assumption(); // the assumptions may initialize registers with TLCSet
+    for (const { source, depth, arrivals } of traverseGraph(problem, undefined, { evaluator, atLevel }, identity))
+      for (const arrival of arrivals) {
+        spend(ticks.state);
+        if (arrival.status === "new") count++;
+        if (count > search.distinct) return search.whole ? mismatch() : undefined;
+        yield { ...arrival, from: source?.fingerprint ?? null, depth };
+      }
+  } catch (error) {
+    // The search has reported this error already, and the graph ends here.
+    if (!(error instanceof EvaluationError)) throw error;
+  }
+  if (search.whole && count !== search.distinct) mismatch();
+}
+
+function mismatch(): never {
+  throw new Error("the states depend on the search itself, so a second pass cannot enumerate them");
+}
+
+export { type ActionCount, outDegree } from "../../engines/shared/states/counters.ts";
+
+/** Returns the per-action counts of a search, followed by zero counts for the actions that it never took, so that a
+ *  coverage report lists every action of Next. */
+export function withUntakenActions(
+  { program, next }: Problem,
+  counted: readonly ActionCount[],
+): readonly ActionCount[] {
+  const untaken = (next === null ? [] : namedActions(program, next))
+    .filter(({ name }) => !counted.some((action) => action.name === name))
+    .map(({ name, defined }) => ({ name, span: defined, found: 0, taken: 0 }));
+  return [...counted, ...untaken];
+}

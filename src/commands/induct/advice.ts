@@ -1,0 +1,68 @@
+// Advice on how to repair or shorten the user's invariant.
+import { tuning } from "../../runtime/index.ts";
+import type { Induction } from "../answer/index.ts";
+import { untypedVariables } from "../../proofs/induction/candidate-states.ts";
+import type { Obligation } from "../../proofs/induction/obligation.ts";
+import type { ResultCache } from "../../proofs/induction/result-cache.ts";
+import { unneededLemmas } from "../../proofs/induction/unneeded-lemmas.ts";
+import { typeConjuncts } from "../../proofs/certificate/invariant/type-conjuncts.ts";
+import { checksOf } from "../../core/ir/checks-of.ts";
+import { createEvaluator } from "../../semantics/evaluator/index.ts";
+import { mentionsWideSet } from "../../../encodings/first-order/unenumerated.ts";
+import type { Model } from "../../frontend/model/index.ts";
+import { startsWide } from "../../proofs/has-wide-integers.ts";
+import { reachableSample } from "./reachable-sample.ts";
+import { suggestLemmas } from "./suggest-lemmas.ts";
+import { suggestTypes } from "./suggest-types.ts";
+import { falseLemmas } from "../answer/lemma-test.ts";
+import { testFailingLemmas, type LemmaTester } from "./test-failing-lemmas.ts";
+import type { ProofRun } from "../../proofs/task.ts";
+import type { InductionTask } from "./pose-induction.ts";
+
+/** Returns the help with an unfinished proof: the tests of failing lemmas, and new lemmas. */
+export async function adviceFor(
+  model: Model,
+  task: InductionTask,
+  obligations: readonly Obligation[],
+  run: ProofRun,
+  cache: ResultCache,
+  tester: LemmaTester,
+): Promise<Pick<Induction, "lemmaTests" | "suggestions">> {
+  const { problem, safety } = task;
+  const isFailed = obligations.some((o) => o.answer === "fails");
+  const lemmaTests = isFailed ? await testFailingLemmas(problem, safety, obligations, tester, cache) : undefined;
+  const sample = reachableSample(problem, cache, lemmaTests);
+  const weak = obligations.filter((o) => !falseLemmas(lemmaTests).some(({ lemma }) => lemma.name === o.conjunct.name));
+  const suggestions = await suggestLemmas(model, task, weak, sample, run.budget, cache);
+  return { lemmaTests, suggestions };
+}
+
+/** Suggests type conjuncts for the variables that the candidate leaves untyped. */
+export async function missingTypes(
+  model: Model,
+  { problem, candidate }: InductionTask,
+  run: ProofRun,
+  cache: ResultCache,
+): Promise<readonly string[]> {
+  const { lowered } = model;
+  const untyped = untypedVariables(problem.program, candidate).map((v) => v.id);
+  // the conjuncts are TLA+, which a Quint spec cannot take
+  if (untyped.length === 0 || lowered === null || model.quint !== undefined) return [];
+  const budget = run.budget.child({ workSeconds: tuning.budgets.types });
+  const isOver = (): boolean => budget.spent() !== null;
+  const isWide = mentionsWideSet(createEvaluator(problem.program))(candidate.expr) || startsWide(problem);
+  const finite = isWide ? [] : await typeConjuncts(problem, untyped, lowered.names, isOver);
+  return finite.length > 0 || run.budget.spent() !== null
+    ? finite
+    : suggestTypes(model, problem, candidate, untyped, reachableSample(problem, cache)());
+}
+
+/** Returns the lemmas that neither the safety properties nor the invariants of the configuration need. */
+export function unneededIn(
+  { problem, written, safety }: InductionTask,
+  length: number,
+  obligations: readonly Obligation[],
+): readonly string[] {
+  const required = checksOf(problem, "required", "state");
+  return length > 1 ? [] : unneededLemmas(problem.program, written, [...safety, ...required], obligations);
+}

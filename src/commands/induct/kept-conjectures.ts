@@ -1,0 +1,95 @@
+// Caches the lemmas that `induct` suggests, so that the next run on an edited spec need not mine them again.
+import { keyOf, type Obligation } from "../../proofs/induction/obligation.ts";
+import type { ResultCache } from "../../proofs/induction/result-cache.ts";
+import type { Expr, Program } from "../../core/ir/ir.ts";
+import { mapParts } from "../../core/ir/map-parts.ts";
+import { reachable } from "../../core/ir/reachable.ts";
+import { exactText } from "../../core/value/print.ts";
+import type { Row } from "../../proofs/integers/scopes.ts";
+
+/** A failed obligation, with the first state of its counterexample. */
+export interface Failed {
+  readonly obligation: Obligation;
+  readonly state: Row;
+}
+
+/** The result of mining. */
+export interface Conjectures {
+  readonly found: readonly Expr[];
+  /** The number of counterexamples after which a limit ended the search; null if it processed all. */
+  readonly stoppedAfter: number | null;
+  /** The miner ran out of work. */
+  readonly isCutShort: boolean;
+}
+
+/** An expression that can be carried over to another program, with the names of the definitions that it applies. */
+interface PortableExpr {
+  readonly expr: Expr;
+  readonly names: Readonly<Record<number, string>>;
+  readonly digest: string | null;
+}
+
+interface CachedConjectures extends Omit<Conjectures, "found"> {
+  readonly found: readonly PortableExpr[];
+  /** Identifies the counterexamples that the miner used. */
+  readonly counterexamples: string;
+}
+
+/**
+ * Returns the cached conjectures of the last run if they still apply, and otherwise those of `mine`, which returns null
+ * if it was interrupted.
+ *
+ * They apply if Init, Next and the counterexamples that the miner used are unchanged, and each conjecture reaches the
+ * same definitions and still `isPlausible`. Mining again might prefer a predicate that the spec has gained since.
+ */
+export async function keptConjectures(
+  program: Program,
+  cache: ResultCache,
+  failed: readonly Failed[],
+  isPlausible: (conjecture: Expr) => boolean,
+  mine: () => Promise<Conjectures | null>,
+): Promise<Conjectures> {
+  const counterexampleKey = ({ stoppedAfter }: Pick<Conjectures, "stoppedAfter">): string =>
+    JSON.stringify(
+      failed
+        .slice(0, stoppedAfter ?? Infinity)
+        .map(({ obligation, state }) => [keyOf(obligation), state.map(exactText)]),
+    );
+  const entry = cache.reachableEntry<CachedConjectures>(["conjectures"]);
+  const cached = entry.get();
+  if (cached !== undefined && cached.counterexamples === counterexampleKey(cached)) {
+    const found = cached.found.flatMap((portable) => fromPortable(program, portable, cache) ?? []);
+    if (found.length === cached.found.length && found.every(isPlausible)) return { ...cached, found };
+  }
+  const mined = await mine();
+  if (mined === null) return { found: [], stoppedAfter: 0, isCutShort: false };
+  entry.set({
+    ...mined,
+    found: mined.found.map((e) => toPortable(program, e, cache)),
+    counterexamples: counterexampleKey(mined),
+  });
+  return mined;
+}
+
+function toPortable({ definitions }: Program, expr: Expr, cache: ResultCache): PortableExpr {
+  const applied = [...reachable(expr)].flatMap((e) => (e.kind === "apply" ? [definitions[e.definition]] : []));
+  return { expr, names: Object.fromEntries(applied.map(({ id, name }) => [id, name])), digest: cache.digestOf(expr) };
+}
+
+/** Resolves a stored expression in this program. Returns null unless it has the same meaning here. */
+function fromPortable(
+  { definitions }: Program,
+  { expr, names, digest }: PortableExpr,
+  cache: ResultCache,
+): Expr | null {
+  let isResolved = true;
+  const resolved = (e: Expr): Expr => {
+    const mapped = mapParts(e, resolved);
+    if (mapped.kind !== "apply") return mapped;
+    const definition = definitions.find(({ name }) => name === names[mapped.definition]);
+    isResolved &&= definition !== undefined;
+    return definition === undefined ? mapped : { ...mapped, definition: definition.id };
+  };
+  const result = resolved(expr);
+  return isResolved && digest !== null && cache.digestOf(result) === digest ? result : null;
+}

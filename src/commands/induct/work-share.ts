@@ -1,0 +1,36 @@
+import { isUnsupported } from "../../../encodings/tla/index.ts";
+import { type Budget, metered, ticksPerSecond, workwatch } from "../../runtime/index.ts";
+
+/** So many work seconds from now on, for computations that cannot poll a budget. */
+export class WorkShare {
+  readonly #budget: Budget;
+  readonly #seconds: number;
+  readonly #worked = workwatch();
+  /** Whether a computation was abandoned or skipped for lack of work. */
+  isSpent = false;
+
+  constructor(budget: Budget, seconds: number) {
+    this.#budget = budget;
+    this.#seconds = seconds;
+  }
+
+  /** Returns undefined if the work runs out, or the spec is not supported. */
+  run<T>(compute: () => T): T | undefined {
+    const ticks = Math.floor((this.#seconds - this.#worked()) * ticksPerSecond);
+    const mayRun = !this.isSpent && ticks > 0 && this.#budget.spent() === null;
+    const result = mayRun ? metered(ticks, () => [unlessUnsupported(compute)]).result : undefined;
+    this.isSpent = result === undefined;
+    return result?.[0];
+  }
+}
+
+/** Returns undefined if `run` throws `Unsupported`. That can happen because a bound variable is named after the text of
+ *  its set, which may be unprintable. */
+export function unlessUnsupported<T>(run: () => T): T | undefined {
+  try {
+    return run();
+  } catch (error) {
+    if (isUnsupported(error)) return undefined;
+    throw error;
+  }
+}

@@ -1,0 +1,47 @@
+import { type Catalogue, diagnosticsOf } from "../../core/diagnostic/diagnostic.ts";
+
+/** The names of the first few jobs, and the total count. */
+interface Jobs {
+  readonly names: readonly string[];
+  readonly count: number;
+}
+
+const listed = ({ names, count }: Jobs): string => `${names.join(", ")}${count > names.length ? ", ..." : ""}`;
+
+/** Diagnostics about job folders and queues. */
+export const jobCatalogue = {
+  E750: {
+    text: (p: { path: string; reason: string }) => `'${p.path}' ${p.reason}`,
+    hint: "`talus split SPEC.tla DIR` creates jobs, and `talus run-job DIR/job-1.json` runs one",
+  },
+  W750: {
+    text: (p: Jobs) => `${p.count} ${p.count === 1 ? "job has" : "jobs have"} no answer: ${listed(p)}`,
+  },
+  W751: {
+    text: (p: { url: string; reason: string }) => `no other machine took part: ${p.url}: ${p.reason}`,
+    hint: "the model was checked locally",
+  },
+  W752: {
+    text: (p: Jobs) => `${p.count} ${p.count === 1 ? "job has" : "jobs have"} reached the time limit: ${listed(p)}`,
+    hint: "`talus split --continue DIR` splits them into smaller jobs",
+  },
+  W753: {
+    text: (p: { other: string; own: string }) =>
+      `only counterexamples are accepted from another build: the jobs were run by ${p.other}, and this is ${p.own}`,
+    hint: "run the jobs again with this build, or trust them with --accept-other-builds",
+  },
+  W754: {
+    text: (p: { name: string; reason: string }) => `the counterexample of ${p.name} does not replay: ${p.reason}`,
+    hint: "its answer is ignored; run the job again",
+  },
+  W755: {
+    text: () => "these jobs and answers are in format 1, which does not record the build that ran them",
+    hint: "their 'no error' is trusted; run the jobs again to replace it",
+  },
+  W756: {
+    text: (p: { url: string; reason: string }) => `the queue became unavailable: ${p.url}: ${p.reason}`,
+    hint: "the check was finished locally",
+  },
+} as const satisfies Catalogue;
+
+export const jobDiagnostic = diagnosticsOf(jobCatalogue);

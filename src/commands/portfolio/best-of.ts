@@ -1,0 +1,96 @@
+import type { EngineName, EngineSummary } from "../answer/index.ts";
+import { unknownIn } from "../../semantics/verdict/conclude.ts";
+import { evidenceOf } from "../../semantics/verdict/evidence.ts";
+import type { Obligation } from "../../semantics/verdict/obligation.ts";
+import { untakenByAll, untakenFindings } from "../../semantics/verdict/untaken.ts";
+import { type Unknown, unknownVerdict } from "../../semantics/verdict/verdict.ts";
+import { type Attempt, hasSeenAll, ownVerdict } from "./attempt.ts";
+import { withFurtherErrors } from "./further-errors.ts";
+import { completed, depthOf, isShortest, ranked, refusalIn, violationsIn } from "./join-attempts.ts";
+import { isEngine } from "./strategies.ts";
+import type { Result } from "./strategy.ts";
+import { isBoundedSearch, isExplicitSearch, isSampler } from "./roles.ts";
+
+/** Why a run ended while strategies were still running: the time limit, Ctrl-C, or its work budget. */
+type Cut = "timeout" | "interrupted" | "budget";
+
+/** Warnings about the model itself, which hold whichever engine gives the answer: no initial state, no state within the
+ *  constraints, a property that is always true, no fair behaviour. */
+export const modelWarningCodes: ReadonlySet<string> = new Set(["W601", "W602", "W605", "W606"]);
+
+/** Returns the evidence of the strongest engine, with a summary of each in `details.engines`.
+ *  Precondition: all engines checked the same model, which has these obligations. */
+export function bestOf(given: readonly Attempt[], cut: Cut, obligations?: readonly Obligation[]): Result {
+  const attempts = completed(given, obligations);
+  const refusal = refusalIn(attempts);
+  if (refusal !== undefined) return refusal;
+  const violated = violationsIn(attempts).at(0);
+  // the shortest counterexample that is longer than the user's `--length`; it refutes a complete answer
+  const [beyond] = attempts
+    .flatMap((a) => a.beyond ?? [])
+    .sort((a, b) => a.trace.states.length - b.trace.states.length);
+  const complete = beyond === undefined ? ranked(attempts, "complete").at(0) : undefined;
+  const own = (violated ?? complete ?? ranked(attempts, "bounded").at(0))?.answer ?? undecided(attempts, cut);
+  const engines = given.flatMap((attempt) => (isEngine(attempt.engine) ? summaryOf(attempt.engine, attempt, cut) : []));
+  const details = { ...own.details, ...(beyond && { beyond }), engines };
+  // another engine may perform a check that this one skips
+  const warnings = own.warnings.filter(({ code }) => code !== "W304" && code !== "E601");
+  if (violated !== undefined) {
+    // an evaluation may fail in one engine only
+    const found = attempts.flatMap((a) => a.found).filter(({ kind }) => kind !== "evaluation-error");
+    const shortest = { ...details, isShortest: isShortest(violated, attempts) };
+    return withFurtherErrors({ ...own, warnings, details: shortest }, found);
+  }
+  const walks = attempts.find(isSampler);
+  const coverage = complete ? undefined : (walks?.answer?.details.coverage ?? walks?.progress?.coverage);
+  // an action is never taken (W603, W608) only if no engine took it
+  const lists = attempts.map(({ answer }) => answer?.details.untaken).filter((list) => list !== undefined);
+  const untaken = lists.length > 0 ? untakenByAll(lists) : undefined;
+  return {
+    ...own,
+    warnings: [
+      ...warnings.filter(({ code }) => code !== "W603" && code !== "W608"),
+      ...attempts.flatMap(({ answer }) => answer?.warnings.filter(({ code }) => modelWarningCodes.has(code)) ?? []),
+      ...untakenFindings(untaken ?? []),
+    ],
+    details: { ...details, ...(untaken && { untaken }), ...(coverage && { coverage }) },
+  };
+}
+
+/** Builds the result when no engine has decided: the first reason that an engine gives. */
+function undecided(attempts: readonly Attempt[], cut: Cut): Result {
+  const causeOf = (attempt: Attempt | undefined): Unknown["cause"] => unknownIn(attempt?.answer)?.cause;
+  // why the walks or an auxiliary strategy gave up says little about the model
+  const first =
+    attempts.find((a) => isExplicitSearch(a) && causeOf(a) === "recursion") ??
+    attempts.find((a) => a.answer !== null && (hasSeenAll(a) || !(isSampler(a) || a.isAuxiliary)));
+  // all engines reject the same temporal formulas, so prefer one that has also covered every reachable state
+  const isFormula = causeOf(first) === "formula";
+  const reported = attempts.find((a) => isFormula && hasSeenAll(a) && causeOf(a) === "formula") ?? first;
+  // if the bounded search was stopped, report that, not another engine's unsupported feature such as Gen
+  const isCut = cut !== "budget" && attempts.some((a) => isBoundedSearch(a) && a.isRunning && a.answer === null);
+  const evidence = reported?.answer ?? evidenceOf([]);
+  const own = unknownIn(reported?.answer);
+  const isExplained = own !== undefined && !(isCut && !isFormula && own.reason === "incomplete");
+  const findings = isExplained ? evidence.findings : [reasonOf(attempts, cut)];
+  return { ...evidence, findings, depth: Math.max(0, depthOf(attempts)) };
+}
+
+/** Returns an `unknown` verdict that blames the limit that ended the run, or else the first failure of an engine. */
+function reasonOf(attempts: readonly Attempt[], cut: Cut): Unknown {
+  if (attempts.some(({ isRunning }) => isRunning) && cut !== "budget") return unknownVerdict("", -1, cut);
+  const { failure, message = "no engine decided this model" } = attempts.find((a) => a.failure)?.failure ?? {};
+  return failure === "memory" ? unknownVerdict("the checker's memory", -1, "memory") : unknownVerdict(message);
+}
+
+function summaryOf(engine: EngineName, attempt: Attempt, cut: Cut): EngineSummary {
+  const { answer, failure, depth, seconds } = attempt;
+  const progress = cut === "budget" ? (attempt.lastStep ?? attempt.progress) : attempt.progress;
+  const { search, walks } = answer?.details ?? {};
+  // walks do not count distinct states
+  const { generated, distinct } = { generated: 0, distinct: 0, ...(search ?? walks ?? progress?.states) };
+  const { detectedPermutations } = search ?? progress?.states ?? {};
+  const states = generated > 0 ? { generated, distinct, ...(detectedPermutations && { detectedPermutations }) } : null;
+  const verdict = ownVerdict(attempt) ?? null;
+  return { engine, verdict, depth, seconds, states, walks: walks?.walks ?? null, failure: failure?.failure ?? null };
+}

@@ -1,0 +1,58 @@
+// How each strategy judges its own prospects, since only it knows its levels, frames or nodes. An outlook must follow
+// from counted work alone, never from timing.
+import type { StepProgress } from "../../semantics/verdict/report.ts";
+import { tuning } from "../../runtime/index.ts";
+
+/** A strategy's view of its prospects. `policy.ts` says what it earns. */
+export interface Outlook {
+  readonly trend: "stalled" | "open" | "promising" | "finishing" | "concluding";
+  /** The second of the schedule up to which the trend counts as "open"; default 0. */
+  readonly openUntil?: number;
+  /** The second of the schedule up to which an undecided run should wait for it; default 0. */
+  readonly until?: number;
+  /** An undecided run should last `tuning.policy.patience.renewal` times as long as it has up to this report. */
+  readonly renewsWait?: true;
+  /** The threads that it can keep busy, if that number changes as it runs. */
+  readonly threads?: number;
+}
+
+/** Returns the outlook after a report at `spent` work seconds; undefined if the report says nothing new. */
+export type OutlookEstimator = (progress: StepProgress, spent: number, before: Outlook) => Outlook | undefined;
+
+/** The explicit search goes by its forecast. While its levels grow, a finite model looks like an infinite one. */
+export const outlookOfSearch: OutlookEstimator = ({ forecast, depth }, spent) => {
+  if (forecast === undefined) return undefined;
+  const { patience, forecast: limits } = tuning.policy;
+  const { seconds = Infinity, threads = 1, trend = "growing" } = forecast ?? {};
+  // levels that have long kept their size, or long grown, belong to a counter, which is usually unbounded
+  if (trend === "growing" && depth > tuning.forecast.steadyLevels) return { trend: "stalled", threads };
+  const isInReach = seconds <= limits.inReach;
+  const until = isInReach ? patience[trend === "converging" ? "converging" : "search"] : undefined;
+  const isSoon = trend !== "growing" && isInReach && seconds <= limits.soon * Math.max(1, spent);
+  if (isSoon) return { trend: "finishing", until, threads };
+  // A guard may yet cut off steeply growing levels. The others decide most of their models in the first seconds.
+  if (isInReach || spent < limits.trusted) return { trend: "promising", openUntil: limits.evenStart, until, threads };
+  return { trend: "stalled", threads };
+};
+
+/** Guided search makes progress while it finds new kinds of states. */
+export const outlookOfWalks: OutlookEstimator = ({ coverage }) =>
+  coverage?.guided &&
+  (coverage.guided.isGrowing ? { trend: "open", until: tuning.policy.patience.sample } : { trend: "stalled" });
+
+/** Once IC3 has started, the system is finite and IC3 will end. A round of Houdini earns the time for another. */
+export const outlookOfProof: OutlookEstimator = ({ unit, hasRefutedCandidates }, _, before) => {
+  if (unit === "frame") return { trend: "promising", until: tuning.policy.patience.search };
+  return hasRefutedCandidates && { ...before, renewsWait: true };
+};
+
+/** A diagram is promising while it is far smaller than its set of states. */
+export const outlookOfDiagrams: OutlookEstimator = ({ diagram }) => {
+  if (diagram === undefined) return undefined;
+  const isCompact = diagram.states >= tuning.diagrams.minStatesPerNode * diagram.nodes;
+  return isCompact ? { trend: "promising", until: tuning.policy.patience.sample } : { trend: "open" };
+};
+
+/** One prover of several is concluding while it prints and validates its invariant. */
+export const outlookOfProver: OutlookEstimator = ({ isCertifying }, _, { trend }) =>
+  isCertifying === (trend !== "concluding") ? { trend: isCertifying ? "concluding" : "open" } : undefined;

@@ -1,0 +1,83 @@
+// How every portfolio shares its threads. The policy is pure, and knows no strategy by name. All times are seconds of
+// the schedule, which count work and not wall time. `termination.ts` says when a run ends.
+import { tuning } from "../../runtime/index.ts";
+import type { Outlook } from "./outlook.ts";
+
+/** The place of a strategy in the schedule of one run. */
+export interface Allotment {
+  /** Its share of the threads, relative to the others. */
+  readonly weight: number;
+  /** The second before which it does not start, unless nothing else runs; default 0. */
+  readonly delay?: number;
+  /** The second until which its weight is raised, since it has decided an earlier version of the model. */
+  readonly headStart?: number;
+  /** The second from which it may run ahead of its delay, in a worker on an idle thread. That changes no result. */
+  readonly runsAheadFrom?: number;
+  /** It counts as stalled while this strategy is running, whose answer is preferred. */
+  readonly yieldsTo?: string;
+  /** Its weight is relative to all others of its thread together. */
+  readonly isRelative?: boolean;
+  /** It runs in a worker with this heap. Otherwise it takes turns in the thread of its portfolio. */
+  readonly heap?: number | undefined;
+  /** It does not start before its share of the threads amounts to this much work, which its warm-up is worth. */
+  readonly warmUp?: number;
+}
+
+/** A strategy that has not ended. It has reported its outlook in the second `outlookAt`. */
+export interface Runner extends Allotment {
+  readonly id: number;
+  readonly name: string;
+  readonly hasStarted: boolean;
+  readonly outlook: Outlook;
+  readonly outlookAt: number;
+  /** It counts as finishing, since the run is waiting for it. */
+  readonly isFavoured?: boolean | undefined;
+}
+
+export interface Decision {
+  /** The weight of each runner in the next round, by its id. With 0 it does not start, or pauses. */
+  readonly weights: ReadonlyMap<number, number>;
+  /** The runner with the greatest weight. */
+  readonly leader: string | undefined;
+  /** The processors whose work the round waits for. The others may run ahead on the rest. */
+  readonly processors: number;
+}
+
+/** Decides the next round of a run on `threads` threads, at this second of its schedule. */
+export function decide(runners: readonly Runner[], seconds: number, threads: number): Decision {
+  const wanted = runners.map((runner) => weightOf(runner, runners, seconds));
+  const starts = runners.map(({ hasStarted, delay = 0, warmUp = 0 }, i) =>
+    hasStarted ? 0 : Math.max(delay, (warmUp * sum(wanted)) / (wanted[i] * threads)),
+  );
+  const now = Math.max(seconds, Math.min(...starts)); // if none is due, the earliest go ahead
+  const concluding = runners.find((runner) => seconds < endOfPause(runner));
+  const isPaused = (runner: Runner): boolean => (concluding ?? runner) !== runner && runner.heap === undefined;
+  const weights = runners.map((runner, i) => (starts[i] > now || isPaused(runner) ? 0 : wanted[i]));
+  const greatest = Math.max(...weights);
+  const leader = runners[weights.indexOf(greatest)];
+  // the result of a hopeful leader must not wait for the work that the others do on the threads that it cannot use
+  const isHopeful = leader?.heap !== undefined && greatest > leader.weight;
+  const processors = isHopeful ? ((leader.outlook.threads ?? 1) * sum(weights)) / greatest : Infinity;
+  return { weights: new Map(runners.map(({ id }, i) => [id, weights[i]])), leader: leader?.name, processors };
+}
+
+const sum = (numbers: readonly number[]): number => numbers.reduce((total, number) => total + number, 0);
+
+/** Returns the weight of a runner's allotment, scaled by its outlook. */
+function weightOf(runner: Runner, runners: readonly Runner[], seconds: number): number {
+  const { factors } = tuning.policy;
+  const { weight, outlook, yieldsTo, isRelative, isFavoured, headStart = 0 } = runner;
+  const rivals = runners.filter((other) => other !== runner && other.heap === undefined);
+  if (isRelative) return weight * Math.max(1, sum(rivals.map((rival) => weightOf(rival, runners, seconds))));
+  if (isFavoured) return weight * factors.finishing;
+  if (runners.some((other) => other.name === yieldsTo)) return weight * factors.stalled;
+  const { trend, openUntil = 0 } = outlook;
+  const raised = seconds < headStart ? weight * factors.finishing : weight;
+  return trend === "open" || trend === "concluding" || seconds < openUntil ? raised : raised * factors[trend];
+}
+
+/** While a prover certifies its invariant, the others pause. They resume at this second, since Z3 may never finish. */
+function endOfPause({ outlook, outlookAt }: Runner): number {
+  const { min, factor } = tuning.policy.pause;
+  return outlook.trend === "concluding" ? outlookAt + Math.max(min, factor * outlookAt) : 0;
+}

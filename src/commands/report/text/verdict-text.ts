@@ -1,0 +1,198 @@
+import type { Span } from "../../../base/span.ts";
+import {
+  type Paint,
+  paintFor,
+  renderDiagnostic,
+  renderDiagnostics,
+  renderPlace,
+  type Sources,
+} from "../../../core/diagnostic/index.ts";
+import { type Verdict, isSuccess, isCounterexample } from "../../../semantics/verdict/verdict.ts";
+import type { Checked, Details } from "../../answer/answer.ts";
+import { fairnessSentences, starvationSentences } from "../fairness.ts";
+import { headline, steps, whyUnknown } from "../../answer/headline.ts";
+import { traceOf } from "../to-json.ts";
+import { trustedProgram, trustLines, sizesLines } from "../qualifications.ts";
+import type { Style } from "./style.ts";
+import { displayedTrace, lastStepText, traceText } from "./trace-text.ts";
+import { leadSentence } from "../../answer/lead-sentence.ts";
+import { essential, plain, type Section, textOf, traceSections } from "./section.ts";
+import { leavesOf, type SearchEnd, whyViolated } from "../../../analysis/explain/index.ts";
+import { shorten } from "../../../core/trace/index.ts";
+import { lastStateSections } from "./last-state-text.ts";
+import { layoutOf } from "./explain-layout.ts";
+import { disabledLines, failureSections } from "./explain-text.ts";
+
+/** Formats the verdicts of an answer, each with its reason and counterexample. One sentence stands for an `unknown` and
+ *  the verdicts after it, where a second headline would read as a success. A `holds` is omitted next to a proof or an error. */
+export function verdictSections(answer: Checked, style: Style): readonly Section[] {
+  const { verdict, others, details } = answer;
+  if (verdict.kind === "unknown") {
+    const shown = others.filter(({ kind }) => kind === "unknown" || details.engines === undefined);
+    const reasons = shown.flatMap((other) => reasonLines(other, answer, style));
+    return [...sectionsOf(verdict, 0, answer, style), ...reasons.map((line) => plain(`${line}\n`))];
+  }
+  const verdicts = [verdict, ...others];
+  const isCovered = !isSuccess(verdict) || verdicts.some((v) => v.kind === "unknown" || v.kind === "proved");
+  const isInTable = (v: Verdict): boolean => v.kind === "unknown" && details.hasKeptGoing === true;
+  const printed = verdicts.filter((v) => (!isCovered || v.kind !== "holds") && !isInTable(v));
+  const further = (details.furtherErrors ?? []).map((error) => `Also: ${headline(error)}\n`);
+  return [
+    ...printed.flatMap((one, i) => [plain(i === 0 ? "" : "\n"), ...sectionsOf(one, i, answer, style)]),
+    ...(further.length === 0 ? [] : [essential(`${further.join("")}--out DIR writes every trace.\n`)]),
+  ];
+}
+
+export const verdictsText = (answer: Checked, style: Style): string => textOf(verdictSections(answer, style));
+
+function sectionsOf(verdict: Verdict, index: number, answer: Checked, style: Style): readonly Section[] {
+  const paint = paintFor(style.color);
+  const trace = traceOf(verdict);
+  const isFirst = index === 0; // the details of an answer are about its first verdict
+  const title = !isFirst && trace !== null ? `Counterexample ${index + 1}: ` : "";
+  const color = answer.details.completion === undefined ? colorOf(verdict, paint) : paint.warning;
+  const lines = [
+    `${title}${color(sentence(verdict, answer))}`,
+    ...(isFirst ? beyondLines(answer, paint) : []),
+    ...reasonLines(verdict, answer, style),
+    ...(isFirst ? detailLines(answer, style) : []),
+    ...(isFirst ? trustLines(trustedProgram(verdict, answer.solver)) : []),
+  ];
+  if (trace === null) return [essential(`${lines.join("\n")}\n`)];
+  const { length } = trace.states;
+  const size = `${length} ${length === 1 ? "state" : "states"}, ${steps(length - 1)}`;
+  // The trace of a trace-validation spec is as long as its log, and only its end is of interest.
+  const showsOnlyEnd = isFirst && answer.details.end !== undefined && length > 1 && style.full !== true;
+  const format = showsOnlyEnd ? lastStepText : traceText;
+  const displayed = displayedTrace(answer, trace, style);
+  const shown = format(displayed, style, answer.model);
+  const footer = `${size}; replayed by the explicit evaluator.${showsOnlyEnd ? " --full shows all of them." : ""}`;
+  const states = traceSections(shown, trace.loop !== undefined);
+  const isExplainedLater = isFirst && answer.details.explanation !== undefined;
+  const cause = causeSections(verdict, answer, style);
+  const showsValues = showsOnlyEnd || cause.length > 0;
+  return [
+    essential(`${lines.join("\n")}\n\n`),
+    ...states,
+    ...(showsValues || !isCounterexample(verdict) ? [] : lastStateSections(answer, displayed, verdict, style)),
+    plain(`\n${paint.faint(footer)}\n`),
+    ...(isExplainedLater ? [] : cause),
+  ];
+}
+
+/** Shows the failing part of a violated property that has several conjuncts, or that tests membership in a set. */
+function causeSections(verdict: Verdict, { problem, model }: Checked, style: Style): readonly Section[] {
+  if (problem === null || verdict.kind !== "violated") return [];
+  const why = whyViolated(problem, verdict, model.sources);
+  if (why?.kind !== "property" || why.refinement !== undefined) return [];
+  const failing = leavesOf(why.reason).filter(({ truth }) => truth === false);
+  const isNeeded = failing.some(({ mismatch }) => verdict.conjunct !== null || mismatch !== undefined);
+  return isNeeded ? failureSections(verdict, why, style, model.sources) : [];
+}
+
+/** Explains a violated temporal property: the process that starves, why fairness allows it, or where a log ends. */
+function detailLines({ details, model }: Checked, style: Style): readonly string[] {
+  const { starvation, fair, end, explanation } = details;
+  const isExplainedLater =
+    explanation !== undefined && "explained" in explanation && explanation.explained.why.kind === "fair";
+  const sentences = [
+    ...(starvation?.process != null ? starvationSentences(starvation) : []),
+    ...(fair === undefined ? [] : fairnessSentences(fair)),
+  ];
+  return [
+    ...(isExplainedLater ? [] : sentences).map((line) => `  ${line}`),
+    ...(end === undefined ? [] : searchEndLines(end, style, model.sources)),
+  ];
+}
+
+/** An error beyond the bound is printed directly below the verdict, so that nobody reads only the success. */
+function beyondLines({ details: { beyond } }: Checked, paint: Paint): readonly string[] {
+  return beyond === undefined ? [] : [paint.warning(`Warning, beyond the bound: ${headline(beyond)}`)];
+}
+
+function sentence(verdict: Verdict, answer: Checked): string {
+  const { problem, details } = answer;
+  if (verdict.kind === "unknown")
+    return verdict === answer.verdict ? leadSentence(answer) : `Unknown: ${whyUnknown(verdict)}.`;
+  if (verdict.kind === "holds" && details.completion !== undefined) return `Incomplete. ${leadSentence(answer)}`;
+  if (verdict.kind !== "holds" || problem?.init !== null) return headline(verdict, { brief: true });
+  return problem.program.assumptions.length === 0
+    ? "Nothing was checked."
+    : "The assumptions hold; there is no INIT and NEXT, so no behaviour was checked.";
+}
+
+/** Returns the lines between the headline and the trace: the failing conjunct, or the diagnostic with its location. */
+function reasonLines(verdict: Verdict, answer: Checked, style: Style): readonly string[] {
+  const { sources } = answer.model;
+  switch (verdict.kind) {
+    case "proved":
+      return sizesLines(verdict, answer);
+    case "violated":
+      return verdict.conjunct === null ? [] : [`  Violated conjunct: ${verdict.conjunct.replaceAll(/\s*\n\s*/g, " ")}`];
+    case "assumption":
+    case "assert":
+    case "evaluation-error":
+      return [renderDiagnostic(verdict.diagnostic, sources, style)];
+    case "error":
+      return [renderDiagnostics(verdict.diagnostics, sources, style)];
+    case "unknown":
+      return [
+        ...(verdict.cause === "encoding" ? [`  So far, ${verdict.detail}:`] : []),
+        ...(verdict.span === undefined || isBuiltIn(verdict.span) ? [] : [renderPlace(verdict.span, sources, style)]),
+      ];
+    default:
+      return [];
+  }
+}
+
+/** Whether the span is in a built-in module, whose text would not help the user. */
+function isBuiltIn(span: Span): boolean {
+  return span.file.startsWith("<") && !span.file.startsWith("<translation of ");
+}
+
+function colorOf(verdict: Verdict, paint: Paint): (text: string) => string {
+  if (isSuccess(verdict)) return paint.good;
+  return verdict.kind === "unknown" ? paint.warning : paint.error;
+}
+
+/** Explains why a trace-validation spec in TLC's style has stopped. It shows the log entry that the spec cannot match,
+ *  and why the closest actions are disabled. If the search queue is not empty, several states match the log; it then
+ *  says how to check whether any behaviour matches all of it. */
+export function searchEndLines({ queue, next, actions }: SearchEnd, style: Style, sources: Sources): readonly string[] {
+  const layout = layoutOf(style.color, style.width, sources);
+  const entryWidth = 3 * style.width; // about three lines
+  const nextEntry = next === null ? [] : [`  ${next.text} = ${shorten(next.value, entryWidth)}`];
+  if (queue > 0)
+    return [
+      ...nextEntry,
+      `  More than one state matches the log. To check whether any behaviour matches the whole log, write TLCGet("queue") # 0.`,
+    ];
+  const explained = new Set<string>();
+  return [
+    ...(next === null ? [] : [`  No step matches ${next.text}:`, `    ${shorten(next.value, entryWidth)}`]),
+    ...(actions.length === 0 ? [] : ["", ...actions.flatMap((action) => disabledLines(action, layout, explained))]),
+  ];
+}
+
+/** Returns one line with the verdict for each combination of constants. `candidate` names the candidate invariant of
+ *  `induct`, whose verdicts are about that candidate and not about the spec. */
+export function sweepText(sweep: NonNullable<Details["sweep"]>, { color }: Style, candidate: string | null): string {
+  const paint = paintFor(color);
+  const names = sweep.map(({ constants }) => constants.join(", "));
+  const width = Math.max(...names.map((name) => name.length));
+  const lines = sweep.map(({ verdict }, i) => {
+    const text = verdictSentence(verdict, candidate);
+    const trust = "restsOn" in verdict ? " The proof rests on the first-order encoding and Z3." : "";
+    return `${names[i].padEnd(width)}  ${isCounterexample(verdict) ? paint.error(text) : text}${trust}\n`;
+  });
+  return lines.join("");
+}
+
+function verdictSentence(verdict: Verdict, candidate: string | null): string {
+  if (candidate === null) return headline(verdict);
+  if (verdict.kind === "proved") return `${candidate} is an inductive invariant.`;
+  // a single state of the candidate refutes neither initiation nor consecution
+  if (verdict.kind === "violated" && verdict.trace.hypothesis !== undefined && verdict.trace.states.length === 1)
+    return `${candidate} does not imply ${verdict.property}.`;
+  return isCounterexample(verdict) ? `${candidate} is not an inductive invariant.` : headline(verdict);
+}

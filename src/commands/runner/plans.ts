@@ -1,0 +1,44 @@
+import type { Stage } from "./stage.ts";
+import { coverage } from "../stages/coverage.ts";
+import { diagnosis } from "../stages/diagnosis.ts";
+import { explanation } from "../stages/explanation.ts";
+import { fairnessAdvice } from "../stages/fairness-advice.ts";
+import { fit } from "../stages/fit.ts";
+import { foldOrders } from "../stages/fold-orders.ts";
+import { hintsFirst } from "../stages/hints-first.ts";
+import { history } from "../stages/history.ts";
+import { plusCalTexts } from "../stages/pluscal-texts.ts";
+import { undefinedValues } from "../stages/undefined-values.ts";
+import { valueCounts } from "../stages/value-counts.ts";
+import { witnesses } from "../stages/witnesses.ts";
+
+/** The stages of each command. The later ones answer the queries of a stage, so the first one has the last word. */
+export const plans = {
+  check: [
+    history,
+    fairnessAdvice,
+    fit,
+    valueCounts,
+    diagnosis,
+    coverage,
+    plusCalTexts,
+    witnesses,
+    explanation,
+    undefinedValues,
+    hintsFirst,
+    foldOrders,
+  ],
+  prove: [fairnessAdvice, valueCounts, diagnosis, coverage, plusCalTexts, witnesses, foldOrders],
+  explore: [valueCounts, diagnosis, coverage, plusCalTexts, witnesses, foldOrders],
+  simulate: [history, plusCalTexts, witnesses, hintsFirst],
+  dfs: [plusCalTexts],
+  induct: [plusCalTexts],
+  /** A query for Apalache's notion of deadlock. */
+  longestBehaviour: [undefinedValues],
+  /** `talus test` tries engines for a model, and then completes the answer of the one that it has chosen. */
+  testEngine: [plusCalTexts, witnesses, foldOrders],
+  testAnswer: [coverage],
+  /** Jobs, on a cluster or in a folder, are about one text. Their merged answer is about one set of constants. */
+  jobs: [plusCalTexts],
+  mergedAnswer: [witnesses],
+} as const satisfies Record<string, readonly Stage[]>;

@@ -1,0 +1,67 @@
+// After a run, says what it has exercised. The goals get a search of their own, so they cannot change how the checks are
+// searched: every reduction stays on, and an error in a premise is not an error of the run.
+import { GoalTable, hasNoBehaviours } from "../../analysis/goals/index.ts";
+import type { Checked } from "../answer/index.ts";
+import type { Diagnostic } from "../../core/diagnostic/index.ts";
+import { errorIn, isAboutSearch, isPastAssumptions } from "../../semantics/verdict/evidence.ts";
+import { omitsBehaviours } from "../../semantics/verdict/omission.ts";
+import { isError, isSuccess } from "../../semantics/verdict/verdict.ts";
+import { tuning } from "../../runtime/index.ts";
+import { actionReport } from "./goals/action-report.ts";
+import { coveredDepth, decideGoals } from "./goals/decide-goals.ts";
+import { orBugReport } from "./goals/or-bug-report.ts";
+import { premiseReport } from "./goals/premise-report.ts";
+import { seeksGoals } from "./goals/seeks-goals.ts";
+import type { Stage, Work } from "../runner/stage.ts";
+
+/** Decides the premises of the properties, and the actions that the main query has left open. */
+export const coverage: Stage = (query, { name, loadEngine }) => {
+  const { options } = query;
+  const { coverage: listsAll = false } = options;
+  if (options.findVacuous === false || !seeksGoals(query)) return null;
+  let reported: Checked | undefined;
+  const after = (answer: Checked): Work | null => {
+    const { model, problem, omissions } = answer;
+    if (problem?.next == null || options.signal?.aborted === true || !isWorthGoals(answer, listsAll)) return null;
+    if (hasNoBehaviours(problem)) return null; // the run has said so, which is more urgent
+    const depth = coveredDepth(answer);
+    const subject = { answer, problem, depth, listsAll };
+    const reports = [actionReport(subject), premiseReport(subject)];
+    const goals = reports.flatMap((report) => report.goals);
+    const table = new GoalTable(problem, goals, lengthOf(answer, depth), !omissions.some(omitsBehaviours));
+    const addReports = (crashes: readonly Diagnostic[]): void => {
+      reported = { ...answer, warnings: [...answer.warnings, ...crashes] };
+      for (const report of reports) reported = report.addTo(reported, table);
+    };
+    if (goals.length === 0) {
+      addReports([]);
+      return null;
+    }
+    // `talus test` records the premises of a model that passes
+    const isThorough = listsAll || (name === "test" && isSuccess(answer.verdict));
+    const task = { model, options, table, answer, isThorough, loadEngine };
+    return async (turn) => addReports(await orBugReport(() => decideGoals(task, turn)));
+  };
+  const { share, max } = tuning.stages.coverage;
+  return {
+    reserve: listsAll ? { share } : { share, max },
+    after,
+    join: (main) => reported ?? main,
+    statistic: "goalSeconds",
+  };
+};
+
+/** A run that an error has ended has more urgent things to say. */
+function isWorthGoals(answer: Checked, listsAll: boolean): boolean {
+  if (answer.problem?.program.skipsUndefined === true) return false;
+  const error = errorIn(answer);
+  if (error === undefined || isAboutSearch(error)) return true;
+  return isPastAssumptions(error) && (listsAll || answer.details.hasKeptGoing === true);
+}
+
+/** Returns the length of the behaviours in which a goal counts as exercised. Walks check the properties at any depth. */
+function lengthOf({ bound, details, verdict }: Checked, depth: number): number {
+  const hasNoBound =
+    depth < 0 || isError(verdict) || details.engines?.some(({ engine }) => engine === "walks") === true;
+  return hasNoBound ? Math.max(depth, bound ?? Infinity) : depth;
+}

@@ -1,0 +1,96 @@
+import { actionGoals, type Goal } from "../../../analysis/goals/index.ts";
+import type { FitInstance } from "../../answer/fit.ts";
+import { type Checked, headline } from "../../answer/index.ts";
+import { formatCount } from "../../../base/format-count.ts";
+import { isComplete, isError } from "../../../semantics/verdict/verdict.ts";
+import { tuning } from "../../../runtime/index.ts";
+import type { Options } from "../../task/options.ts";
+import { auxiliaryQuery } from "../../runner/auxiliary-query.ts";
+import type { Turn } from "../../runner/stage.ts";
+import { instancesOf, withProblemOf } from "./instances.ts";
+import { type History, nextSizes } from "./next-sizes.ts";
+import { missedBy, reachedGoals, takenIn } from "./reached-goals.ts";
+import { isAtMost, type Sizes } from "./size-space.ts";
+
+export interface Tried {
+  readonly instance: FitInstance;
+  /** Null if the instance cannot be read. */
+  readonly answer: Checked | null;
+}
+
+/**
+ * Checks ever larger instances of an undecided model, and yields each result. The explicit search goes first, alone:
+ * it finishes a small instance before a portfolio has warmed up. All engines then go on from where it ends.
+ */
+export async function* growInstances(main: Checked, options: Options, turn: Turn): AsyncGenerator<Tried> {
+  const { model, problem } = main;
+  const { budget } = turn;
+  if (problem === null || model.lowered === null) return;
+  const { shares, goalSeconds } = tuning.fit;
+  const preparation = budget.child({ timeShare: shares.partial });
+  const wanted = [...takenIn(main), ...(await reachedGoals(problem, preparation, goalSeconds.configured))];
+  const space = instancesOf(main, model.lowered, problem, budget);
+  const history: History = { current: undefined, isStuck: false, tooLarge: [], worse: [], last: undefined };
+  /** The goals that the best complete instance does not reach. */
+  let lost: readonly Goal[] = wanted;
+  const gainOf = async (sizes: Sizes): Promise<number> => {
+    if (lost.length === 0 || budget.spent() !== null) return 0;
+    const actions = lost.filter(({ kind }) => kind === "action");
+    const sought = actions.length > 0 ? actions : lost;
+    const reached = await withProblemOf(model, space.at(sizes), (own) =>
+      reachedGoals(own, budget, goalSeconds.instance, sought),
+    );
+    return reached?.length ?? 0;
+  };
+  const check = async (sizes: Sizes, engines: Options["engines"], timeShare: number): Promise<Tried> => {
+    const instance = space.at(sizes);
+    const answer = await withProblemOf(model, instance, (_, own) =>
+      turn.ask({ ...auxiliaryQuery(own, { ...options, ...instanceOptions, engines }), timeShare }),
+    );
+    const result = resultOf(answer);
+    const missed = answer !== null && result.status === "complete" ? missedBy(answer, wanted) : null;
+    if (result.status === "unfinished") history.tooLarge.push(sizes);
+    else if (missed !== null && textsOf(missed).length > textsOf(lost).length) history.worse.push(sizes);
+    else [history.current, lost] = [sizes, missed ?? lost];
+    history.isStuck = answer !== null && missed !== null && takenIn(answer).length === 1;
+    return { instance: { ...instance, ...result, engines, lost: textsOf(missed ?? []) }, answer };
+  };
+
+  const rounds: readonly Options["engines"][] = options.engines ? [options.engines] : [["explore"], undefined];
+  for (const engines of rounds) {
+    for (;;) {
+      const step = await nextSizes(space, history, gainOf);
+      if (step === null || budget.spent() !== null) break;
+      history.last = step;
+      yield await check(step.sizes, engines, engines === undefined ? 1 : shares[step.kind]);
+    }
+    // the smallest of the unfinished instances get another try
+    history.tooLarge = history.tooLarge.filter((a, _, all) => all.some((b) => b !== a && isAtMost(b, a)));
+  }
+}
+
+/** The printed command of an instance has none of these options. */
+const instanceOptions: Options = {
+  witnesses: undefined,
+  maxErrors: undefined,
+  coverage: undefined,
+  profile: undefined,
+};
+
+const goalText = ({ kind, name }: Goal): string => (kind === "premise" ? `a premise of ${name}` : name);
+const textsOf = (goals: readonly Goal[]): readonly string[] => [...new Set(goals.map(goalText))];
+
+function resultOf(answer: Checked | null): Pick<FitInstance, "status" | "result"> {
+  if (answer === null || answer.verdict.kind === "error") return { status: "invalid", result: "not a valid model" };
+  const { verdict, problem, details, obligations = [] } = answer;
+  if (obligations.some(({ kind, result }) => kind === "assumption" && result.status === "violated"))
+    return { status: "invalid", result: "an ASSUME is false" };
+  if (isError(verdict)) return { status: "error", result: headline(verdict, { brief: true }).replace(/\.$/, "") };
+  if (!isComplete(verdict)) return { status: "unfinished", result: "did not finish" };
+  const states = details.search?.whole === true ? details.search.distinct : undefined;
+  const count = states === undefined ? "" : `, ${formatCount(states)} ${states === 1 ? "state" : "states"}`;
+  const total = problem === null ? 0 : actionGoals(problem).length;
+  const actions =
+    total === 0 ? "" : `, ${total - (details.untaken?.length ?? 0)} of ${total} ${total === 1 ? "action" : "actions"}`;
+  return { status: "complete", result: `no error${count}${actions}` };
+}

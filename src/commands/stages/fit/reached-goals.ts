@@ -1,0 +1,35 @@
+// An instance that is too small passes because nothing happens in it. Its actions and premises show that.
+import { actionGoals, type Goal, GoalTable, premisesOf, searchGoals } from "../../../analysis/goals/index.ts";
+import type { Checked } from "../../answer/index.ts";
+import type { Problem } from "../../../core/ir/ir.ts";
+import type { Budget } from "../../../runtime/index.ts";
+
+type Named = Pick<Goal, "name" | "span">;
+
+/** Whether a list has this goal, which may be that of another instance. */
+const has = (goals: readonly Named[], { name, span }: Named): boolean =>
+  goals.some((other) => other.name === name && other.span.file === span.file && other.span.start === span.start);
+
+/** Returns the actions and premises that a short search reaches; with `among`, only those. */
+export async function reachedGoals(
+  problem: Problem,
+  budget: Budget,
+  workSeconds: number,
+  among?: readonly Goal[],
+): Promise<readonly Goal[]> {
+  const goals = [...actionGoals(problem), ...premisesOf(problem)].filter((goal) => !among || has(among, goal));
+  const table = new GoalTable(problem, goals);
+  await searchGoals(table, { budget, workSeconds });
+  return goals.filter((goal) => table.resultOf(goal).status === "reached");
+}
+
+/** Returns the actions that a run has taken, if it lists the others. */
+export function takenIn({ problem, details: { untaken } }: Checked): readonly Goal[] {
+  return problem === null || untaken === undefined ? [] : actionGoals(problem).filter((goal) => !has(untaken, goal));
+}
+
+/** Returns those of the goals that an answer reports as not reached. */
+export function missedBy({ details: { untaken = [], goals = [] } }: Checked, wanted: readonly Goal[]): readonly Goal[] {
+  const missed = [...untaken, ...goals.filter(({ status }) => status !== "reached")];
+  return wanted.filter((goal) => has(missed, goal));
+}

@@ -1,0 +1,24 @@
+import { type Catalogue, diagnosticsOf } from "../../../core/diagnostic/diagnostic.ts";
+
+/** The diagnostics about premises that a run has not made true. */
+export const premiseCatalogue = {
+  W612: {
+    text: (p: { name: string; isSet: boolean; isAboutAllStates: boolean }) =>
+      p.isAboutAllStates
+        ? `${p.name} holds vacuously: ${p.isSet ? "this set is always empty" : "its premise is never true"}`
+        : `${p.name} holds vacuously: without [], it is only about the initial states, where ${p.isSet ? "this set is empty" : "its premise is false"}`,
+    hint: "is a guard or a constraint too strong, or a constant too small? To state that P never holds, write ~P",
+  },
+  W613: {
+    text: (p: { names: readonly string[]; steps: number }) =>
+      `never exercised within ${p.steps} ${p.steps === 1 ? "step" : "steps"}, since a premise stays false: ${p.names.join(", ")}`,
+    hint: "the answer says little about such a property; search deeper, or list the premises with `talus check --coverage`",
+  },
+  N614: {
+    text: ({ names }: { names: readonly string[] }) =>
+      `a limited search has neither reached nor excluded a premise of ${names.length > 6 ? `${names.slice(0, 5).join(", ")} and ${names.length - 5} more` : names.join(", ")}`,
+    hint: "`talus check --coverage` lists the premises, and searches for them longer",
+  },
+} as const satisfies Catalogue;
+
+export const premiseDiagnostic = diagnosticsOf(premiseCatalogue);

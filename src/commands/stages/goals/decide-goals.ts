@@ -1,0 +1,83 @@
+// Decides goals after a run, in this thread, and with a work budget in proportion to that run.
+import { type GoalTable, searchGoals } from "../../../analysis/goals/index.ts";
+import type { Checked, EngineName } from "../../answer/index.ts";
+import { strongest } from "../../../semantics/verdict/coverage.ts";
+import { proofIn } from "../../../semantics/verdict/evidence.ts";
+import { evaluation } from "../../../semantics/verdict/obligation.ts";
+import { withinLimits } from "../../portfolio/strategy.ts";
+import { tuning } from "../../../runtime/index.ts";
+import { defaultLength, type Options } from "../../task/options.ts";
+import { inlineOptions } from "../../task/run.ts";
+import { runAlone } from "../../runner/run-alone.ts";
+import type { Command, Query, Search, Turn } from "../../runner/stage.ts";
+
+/** The goals of a finished run. `model` poses the problem of the table. */
+export interface GoalTask extends Omit<Query, "search">, Pick<Command, "loadEngine"> {
+  readonly table: GoalTable;
+  readonly answer: Checked;
+  /** A verdict or a listing depends on the goals, so they get more work, and short traces. */
+  readonly isThorough: boolean;
+}
+
+/** Searches for the open goals explicitly, and then by `askAnsweringEngine`. */
+export async function decideGoals(task: GoalTask, turn: Turn): Promise<void> {
+  const { table, answer, options, isThorough } = task;
+  const budget = turn.budget.child({ timeShare: tuning.goals.searchShare });
+  const workSeconds = workFor(answer, isThorough).search;
+  await searchGoals(table, { budget, seed: options.seed, workSeconds, shortens: isThorough });
+  await askAnsweringEngine(task, turn);
+}
+
+/** Gives the open goals to the engine that has given the answer, which is the most likely to exclude them. */
+export async function askAnsweringEngine(task: GoalTask, { budget, ask, report }: Turn): Promise<void> {
+  const { table, answer, loadEngine } = task;
+  const length = coveredDepth(answer);
+  const open = table.openWithin(length);
+  if (open.length === 0 || loadEngine === undefined || budget.spent() !== null) return;
+  report();
+  const { askForGoals, goalModel } = await import("./goal-query.ts");
+  const goals = goalModel(task.model, table, open);
+  const engine = engineOf(answer, goals.isPrinted);
+  const { memoryMegabytes, encoding, crossCheck, poll } = task.options;
+  const { signal } = budget.child({ workSeconds: workFor(answer, task.isThorough).engine });
+  const options: Options = {
+    // a bounded search that has seen every behaviour does so again at the same depth
+    ...(engine === "bounded" && { length: Math.max(defaultLength, answer.depth + 1) }),
+    ...(length < Infinity && { length, bound: length }),
+    ...inlineOptions,
+    memoryMegabytes,
+    encoding,
+    crossCheck,
+    signal,
+    poll,
+    workers: 1,
+    detectsSymmetry: true,
+    besideOthers: true,
+  };
+  const strategy = withinLimits(await loadEngine(engine));
+  const search: Search = (model, own) => runAlone("check", strategy, model, own);
+  await askForGoals(table, goals, { options, search }, ask);
+}
+
+function engineOf(answer: Checked, canProve: boolean): EngineName {
+  if (proofIn(answer) !== undefined) return canProve ? "proof" : "diagrams";
+  return answer.engine === "bmc" ? "bounded" : answer.engine === "diagrams" ? "diagrams" : "explore";
+}
+
+/** Returns the depth up to which the run has checked all behaviours: `Infinity` if it is complete, and at least -1. */
+export function coveredDepth({ covered, verdict }: Checked): number {
+  const coverage = strongest(covered, evaluation);
+  if (coverage?.extent === "all") return Infinity;
+  // a prover that gives up has checked the initial states, but its answer is not about them
+  return coverage === undefined || (coverage.depth === 0 && verdict.kind === "unknown") ? -1 : coverage.depth;
+}
+
+/** Returns the work seconds of the explicit search for goals, and of the engine after it. */
+export function workFor(answer: Checked, isThorough: boolean): Record<"search" | "engine", number> {
+  const { stats, details } = answer;
+  const { share, min, complete, thorough } = tuning.goals;
+  const run = Math.max(stats.workSeconds ?? 0, ...(details.engines ?? []).map(({ seconds }) => seconds));
+  if (isThorough) return { search: Math.max(thorough.min, run), engine: Math.max(thorough.min, thorough.factor * run) };
+  const repetition = coveredDepth(answer) === Infinity ? Math.min(complete.max, complete.factor * run) : 0;
+  return { search: Math.max(min.search, share * run), engine: Math.max(min.engine, share * run, repetition) };
+}

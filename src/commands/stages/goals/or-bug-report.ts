@@ -1,0 +1,16 @@
+import { noSpan } from "../../../base/span.ts";
+import type { Diagnostic } from "../../../core/diagnostic/index.ts";
+import { runDiagnostic } from "../../task/catalogue.ts";
+
+/** Runs a search for goals or advice, or along hints, which must not cost the main answer. A value that outgrows
+ *  the runtime only ends the search. A bug becomes W712, except in tests. */
+export async function orBugReport(search: () => Promise<void>, engine = "goals"): Promise<readonly Diagnostic[]> {
+  try {
+    await search();
+    return [];
+  } catch (error) {
+    if (error instanceof RangeError) return [];
+    if (!(error instanceof Error) || globalThis.process?.env.TALUS_FAIL_ON_CONTRADICTION !== undefined) throw error;
+    return [runDiagnostic("W712", { engine, message: error.message }, noSpan)];
+  }
+}

@@ -1,0 +1,50 @@
+import { Budget } from "../../runtime/index.ts";
+import type { Diagnostic } from "../../core/diagnostic/index.ts";
+import { Budget as EvaluationCount, Spent } from "../../semantics/problem/constant-values.ts";
+import { explore } from "../../engines/bfs/explore.ts";
+import { silentReporter } from "../../semantics/verdict/report.ts";
+import { mayDraw } from "../../core/ir/effects.ts";
+import { checksOf } from "../../core/ir/checks-of.ts";
+import type { Problem } from "../../core/ir/ir.ts";
+import type { Reachable } from "./found.ts";
+
+/** The count stops at whichever of these limits it reaches first. */
+const maxStates = 10_000;
+const maxEvaluations = 5_000_000;
+
+/** Measures the size of a model for `talus test`: counts its first reachable states breadth-first, ignoring invariants,
+ *  VIEW and SYMMETRY. The limits are counts, not times, so the result is the same on every machine. A spec with random
+ *  choices is not counted. `warnings` are those of the search, such as W606. */
+export async function countReachable(
+  problem: Problem,
+): Promise<Reachable & { readonly warnings: readonly Diagnostic[] }> {
+  const { program, init, next } = problem;
+  const checks = checksOf(problem, "restriction");
+  const evaluated = [init, next, ...checks.map(({ expr }) => expr)];
+  if (evaluated.some((e) => e === null || mayDraw(program, e))) return { within: [], complete: false, warnings: [] };
+  const ignored = { view: null, symmetry: null, postcondition: null, checkDeadlock: false };
+  const within: number[] = []; // the number of distinct states within 0, 1, 2... steps
+  let states = 0;
+  try {
+    const result = await explore(
+      { ...problem, ...ignored, checks, program: { ...program, assumptions: [] } },
+      {
+        depth: null,
+        workers: 1,
+        seed: 1,
+        now: () => 0,
+        budget: new Budget(),
+        profiler: new EvaluationCount(maxEvaluations), // throws `Spent` at the limit
+        onState: (_, steps) => {
+          within[steps] = ++states;
+          if (states > maxStates) throw new Spent();
+        },
+      },
+      silentReporter,
+    );
+    if (result.findings.length === 0) return { within, complete: true, warnings: result.warnings };
+  } catch (error) {
+    if (!(error instanceof Spent)) throw error;
+  }
+  return { within: within.slice(0, -1), complete: false, warnings: [] }; // the last level may be incomplete
+}

@@ -1,0 +1,133 @@
+import type { Diagnostic } from "../../core/diagnostic/index.ts";
+import type { Expectation } from "./expectation.ts";
+import type { PremiseResults } from "./recorded-premises.ts";
+
+/** The result of running one model. It is plain data, since it is sent between processes and cached. */
+export interface Found {
+  readonly verdict: FoundVerdict;
+  /** The invariant or property that is violated, or the assumption that is false. */
+  readonly property: string | null;
+  /** The length of the counterexample. Without an error, the depth that was checked completely, or "all". */
+  readonly steps: number | "all" | null;
+  /** The number of distinct states; null if the search did not finish. */
+  readonly states: number | null;
+  /** Whether `states` counts up to SYMMETRY. */
+  readonly symmetric?: boolean;
+  /** Present if `states` is less than the recorded count. */
+  readonly recount?: Recount;
+  /** The names of the actions that were taken; null if that is not known. */
+  readonly actions: readonly string[] | null;
+  /** The other actions that the run has not excluded either. */
+  readonly undecidedActions?: readonly string[];
+  /** The labels of the initial states. An entry of release 0.6.0 or earlier may list them as actions. */
+  readonly initialLabels?: readonly string[];
+  /** The premises on which a property or one of its conjuncts depends. */
+  readonly premises?: PremiseResults;
+  /** With `keepGoing`: the names of the checks that fail. */
+  readonly failing?: readonly string[];
+  /** With `keepGoing`, after an error: the other checks that the run has left open; absent if there are none. */
+  readonly undecided?: readonly string[];
+  /** The witnesses and `_POSSIBLE` predicates that were reached; absent if the model has none. */
+  readonly reached?: readonly string[];
+  /** The checks of the model, as lines of `checkedLines`. */
+  readonly checked: readonly string[];
+  /** After an error: the lines of `checked` whose checks it has kept from finishing. */
+  readonly unchecked?: readonly string[];
+  /** Reasons why the model holds vacuously. */
+  readonly vacuous?: readonly string[];
+  /** Warnings about comparisons and premises that are never true. */
+  readonly impossibleTests?: readonly Diagnostic[];
+  /** Warnings about which PlusCal text was checked, and about names that the translation changes. */
+  readonly plusCalWarnings?: readonly Diagnostic[];
+  /** Warnings that Quint's own tools may give another result. */
+  readonly quintWarnings?: readonly Diagnostic[];
+  /** The size of a model without an error whose `states` are not known. */
+  readonly reachable?: Reachable;
+  /** The definitions that bound such a model, as lines of `boundLines`. */
+  readonly bounds?: readonly string[];
+  /** The verdict as a sentence. */
+  readonly headline: string;
+  /** The counterexample, or the errors of the model, as text; empty if there are none. */
+  readonly text: string;
+  /** Whether an unfinished run is due to a limit, or to a run that only took walks. */
+  readonly isCut: boolean;
+  /** The locations of actions and of lines of `checked`, by name, and of the error, under the key "". */
+  readonly places: Readonly<Record<string, Place>>;
+}
+
+/** The fields of an entry that describe its count. */
+export interface RecordedCount {
+  readonly states: number;
+  readonly symmetric: boolean;
+}
+
+/** Whether the model meets a recorded count under the reductions of the release that wrote it. */
+export interface Recount extends RecordedCount {
+  readonly result: "met" | "missed" | "unfinished";
+}
+
+/** The first levels of a breadth-first search. */
+export interface Reachable {
+  /** Distinct states within 0, 1, 2... steps. */
+  readonly within: readonly number[];
+  /** Whether there are no other states. */
+  readonly complete: boolean;
+}
+
+/** The entries of `Found.vacuous`, by the code of the warning. They are stored in `talus.json`. */
+export const vacuities = {
+  W601: "no initial state",
+  W602: "no initial state within the constraints",
+  W606: "no fair behaviour",
+} as const;
+
+/** The line of `checked` for the deadlock check. */
+export const deadlockLine = "CHECK_DEADLOCK TRUE";
+
+export const foundVerdicts = [
+  "holds",
+  "violated",
+  "deadlock",
+  "assumption",
+  "evaluation-error",
+  "error",
+  "unknown",
+] as const;
+
+export type FoundVerdict = (typeof foundVerdicts)[number];
+
+/** A source location. Lines count from 1. */
+export interface Place {
+  readonly file: string;
+  readonly line: number;
+}
+
+/** Builds the `unknown` result of a run that gave no answer. */
+export function nothingFound(headline: string, isCut: boolean): Found {
+  const nothing = { property: null, steps: null, states: null, actions: null, checked: [], text: "", places: {} };
+  return { verdict: "unknown", ...nothing, headline, isCut };
+}
+
+/** Whether the run has no verdict, or has kept going after an error without deciding the other checks. */
+export const isUnfinished = ({ verdict, undecided }: Found): boolean =>
+  verdict === "unknown" || undecided !== undefined;
+
+/** Whether a run has ended at its time or memory limit, which `partial` accepts, and not by an interruption. */
+export const isLimit = (reason: string): boolean => reason === "timeout" || reason === "memory";
+
+/** Returns the entry's count; null if it has none. */
+export function recordedCount({ states, symmetric = false }: Expectation): RecordedCount | null {
+  return states === undefined ? null : { states, symmetric };
+}
+
+/** Returns the run's recount of this recorded count, if it has one. */
+export function recountOf({ recount }: Found, recorded: RecordedCount | null): Recount["result"] | undefined {
+  return recount !== undefined && recount.states === recorded?.states && recount.symmetric === recorded.symmetric
+    ? recount.result
+    : undefined;
+}
+
+/** Whether a finished search has fewer states than recorded, and has not been recounted. */
+export function needsRecount(found: Found, recorded: RecordedCount | null): boolean {
+  return found.states !== null && found.states < (recorded?.states ?? 0) && recountOf(found, recorded) === undefined;
+}

@@ -1,0 +1,156 @@
+// Opens the files of an explicit search: the folder for spilled states, and checkpoints.
+import fs from "node:fs";
+import { buildId } from "../../base/build-id.ts";
+import { formatCount } from "../../base/format-count.ts";
+import { noSpan } from "../../base/span.ts";
+import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
+import type { Problem } from "../../core/ir/ir.ts";
+import { runDiagnostic } from "./catalogue.ts";
+import type { Model } from "../../frontend/model/index.ts";
+import { deadlineIn, tuning } from "../../runtime/index.ts";
+import type { Checkpoint, Checkpoints } from "../../engines/bfs/disk/checkpoint.ts";
+import { canSpill, DiskFolder } from "../../engines/bfs/disk/disk-folder.node.ts";
+import { DiskFailure } from "../../engines/bfs/disk/disk.ts";
+import { withDiskErrors } from "../../engines/bfs/disk/file-access.node.ts";
+import { lockFolder } from "../../engines/bfs/disk/lock-folder.node.ts";
+import type { Manifest } from "../../engines/bfs/disk/manifest.node.ts";
+import { CannotResume, filesOf, manifestText, readManifest } from "../../engines/bfs/disk/manifest.node.ts";
+import {
+  changesSince,
+  guessesFreely,
+  identify,
+  meaningOfGuess,
+  recordingDataFiles,
+} from "../../engines/bfs/disk/model-identity.node.ts";
+import type { CheckpointEvent, Storage, StorageOptions, StorageRequest } from "../../engines/bfs/disk/storage.ts";
+
+/** A search that saves checkpoints in a folder. */
+type Search = Readonly<{ model: Model; problem: Problem; request: StorageRequest; folder: string; disk: DiskFolder }>;
+
+/** Prepares the files of a search; touches none unless a folder is named. Diagnostics: E780, E781, W780, W782, W783. */
+export function openStorage(model: Model, problem: Problem, request: StorageRequest): Storage {
+  const { checkpointFolder: folder, spillFolder: parent, diskMegabytes } = request;
+  const maxBytes = diskMegabytes === undefined ? undefined : diskMegabytes * 2 ** 20;
+  try {
+    if (folder !== undefined && problem.liveness.length === 0) {
+      if (maxBytes === 0) throw new DiskFailure("checkpoints need a disk limit above 0");
+      const open = () => openFolder({ model, problem, request, folder, disk: new DiskFolder({ folder }, maxBytes) });
+      return withDiskErrors(folder, open);
+    }
+    const reason = folder === undefined ? "no checkpoint folder is given" : "the model has temporal properties";
+    if (request.resume === true) throw new CannotResume(reason);
+    const diagnostics = folder === undefined ? [] : [runDiagnostic("W780", { reason }, noSpan)];
+    const lacksDisk = request.besideOthers === true && parent === undefined && !canSpill();
+    if (maxBytes === 0 || lacksDisk) return { problem, diagnostics };
+    if (parent !== undefined) requireWritable(parent);
+    const disk = new DiskFolder({ parent }, maxBytes);
+    return { problem, diagnostics, disk, close: () => cleanUp(disk, request, () => disk.close()) };
+  } catch (error) {
+    return { problem, diagnostics: [diagnosticOf(error, folder)] };
+  }
+}
+
+/** Returns E781 if a search could not spill to the folder that the options name. */
+export function spillErrors({ spillFolder, diskMegabytes }: StorageOptions): readonly Diagnostic[] {
+  try {
+    if (spillFolder !== undefined && diskMegabytes !== 0) requireWritable(spillFolder);
+    return [];
+  } catch (error) {
+    return [diagnosticOf(error)];
+  }
+}
+
+function diagnosticOf(error: unknown, folder = "a checkpoint"): Diagnostic {
+  if (error instanceof DiskFailure) return runDiagnostic("E781", { reason: error.message }, noSpan);
+  if (error instanceof CannotResume) return runDiagnostic("E780", { folder, reason: error.message }, noSpan);
+  throw error;
+}
+
+/** Throws if the folder is not writable, so that the run fails at once instead of hours later at the first spill. */
+const requireWritable = (folder: string): void =>
+  withDiskErrors(folder, () => {
+    fs.mkdirSync(folder, { recursive: true });
+    fs.accessSync(folder, fs.constants.W_OK);
+  });
+
+/** Locks the checkpoint folder, and reads its checkpoint if there is one. `close` releases the lock. Throws
+ *  `CannotResume` if that search belongs to another model, or is already deeper than the requested bound. */
+function openFolder(search: Search): Storage {
+  const { model, problem, request, folder, disk } = search;
+  const { resume, depth = Infinity } = request;
+  if (resume === true && !fs.existsSync(folder)) throw new CannotResume("there is no such folder");
+  requireWritable(folder);
+  const unlock = lockFolder(folder);
+  try {
+    if (resume === false) disk.clear();
+    const manifest = readManifest(folder, model);
+    if (manifest === null && resume === true) throw new CannotResume("it holds no checkpoint");
+    // Format 1 treated `Guess` as CHOOSE. The states of such a checkpoint are reachable, but others are missing.
+    const lacksGuesses = manifest?.search.fingerprints === "legacy" && guessesFreely(model.request, problem);
+    const all = manifest === null ? [] : changesSince(manifest.model, model, problem, request);
+    const changes = all.filter((name) => name !== meaningOfGuess || !lacksGuesses);
+    if (changes.length > 0) throw new CannotResume(`${changes.join(", ")} changed since the checkpoint`);
+    const reached = (manifest?.search.diameter ?? 0) - 1;
+    if (reached > depth) throw new CannotResume(`the checkpoint is at depth ${reached}, beyond the bound of ${depth}`);
+    const checkpoints = checkpointsIn(search, manifest);
+    const diagnostics = manifest === null ? [] : warningsAbout(manifest, folder);
+    const close = (isFinished: boolean): boolean =>
+      cleanUp(disk, request, () => {
+        if (isFinished) disk.clear();
+        disk.close();
+        withDiskErrors(folder, unlock);
+      });
+    const gap = lacksGuesses ? missingGuessesReason : undefined;
+    return { problem: recordingDataFiles(problem, checkpoints.dataFiles), diagnostics, disk, checkpoints, close, gap };
+  } catch (error) {
+    unlock();
+    throw error;
+  }
+}
+
+const missingGuessesReason = "the checkpoint has only one choice of each Guess; search again with an empty folder";
+
+/** Returns the means to save checkpoints, and the saved search. */
+function checkpointsIn({ model, problem, request, folder, disk }: Search, manifest: Manifest | null): Checkpoints {
+  const { checkpointSeconds = tuning.disk.checkpointSeconds } = request;
+  disk.adopt(manifest === null ? [] : filesOf(manifest.search));
+  const dataFiles = new Map(manifest?.model.dataFiles);
+  const builds = [...new Set([...(manifest?.builds ?? []), buildId])];
+  const emit = request.onCheckpoint ?? ((event: CheckpointEvent): void => request.onNote?.(sentenceOf(event)));
+  let nextSave = deadlineIn(checkpointSeconds);
+  const report = (kind: CheckpointEvent["kind"], { counts, queue }: Checkpoint): void => {
+    emit({ kind, folder, distinct: counts.distinct, queue });
+    nextSave = deadlineIn(checkpointSeconds);
+  };
+  const save = (search: Checkpoint): void => {
+    const text = manifestText({ builds, model: identify(model, problem, request, dataFiles), search }, model);
+    disk.commit(text, filesOf(search));
+    report("saved", search);
+  };
+  const resumed = (search: Checkpoint): void => report("resumed", search);
+  return { disk, dataFiles, saved: manifest?.search ?? null, isDue: () => nextSave.expired(), resumed, save };
+}
+
+function warningsAbout({ builds, search }: Manifest, folder: string): readonly Diagnostic[] {
+  const others = builds.filter((build) => build !== buildId).join(", ");
+  return [
+    ...(search.fingerprints === "legacy" ? [runDiagnostic("W782", { folder }, noSpan)] : []),
+    ...(others === "" ? [] : [runDiagnostic("W783", { folder, others, own: buildId }, noSpan)]),
+  ];
+}
+
+function sentenceOf({ kind, folder, distinct, queue }: CheckpointEvent): string {
+  const action = kind === "saved" ? "Saved a checkpoint in" : "Resumed from";
+  return `${action} ${folder}: ${formatCount(distinct)} distinct states, ${formatCount(queue)} on the queue.`;
+}
+
+/** Runs `remove`, and only notes a failure, which must not lose the verdict. Returns whether a checkpoint remains. */
+function cleanUp(disk: DiskFolder, { onNote }: StorageRequest, remove: () => void): boolean {
+  try {
+    remove();
+  } catch (error) {
+    if (!(error instanceof DiskFailure)) throw error;
+    onNote?.(`Some files were not removed: ${error.message}.`);
+  }
+  return disk.hasCheckpoint;
+}

@@ -1,0 +1,89 @@
+import { createEvaluator, type Evaluator, type EvaluatorOptions } from "../../../semantics/evaluator/index.ts";
+import type { Diagnostic } from "../../../core/diagnostic/diagnostic.ts";
+import type { Problem, Program } from "../../../core/ir/ir.ts";
+import { type Facts, factValue, newFacts } from "./facts.ts";
+import { interchangeOf } from "../symmetry/group-interchange.ts";
+import type { SharedSearch } from "./shared-search.ts";
+import { type Fingerprints, StateIdentity } from "./state-identity.ts";
+import type { Permutation } from "../symmetry/symmetry.ts";
+
+/** The evaluator and related tools of an explicit search. `facts.level` must be up to date for every evaluation. */
+export interface SearchTools {
+  readonly problem: Problem;
+  readonly evaluator: Evaluator;
+  /** Creates another evaluator with the same facts and output, but its own registers. */
+  readonly evaluatorFor: (
+    program: Program,
+    options: Pick<EvaluatorOptions, "sampler" | "onTest" | "reads">,
+  ) => Evaluator;
+  /** Computes the fingerprint of a state, under VIEW and SYMMETRY. */
+  readonly identity: StateIdentity;
+  /** Whether the symmetry is a detected one, so that evaluations follow NOTE(hidden-errors). */
+  readonly isDetected: boolean;
+  /** The statistics that the spec can read with TLCGet. */
+  readonly facts: Facts;
+  /** Reports a warning of another thread like one of `evaluator`. */
+  readonly warn: (warning: Diagnostic) => void;
+  /** Evaluates something a second time, without repeating its Print output. */
+  readonly muted: <T>(evaluate: () => T) => T;
+}
+
+export interface ToolSettings extends Pick<EvaluatorOptions, "print" | "warn" | "salt" | "now" | "profiler"> {
+  readonly mode: Facts["mode"];
+  readonly seed: number;
+  readonly shared: SharedSearch;
+  /** The symmetry group, without the identity. */
+  readonly symmetry?: readonly Permutation[];
+  /** Whether the model does not declare that group. Default: false. */
+  readonly isDetected?: boolean;
+  /** Whether a choice among symmetric values may keep SYMMETRY; see NOTE(orders). Default: true. */
+  readonly comparesOrders?: boolean;
+  /** The fingerprint functions of the checkpoint that is being resumed. */
+  readonly fingerprints?: Fingerprints;
+}
+
+/** Creates the tools for one thread of a search. */
+export function searchTools(problem: Problem, settings: ToolSettings): SearchTools {
+  const {
+    mode,
+    shared,
+    symmetry = [],
+    comparesOrders = true,
+    fingerprints,
+    isDetected = false,
+    ...evaluatorOptions
+  } = settings;
+  const facts = newFacts(problem, { mode, shared, seed: settings.seed });
+  let muteDepth = 0;
+  const muted = <T>(evaluate: () => T): T => {
+    muteDepth++;
+    try {
+      return evaluate();
+    } finally {
+      muteDepth--;
+    }
+  };
+  const evaluatorFor: SearchTools["evaluatorFor"] = (program, options) =>
+    createEvaluator(program, {
+      ...evaluatorOptions,
+      ...options,
+      warn: options.reads === undefined ? settings.warn : undefined, // such an evaluation is repeated if it warns
+      print: (text) => {
+        if (muteDepth === 0) settings.print?.(text);
+      },
+      writesFiles: () => muteDepth === 0 && settings.print !== undefined,
+      interchange: interchangeOf(symmetry, comparesOrders && problem.liveness.length === 0, isDetected),
+      statistic: (name, registers) => factValue(facts, name, registers),
+    });
+  const evaluator = evaluatorFor(problem.program, {});
+  return {
+    problem,
+    evaluator,
+    evaluatorFor,
+    facts,
+    isDetected,
+    warn: (warning) => settings.warn?.(warning),
+    muted,
+    identity: new StateIdentity(evaluator, problem.view, symmetry, fingerprints),
+  };
+}

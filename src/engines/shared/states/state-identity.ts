@@ -1,0 +1,79 @@
+import type { Evaluator } from "../../../semantics/evaluator/index.ts";
+import type { NamedExpr } from "../../../core/ir/ir.ts";
+import { fingerprint, StateHasher } from "../../../core/value/hash.ts";
+import { legacyFingerprint } from "../../../core/value/legacy-hash.ts";
+import type { Value } from "../../../core/value/value.ts";
+import { tuning } from "../../../runtime/index.ts";
+import { LegacySymmetricHash } from "../symmetry/legacy-symmetric-hash.ts";
+import { SortedHash, sortableOrbits } from "../symmetry/sorted-hash.ts";
+import { SymmetricHash } from "../symmetry/symmetric-hash.ts";
+import type { Permutation } from "../symmetry/symmetry.ts";
+import { type Shape, viewShape } from "./view-shape.ts";
+
+/** The fingerprint functions of a search. "legacy" is for checkpoints of format 1. The others differ only under
+ *  SYMMETRY: they are `SymmetricHash` and `SortedHash`. */
+export type Fingerprints = "legacy" | "enumerated" | "sorted";
+
+/** Says which states count as the same: those with one fingerprint, of all variables or of the VIEW, up to the
+ *  permutations of SYMMETRY. The chance that two different states have one fingerprint is that of 64 random bits,
+ *  except for legacy fingerprints. */
+export class StateIdentity {
+  /** The fingerprint that `of` computed last. */
+  readonly words = new Int32Array(2);
+  readonly fingerprints: Fingerprints;
+  /** The variables that determine the fingerprint: those of a VIEW that only lists variables, or else all. */
+  readonly shape: readonly Shape[];
+  /** Whether a fingerprint is the hash of that tuple, as in NOTE(hash). */
+  readonly isPlain: boolean;
+  /** The VIEW, if `shape` comes from it. */
+  readonly #listingView: NamedExpr | null;
+  readonly #hasher = new StateHasher();
+  readonly #evaluator: Evaluator;
+  readonly #view: NamedExpr | null;
+  readonly #symmetry: SortedHash | SymmetricHash | LegacySymmetricHash | null;
+
+  /** `symmetry` is the group without the identity. `saved` is given to resume a checkpoint. */
+  constructor(evaluator: Evaluator, view: NamedExpr | null, symmetry: readonly Permutation[], saved?: Fingerprints) {
+    const isLegacy = saved === "legacy";
+    const sorts = saved === undefined ? symmetry.length >= tuning.symmetry.maxEnumerated : saved === "sorted";
+    const orbits = sorts ? sortableOrbits(symmetry) : null;
+    this.fingerprints = saved ?? (orbits === null ? "enumerated" : "sorted");
+    this.#evaluator = evaluator;
+    this.#view = view;
+    const listed = view && viewShape(evaluator.program, view.expr);
+    this.#listingView = listed === null ? null : view;
+    this.shape = listed === null ? evaluator.program.variables.map(({ id }) => id) : [listed];
+    this.isPlain = view === this.#listingView && symmetry.length === 0 && !isLegacy;
+    const Hash = isLegacy ? LegacySymmetricHash : SymmetricHash;
+    if (orbits !== null) this.#symmetry = new SortedHash(orbits);
+    else this.#symmetry = symmetry.length === 0 ? null : new Hash([new Map(), ...symmetry]);
+  }
+
+  /** Computes `words`. */
+  of(values: readonly Value[]): void {
+    const seen = this.#through(this.#view, values);
+    if (this.#symmetry === null) this.#fingerprint(seen, this.words);
+    else this.#symmetry.fingerprint(seen, this.words);
+  }
+
+  /** Writes the hash of the tuple that `shape` describes. */
+  hashOfShape(values: readonly Value[], into: Int32Array): void {
+    fingerprint(this.#through(this.#listingView, values), into, 0);
+  }
+
+  #through(view: NamedExpr | null, values: readonly Value[]): readonly Value[] {
+    return view === null ? values : [this.#evaluator.state(view.expr, values)];
+  }
+
+  /** Returns 53 bits of the fingerprint of a state, without VIEW and SYMMETRY. */
+  hashOfState(values: readonly Value[]): number {
+    const words = new Int32Array(2);
+    this.#fingerprint(values, words);
+    return (words[0] >>> 0) + (words[1] >>> 11) * 2 ** 32;
+  }
+
+  #fingerprint(values: readonly Value[], into: Int32Array): void {
+    if (this.fingerprints === "legacy") legacyFingerprint(values, into);
+    else this.#hasher.fingerprint(values, into);
+  }
+}

@@ -1,0 +1,128 @@
+import { LRUCache } from "lru-cache";
+import type { Interchange, Variants } from "../../../semantics/evaluator/index.ts";
+import { compareValues } from "../../../core/value/compare.ts";
+import type { ModelValue, Value } from "../../../core/value/value.ts";
+import { modelValue } from "../../../core/value/construct.ts";
+import { hashOf, sameState } from "../../../core/value/state-map.ts";
+import { spend, ticks, tuning } from "../../../runtime/index.ts";
+import { type Permutation, permute } from "./symmetry.ts";
+import { somePart } from "../../../core/value/apply.ts";
+
+/**
+ * Returns the `Interchange` of a symmetry group; undefined for an empty group. With it, the evaluator detects
+ * operations such as CHOOSE whose result depends on the order of permuted values, which would make symmetry reduction
+ * unsound.
+ *
+ * If `comparesOrders` is true, such an operation is accepted if the evaluation around it has the same result in all
+ * orders. `group` must then be a whole group, and not only its generators.
+ */
+export function interchangeOf(
+  group: readonly Permutation[],
+  comparesOrders = false,
+  findsHiddenErrors = false,
+): Interchange | undefined {
+  return group.length === 0 ? undefined : new GroupInterchange(group, comparesOrders, findsHiddenErrors);
+}
+
+/** Implements `Interchange` for an explicit list of permutations. Results are cached per value. */
+class GroupInterchange implements Interchange {
+  readonly comparedOrders: number | null;
+  readonly findsHiddenErrors: boolean;
+  readonly #group: readonly Permutation[];
+  readonly #moved = new Set<ModelValue>();
+  readonly #moves = new WeakMap<object, boolean>();
+  readonly #images = new WeakMap<object, readonly Value[]>();
+  readonly #firsts = new VariantCache<number>();
+  readonly #orders = new VariantCache<readonly number[]>();
+
+  /** `group` leaves out the identity. */
+  constructor(group: readonly Permutation[], comparesOrders: boolean, findsHiddenErrors: boolean) {
+    this.findsHiddenErrors = findsHiddenErrors;
+    this.comparedOrders = comparesOrders ? group.length + 1 : null;
+    this.#group = group;
+    for (const permutation of group) {
+      spend(permutation.size);
+      for (const [from, to] of permutation) if (from !== to) this.#moved.add(from);
+    }
+  }
+
+  moves(value: Value): boolean {
+    if (typeof value !== "object") return false;
+    const known = this.#moves.get(value);
+    if (known !== undefined) return known;
+    const found = this.#containsMoved(value);
+    this.#moves.set(value, found);
+    return found;
+  }
+
+  /**
+   * Whether the value contains a model value that some permutation moves. The value as a whole may still be fixed, like
+   * the set of all such model values, but the order of its parts is not.
+   */
+  #containsMoved(value: Exclude<Value, boolean | number | bigint | string>): boolean {
+    if (value.kind === "model") return this.#moved.has(modelValue(value.name));
+    return somePart(value, (part) => this.moves(part));
+  }
+
+  firsts(values: readonly Value[]): Variants<number> {
+    return this.#firsts.get(values, () =>
+      this.#variants(values, (compare) =>
+        values.reduce<number>((least, _, i) => (compare(i, least) < 0 ? i : least), 0),
+      ),
+    );
+  }
+
+  orders(values: readonly Value[]): Variants<readonly number[]> {
+    return this.#orders.get(values, () => this.#variants(values, (compare) => values.map((_, i) => i).sort(compare)));
+  }
+
+  /**
+   * Applies `operation` to the order that each permutation induces, which is given as a comparison of positions in
+   * `values`. `all` gets the distinct results, and `indexes` the result of each permutation, with the identity first.
+   */
+  #variants<T extends number | readonly number[]>(
+    values: readonly Value[],
+    operation: (compare: (i: number, j: number) => number) => T,
+  ): Variants<T> {
+    spend(values.length * this.#group.length * ticks.element);
+    const images = values.map((value) => this.#imagesOf(value));
+    const all = [operation((i, j) => i - j)];
+    const known = new Map([[String(all[0]), 0]]);
+    const indexes = new Uint32Array(this.#group.length + 1);
+    for (let g = 0; g < this.#group.length; g++) {
+      const result = operation((i, j) => compareValues(images[i][g], images[j][g]));
+      const key = String(result);
+      indexes[g + 1] = known.get(key) ?? all.push(result) - 1;
+      known.set(key, indexes[g + 1]);
+    }
+    return { all, indexes };
+  }
+
+  #imagesOf(value: Value): readonly Value[] {
+    if (typeof value !== "object") return this.#group.map(() => value);
+    const known = this.#images.get(value);
+    if (known !== undefined) return known;
+    const images = this.#group.map((p) => permute(value, p));
+    this.#images.set(value, images);
+    return images;
+  }
+}
+
+/** Caches variants by their list of values: a search meets the same candidates in many states. */
+class VariantCache<T> {
+  readonly #entries = new LRUCache<number, { readonly values: readonly Value[]; readonly variants: Variants<T> }>({
+    maxSize: tuning.symmetry.cacheSize,
+    sizeCalculation: ({ values, variants }) =>
+      variants.indexes.length + values.length * (variants.all.length + tuning.memo.maxKeySize),
+  });
+
+  get(values: readonly Value[], compute: () => Variants<T>): Variants<T> {
+    spend(values.length * ticks.element);
+    const hash = hashOf(values);
+    const known = this.#entries.get(hash);
+    if (known?.values.length === values.length && sameState(known.values, values)) return known.variants;
+    const variants = compute();
+    this.#entries.set(hash, { values, variants });
+    return variants;
+  }
+}

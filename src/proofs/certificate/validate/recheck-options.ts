@@ -1,0 +1,11 @@
+import type { Budget } from "../../../runtime/index.ts";
+import type { CheckOptions } from "../../../semantics/verdict/report.ts";
+
+/** The options of validating a certificate. */
+export interface RecheckOptions extends Pick<CheckOptions, "crossCheck"> {
+  /** The integer encoding; default "auto". */
+  readonly encoding?: string;
+  /** The invariant only has to be inductive, and need not imply the properties. */
+  readonly isLemma?: boolean;
+  readonly budget: Budget;
+}

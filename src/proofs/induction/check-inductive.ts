@@ -1,0 +1,385 @@
+import { type Budget, stopwatch, tuning } from "../../runtime/index.ts";
+import { invariant } from "../../base/invariant.ts";
+import { chooseEncoding } from "../../../encodings/index.ts";
+import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
+import { createSolver, isProgram, isSolverName, type Solver } from "../../solver/index.ts";
+import { fewUnfoldings, isUnsupported, type Machine } from "../../../encodings/tla/index.ts";
+import type { TermTable } from "../../solver/term/term-table.ts";
+import { mentionedStrings, stringsIn } from "../../semantics/problem/mentioned-strings.ts";
+import { assumedBy } from "./candidate-states.ts";
+import { SmallSearch } from "./small-search.ts";
+import { locationOf } from "../../../encodings/tla/context.ts";
+import { omit } from "../../../encodings/tla/omit.ts";
+import { createMachine } from "../../../encodings/unrolling/create-machine.ts";
+import { type Disagreement, Probe, type Sample, testInvariant } from "../../engines/shared/cross-check/index.ts";
+import type { NamedAction } from "../../semantics/problem/named-actions.ts";
+import type { Reporter } from "../../semantics/verdict/report.ts";
+import type { Path } from "./cross-check-first-order.ts";
+import { FiniteSupport, withSupport } from "./finite-support.ts";
+import { ProofCache } from "./proof-cache.ts";
+import { withWitness } from "./with-witness.ts";
+import { Induction } from "./induction.ts";
+import { evaluable, infiniteSet, type Obligation, type Share, undecided } from "./obligation.ts";
+import type { ResultCache } from "./result-cache.ts";
+import type { RefuteOptions } from "./refute.ts";
+import type { Decision } from "./unbounded-induction.ts";
+import type { Profiler } from "../../core/profile/index.ts";
+
+export interface InductOptions {
+  /** The candidate for an inductive invariant; it also says what states there are (`x \in S` for each variable). */
+  readonly candidate: NamedExpr;
+  /** What is known of the constants; the candidate may rely on it. */
+  readonly constantInit?: NamedExpr;
+  /** Measures what expressions cost; absent: nothing does. */
+  readonly profiler?: Profiler;
+  /** What the candidate has to imply. */
+  readonly safety: readonly NamedExpr[];
+  /** Ask also for what bounded checking looks for beyond invariants: action properties and deadlock. */
+  readonly complete: boolean;
+  /** Ask for each action by itself; else for Next as a whole. */
+  readonly perAction: boolean;
+  /** k of k-induction, at least 1: the candidate is assumed in so many states in a row. */
+  readonly length: number;
+  /** Counterexamples wanted for each obligation, at least 1. */
+  readonly maxErrors: number;
+  /** Receives the obligations that are known so far. The list may be incomplete, so it is not a proof. */
+  readonly onDecided?: ((obligations: readonly Obligation[]) => void) | undefined;
+  /** Go on after an obligation without a first-order proof, so that each gets its own status. Absent: false. */
+  readonly triesAll?: boolean;
+  /** Also find the support of quantifier-free obligations, if `length` is 1. Absent: false. */
+  readonly findsSupport?: boolean;
+  /** With `findsSupport`: results to reuse. The caller must not report a proof if they are then `isTrusted`. */
+  readonly kept?: ResultCache | undefined;
+  /** Set by `checkInductive`, from `kept`. */
+  readonly cache?: ProofCache | undefined;
+  readonly view: NamedExpr | null;
+  /** Failed obligations of a pass with a smaller `size`. Their counterexamples are kept. */
+  readonly refuted?: readonly Obligation[];
+  /** The keys of obligations that this pass leaves undecided, unless the cache decides them. */
+  readonly skipped?: ReadonlySet<string> | undefined;
+  /** See `RefuteOptions`. */
+  readonly preferredState?: RefuteOptions["preferredState"];
+  readonly replaySeconds?: RefuteOptions["replaySeconds"];
+  readonly solver: string;
+  /** Set by `SmallSearch`, in place of `solver`. */
+  readonly createSolver?: (terms: TermTable, isWitness: boolean) => Solver;
+  /** "auto" is "mixed": bits, and integers of the solver where a range is wide. */
+  readonly encoding: string;
+  readonly budget: Budget;
+  /** Where recursion may go on forever, cut it short, and show that no state of the candidate goes so far. An obligation that
+   *  holds then counts only together with all others. Absent: false. */
+  readonly unfolds?: boolean;
+  /** Accept sets and sequences of unbounded size: counterexamples are sought with up to so many elements, and the proof is
+   *  in first-order logic. Absent: they are unsupported. */
+  readonly size?: number;
+  /** Check a proof of each answer "unsat" of our own core. Absent: false. */
+  readonly isProving?: boolean;
+  /** Threads that answer first-order obligations; absent: 1. */
+  readonly workers?: number;
+  /** For so many work seconds one thread works alone; absent: 0. */
+  readonly secondsAlone?: number;
+  /** Decides these obligations only; absent: all. */
+  readonly share?: Share;
+  /** Real behaviours: if all obligations hold, the candidate must hold in them and the encoding must admit them.
+   *  With a sample, the formulas are also evaluated in random states. */
+  readonly sample?: Sample | undefined;
+}
+
+export interface InductReport {
+  /** In the order of the three parts; never empty. The same for any number of threads. */
+  readonly obligations: readonly Obligation[];
+  /** All obligations hold: the candidate (and what it implies) holds in every reachable state. */
+  readonly proved: boolean;
+  /** With `perAction`: whether there is an initial state, and the actions that no state of the candidate allows. */
+  readonly hasInitialState: boolean;
+  readonly impossible: readonly NamedAction[];
+  /** The random states in which the cross-check evaluated the formulas. */
+  readonly randomStates?: number;
+  readonly solver: string;
+  readonly stats: {
+    readonly solverSeconds: number;
+    readonly terms: number;
+    /** The actions whose first-order queries were cross-checked on a real step. Absent if that was not tried. */
+    readonly crossCheckedActions?: number;
+  };
+}
+
+/** Checks that a predicate is an inductive invariant: Init => P, P /\ Next => P', P => Safety, the second one for each
+ *  conjunct and action; and that Next, CONSTRAINT and ACTION_CONSTRAINT can be evaluated wherever P holds, since what
+ *  cannot be evaluated says nothing about successors. */
+export async function checkInductive(
+  problem: Problem,
+  options: InductOptions,
+  reporter: Reporter,
+): Promise<InductReport> {
+  invariant(
+    options.length >= 1 && options.maxErrors >= 1,
+    "k-induction assumes at least one state, and an obligation has at least one counterexample",
+  );
+  const { kept } = options;
+  return checkOnce(problem, { ...options, cache: kept && new ProofCache(problem.program, options, kept) }, reporter);
+}
+
+async function checkOnce(problem: Problem, options: InductOptions, reporter: Reporter): Promise<InductReport> {
+  const elapsed = stopwatch();
+  const supports: FiniteSupport[] = [];
+  const partsWith = async (
+    size: number | undefined,
+    share = options.budget,
+    refuted: readonly Obligation[] = [],
+    skipped?: ReadonlySet<string>,
+  ): Promise<Parts> => {
+    const refused = new AbortController();
+    const budget = share.child({ signal: refused.signal });
+    // a later pass starts its list again, so only its failures are news
+    const onDecided = (known: readonly Obligation[]): void => {
+      if (size === 1 || known.some((o) => o.answer === "fails")) options.onDecided?.(known);
+    };
+    const sized = { ...options, size, onDecided, budget: share, refuted, skipped };
+    const parts = await checkWithin(problem, { ...sized, budget }, reporter, elapsed, Infinity, () => {
+      if (options.unfolds === true) refused.abort();
+    });
+    supports.push(...parts.flatMap((part) => part.support ?? []));
+    return refused.signal.aborted ? checkWithin(problem, sized, reporter, elapsed, fewUnfoldings) : parts;
+  };
+  // larger values are costly, and needed only for counterexamples
+  const parts = await partsWith(options.size === undefined ? undefined : 1);
+  const isUndecided = parts.some((part) => part.isTruncated || part.obligations.some((o) => o.answer === "unknown"));
+  const small =
+    isUndecided && options.triesAll === true && options.share === undefined
+      ? new SmallSearch(problem, options, parts, (...pass) => checkWithin(...pass, reporter, elapsed, Infinity))
+      : null;
+  const { obligations, crossCheckedActions }: Decision =
+    isUndecided && options.size !== undefined
+      ? await (await import("./unbounded-induction.ts")).decideUnbounded(problem, options, parts, partsWith, small)
+      : { obligations: parts.flatMap((part) => part.obligations) };
+  const report = reportOf(problem, options, parts, await withSupport(obligations, supports, options));
+  return crossCheckedActions === undefined ? report : { ...report, stats: { ...report.stats, crossCheckedActions } };
+}
+
+/** All parts have the same limit of `unfoldings`: one of them shows for all that no state needs more. `tooDeep` is called
+ *  where a part ends because operators are nested too deep. */
+async function checkWithin(
+  problem: Problem,
+  options: InductOptions,
+  reporter: Reporter,
+  elapsed: () => number,
+  unfoldings: number,
+  tooDeep: () => void = () => {},
+): Promise<Parts> {
+  const probe = options.sample === undefined ? null : new Probe(problem, tuning.crossCheck.randomTicksAtOnce);
+  const finished: Obligation[] = [];
+  const maxUnwinding = options.triesAll === true ? (options.size ?? 0) : 0;
+  let hasInfiniteStep = false;
+  const run = async <T>(
+    kind: Obligation["kind"],
+    part: (induction: Induction) => Promise<T>,
+    unwinding = 0,
+  ): Promise<Part<T>> => {
+    const machine = machineFor(problem, options, unfoldings, unwinding);
+    const { solver, witness } = await solversFor(machine.m.terms, options);
+    const known = (): readonly Obligation[] =>
+      machine.omissions.length === 0 ? obligations : obligations.map((o) => upToSize(o, options.size, machine));
+    const onSettled = (): void => {
+      const all = [...finished, ...known()];
+      options.onDecided?.(unlessInfinite(all, all, hasInfiniteStep || induction.hasInfiniteStep));
+    };
+    const support = supportFor(problem, machine, options);
+    const induction = new Induction({
+      problem,
+      machine,
+      solver,
+      witness,
+      options,
+      reporter,
+      probe,
+      support,
+      elapsed,
+      onSettled,
+    });
+    const obligations: Obligation[] = induction.obligations;
+    const whole = { kind, conjunct: options.candidate, action: null, steps: 0 };
+    let result: T | null = null;
+    try {
+      result = await part(induction);
+    } catch (error) {
+      if (!isUnsupported(error)) throw error;
+      if (unwinding < maxUnwinding && machine.exceeded.has("unwinding")) return run(kind, part, maxUnwinding);
+      if (machine.isTooDeep) tooDeep();
+      await induction.settle();
+      obligations.push({
+        ...whole,
+        ...undecided,
+        reason: error.message,
+        obstacle: locationOf(error).span,
+        isPlaceholder: true,
+      });
+    } finally {
+      solver.dispose();
+    }
+    // at this size, no action may be enabled
+    if (kind === "consecution" && obligations.length === 0 && machine.omissions.length > 0)
+      obligations.push({ ...whole, ...undecided, answer: "holds", reason: null, isPlaceholder: true });
+    finished.push(...known());
+    hasInfiniteStep ||= induction.hasInfiniteStep;
+    return {
+      result,
+      support,
+      obligations: known(),
+      disagreement: induction.disagreement,
+      randomStates: induction.randomStates,
+      models: induction.models,
+      assumesLimits: induction.assumesLimits,
+      isTruncated: machine.omissions.length > 0,
+      solver: solver.name,
+      seconds: solver.statistics().seconds ?? 0,
+      terms: machine.m.terms.size,
+    };
+  };
+  const initiation = await run("initiation", (induction) => induction.initiation());
+  const consecution = await run("consecution", (induction) => induction.consecution());
+  const safety = await run("safety", (induction) => induction.safety());
+  return withdrawInfinite([initiation, consecution, safety], hasInfiniteStep);
+}
+
+async function solversFor(terms: TermTable, options: InductOptions): Promise<ReturnType<typeof withWitness>> {
+  const { solver } = options;
+  invariant(isSolverName(solver), "the solver is one of the known ones");
+  const create = async (isWitness: boolean): Promise<Solver> =>
+    options.createSolver?.(terms, isWitness) ??
+    createSolver(solver, terms, isWitness ? {} : { isProving: options.isProving });
+  return withWitness(await create(false), () => create(true));
+}
+
+/** With `unwinding`, the machine only finds counterexamples: an omission keeps its obligations from holding. */
+function machineFor(problem: Problem, options: InductOptions, unfoldings: number, unwinding: number): Machine {
+  const { program } = problem;
+  const encoding = chooseEncoding(options.encoding, options.solver);
+  const machine = createMachine(program, encoding, { unfoldings, unwinding }, options.profiler ?? null);
+  if (unwinding > 0) omit(machine, `intervals were unwound to ${unwinding} elements`, options.candidate.span);
+  if (options.triesAll !== true || options.length > 1) return machine;
+  // NOTE(fresh strings) covers an assumed state too, since each of its strings is a choice
+  const own = [assumedBy(options), ...options.safety].map(({ expr }) => expr);
+  let all: ReadonlySet<string> | undefined;
+  const mentioned = (): ReadonlySet<string> =>
+    (all ??= new Set([...mentionedStrings(problem), ...stringsIn(program, own)]));
+  machine.strings = {
+    mentioned,
+    fresh: new Set(),
+    numbered: new Map(),
+    chosenAt: null,
+    areInspected: false,
+    isStrict: true,
+  };
+  return machine;
+}
+
+const supportFor = (problem: Problem, machine: Machine, options: InductOptions): FiniteSupport | null =>
+  options.findsSupport === true && options.length === 1 ? new FiniteSupport(problem, machine, options) : null;
+
+/** Applies `unlessInfinite` to the finished parts. */
+function withdrawInfinite([initiation, consecution, safety]: Parts, hasInfiniteStep: boolean): Parts {
+  const finished = [initiation, consecution, safety].flatMap((part) => part.obligations);
+  // also if another job decides it: that job may do so in first-order logic, which says nothing of this encoding
+  const isDoubted = (o: Obligation): boolean => o.answer !== "holds" && o.size === undefined;
+  const mayLackSteps =
+    hasInfiniteStep &&
+    (safety.result === null || safety.obligations.some((o) => o.conjunct.name === evaluable("Next") && isDoubted(o)));
+  const revised = <T>(part: Part<T>): Part<T> => ({
+    ...part,
+    obligations: unlessInfinite(part.obligations, finished, mayLackSteps),
+  });
+  return [revised(initiation), revised(consecution), safety];
+}
+
+function upToSize(o: Obligation, size: number | undefined, { limits, strings }: Machine): Obligation {
+  if (o.answer !== "holds") return o;
+  if (strings?.areInspected === true && strings.chosenAt !== null) {
+    const reason = "it holds for the strings that were tried, but the spec computes or orders strings";
+    return { ...o, answer: "unknown", reason, obstacle: strings.chosenAt };
+  }
+  const what = limits.unwinding > 0 ? "intervals, sets and sequences" : "sets and sequences";
+  const reason = `it holds for ${what} of up to ${size} ${size === 1 ? "element" : "elements"}`;
+  return { ...o, answer: "unknown", size, reason };
+}
+
+/** Withdraws the results that depend on Init, Next or a constraint that enumerates an infinite set: its encoding then
+ *  lacks states. `mayLackSteps`: Next is not yet known to avoid such a set in the states of the candidate. */
+function unlessInfinite(
+  obligations: readonly Obligation[],
+  all: readonly Obligation[],
+  mayLackSteps: boolean,
+): readonly Obligation[] {
+  const names = all.filter((o) => o.reason === infiniteSet).map((o) => o.conjunct.name);
+  const lacksInitial = names.includes(evaluable("Init"));
+  const lacksSteps = mayLackSteps || names.some((name) => name.endsWith(evaluable("")) && name !== evaluable("Init"));
+  const obstacle = all.find((o) => o.reason === infiniteSet && o.conjunct.name.endsWith(evaluable("")))?.obstacle;
+  const isLacking = ({ kind, steps }: Obligation): boolean =>
+    (kind === "initiation" && lacksInitial) || ((kind === "consecution" || steps > 0) && lacksSteps);
+  return obligations.map((o) =>
+    isLacking(o) && (o.answer === "holds" || o.size !== undefined)
+      ? {
+          ...o,
+          answer: "unknown",
+          size: undefined,
+          support: undefined,
+          isCached: undefined,
+          reason: infiniteSet,
+          obstacle,
+        }
+      : o,
+  );
+}
+
+function reportOf(
+  problem: Problem,
+  options: InductOptions,
+  parts: Parts,
+  obligations: readonly Obligation[],
+): InductReport {
+  invariant(obligations.length > 0, "an induction proof has obligations");
+  const proved = obligations.every((o) => o.answer === "holds");
+  if (proved && options.sample !== undefined) {
+    testInvariant(problem, options.sample, options.candidate);
+    if (parts.every((part) => part.obligations.every((o) => o.reason !== infiniteSet)))
+      for (const { disagreement } of parts) if (disagreement !== null) throw disagreement;
+  }
+  return {
+    obligations,
+    proved,
+    hasInitialState: !isExact(parts[0]) || (parts[0].result ?? true),
+    impossible: parts.slice(1).every(isExact) ? (parts[1].result ?? []) : [],
+    randomStates: parts.reduce((sum, { randomStates }) => sum + randomStates, 0),
+    // one answer without a second one is enough
+    solver: parts.map(({ solver }) => solver).find(isProgram) ?? parts[parts.length - 1].solver,
+    stats: {
+      solverSeconds: parts.reduce((sum, { seconds }) => sum + seconds, 0),
+      terms: parts.reduce((sum, { terms }) => sum + terms, 0),
+    },
+  };
+}
+
+const isExact = (part: Part<unknown>): boolean =>
+  !part.isTruncated && part.obligations.every((o) => o.reason !== infiniteSet);
+
+/** Initiation, consecution and safety. */
+export type Parts = readonly [Part<boolean>, Part<readonly NamedAction[]>, Part<void>];
+
+/** What a part of an induction proof has found. */
+export interface Part<T> {
+  /** Its obligations were decided for sets and sequences of up to `size` elements only. */
+  readonly isTruncated: boolean;
+  /** See `CandidateStates`. */
+  readonly assumesLimits: boolean;
+  /** Null where something is not supported. */
+  readonly result: T | null;
+  readonly support: FiniteSupport | null;
+  readonly disagreement: Disagreement | null;
+  readonly randomStates: number;
+  /** See `Induction`. */
+  readonly models: readonly Path[];
+  readonly obligations: readonly Obligation[];
+  readonly solver: string;
+  readonly seconds: number;
+  readonly terms: number;
+}

@@ -1,0 +1,483 @@
+import { invariant } from "../../base/invariant.ts";
+import { checksOf } from "../../core/ir/checks-of.ts";
+import type { Check, NamedExpr, Problem } from "../../core/ir/ir.ts";
+import type { Wrong } from "../../core/ir/wrong.ts";
+import { every, tuning } from "../../runtime/index.ts";
+import { knowsIntegers } from "../../solver/names.ts";
+import type { Answer, CheckLimits, Solver } from "../../solver/solver.ts";
+import {
+  decodeState,
+  type EncodedPredicate,
+  type Machine,
+  type StateSym,
+  type Step,
+  initialStep,
+  nextStep,
+  type Target,
+  expansionTargets,
+  predicate,
+  restrictions,
+  stepTargets,
+} from "../../../encodings/tla/index.ts";
+import { FALSE, TRUE, type Term, not } from "../../solver/term/term-table.ts";
+import type { Failure } from "../../../encodings/tla/context.ts";
+import { isLimit } from "../../../encodings/tla/unwinding.ts";
+import type { Assignment } from "../../../encodings/integer-encoding.ts";
+import {
+  coveringPaths,
+  decodability,
+  type Disagreement,
+  lostPath,
+  pathsIn,
+  type Probe,
+  testFormulas,
+} from "../../engines/shared/cross-check/index.ts";
+import { type NamedAction, namedActions } from "../../semantics/problem/named-actions.ts";
+import type { Reporter } from "../../semantics/verdict/report.ts";
+import { isCounterexample } from "../../semantics/verdict/verdict.ts";
+import { splitConjuncts } from "../../semantics/problem/split-conjuncts.ts";
+import { type Broken, brokenConjuncts, grouped, isDoubt, type Split } from "./broken-conjuncts.ts";
+import { assumedBy, candidateStates, isInfinite } from "./candidate-states.ts";
+import type { InductOptions } from "./check-inductive.ts";
+import { ClauseProver } from "./clause-prover.ts";
+import type { Path } from "./cross-check-first-order.ts";
+import { type Claim, decide } from "./decide.ts";
+import type { FiniteSupport, Query } from "./finite-support.ts";
+import {
+  type Obligation,
+  type Question,
+  conjunctOf,
+  describe,
+  fromCache,
+  keyOf,
+  leftToOthers,
+  undecided,
+  isSettled,
+} from "./obligation.ts";
+import { passesThrough } from "./passes-through.ts";
+import { type Refutable, refute, type RefuteOptions } from "./refute.ts";
+import { append } from "../../base/group-by.ts";
+
+/** What the parts of an induction proof work with. */
+export interface InductionContext {
+  readonly problem: Problem;
+  readonly machine: Machine;
+  readonly solver: Solver;
+  /** Returns another solver with the same assertions; see NOTE(witness). */
+  readonly witness: () => Promise<Solver>;
+  readonly options: InductOptions;
+  readonly reporter: Reporter;
+  /** The explicit evaluator of the cross-check; null where that is off. */
+  readonly probe: Probe | null;
+  /** Null where no support is wanted. */
+  readonly support: FiniteSupport | null;
+  /** Of the whole proof. */
+  readonly elapsed: () => number;
+  /** Called after each batch of obligations, and after the first that fails. */
+  readonly onSettled: () => void;
+}
+
+/** When an action is taken, and the ways to take it: with other arguments, or from another place in the spec. */
+interface Taken {
+  readonly guard: Term;
+  readonly ways: Split;
+}
+
+const excluded: Answer = { kind: "unsat", core: [FALSE] };
+
+/** An obligation that is not decided; it fails where all of `bad` hold. */
+interface Asked extends Claim, Refutable, Query {
+  /** The conjunct that `bad` violates. */
+  readonly broken?: Broken;
+}
+
+/** One of the three parts of an induction proof, over the terms of one machine. Obligations are collected for as long as
+ *  nothing more is asserted, and then answered. NOTE(witness): which of them the solver has seen before
+ *  depends on the cache and the job, and so does the model that it finds. So counterexamples come from a solver of their own, which is
+ *  asked for nothing else, in the order of the obligations. */
+export class Induction {
+  /** In the order in which they were asked. */
+  readonly obligations: Obligation[] = [];
+  /** What the cross-check has found. A lost path is expected where the candidate is not an invariant. */
+  disagreement: Disagreement | null = null;
+  /** The random states in which the formulas were cross-checked. */
+  randomStates = 0;
+  /** A step of each action from the solver, for the cross-check of a first-order proof. */
+  readonly models: Path[] = [];
+  /** See `CandidateStates`. */
+  assumesLimits = false;
+  /** Next may enumerate an infinite set. The encoding lacks the steps in which it does. */
+  hasInfiniteStep = false;
+  readonly #predicates: EncodedPredicate[] = [];
+  readonly #cx: InductionContext;
+  readonly #steps: Step[] = [];
+  /** Failures after which the states of `#steps` are arbitrary. */
+  readonly #doubts: Failure[] = [];
+  #open: Asked[] = [];
+  #asked = 0;
+  #hasFailed = false;
+
+  constructor(context: InductionContext) {
+    this.#cx = context;
+    if (context.probe !== null) context.machine.onPredicate = (encoded) => this.#predicates.push(encoded);
+  }
+
+  /** Init => P, and in k-induction also P after each of the first k - 1 steps. False where there is no initial state. */
+  async initiation(): Promise<boolean> {
+    const { problem, machine, options } = this.#cx;
+    invariant(
+      problem.init !== null && problem.next !== null,
+      "there is an initial predicate and a next-state relation",
+    );
+    const initial = initialStep(machine, problem.init);
+    await this.#assert(initial.inputs);
+    // where Init cannot be evaluated, `initial` says nothing about the initial states
+    for (const target of expansionTargets(machine, problem, initial, true)) {
+      const conjunct = { ...options.candidate, name: "Init can be evaluated" };
+      this.#excludeOne({ kind: "initiation", conjunct, action: null, steps: 0 }, target, problem, initial);
+    }
+    await this.#append(initial);
+    const isPossible = !options.perAction || (await this.#check([])).kind !== "unsat";
+    for (let k = 0; ; k++) {
+      const asked = { kind: "initiation", action: null, steps: k } as const;
+      for (const broken of this.#broken(options.candidate))
+        this.#ask({ ...asked, conjunct: broken.conjunct }, broken, [], problem);
+      if (k === options.length - 1) break;
+      const before = this.#last();
+      await this.#within(before, null);
+      await this.#appendSuccessor(nextStep(machine, problem.next, before));
+      this.#checkStep(before, problem, k + 1); // consecution covers only the steps from the k-th on
+      await this.#within(before, this.#last());
+    }
+    await this.settle();
+    await this.#crossCheck("initial");
+    return isPossible;
+  }
+
+  /** P /\ Next => P', with P in as many states as k says. Comes back with the actions that no state of P allows, where
+   *  each action is looked at by itself. */
+  async consecution(): Promise<readonly NamedAction[]> {
+    const { problem, machine, options, solver } = this.#cx;
+    invariant(problem.next !== null, "there is a next-state relation");
+    await this.#appendCandidate();
+    for (let k = 1; ; k++) {
+      const before = this.#last();
+      this.#exclude(restrictions(machine, problem, before, null).targets);
+      await this.#within(before, null);
+      await this.#appendSuccessor(nextStep(machine, problem.next, before));
+      this.#exclude(restrictions(machine, problem, before, this.#last()).targets);
+      if (k === options.length) break;
+      await this.#within(before, this.#last());
+      const { terms } = machine.m;
+      const conjuncts = this.#broken(options.candidate);
+      const doubts = conjuncts.flatMap((c) => c.doubts).filter(isInfinite);
+      const doubt = terms.any(doubts.map(({ guard }) => guard));
+      await this.#assert(conjuncts.map((c) => terms.or(not(terms.or(c.wrong, c.false)), doubt)));
+      this.#doubts.push(...doubts);
+    }
+    const before = this.#steps[this.#steps.length - 2].state;
+    this.#checkStep(before, this.#fromCandidate());
+    await this.#within(before, this.#last());
+    const possible = options.perAction ? await this.#actions() : new Map<string, Taken>();
+    const actions = options.perAction ? [...possible] : [[null, { guard: TRUE, ways: [] }] as const];
+    const conjuncts = this.#broken(options.candidate);
+    for (const broken of conjuncts) {
+      for (const [action, { guard, ways }] of actions) {
+        const question: Question = { kind: "consecution", conjunct: broken.conjunct, action, steps: 0 };
+        this.#ask(question, broken, guard === TRUE ? [] : [guard], this.#fromCandidate(), ways);
+      }
+    }
+    await this.settle(
+      new ClauseProver(machine, solver.name, conjuncts, (cube, limits) => this.#check(cube, solver, limits)),
+    );
+    await this.#crossCheck("anywhere");
+    this.#testFormulas(this.#steps, false);
+    if (!options.perAction || (options.share?.rest ?? 0) > 0) return []; // another job looks at the actions
+    const impossible: NamedAction[] = [];
+    for (const action of namedActions(problem.program, problem.next)) {
+      if (action.isPartial) continue; // it may be taken under another label
+      const guard = possible.get(action.name)?.guard ?? FALSE;
+      if (guard === FALSE || !(await this.#isPossible(guard))) impossible.push(action);
+    }
+    return impossible;
+  }
+
+  /** P => Safety, and from P the next-state relation can be evaluated. */
+  async safety(): Promise<void> {
+    const { problem, machine, options } = this.#cx;
+    invariant(problem.next !== null, "there is a next-state relation");
+    await this.#appendCandidate();
+    for (const property of options.safety) {
+      for (const broken of this.#broken(property)) {
+        this.#ask(
+          { kind: "safety", conjunct: broken.conjunct, action: null, steps: 0 },
+          broken,
+          [],
+          this.#fromCandidate(),
+        );
+      }
+    }
+    // the step from these states is not asserted: a deadlock is a state without one
+    const state = this.#last();
+    await this.#within(state, null);
+    const expansion = nextStep(machine, problem.next, state);
+    await this.#assert(expansion.inputs);
+    this.#exclude(expansionTargets(machine, problem, expansion, !options.complete), this.#fromCandidate(), expansion);
+    await this.settle();
+    this.#testFormulas([...this.#steps, expansion], options.complete && problem.checkDeadlock);
+  }
+
+  /** Whether the action with this guard may be taken. The last step of a model is added to `models`. */
+  async #isPossible(guard: Term): Promise<boolean> {
+    const { machine, options } = this.#cx;
+    const answer = await this.#check([guard]);
+    if (answer.kind !== "sat" || options.sample === undefined) return answer.kind !== "unsat";
+    const states = this.#steps.slice(-2).map(({ state }) => state);
+    const isMeaningful = !this.#doubts.some((doubt) => answer.model.truth(doubt.guard));
+    if (isMeaningful && states.flat().every(decodability(machine)))
+      this.models.push(states.map((state) => decodeState(machine.m, state, null, answer.model).values));
+    return true;
+  }
+
+  /** Only a success is cross-checked, and not a truncated one: sampled states may be larger. */
+  #isSuccess(): boolean {
+    return this.#cx.machine.omissions.length === 0 && this.obligations.every(isSettled);
+  }
+
+  #testFormulas(steps: readonly Step[], usesEnabled: boolean): void {
+    const { problem, machine, options, probe } = this.#cx;
+    if (probe === null || this.disagreement !== null || !this.#isSuccess()) return;
+    const hypothesis = splitConjuncts(problem.program, assumedBy(options));
+    const named = [...problem.checks, ...options.safety.flatMap((p) => splitConjuncts(problem.program, p))];
+    const formulas = { machine, steps, predicates: this.#predicates, hypothesis, named, usesEnabled };
+    ({ states: this.randomStates, disagreement: this.disagreement } = testFormulas(problem, formulas, probe));
+  }
+
+  async #crossCheck(from: "initial" | "anywhere"): Promise<void> {
+    const { machine, options, solver } = this.#cx;
+    if (options.sample === undefined || !this.#isSuccess()) return;
+    const states = this.#steps.map((s) => s.state);
+    const admitted = await lostPath(
+      {
+        machine,
+        states,
+        hasIntegers: knowsIntegers(solver.name) || machine.m.terms.integers.variables > 0,
+        check: (...query) => solver.check(...query),
+      },
+      coveringPaths(pathsIn(options.sample, states.length, from)),
+    );
+    this.disagreement = admitted.disagreement;
+  }
+
+  /** A state that is reached by a step outside of ACTION_CONSTRAINT is checked, but goes no further: P need not hold
+   *  there, Safety has to. Action properties have to hold of every step. `from`: the problem that replays the steps.
+   *  `steps`: their number if they start in Init. */
+  #checkStep(before: StateSym, from: Problem, steps = 0): void {
+    const { problem, machine, options } = this.#cx;
+    if (options.complete) this.#exclude(stepTargets(machine, problem, before, this.#last()), from);
+    for (const constraint of checksOf(problem, "restriction", "step")) {
+      const { holds } = predicate(machine, constraint.expr, before, this.#last());
+      if (holds === TRUE) continue;
+      for (const property of options.safety) {
+        for (const broken of this.#broken(property)) {
+          const kind = steps > 0 ? "initiation" : "consecution";
+          const question: Question = { kind, conjunct: broken.conjunct, action: `~${constraint.name}`, steps };
+          this.#ask(question, broken, [not(holds)], from);
+        }
+      }
+    }
+  }
+
+  /** Goes on only within the restrictions on a state, or on a step. */
+  #within(state: StateSym, next: StateSym | null): Promise<void> {
+    const { machine, problem } = this.#cx;
+    return this.#assert(restrictions(machine, problem, state, next).holds);
+  }
+
+  /** What was asked so far is answered without these terms. */
+  async #assert(terms: readonly Term[]): Promise<void> {
+    await this.settle();
+    this.#cx.support?.assert(terms);
+    for (const t of terms) this.#cx.solver.assert(t);
+  }
+
+  /** A target of bounded checking as an obligation: nothing that is asserted so far makes it true. */
+  #exclude(targets: readonly Target[], from: Problem = this.#fromCandidate(), step?: Step): void {
+    for (const target of targets)
+      this.#excludeOne(
+        { kind: "safety", conjunct: conjunctOf(target.claim, this.#cx.options.candidate), action: null, steps: 0 },
+        target,
+        from,
+        step,
+      );
+  }
+
+  /** `step`: the one that the target expands. */
+  #excludeOne(question: Question, { claim, term, limits = [] }: Target, problem: Problem, step?: Step): void {
+    const doubts = step?.failures.filter(isDoubt) ?? limits;
+    this.#open.push({ question, bad: [term], splits: [], claimOf: () => claim, doubts, problem, expansion: step });
+  }
+
+  /** All states that the candidate allows. */
+  async #appendCandidate(): Promise<void> {
+    const { machine, options, solver, support } = this.#cx;
+    const states = candidateStates(machine, assumedBy(options), options.size);
+    const { step, holds, doubts, assumesLimits } = states;
+    this.assumesLimits = assumesLimits;
+    await this.#append(step, [...step.failures.filter(isLimit), ...doubts]);
+    // The condition that a conjunct cannot fail has a gate for each of its clauses. If that is asserted first, asserting
+    // the conjunct fixes those gates, and no query propagates through them.
+    const hasManyClauses = options.isProving === true && states.tests.length >= tuning.clauses.minConjuncts;
+    for (const t of hasManyClauses ? holds.toReversed() : holds) solver.assert(t);
+    support?.assume(states);
+  }
+
+  #fromCandidate(): Problem {
+    return { ...this.#cx.problem, init: assumedBy(this.#cx.options).expr };
+  }
+
+  #appendSuccessor(step: Step): Promise<void> {
+    this.hasInfiniteStep ||= step.failures.some((failure) => isInfinite(failure) && failure.guard !== FALSE);
+    return this.#append(step);
+  }
+
+  async #append(step: Step, doubts: readonly Failure[] = step.failures): Promise<void> {
+    await this.#assert([...step.inputs, step.taken]);
+    for (const doubt of doubts) this.#doubts.push(doubt);
+    this.#steps.push(step);
+  }
+
+  #last(): StateSym {
+    return this.#steps[this.#steps.length - 1].state;
+  }
+
+  #broken(p: NamedExpr): readonly Broken[] {
+    return brokenConjuncts(this.#cx.machine, p, this.#last());
+  }
+
+  /** The last step's selectors by the name of the action. Together they cover every step: what no label covers, if
+   *  there is such a step, counts as Next. */
+  async #actions(): Promise<ReadonlyMap<string, Taken>> {
+    const { terms } = this.#cx.machine.m;
+    const last = this.#steps[this.#steps.length - 1];
+    const guards = new Map<string, Term[]>();
+    for (const { guard, value } of last.labels) append(guards, value?.name ?? "Next", guard);
+    const rest = terms.and(last.taken, not(terms.any([...guards.values()].flat())));
+    if (rest !== FALSE && (await this.#check([rest])).kind !== "unsat") append(guards, "Next", rest);
+    return new Map(
+      [...guards].map(([name, list]) => [name, { guard: terms.any(list), ways: grouped(terms, list).map((t) => [t]) }]),
+    );
+  }
+
+  #ask(question: Question, broken: Broken, where: readonly Term[], problem: Problem, ways: Split = []): void {
+    const { conjunct, wrong, error, preceding, doubts, cases } = broken;
+    const check: Check = { ...conjunct, role: "required", about: "state" };
+    const claimOf = (model: Assignment): Wrong => ({
+      kind: model.truth(wrong) ? "evaluation-error" : "violated",
+      check,
+    });
+    const bad = [...where, this.#cx.machine.m.terms.or(wrong, broken.false)];
+    const splits = [cases, ways].filter((parts) => parts.length > 1);
+    this.#open.push({ question, bad, broken, error, preceding, splits, claimOf, doubts, problem });
+  }
+
+  /** Decides what was asked and is not decided. */
+  async settle(clauses?: ClauseProver): Promise<void> {
+    const asked = this.#open;
+    this.#open = [];
+    if (asked.length === 0) return;
+    const { machine, options, reporter, solver, support, elapsed } = this.#cx;
+    const { share = { rest: 0, of: 1 } } = options;
+    const own = asked.filter((_, i) => (this.#asked + i) % share.of === share.rest);
+    this.#asked += asked.length;
+    const known = new Map<Asked, Obligation>();
+    for (const one of own) {
+      const result = await this.#withoutSearch(one);
+      if (result !== null) known.set(one, result);
+    }
+    const fresh = own.filter((one) => !known.has(one));
+    const progress = { depth: this.#steps.length - 1, terms: machine.m.terms.size };
+    const isReportDue = every(tuning.progress);
+    const answers = await decide(fresh, async ({ question, broken }, terms, limits) => {
+      if (terms.includes(FALSE)) return excluded;
+      const phase = describe(question, options.candidate.name);
+      // a machine-made invariant has thousands of obligations, most of which take less time than their report
+      if (fresh.length < tuning.clauses.many || isReportDue())
+        reporter.step({ ...progress, seconds: elapsed(), phase, solver: solver.name });
+      if (broken !== undefined && (await clauses?.proves(broken))) return excluded;
+      return this.#check(terms, solver, limits);
+    });
+    for (const one of asked) {
+      const found = answers.get(one);
+      if (found === undefined) {
+        this.obligations.push(known.get(one) ?? { ...one.question, ...undecided, reason: leftToOthers });
+        continue;
+      }
+      const { answer, seconds } = found;
+      const decided: Omit<Obligation, "seconds"> =
+        answer.kind === "sat"
+          ? await this.#refute(one)
+          : {
+              ...one.question,
+              answer: answer.kind === "unsat" ? "holds" : "unknown",
+              counterexamples: [],
+              reason: answer.kind === "unsat" ? null : (answer.detail ?? answer.reason),
+            };
+      this.obligations.push({ ...decided, seconds });
+      if (decided.answer === "fails" && !this.#hasFailed) this.#cx.onSettled();
+      this.#hasFailed ||= decided.answer === "fails";
+    }
+    support?.record(asked, this.obligations.slice(-asked.length));
+    this.#cx.onSettled();
+  }
+
+  /** Returns the result of an obligation that an earlier pass or run has settled, or that this pass skips. */
+  async #withoutSearch(asked: Asked): Promise<Obligation | null> {
+    const { machine, options, support } = this.#cx;
+    const { question } = asked;
+    const key = keyOf(question);
+    const refuted = options.refuted?.find((o) => keyOf(o) === key);
+    if (refuted !== undefined) return refuted;
+    const proof = support?.lookUp(asked) ?? null;
+    if (proof !== null) return { ...question, ...fromCache(proof) };
+    const states = options.maxErrors === 1 ? options.cache?.counterexampleOf(question).get() : undefined;
+    const same = states === undefined ? FALSE : passesThrough(machine, this.#steps, states);
+    if (same !== FALSE) {
+      // it has been minimized, and the solver only has to propagate
+      const found = await this.#search({ ...asked, bad: [...asked.bad, same] }, { maxErrors: 1, view: null });
+      if (found.answer === "fails") return { ...found, seconds: 0, isCached: true };
+    }
+    const isSkipped = states === undefined && options.skipped?.has(key) === true;
+    return isSkipped ? { ...question, ...undecided, reason: "interrupted" } : null;
+  }
+
+  /** Looks for the counterexamples of an obligation whose query is satisfiable. */
+  async #refute(asked: Asked): Promise<Omit<Obligation, "seconds">> {
+    const { options } = this.#cx;
+    const found = await this.#search(asked, options);
+    invariant(found.answer === "fails" || found.reason !== null, "two solvers agree that an obligation fails");
+    const first = found.counterexamples.find(isCounterexample)?.trace.states;
+    if (first !== undefined) options.cache?.counterexampleOf(asked.question).set(first.map(({ values }) => values));
+    return found;
+  }
+
+  /** See NOTE(witness). */
+  async #search(asked: Asked, options: RefuteOptions): Promise<Omit<Obligation, "seconds">> {
+    const witness = await this.#cx.witness();
+    const query = { ...asked, doubts: [...asked.doubts, ...this.#doubts] };
+    const found = await refute(this.#cx.machine, this.#steps, query, options, (terms, limits) =>
+      this.#check(terms, witness, limits),
+    );
+    return { ...asked.question, ...found };
+  }
+
+  async #check(
+    assumptions: readonly Term[],
+    solver: Pick<Solver, "check"> = this.#cx.solver,
+    limits: CheckLimits = {},
+  ): Promise<Answer> {
+    const { budget } = this.#cx.options;
+    const reason = budget.spent();
+    return reason === null ? solver.check(assumptions, { ...limits, budget }) : { kind: "unknown", reason };
+  }
+}

@@ -1,0 +1,144 @@
+import type { Span } from "../../base/span.ts";
+import type { NamedExpr } from "../../core/ir/ir.ts";
+import type { Wrong } from "../../core/ir/wrong.ts";
+import { asOperand } from "../../semantics/problem/as-operand.ts";
+import type { Verdict } from "../../semantics/verdict/verdict.ts";
+import type { Omission } from "../../semantics/verdict/omission.ts";
+
+/** One of the questions that together say that a predicate is an inductive invariant: `Init => conjunct`, `IndInv /\
+ *  action => conjunct'`, `IndInv => conjunct`. */
+export interface Obligation {
+  readonly kind: "initiation" | "consecution" | "safety";
+  readonly conjunct: NamedExpr;
+  /** For consecution: the action's name; null when all of Next is one. */
+  readonly action: string | null;
+  /** For initiation: steps after an initial state; more than 0 in k-induction only. */
+  readonly steps: number;
+  readonly answer: "holds" | "fails" | "unknown";
+  readonly seconds: number;
+  /** Counterexamples (to induction): the state, and for consecution its successor; replayed. */
+  readonly counterexamples: readonly Verdict[];
+  readonly reason: string | null; // of "unknown"
+  /** Of "unknown": the expression that limits the search for a counterexample. */
+  readonly obstacle?: Span | undefined;
+  /** Of "unknown": it holds for sets and sequences of up to so many elements. */
+  readonly size?: number | undefined;
+  /** Of a proved or bounded one: the conjuncts of the candidate that its proof assumes besides the types, by name. A step
+   *  may also assume the conjunct that it preserves. It need not be minimal. Absent: not known, or initiation. */
+  readonly support?: readonly string[] | undefined;
+  /** Its proof or its counterexample is from an earlier run. */
+  readonly isCached?: true | undefined;
+  /** It stands for all the obligations of its kind that could not be encoded. */
+  readonly isPlaceholder?: true;
+}
+
+/** What an obligation asks. */
+export type Question = Pick<Obligation, "kind" | "conjunct" | "action" | "steps">;
+
+/** Of obligations that are counted from 0 in each of the three parts: those whose number leaves `rest` when it is divided by
+ *  `of`. The others are `unknown`, with the reason `leftToOthers`. */
+export interface Share {
+  readonly rest: number;
+  readonly of: number;
+}
+
+/** The answer to an obligation that nobody has looked at. */
+export const undecided = { answer: "unknown", seconds: 0, counterexamples: [] } as const;
+
+/** Returns the answer to an obligation that an earlier run has proved. */
+export function fromCache(support: readonly string[]): Omit<Obligation, keyof Question> {
+  return { answer: "holds", seconds: 0, counterexamples: [], reason: null, support, isCached: true };
+}
+
+/** The reason of an obligation that is not in the share. */
+export const leftToOthers = "it is left to another job";
+
+/** The reason of an obligation that the quantifier-free check cannot decide. */
+export const infiniteSet = "an infinite set cannot be enumerated";
+
+/** Whether the obligation is undecided, and no other job decides it. */
+export const isOpen = (o: Obligation): boolean => o.answer === "unknown" && o.reason !== leftToOthers;
+
+/** Whether the obligation holds, or another job decides it. */
+export const isSettled = (o: Obligation): boolean => o.answer === "holds" || o.reason === leftToOthers;
+
+/** The reason of the entry that ends the list of a partial result. It stands for the obligations that were not reached. */
+export const unfinished = "the run ended before all obligations were decided";
+
+/** Whether the reason is a spent limit of the run. */
+export const isSpent = (reason: string | null): reason is "timeout" | "interrupted" | "memory" =>
+  reason === "timeout" || reason === "interrupted" || reason === "memory";
+
+/** Returns the undecided obligation whose reason best explains the verdict `unknown`. */
+export function firstOpen(obligations: readonly Obligation[]): Obligation | undefined {
+  const open = obligations.filter(isOpen);
+  return (
+    open.find((o) => isSpent(o.reason) || o.reason === unfinished) ??
+    open.find((o) => o.reason !== null) ??
+    obligations.find((o) => o.answer === "unknown")
+  );
+}
+
+/** Returns what keeps the obligations from being a proof: an omission for the one that best explains it, or none. */
+export function omissionsOf(obligations: readonly Obligation[]): readonly Omission[] {
+  const open = firstOpen(obligations) ?? obligations.find((o) => o.answer !== "holds");
+  if (open === undefined) return [];
+  const detail = open.reason ?? "an obligation was not decided";
+  return [{ reason: "undecided", detail, depth: -1, ...(isSpent(open.reason) ? { limit: open.reason } : {}) }];
+}
+
+/** Returns a key that is equal for obligations with the same description. */
+export const keyOf = (o: Question): string => JSON.stringify([o.kind, o.conjunct.name, o.action, o.steps]);
+
+/** Returns the `support` of an obligation whose proof assumes these conjuncts. */
+export function supportOf(
+  { kind, conjunct }: Question,
+  assumed: readonly { readonly name: string }[],
+): readonly string[] {
+  return assumed.map(({ name }) => name).filter((name) => kind !== "consecution" || name !== conjunct.name);
+}
+
+/** Returns the support of a conjunction of obligations; undefined if that of one is not known. */
+export function jointSupport(obligations: readonly Pick<Obligation, "support">[]): readonly string[] | undefined {
+  if (obligations.some((o) => o.support === undefined)) return undefined;
+  return [...new Set(obligations.flatMap((o) => o.support ?? []))];
+}
+
+/** Returns the status that the report shows: "bounded" is proved up to `size`. */
+export function statusOf({ answer, size }: Obligation): "proved" | "bounded" | "failed" | "undecided" {
+  if (answer !== "unknown") return answer === "holds" ? "proved" : "failed";
+  return size === undefined ? "undecided" : "bounded";
+}
+
+/** The name of the obligation that excludes deadlock. */
+export const noDeadlock = "there is a successor";
+
+/** The name of the obligation that excludes an evaluation error in a step. */
+export const nextIsEvaluable = "Next can be evaluated";
+
+/** Returns the name of the obligation that excludes an evaluation error in this formula. */
+export const evaluable = (name: string): string => `${name} can be evaluated`;
+
+/** Whether the candidate may be inductive although this obligation fails. */
+export const isImplication = ({ kind, conjunct }: Question): boolean =>
+  kind === "safety" && !conjunct.name.endsWith(evaluable(""));
+
+/** `text` of an obligation for people. */
+export function describe(o: Question, invariantName: string): string {
+  const conjunct = asOperand(o.conjunct.name);
+  switch (o.kind) {
+    case "initiation":
+      return `Init${o.steps === 0 ? "" : ` and ${o.steps} ${o.steps === 1 ? "step" : "steps"}`} => ${conjunct}`;
+    case "consecution":
+      return `${asOperand(invariantName)} /\\ ${o.action ?? "Next"} => ${conjunct}'`;
+    case "safety":
+      return `${asOperand(invariantName)} => ${conjunct}`;
+  }
+}
+
+/** Returns the conjunct of the obligation that excludes an error. One without a formula of its own has the candidate's. */
+export function conjunctOf(claim: Wrong, candidate: NamedExpr): NamedExpr {
+  if (claim.kind === "deadlock") return { ...candidate, name: noDeadlock };
+  if (claim.kind !== "evaluation-error") return claim.check;
+  return { ...(claim.check ?? candidate), name: evaluable(claim.check?.name ?? "Next") };
+}

@@ -1,0 +1,119 @@
+import { noSpan as span } from "../../base/span.ts";
+import { sampleOf } from "../../engines/shared/cross-check/index.ts";
+import { Probe } from "../../engines/shared/cross-check/probe.ts";
+import { statesWithin } from "../../engines/shared/cross-check/sample.ts";
+import { untypedVariables } from "../induction/candidate-states.ts";
+import { checksOf } from "../../core/ir/checks-of.ts";
+import type { Expr, NamedExpr, Problem } from "../../core/ir/ir.ts";
+import { typedSystem } from "../houdini/typed-system.ts";
+import { type ProofResult, engineOptions, type ProofTask, silenced } from "../task.ts";
+import { settledAtFirst } from "../settled-at-first.ts";
+import { isUnsupported } from "../../../encodings/tla/index.ts";
+import { createMachine } from "../../../encodings/unrolling/create-machine.ts";
+import { silentReporter } from "../../semantics/verdict/report.ts";
+import { type Budget, checkpoint, metered, stopwatch, tuning } from "../../runtime/index.ts";
+import { blastingSolver } from "../../solver/blasting-solver.ts";
+import { not } from "../../solver/term/term-table.ts";
+import { typeOf } from "../integers/type-of.ts";
+import { typeInvariant } from "../integers/type-invariant.ts";
+import { statedPredicates } from "../predicates/stated-predicates.ts";
+import { hasWideIntegers } from "../has-wide-integers.ts";
+import { type ProofModule, proofModule } from "../candidates/proof-module.ts";
+import { reportOf } from "../certify.ts";
+
+/**
+ * Proves the problem if its invariants are already inductive, once each variable has a type. Returns null if they are
+ * not, or if the budgets of `tuning.asWritten` do not suffice.
+ *
+ * A cheap SAT query comes first, so Z3 is loaded only for wide (large or unbounded) integers, and only if there is no
+ * counterexample to induction with small ones. The verdict `proved` requires that `recheck` validates the certificate's
+ * text.
+ */
+export async function proveInductive(task: ProofTask): Promise<ProofResult | null> {
+  const { model, problem: posed } = task;
+  const options = engineOptions(silenced(task));
+  const seconds = stopwatch();
+  const problem = { ...posed, liveness: [] };
+  const invariantCount = checksOf(problem, "required", "state").length;
+  if (invariantCount === 0 || problem.program.variables.length === 0) return null;
+  if ((await settledAtFirst(problem, options, silentReporter)) !== null) return null;
+  const module = proofModule(model, problem);
+  const isWide = hasWideIntegers(posed);
+  if (module.invariants.length < invariantCount) return null; // some invariant cannot be printed
+  const types = missingTypes(module, posed, isWide);
+  if (types === null) return null;
+  const conjuncts = [...types, ...module.invariants.map(({ expr }) => expr)];
+  const budget = options.budget.child({ timeoutSeconds: null }); // the scheduler enforces the time limit
+  await checkpoint(budget.signal);
+  if (!(await mayBeInductive(module, conjuncts, isWide, budget))) return null;
+  const certificate = module.certificate(conjuncts);
+  const checked = await options.recheck(certificate, {
+    budget: budget.child({ workSeconds: tuning.asWritten.validation }),
+    encoding: isWide ? "auto" : "bits",
+  });
+  return checked.proved ? { ...reportOf(problem, certificate, checked, seconds()), engine: "induction" } : null;
+}
+
+/**
+ * Returns the conjuncts that give a type to each variable that the invariants leave without one. It prefers a predicate
+ * of the spec that holds in the sampled states. Otherwise it infers the types from those states, but only if the
+ * integers are wide: for narrow ones IC3 infers better types, and the result is null.
+ *
+ * It takes the original problem, `posed`, in order to share its sample with the cross-check.
+ */
+function missingTypes({ model, glossary }: ProofModule, posed: Problem, isWide: boolean): readonly Expr[] | null {
+  const { program } = posed;
+  const untypedWith = (...more: readonly NamedExpr[]): readonly number[] => {
+    const items = [...more, ...checksOf(posed, "required", "state")].map(({ expr }) => expr);
+    return untypedVariables(program, { name: "", expr: { kind: "and", items, span }, span }).map((v) => v.id);
+  };
+  const untyped = untypedWith();
+  if (untyped.length === 0) return [];
+  if (model.lowered === null) return null;
+  const states = sampleOf(posed).walks.flatMap(statesWithin);
+  const probe = new Probe(posed);
+  const stated = statedPredicates(model.lowered, posed).find(
+    (p) => untypedWith(p).length === 0 && states.every(({ values }) => probe.truth(p, 1, values) === true),
+  );
+  if (stated !== undefined) return [stated.expr];
+  if (!isWide || states.length === 0) return null;
+  const columns = untyped.map((v) => states.map(({ values }) => values[v]));
+  return typeInvariant(
+    columns.map((values) => typeOf(values, glossary.sets)),
+    { ...glossary, variables: untyped.map((v) => glossary.variables[v]) },
+  );
+}
+
+/**
+ * Runs one SAT query for a counterexample to induction, or for an error in a state that satisfies the conjuncts. Wide
+ * integers are cut to a few bits, so for them the result is true unless the query finds a counterexample.
+ */
+async function mayBeInductive(
+  module: ProofModule,
+  conjuncts: readonly Expr[],
+  isWide: boolean,
+  budget: Budget,
+): Promise<boolean> {
+  const machine = createMachine(module.problem.program, isWide ? "integers" : "bits");
+  const { terms } = machine.m;
+  const solver = blastingSolver(terms, isWide ? "small" : "exact");
+  try {
+    conjuncts.forEach(module.textOf); // a standard operator in a type may be overridden
+    // no signal interrupts the encoding, and a type may have millions of cells
+    const { result } = metered(tuning.asWritten.encodingTicks, () =>
+      typedSystem(module, conjuncts, machine, tuning.integerProofs.searchSize),
+    );
+    // the validation of a truncated set or sequence needs Z3
+    if (result === undefined || (!isWide && result.isTruncated)) return false;
+    const { system, type } = result;
+    const violations = (["initial", "next"] as const).map((at) => terms.and(system[at].when, not(type[at])));
+    const limits = { budget, workSeconds: tuning.asWritten.query };
+    const { kind } = await solver.check([terms.any([...violations, system.badInitially, system.bad])], limits);
+    return isWide ? kind !== "sat" : kind === "unsat";
+  } catch (error) {
+    if (isUnsupported(error)) return false;
+    throw error;
+  } finally {
+    solver.dispose();
+  }
+}

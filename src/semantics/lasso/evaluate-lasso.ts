@@ -1,0 +1,231 @@
+import { remember } from "../../base/remember.ts";
+import type { Span } from "../../base/span.ts";
+import { boundTo, close, type Frame, type Part, unfold } from "../../frontend/config/part.ts";
+import { EvaluationError, evaluationDiagnostic, type Evaluator, witnessesIn } from "../evaluator/index.ts";
+import { Instances } from "../temporal/instances.ts";
+import type { Binding, Expr, Program } from "../../core/ir/ir.ts";
+import { levelOf } from "../../frontend/lower/levels.ts";
+import { printValue } from "../../core/value/print.ts";
+import type { Value } from "../../core/value/value.ts";
+
+/** An infinite behaviour: the states in their order, then again and again those from `loop` (from 0) on. */
+export interface Lasso {
+  readonly states: readonly (readonly Value[])[];
+  readonly loop: number;
+}
+
+/** A formula that has no meaning here, such as one that hides variables. */
+export class NoMeaning extends Error {
+  readonly span: Span;
+  constructor(what: string, span: Span) {
+    super(what);
+    this.span = span;
+  }
+}
+
+/** The truth of a temporal formula at a place of the behaviour. */
+type TruthAt = (place: number) => boolean;
+
+/** Whether the behaviour satisfies a temporal formula, by the definitions of *Specifying Systems*, 8.1 to 8.4 and
+ *  16.2.4: `[]F` is F at this place and all later ones, of which there are as many as there are states. The subformulas
+ *  are evaluated from the left, and only where their truth matters. `atLevel` is told TLCGet("level"). Throws
+ *  NoMeaning, and EvaluationError where the formula has no value. */
+export function satisfies(
+  lasso: Lasso,
+  formula: Expr,
+  program: Program,
+  evaluator: Evaluator,
+  atLevel: (level: number) => void,
+): boolean {
+  return lassoEvaluator(program, evaluator, atLevel, witnessesIn)(lasso, formula);
+}
+
+/** Candidates for an \E over an infinite set, from the values of a state or step. Without them it has no value. */
+type Witnesses = (values: readonly Value[]) => readonly Value[] | undefined;
+
+/** Returns `satisfies` for many behaviours: each formula is compiled once. */
+export function lassoEvaluator(
+  program: Program,
+  evaluator: Evaluator,
+  atLevel: (level: number) => void,
+  witnesses: Witnesses = () => undefined,
+): (lasso: Lasso, formula: Expr) => boolean {
+  const semantics = new LassoSemantics(program, evaluator, atLevel, witnesses);
+  const truthOf = remember((expr: Expr) => semantics.truth({ expr, frames: [] }));
+  return (lasso, formula) => {
+    semantics.load(lasso);
+    return truthOf(formula)(0);
+  };
+}
+
+class LassoSemantics {
+  #lasso: Lasso = { states: [], loop: 0 };
+  readonly #known: Map<number, boolean>[] = [];
+  readonly #instances: Instances;
+  readonly #predicates = new Map<string, TruthAt>();
+  readonly #program: Program;
+  readonly #evaluator: Evaluator;
+  readonly #atLevel: (level: number) => void;
+  readonly #witnesses: Witnesses;
+
+  constructor(program: Program, evaluator: Evaluator, atLevel: (level: number) => void, witnesses: Witnesses) {
+    this.#witnesses = witnesses;
+    this.#program = program;
+    this.#instances = new Instances(program);
+    this.#evaluator = evaluator;
+    this.#atLevel = atLevel;
+  }
+
+  load(lasso: Lasso): void {
+    this.#lasso = lasso;
+    for (const known of this.#known) known.clear();
+  }
+
+  truth(part: Part): TruthAt {
+    const closed = close(part);
+    const level = this.#instances.levelOf(closed);
+    if (level > 2) return this.#remembered(this.#meaning(part));
+    const key = this.#instances.keyOf(closed);
+    const truth =
+      this.#predicates.get(key) ?? this.#remembered(level === 2 ? this.#ofStep(closed) : this.#ofState(closed));
+    this.#predicates.set(key, truth);
+    return truth;
+  }
+
+  #remembered(truth: TruthAt): TruthAt {
+    const known = new Map<number, boolean>();
+    this.#known.push(known);
+    return remember(truth, known);
+  }
+
+  #meaning(part: Part): TruthAt {
+    const { expr, frames } = part;
+    const at = (inner: Expr): TruthAt => this.truth({ expr: inner, frames });
+    switch (expr.kind) {
+      case "and": {
+        const items = expr.items.map(at);
+        return (place) => items.every((item) => item(place));
+      }
+      case "or": {
+        const items = expr.items.map(at);
+        return (place) => items.some((item) => item(place));
+      }
+      case "if": {
+        const [condition, then, otherwise] = [expr.condition, expr.then, expr.else].map(at);
+        return (place) => (condition(place) ? then(place) : otherwise(place));
+      }
+      case "builtin": {
+        const [left, right] = expr.arguments.map((a) => (a.kind === "lambda" ? at(expr) : at(a)));
+        if (expr.operator === "~") return (place) => !left(place);
+        if (expr.operator === "=>") return (place) => !left(place) || right(place);
+        if (expr.operator === "<=>") return (place) => left(place) === right(place);
+        throw new NoMeaning("a temporal formula of this form", expr.span);
+      }
+      case "forall":
+      case "exists": {
+        const instances = this.#scopes(expr.bindings, frames).map((scope) =>
+          this.truth({ expr: expr.body, frames: scope }),
+        );
+        return expr.kind === "forall"
+          ? (place) => instances.every((i) => i(place))
+          : (place) => instances.some((i) => i(place));
+      }
+      case "temporal":
+        return this.#temporal(expr, frames);
+      default: {
+        const inner = unfold(this.#program, part);
+        if (inner === null) throw new NoMeaning("a temporal formula of this form", expr.span);
+        return this.truth(inner);
+      }
+    }
+  }
+
+  #temporal(e: Extract<Expr, { kind: "temporal" }>, frames: readonly Frame[]): TruthAt {
+    const [first, second, third] = e.arguments;
+    const at = (inner: Expr): TruthAt => this.truth({ expr: inner, frames });
+    switch (e.operator) {
+      case "always":
+        return this.#always(at(first));
+      case "eventually":
+        return this.#eventually(at(first));
+      case "leads-to": {
+        const cause = at(first);
+        const effect = this.#eventually(at(second));
+        return this.#always((place) => !cause(place) || effect(place));
+      }
+      case "weak-fairness":
+      case "strong-fairness": {
+        const step: Expr = { kind: "angle-action", action: second, subscript: first, span: e.span };
+        const enabled = at(third);
+        const taken = this.#always(this.#eventually(at(step)));
+        const able =
+          e.operator === "weak-fairness"
+            ? this.#eventually(this.#always(enabled))
+            : this.#always(this.#eventually(enabled));
+        return (place) => !able(place) || taken(place);
+      }
+      case "guarantees":
+        throw new NoMeaning("a formula with -+->", e.span);
+      case "forall":
+      case "exists":
+        throw new NoMeaning("a formula that hides variables with \\EE or \\AA", e.span);
+    }
+  }
+
+  #always(body: TruthAt): TruthAt {
+    return (place) => this.#from(place).every(body);
+  }
+
+  #eventually(body: TruthAt): TruthAt {
+    return (place) => this.#from(place).some(body);
+  }
+
+  /** The places that are this one or later. */
+  #from(place: number): readonly number[] {
+    const { states, loop } = this.#lasso;
+    const rest = Array.from({ length: states.length - place }, (_, i) => place + i);
+    return [...rest, ...Array.from({ length: Math.max(0, place - loop) }, (_, i) => loop + i)];
+  }
+
+  #ofState(expr: Expr): TruthAt {
+    return (place) => {
+      const values = this.#lasso.states[place];
+      this.#atLevel(place + 1);
+      return this.#boolean(expr, this.#evaluator.state(expr, values, this.#witnesses(values)));
+    };
+  }
+
+  #ofStep(expr: Expr): TruthAt {
+    return (place) => {
+      const values = this.#lasso.states[place];
+      const next = this.#lasso.states[place + 1 < this.#lasso.states.length ? place + 1 : this.#lasso.loop];
+      this.#atLevel(place + 1);
+      return this.#boolean(expr, this.#evaluator.step(expr, values, next, this.#witnesses([...values, ...next])));
+    };
+  }
+
+  #boolean(expr: Expr, value: Value): boolean {
+    if (typeof value === "boolean") return value;
+    throw new EvaluationError(
+      evaluationDiagnostic("E510", { operator: "a temporal formula", value: printValue(value) }, expr.span),
+    );
+  }
+
+  /** A scope for each way to choose the bound variables, whose sets are constant. */
+  #scopes(bindings: readonly Binding[], frames: readonly Frame[]): readonly (readonly Frame[])[] {
+    return bindings.reduce<readonly (readonly Frame[])[]>(
+      (scopes, { variable, set }) => {
+        const range = close({ expr: set, frames });
+        if (levelOf(this.#program, range) > 0)
+          throw new NoMeaning("a temporal formula under a quantifier whose set depends on the state", set.span);
+        const values = this.#evaluator.constant(range);
+        if (typeof values !== "object" || values.kind !== "set")
+          throw new NoMeaning("a quantifier that does not range over a finite set", set.span);
+        return scopes.flatMap((scope) =>
+          values.elements.map((value) => [...scope, ...boundTo({ variable, set }, value)]),
+        );
+      },
+      [frames],
+    );
+  }
+}

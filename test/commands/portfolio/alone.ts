@@ -1,0 +1,22 @@
+// Each strategy as a function from a model to an answer.
+import type { CommandName } from "../../../src/commands/answer/index.ts";
+import type { Model } from "../../../src/frontend/model/index.ts";
+import type { Options } from "../../../src/commands/task/options.ts";
+import { runAlone } from "../../../src/commands/runner/run-alone.ts";
+import { chained as chainedStrategy } from "../../../src/commands/portfolio/strategies/chained.ts";
+import { diagrams as diagramsStrategy } from "../../../src/commands/portfolio/strategies/diagrams.ts";
+import { explore as exploreStrategy } from "../../../src/commands/portfolio/strategies/explore.ts";
+import { prove as proveStrategy } from "../../../src/commands/portfolio/strategies/prove.ts";
+import { simulate as simulateStrategy } from "../../../src/commands/portfolio/strategies/simulate.ts";
+import type { Strategy } from "../../../src/commands/portfolio/strategy.ts";
+
+export { bounded } from "../../../src/commands/api/bounded.ts";
+
+const alone = (command: CommandName, strategy: Strategy) => (model: Model, options?: Options) =>
+  runAlone(command, strategy, model, options);
+
+export const chained = alone("check", chainedStrategy);
+export const diagrams = alone("check", diagramsStrategy);
+export const explore = alone("explore", exploreStrategy);
+export const prove = alone("prove", proveStrategy);
+export const simulate = alone("simulate", simulateStrategy);

@@ -1,0 +1,63 @@
+// The policy, and the outlooks that it acts on.
+import { expect, test } from "vitest";
+import type { Trend } from "../../../src/semantics/verdict/report.ts";
+import { outlookOfSearch } from "../../../src/commands/portfolio/outlook.ts";
+import { decide, type Runner } from "../../../src/commands/portfolio/policy.ts";
+
+const runner = (name: string, more: Partial<Runner> = {}): Runner => ({
+  id: name.charCodeAt(0),
+  name,
+  weight: 1,
+  hasStarted: true,
+  outlook: { trend: "open" },
+  outlookAt: 0,
+  ...more,
+});
+
+const worker = { hasStarted: false, heap: 512, warmUp: 1 };
+
+test.each<[string, readonly Runner[], number, readonly number[]]>([
+  // Columns: the rule, the runners on two threads, the second, and their weights.
+  ["an outlook scales a weight", [runner("a", { outlook: { trend: "promising" } }), runner("b")], 0, [5, 1]],
+  ["a strategy waits for its delay", [runner("a"), runner("b", { hasStarted: false, delay: 2 })], 1, [1, 0]],
+  ["unless nothing else runs", [runner("a", { hasStarted: false, delay: 5 })], 1, [1]],
+  ["a worker starts once its share has earned its warm-up", [runner("a"), runner("b", worker)], 1, [1, 1]],
+  [
+    "which takes longer beside a finishing one",
+    [runner("a", { outlook: { trend: "finishing" } }), runner("b", worker)],
+    12,
+    [24, 0],
+  ],
+  ["a trend may count as open at first", [runner("a", { outlook: { trend: "promising", openUntil: 2 } })], 1, [1]],
+  ["but not later", [runner("a", { outlook: { trend: "promising", openUntil: 2 } })], 2, [5]],
+  ["a strategy yields to one whose answer is preferred", [runner("a"), runner("b", { yieldsTo: "a" })], 0, [1, 0.25]],
+  [
+    "a relative weight is that of all others",
+    [runner("a"), runner("b"), runner("c", { isRelative: true })],
+    0,
+    [1, 1, 2],
+  ],
+  [
+    "a concluding prover pauses the others",
+    [runner("a", { outlook: { trend: "concluding" } }), runner("b")],
+    9,
+    [1, 0],
+  ],
+  ["but not forever", [runner("a", { outlook: { trend: "concluding" } }), runner("b")], 10, [1, 1]],
+  ["a head start raises the weight", [runner("a", { headStart: 2 }), runner("b")], 1, [24, 1]],
+  ["a head start ends", [runner("a", { headStart: 2 }), runner("b")], 2, [1, 1]],
+])("%s", (_, runners, seconds, weights) => {
+  expect([...decide(runners, seconds, 2).weights.values()]).toEqual(weights);
+});
+
+test.each<[Trend, number, number, string]>([
+  ["converging", 5, 0.1, "finishing"],
+  ["slowing", 200, 5, "promising"],
+  ["slowing", 200, 50, "finishing"],
+  ["growing", 5, 0.1, "promising"],
+  ["growing", 1e6, 1, "promising"],
+  ["growing", 1e6, 20, "stalled"],
+])("levels that are %s with %d work seconds left, after %d: %s", (trend, seconds, spent, expected) => {
+  const progress = { depth: 5, seconds: 0, terms: 0, forecast: { states: 1, seconds, trend, threads: 2 } };
+  expect(outlookOfSearch(progress, spent, { trend: "open" })?.trend).toBe(expected);
+});

@@ -1,0 +1,20 @@
+// The policy of `check`, replayed on recordings of its strategies. `npm run bench -- policy` prints the details.
+import { expect, test } from "vitest";
+import { readRecordings } from "../../../bench/policy/recording.ts";
+import { bestAlone, replay, scoreOf } from "../../../bench/policy/replay.ts";
+
+test.each([
+  // Columns: cores; then the geometric mean and the maximum of `check` over its best engine. Lower them with a gain.
+  [2, 1.8, 4.5],
+  [16, 1.42, 3.5],
+])("on %i cores, the policy loses no answer and gets no slower", async (cores, mean, worst) => {
+  const runs = [];
+  for (const recording of readRecordings(".")) {
+    const best = bestAlone(recording, cores);
+    if (best.winner !== undefined) runs.push({ best, check: await replay(recording, cores) });
+  }
+  const score = scoreOf(runs);
+  expect(score.lost).toBe(0);
+  expect(score.mean).toBeLessThan(mean);
+  expect(score.worst).toBeLessThan(worst);
+});

@@ -1,0 +1,190 @@
+// The lemmas that `induct` suggests after a counterexample to induction.
+import { expect, test } from "vitest";
+import { induct as inductWithCache } from "../../../src/commands/api/induct.ts";
+import { ResultStore } from "../../../src/apps/cli/induction-session.ts";
+import { hashOf } from "../../../src/commands/suite/inputs.ts";
+import { type Checked, induct, toJson } from "../../../src/index.ts";
+import { modelOfLines, nodes } from "../../soundness/model-of-lines.ts";
+
+const config = `INIT Init NEXT Next CONSTANT ${nodes(3)}`;
+
+const runInduct = (lines: readonly string[], candidate: readonly string[], files = {}): Promise<Checked> =>
+  induct(modelOfLines(["CONSTANT Node", ...lines], config, files), { candidate, workers: 1 });
+
+const lemmasOf = ({ details }: Checked): readonly string[] =>
+  details.induction?.suggestions?.lemmas.map(({ name, text }) => `${name} == ${text}`) ?? [];
+
+/** Tickets are issued while `bound` holds, and then taken. Safe needs the lemma that no ticket exceeds `issued`. */
+const ticketSpec = (bound: string): readonly string[] => [
+  "VARIABLES issued, sent, got",
+  "Init == issued = 0 /\\ sent = {} /\\ got = 0",
+  `Issue == ${bound} /\\ issued' = issued + 1 /\\ sent' = sent \\cup {issued + 1} /\\ UNCHANGED got`,
+  "Take == \\E n \\in sent : got' = n /\\ UNCHANGED <<issued, sent>>",
+  "Next == Issue \\/ Take",
+  "Safe == got <= issued",
+];
+const finiteTickets = [
+  ...ticketSpec("issued < 4"),
+  "TypeOK == issued \\in 0..4 /\\ sent \\subseteq 0..4 /\\ got \\in 0..4",
+];
+
+const majority = "Majority == {Q \\in SUBSET Node : 2 * Cardinality(Q) > Cardinality(Node)}";
+
+/** Safe needs the lemma that each leader has the votes of a majority. */
+const election = [
+  "VARIABLES vote, leaders",
+  majority,
+  "Init == vote = [n \\in Node |-> {}] /\\ leaders = {}",
+  "Vote(n, m) == vote[n] = {} /\\ vote' = [vote EXCEPT ![n] = {m}] /\\ UNCHANGED leaders",
+  "Win(n) == (\\E Q \\in Majority : \\A m \\in Q : vote[m] = {n}) /\\ leaders' = leaders \\cup {n} /\\ UNCHANGED vote",
+  "Next == \\E n, m \\in Node : Vote(n, m) \\/ Win(n)",
+  "TypeOK == vote \\in [Node -> {{}} \\cup {{n} : n \\in Node}] /\\ leaders \\subseteq Node",
+  "Safe == \\A n, m \\in leaders : n = m",
+];
+
+/** Safe needs the lemma that each "ack" has its "ask". */
+const echo = [
+  "VARIABLES msgs, done",
+  "Init == msgs = {} /\\ done = {}",
+  'Ask(n) == msgs\' = msgs \\cup {[type |-> "ask", node |-> n]} /\\ UNCHANGED done',
+  'Reply(m) == m.type = "ask" /\\ msgs\' = msgs \\cup {[type |-> "ack", node |-> m.node]} /\\ UNCHANGED done',
+  'Finish(m) == m.type = "ack" /\\ done\' = done \\cup {m.node} /\\ UNCHANGED msgs',
+  "Next == (\\E n \\in Node : Ask(n)) \\/ \\E m \\in msgs : Reply(m) \\/ Finish(m)",
+  'TypeOK == msgs \\subseteq [type : {"ask", "ack"}, node : Node] /\\ done \\subseteq Node',
+  'Safe == \\A n \\in done : [type |-> "ask", node |-> n] \\in msgs',
+];
+
+test.each([
+  // Columns: the missing lemma, the spec, and the form of the first suggestion.
+  ["a bound on the elements of a set", finiteTickets, /\\A \w \\in sent : issued >= \w/],
+  ["a quorum", election, /\\E \w \\in Majority : \\A/],
+  ["a message that must have been sent", echo, /\\E \w \\in msgs : .*"ask"/],
+  ["the spec's own predicate", [...finiteTickets, "Sent == \\A n \\in sent : n <= issued"], /== Sent$/],
+])("pasting the first suggestion finishes a proof that lacks %s", async (_, lines, form) => {
+  const [lemma] = lemmasOf(await runInduct(lines, ["TypeOK", "Safe"]));
+  expect(lemma).toMatch(form);
+  expect((await runInduct([...lines, lemma], ["TypeOK", "Safe", "Lemma1"])).verdict.kind).toBe("proved");
+});
+
+/** Safe needs the lemma that each accepted ballot was proposed. */
+const ballots = [
+  "VARIABLES last, proposed, accepted, learned",
+  "Init == last = 0 /\\ proposed = {} /\\ accepted = {} /\\ learned = {}",
+  "Propose(b) == proposed' = proposed \\cup {b} /\\ UNCHANGED <<last, accepted, learned>>",
+  "Accept(b) == last' = b /\\ accepted' = accepted \\cup {b} /\\ UNCHANGED <<proposed, learned>>",
+  "Learn(b) == learned' = learned \\cup {b} /\\ UNCHANGED <<last, proposed, accepted>>",
+  "Next == (\\E b \\in 1..3 : Propose(b)) \\/ (\\E b \\in proposed : Accept(b)) \\/ \\E b \\in accepted : Learn(b)",
+  "TypeOK == last \\in 0..3 /\\ proposed \\subseteq 1..3 /\\ accepted \\subseteq 1..3 /\\ learned \\subseteq 1..3",
+  "Safe == learned \\subseteq proposed",
+];
+
+test("a suggestion about the variables that the counterexample reads comes first", async () => {
+  // because of Late, every counterexample violates Started too
+  const lines = [
+    ...ballots,
+    "Started == accepted # {} => last # 0",
+    "Late == last # 0 => accepted \\subseteq proposed",
+  ];
+  const [first] = lemmasOf(await runInduct(lines, ["TypeOK", "Safe", "Late"]));
+  expect(first).toMatch(/^Lemma1 == \\A \w \\in accepted : \w \\in proposed$/);
+});
+
+test("a special case of a suggestion is not suggested too", async () => {
+  const lines = [...ballots, "Sent == accepted \\subseteq proposed", "SentAtFirst == learned = {} => Sent"];
+  const lemmas = lemmasOf(await runInduct(lines, ["TypeOK", "Safe"]));
+  expect(lemmas[0]).toBe("Lemma1 == Sent");
+  expect(lemmas.join()).not.toContain("SentAtFirst");
+});
+
+test("a suggestion is written with the names of the root module, and takes none of them", async () => {
+  const inner = [
+    "---- MODULE Post ----",
+    "EXTENDS Integers",
+    ...finiteTickets,
+    "LOCAL Sent == \\A n \\in sent : n <= issued",
+    "====",
+  ];
+  const lines = [
+    "VARIABLES a, s, c",
+    "P == INSTANCE Post WITH issued <- a, sent <- s, got <- c",
+    "Init == P!Init  Next == P!Next  Inv == P!TypeOK /\\ P!Safe  Lemma1 == 1",
+  ];
+  const files = { "Post.tla": inner.join("\n") };
+  const [lemma] = lemmasOf(await runInduct(lines, ["Inv"], files));
+  expect(lemma).toMatch(/^Lemma2 == /);
+  expect((await runInduct([...lines, lemma], ["Inv", "Lemma2"], files)).verdict.kind).toBe("proved");
+});
+
+test("a conjunct that is false in a reachable state gets no suggestion", async () => {
+  const answer = await runInduct([...finiteTickets, "Low == got < 2"], ["TypeOK", "Low"]);
+  expect([answer.verdict.kind, lemmasOf(answer)]).toEqual(["violated", []]);
+});
+
+/** `Rare` holds in the sample, since only one of a million choices violates it. */
+const lottery = [
+  "VARIABLES ticket, won, paid",
+  "Init == ticket = 0 /\\ won = FALSE /\\ paid = FALSE",
+  "Draw == ticket = 0 /\\ ticket' \\in 1..1000000 /\\ UNCHANGED <<won, paid>>",
+  "Win == 3 * ticket = 2222223 /\\ won' = TRUE /\\ UNCHANGED <<ticket, paid>>",
+  "Pay == won /\\ ticket = 0 /\\ paid' = TRUE /\\ UNCHANGED <<ticket, won>>",
+  "Next == Draw \\/ Win \\/ Pay",
+  "TypeOK == ticket \\in 0..1000000 /\\ won \\in BOOLEAN /\\ paid \\in BOOLEAN",
+  "Unpaid == ~paid",
+  "Rare == ~won",
+];
+
+/** Returns a function that runs `induct` with the results of its earlier calls. */
+function session(): (
+  lines: readonly string[],
+  candidate: readonly string[],
+  safety?: readonly string[],
+) => Promise<Checked> {
+  const store = new ResultStore();
+  return (lines, candidate, safety) => {
+    const keptResults = { entries: new Map(store.entries), digest: hashOf, onResult: store.add.bind(store) };
+    return inductWithCache(modelOfLines(lines, "INIT Init NEXT Next"), { candidate, safety, workers: 1, keptResults });
+  };
+}
+
+test("a kept suggestion follows the edits of the spec", async () => {
+  const run = session();
+  const after = async (...lines: string[]): Promise<Checked> => run([...finiteTickets, ...lines], ["TypeOK", "Safe"]);
+  const sent = "Sent == \\A n \\in sent : n <= issued";
+  const first = await after(sent);
+  // an unrelated definition leaves the cached suggestion valid, so nothing is mined again
+  const moved = await after("Before == 1", sent);
+  expect([lemmasOf(first)[0], lemmasOf(moved)[0]]).toEqual(["Lemma1 == Sent", "Lemma1 == Sent"]);
+  expect(moved.stats.workSeconds).toBeLessThan(first.stats.workSeconds / 4);
+  // once Sent means something else, a lemma is mined; then a definition takes the name of its bound variable
+  const [mined] = lemmasOf(await after("Sent == TRUE"));
+  const taken = `${/^Lemma1 == \\A (\w+)/.exec(mined)?.[1]} == 1`;
+  const [renamed] = lemmasOf(await after(taken));
+  expect((await run([...finiteTickets, taken, renamed], ["TypeOK", "Safe", "Lemma1"])).verdict.kind).toBe("proved");
+});
+
+test("a lemma that has been refuted is not suggested, in that run or a later one", async () => {
+  const run = session();
+  const offersRare = async (safety: readonly string[]): Promise<boolean> => {
+    const answer = await run(lottery, ["TypeOK", "Unpaid"], safety);
+    return lemmasOf(answer).some((lemma) => /== (Rare|~won)$/.test(lemma));
+  };
+  expect(await offersRare([])).toBe(true);
+  expect(await offersRare(["Rare"])).toBe(false); // this run tests Rare, and refutes it
+  expect(await offersRare([])).toBe(false);
+});
+
+test("a predicate with an effect is not a candidate", async () => {
+  const lines = [...finiteTickets, "Sent == PrintT(sent) /\\ TRUE => \\A n \\in sent : n <= issued"];
+  expect(lemmasOf(await runInduct(lines, ["TypeOK", "Safe"]))[0]).toMatch(/== \\A /);
+});
+
+test("the JSON names the obligations that a suggestion addresses", async () => {
+  expect(toJson(await runInduct(finiteTickets, ["TypeOK", "Safe"])).suggestions).toMatchObject({
+    lemmas: expect.arrayContaining([expect.objectContaining({ excludes: [{ conjunct: "Safe", action: "Take" }] })]),
+  });
+});
+
+test("counters get types too", async () => {
+  const { details } = await runInduct(ticketSpec("TRUE"), ["Safe"]);
+  expect(details.induction?.missing).toEqual(["issued \\in Nat", "sent \\subseteq Nat", "got \\in Nat"]);
+});
