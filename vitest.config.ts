@@ -61,7 +61,7 @@ const all = ["test/**/*.test.ts"];
 const modes: Readonly<Record<string, { include: string[]; exclude?: string[] }>> = {
   quick: { include: all, exclude: integration },
   integration: { include: integration },
-  growth: { include: ["bench/growth/*.test.ts"] },
+  growth: { include: ["bench/performance/growth/*.test.ts"] },
 };
 
 /** Node loads `src` itself: under vitest's loader every use of an import calls a getter, which slows the engines.

@@ -18,8 +18,8 @@ const usage = [
 
 /** Returns the path of the benchmark's entry as JavaScript. */
 async function compile(name) {
-  const { files = [`${name}/main.ts`], library = false } = benchmarks[name];
-  const entryPoints = files.map((file) => join(root, "bench", file));
+  const { subject = ".", files = [`${name}/main.ts`], library = false } = benchmarks[name];
+  const entryPoints = files.map((file) => join(root, "bench", subject, file));
   const outdir = join(root, `node_modules/.cache/talus-${name}`);
   if (library) await bundle(outdir);
   await build({

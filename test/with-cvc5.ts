@@ -1,7 +1,7 @@
 import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { expect } from "vitest";
-import { confirmUnsat } from "../bench/witness/confirm-unsat.ts";
+import { confirmUnsat } from "../bench/proofs/witness/confirm-unsat.ts";
 import { installed } from "./installed.ts";
 
 export const hasCvc5 = installed(spawnSync("cvc5", ["--version"]).status === 0, "cvc5 (Debian: apt-get install cvc5)");

@@ -14,7 +14,7 @@ jobs:
       - uses: actions/checkout@v6
         with:
           path: talus
-      # the revisions of bench/tables
+      # the revisions of bench/compatibility/tables
       - uses: actions/checkout@v6
         with:
           repository: tlaplus/Examples

@@ -1,5 +1,5 @@
 import { type BenchCase, type Measure, talus, withinMegabytes, withinSeconds } from "../case.ts";
-import type { Figures } from "../scaling/figures.ts";
+import type { Figures } from "../performance/scaling/figures.ts";
 
 const membership = "specs/cluster-membership/ClusterMembership.tla";
 

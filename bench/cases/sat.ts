@@ -1,6 +1,6 @@
 import type { BenchCase, Measure, Run } from "../case.ts";
 
-/** MiniSat's conflicts a second over ours, as the median of the formulas of `bench/sat/instances.ts` that have some. */
+/** MiniSat's conflicts a second over ours, as the median of the formulas of `bench/performance/sat/instances.ts` that have some. */
 function slowdown(run: Run): number | null {
   const ratios = run.stdout
     .split("\n")

@@ -1,12 +1,12 @@
 import { join } from "node:path";
 import { readTable } from "../read-table.ts";
-import { readModels } from "../deep/models.ts";
-import { models as integerModels } from "../integers/models.ts";
-import { groups } from "../invariants/rows.ts";
-import { publicModels, heldOutLiveness } from "../large/models.ts";
-import { protocols } from "../quint/cases.ts";
-import { models as scalingModels } from "../scaling/models.ts";
-import { suites } from "../speed/suites.ts";
+import { readModels } from "../bugs/deep/models.ts";
+import { models as integerModels } from "../bugs/integers/models.ts";
+import { groups } from "../proofs/invariants/rows.ts";
+import { publicModels, heldOutLiveness } from "../performance/large/models.ts";
+import { protocols } from "../compatibility/quint/cases.ts";
+import { models as scalingModels } from "../performance/scaling/models.ts";
+import { suites } from "../performance/speed/suites.ts";
 
 /** One run of another benchmark. */
 export interface Part {
@@ -42,7 +42,7 @@ export function partsOf(root: string): readonly Part[] {
     return part(name, minutes, `speed ${line} --checkouts $DIR`, folders);
   };
   const deep = (name: string, minutes: number, set: string, searches: string): Part => {
-    const models = readModels(join(root, "bench/deep/models.tsv")).filter((model) => model.set === set);
+    const models = readModels(join(root, "bench/bugs/deep/models.tsv")).filter((model) => model.set === set);
     const folders = models.map(({ folder }) => folder);
     return part(name, minutes, `deep --checkouts $DIR --only ^${set}$ ${searches}`, folders);
   };
@@ -50,21 +50,21 @@ export function partsOf(root: string): readonly Part[] {
     readTable(join(root, "bench", benchmark, table)).map(({ repository }) => repository.replace("/", "+"));
   // `reach` verifies the revisions of both sets
   const reach = (name: string, minutes: number, set: string): Part =>
-    part(name, minutes, `reach --checkouts $DIR --tlc $TLC --part ${set}`, repositoriesOf("survey"));
+    part(name, minutes, `reach --checkouts $DIR --tlc $TLC --part ${set}`, repositoriesOf("compatibility/survey"));
   const consensus = (name: string, minutes: number, table: string, ...options: readonly string[]): Part => {
-    const rows = readTable(join(root, "bench/consensus", table));
+    const rows = readTable(join(root, "bench/proofs/consensus", table));
     const folders = rows.map(({ repository, folder }) => join(repository.replace("/", "+"), folder));
     return part(name, minutes, ["consensus --checkouts $DIR", ...options].join(" "), folders);
   };
   const unfinished = (series: string, minutes: number, ...options: readonly string[]): Part => {
     const line = ["unfinished", series, "--checkouts $DIR", ...options].join(" ");
-    return part(`unfinished-${series}`, minutes, line, repositoriesOf("unfinished"));
+    return part(`unfinished-${series}`, minutes, line, repositoriesOf("analyses/unfinished"));
   };
   const large = (name: string, minutes: number, options: string, lines: readonly string[]): Part => {
     const specs = lines.map((line) => line.split(" ")[0]);
     return part(name, minutes, `large --checkouts $DIR ${options}`, specs);
   };
-  const policyRepositories = readTable(join(root, "bench/policy/models.tsv"))
+  const policyRepositories = readTable(join(root, "bench/performance/policy/models.tsv"))
     .filter((row) => row.part === "held-out")
     .map(({ repository }) => repository.replace("/", "+"));
   const scaling = "scaling --checkouts $DIR --tlc $TLC --workers 1,2,16";
@@ -77,7 +77,7 @@ export function partsOf(root: string): readonly Part[] {
     // TLC is too fast or too slow for these three models to count
     speed("tlc", 13, "tlc --chart --tlc $TLC --only ^(?!.*(Slush|MCBoulanger))"),
     withApalache(speed("users", 4, "users"), 5, "--chart --peer-below 40 --apalache"),
-    part("conformance", 5, "conformance --checkouts $DIR --tlc $TLC", repositoriesOf("conformance")),
+    part("conformance", 5, "conformance --checkouts $DIR --tlc $TLC", repositoriesOf("compatibility/conformance")),
     deep("deep", 17, "development", "--tlc $TLC guided check tlc"),
     consensus("consensus", 14, "models.tsv"),
     withApalache(speed("apalache", 5, "apalache"), 15, "--apalache"),
@@ -110,7 +110,7 @@ export function partsOf(root: string): readonly Part[] {
     part("scaling-held-out", 25, `${scaling} --held-out`, scalingSpecs),
     withApalache(speed("mixed", 2, "mixed"), 12, "--apalache"),
     part("symbolic", 1, "targets --topic symbolic"),
-    part("edits", 22, "edits --checkouts $DIR --set held-out", repositoriesOf("edits", "histories.tsv")),
+    part("edits", 22, "edits --checkouts $DIR --set held-out", repositoriesOf("performance/edits", "histories.tsv")),
     unfinished("infinite", 7, "--", "--workers", "1"),
     unfinished("finite", 4, "--", "--workers", "1"),
     unfinished("fit", 25),

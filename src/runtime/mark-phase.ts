@@ -13,7 +13,7 @@ export type Phase = "level" | "round" | "batch" | "reply" | "idle" | "serial" | 
 
 export type MarkPhase = (phase: Phase, ...values: readonly number[]) => void;
 
-/** The global under which `bench/scaling` preloads its recorder into each thread. */
+/** The global under which `bench/performance/scaling` preloads its recorder into each thread. */
 export const markPhaseKey = Symbol.for("talus.markPhase");
 
 /** Undefined outside that benchmark, so `markPhase?.(...)` does not even evaluate its arguments. */

@@ -5,10 +5,10 @@ import { fileURLToPath } from "node:url";
 import { expect, onTestFinished, test, vi } from "vitest";
 import type { Run } from "../../bench/case.ts";
 import { geometricMean } from "../../bench/geometric-mean.ts";
-import { apalacheLines } from "../../bench/speed/apalache-lines.ts";
-import { figureOf, readFigures } from "../../bench/speed/chart-figures.ts";
-import { chartFile, drawChart } from "../../bench/speed/draw-chart.ts";
-import { main } from "../../bench/speed/main.ts";
+import { apalacheLines } from "../../bench/performance/speed/apalache-lines.ts";
+import { figureOf, readFigures } from "../../bench/performance/speed/chart-figures.ts";
+import { chartFile, drawChart } from "../../bench/performance/speed/draw-chart.ts";
+import { main } from "../../bench/performance/speed/main.ts";
 import { temporaryFolder } from "../temporary-folder.ts";
 
 vi.mock("node:os", async (original) => ({ ...(await original()), availableParallelism: vi.fn() }));
@@ -76,9 +76,9 @@ test.each([
   const old = `model\tpeer\tcheck\n${models.map((model) => `${model}\t200\t1\n`).join("")}`;
   const line = (cpu: number) => `users\to/r@1\t.\tcheck --features=no-rows --inv=Inv A.tla\t-\t0\t${cpu}\n`;
   const copy = temporaryFolder({
-    "bench/speed/apalache-lines.tsv": `suite\trepository\tfolder\targuments\tadaptation\texit\tcpu\n${line(1)}${line(99)}`,
-    "bench/speed/figures/tlc.tsv": old,
-    "bench/speed/figures/apalache.tsv": old,
+    "bench/performance/speed/apalache-lines.tsv": `suite\trepository\tfolder\targuments\tadaptation\texit\tcpu\n${line(1)}${line(99)}`,
+    "bench/performance/speed/figures/tlc.tsv": old,
+    "bench/performance/speed/figures/apalache.tsv": old,
     "bin/talus.js": `require("node:fs").appendFileSync("calls", process.argv.slice(2).join(" ") + "\\n");
       process.exitCode = process.argv[2] === "check" ? ${exit} : 0;`,
     [chartFile]: "",
@@ -93,6 +93,6 @@ test.each([
   expect(await main(args, copy)).toBe(exit === 0 ? 0 : 1);
   const read = (path: string) => readFileSync(join(copy, path), "utf8");
   expect(read("o+r/calls").match(/^check.*/gm)).toEqual(["check --inv=Inv A.tla --length=10 --no-deadlock --json"]);
-  expect(read("bench/speed/figures/apalache.tsv") !== old).toBe(isRedrawn);
+  expect(read("bench/performance/speed/figures/apalache.tsv") !== old).toBe(isRedrawn);
   expect(read(chartFile).includes("on two cores")).toBe(isRedrawn);
 });

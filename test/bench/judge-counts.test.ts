@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import type { Case } from "../../bench/corpus/case.ts";
-import { judgeCase } from "../../bench/corpus/judge-case.ts";
-import type { Ran } from "../../bench/corpus/run-case.ts";
+import type { Case } from "../../bench/compatibility/corpus/case.ts";
+import { judgeCase } from "../../bench/compatibility/corpus/judge-case.ts";
+import type { Ran } from "../../bench/compatibility/corpus/run-case.ts";
 
 const one: Case = {
   id: "explore Small.cfg",

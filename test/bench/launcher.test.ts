@@ -1,6 +1,6 @@
 import { spawnSync } from "node:child_process";
 import { existsSync, readdirSync } from "node:fs";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 
@@ -10,7 +10,9 @@ const launch = (...args: string[]) =>
 
 test("a wrong name lists every benchmark", () => {
   const { status, stderr } = launch("constructor");
-  const folders = readdirSync(bench).filter((name) => existsSync(join(bench, name, "main.ts")));
+  const folders = readdirSync(bench, { recursive: true, encoding: "utf8" })
+    .filter((path) => existsSync(join(bench, path, "main.ts")))
+    .map((path) => basename(path));
   expect(status).toBe(64);
   expect(stderr.match(/(?<=^ {2})\S+/gm)).toEqual(expect.arrayContaining(["corpus", ...folders]));
 });

@@ -48,10 +48,20 @@ test("the parts run the benchmarks whose commands the page shows", () => {
 });
 
 test("a run continues after a failure, lists its omissions, and keeps the checkouts", async () => {
-  const names = ["deep/models", "survey/models", "speed/apalache-lines", "consensus/models", "consensus/held-out"];
-  const tables = [...names, "conformance/models", "policy/models", "edits/histories", "unfinished/models"].map(
-    (name) => `bench/${name}.tsv`,
-  );
+  const names = [
+    "bugs/deep/models",
+    "compatibility/survey/models",
+    "performance/speed/apalache-lines",
+    "proofs/consensus/models",
+    "proofs/consensus/held-out",
+  ];
+  const tables = [
+    ...names,
+    "compatibility/conformance/models",
+    "performance/policy/models",
+    "performance/edits/histories",
+    "analyses/unfinished/models",
+  ].map((name) => `bench/${name}.tsv`);
   const copy = temporaryFolder({
     ...Object.fromEntries(tables.map((path) => [path, read(path)])),
     "bench/run.js": 'console.log(require("node:fs").readFileSync(process.argv.at(-1) + "/result", "utf8"));',

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "nod
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test, vi } from "vitest";
-import { main } from "../../bench/corpus/main.ts";
+import { main } from "../../bench/compatibility/corpus/main.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "talus-corpus-"));
 afterAll(() => rmSync(directory, { recursive: true }));

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
-import { parity } from "../../bench/corpus/parity/parity.ts";
+import { parity } from "../../bench/compatibility/corpus/parity/parity.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "talus-parity-"));
 const path = (name: string): string => join(folder, "specs", `${name}.tla`);

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { comparisons, figuresOf, startOfLastLevels } from "../../bench/scaling/figures.ts";
-import { interpolate, predictTlc } from "../../bench/scaling/measure-tlc.ts";
-import { type Mark, type Point, replay } from "../../bench/scaling/replay.ts";
+import { comparisons, figuresOf, startOfLastLevels } from "../../bench/performance/scaling/figures.ts";
+import { interpolate, predictTlc } from "../../bench/performance/scaling/measure-tlc.ts";
+import { type Mark, type Point, replay } from "../../bench/performance/scaling/replay.ts";
 import type { Phase } from "../../src/runtime/mark-phase.ts";
 
 /** A thread, the processor seconds since its last mark, and its new phase. */

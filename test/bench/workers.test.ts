@@ -1,9 +1,9 @@
 import { join } from "node:path";
 import { expect, inject, test } from "vitest";
-import type { Case } from "../../bench/corpus/case.ts";
-import { judgeCase } from "../../bench/corpus/judge-case.ts";
-import { runCase } from "../../bench/corpus/run-case.ts";
-import { withWorkers } from "../../bench/corpus/with-workers.ts";
+import type { Case } from "../../bench/compatibility/corpus/case.ts";
+import { judgeCase } from "../../bench/compatibility/corpus/judge-case.ts";
+import { runCase } from "../../bench/compatibility/corpus/run-case.ts";
+import { withWorkers } from "../../bench/compatibility/corpus/with-workers.ts";
 import { temporaryFolder } from "../temporary-folder.ts";
 
 const spec = String.raw`---- MODULE Sets ----

@@ -3,9 +3,9 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
-import { models } from "../../bench/integer-proofs/models.ts";
-import { confirmCertificates } from "../../bench/witness/confirm-certificates.ts";
-import { confirmUnsat } from "../../bench/witness/confirm-unsat.ts";
+import { models } from "../../bench/proofs/integer-proofs/models.ts";
+import { confirmCertificates } from "../../bench/proofs/witness/confirm-certificates.ts";
+import { confirmUnsat } from "../../bench/proofs/witness/confirm-unsat.ts";
 import { module, talus } from "../apps/cli/talus.ts";
 import { expectConfirmed, hasCvc5 } from "../with-cvc5.ts";
 import { temporaryFolder } from "../temporary-folder.ts";
@@ -42,7 +42,7 @@ test.runIf(hasCvc5)("cvc5 confirms a recorded answer, and refutes a wrong one", 
 
 test.runIf(hasCvc5)("cvc5 contradicts no unsat answer in the proofs of our specs", async () => {
   const folder = temporaryFolder();
-  const specs = join(root, "bench/integer-proofs/specs");
+  const specs = join(root, "bench/proofs/integer-proofs/specs");
   const runs = [
     ...models.map(({ name, constantInit }) => [
       ...["induct", join(specs, `I${name}.tla`), "--inv", "Ind", "--config", join(specs, "Safe.cfg")],

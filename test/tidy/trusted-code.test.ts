@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import { expect, test } from "vitest";
-import { areas } from "../../bench/trusted-code/areas.ts";
+import { areas } from "../../bench/assurance/trusted-code/areas.ts";
 
 test("the mutation benchmark names only files that exist", () => {
   const paths = Object.values(areas).flat();

@@ -4,7 +4,9 @@ import { sourceFiles } from "./sources.ts";
 
 const files = sourceFiles(["src", "encodings"], [".ts", ".tsx"]);
 const filesWith = (pattern: RegExp, among = /./): readonly string[] =>
-  files.filter(({ path, text }) => among.test(path) && pattern.test(text)).map(({ path }) => path.replace(/^src\//, ""));
+  files
+    .filter(({ path, text }) => among.test(path) && pattern.test(text))
+    .map(({ path }) => path.replace(/^src\//, ""));
 
 test("only `conclude` casts to a success", () => {
   expect(filesWith(/\bas (?:[\w.]+ & )?(?:Success|Earned|NoError|Verdict|Checked|Conclusion)\b/)).toEqual([

@@ -1,6 +1,6 @@
 import type { ProofSink } from "./proof.ts";
 
-/** What can be chosen for one solver. Every default is the value that did best on `bench/sat`. */
+/** What can be chosen for one solver. Every default is the value that did best on `bench/performance/sat`. */
 export interface Options {
   /** Records every clause that is derived or forgotten, as DRAT. Default: nobody listens. */
   readonly proof?: ProofSink;

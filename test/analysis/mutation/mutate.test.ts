@@ -2,7 +2,7 @@
 import { createRequire } from "node:module";
 import { Ajv } from "ajv";
 import { describe, expect, test } from "vitest";
-import { compareEngines, refutes } from "../../../bench/mutate/agreement.ts";
+import { compareEngines, refutes } from "../../../bench/analyses/mutate/agreement.ts";
 import { type MutateOptions, mutantModel, mutantsOf, mutateWith } from "../../../src/commands/api/mutate.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
 import {

@@ -66,7 +66,7 @@ const ofProcess =
 /** The long checks run every command line as a process. */
 const residentShare = isLong ? 0 : 1;
 
-/** Whether a run needs a process of its own. All do where `bench/trusted-code` records the code
+/** Whether a run needs a process of its own. All do where `bench/assurance/trusted-code` records the code
  *  that each test covers. */
 function needsProcess(args: readonly string[], { directory: _, environment, ...others }: Settings): boolean {
   const { TALUS_TUNING, TALUS_HITS, NODE_OPTIONS } = environmentOf({ environment });

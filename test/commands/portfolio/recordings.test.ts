@@ -1,7 +1,7 @@
 // The policy of `check`, replayed on recordings of its strategies. `npm run bench -- policy` prints the details.
 import { expect, test } from "vitest";
-import { readRecordings } from "../../../bench/policy/recording.ts";
-import { bestAlone, replay, scoreOf } from "../../../bench/policy/replay.ts";
+import { readRecordings } from "../../../bench/performance/policy/recording.ts";
+import { bestAlone, replay, scoreOf } from "../../../bench/performance/policy/replay.ts";
 
 test.each([
   // Columns: cores; then the geometric mean and the maximum of `check` over its best engine. Lower them with a gain.

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeEach, describe, expect, onTestFinished, test } from "vitest";
-import { models } from "../../../bench/integer-proofs/models.ts";
+import { models } from "../../../bench/proofs/integer-proofs/models.ts";
 import { check, diskHost, exportModel, induct, type Model, memoryHost, prove, readModel } from "../../../src/index.ts";
 import { tuning } from "../../../src/runtime/index.ts";
 import { quantifiedSolver } from "../../../src/solver/index.ts";
@@ -155,7 +155,7 @@ describe("whole specs", () => {
 
   test.each(models)("$name is proved, and its broken variant is not", async ({ name, constantInit, defect }) => {
     const [spec, withInvariant, config] = [`${name}.tla`, `I${name}.tla`, "Safe.cfg"].map((file) =>
-      join(root, "bench/integer-proofs/specs", file),
+      join(root, "bench/proofs/integer-proofs/specs", file),
     );
     const broken = memoryHost({ [spec]: readFileSync(spec, "utf8").replace(...defect) }, diskHost());
     for (const [host, kind] of [

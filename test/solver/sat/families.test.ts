@@ -7,8 +7,8 @@ import {
   pigeonhole,
   randomKSat,
   randomNumbers,
-} from "../../../bench/sat/formulas.ts";
-import { consensus, tickets, unroll } from "../../../bench/sat/protocols.ts";
+} from "../../../bench/performance/sat/formulas.ts";
+import { consensus, tickets, unroll } from "../../../bench/performance/sat/protocols.ts";
 import type { Cnf, Options, SatAnswer } from "../../../src/solver/sat/index.ts";
 import { CheckedSat, clausesOf } from "./checked.ts";
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { pigeonhole, randomKSat, randomNumbers } from "../../../bench/sat/formulas.ts";
-import { tickets, unroll } from "../../../bench/sat/protocols.ts";
+import { pigeonhole, randomKSat, randomNumbers } from "../../../bench/performance/sat/formulas.ts";
+import { tickets, unroll } from "../../../bench/performance/sat/protocols.ts";
 import { Sat } from "../../../src/solver/sat/index.ts";
 import { CheckedSat, clausesOf } from "./checked.ts";
 

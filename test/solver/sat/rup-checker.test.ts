@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { Sat, textProof } from "../../../src/solver/sat/index.ts";
-import { pigeonhole } from "../../../bench/sat/formulas.ts";
+import { pigeonhole } from "../../../bench/performance/sat/formulas.ts";
 import { clausesOf } from "./checked.ts";
 import { RupChecker } from "./rup-checker.ts";
 

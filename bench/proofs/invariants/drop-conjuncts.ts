@@ -1,0 +1,118 @@
+// `induct` on published invariants, each time with one conjunct replaced by TRUE, so that the spec no longer states it.
+import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import type { NamedExpr } from "../../../src/core/ir/ir.ts";
+import { splitConjuncts } from "../../../src/semantics/problem/split-conjuncts.ts";
+import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
+import { readModel } from "../../../src/frontend/model/read-model.ts";
+import { posedInduction } from "../../../src/commands/induct/pose-induction.ts";
+import { spread } from "../../../src/proofs/lemmas/vocabulary.ts";
+import { runProcess } from "../../run-process.ts";
+import { prepare } from "./prepare.ts";
+import { groups, type Row } from "./rows.ts";
+
+/** The ten specs of the group `protocols` whose published invariant `induct` proves. Voting counts once, with Nat. */
+const rows = groups.protocols.filter(
+  ({ name, isRefuted }) => isRefuted !== true && !["Voting, 3 ballots", "BPConProof", "AsyncRaft"].includes(name),
+);
+const maxConjuncts = 10;
+const maxConjectures = 3;
+const maxCpuSeconds = 30;
+
+interface Settings {
+  readonly root: string;
+  readonly checkouts: string;
+  /** Matches runs such as "Voting VotesSafe". */
+  readonly only: string;
+  readonly talus: string;
+  readonly fresh: boolean;
+}
+
+/** The fields of the report that are read here, and the measurement. */
+interface Measured {
+  readonly verdict?: string;
+  readonly obligations?: readonly { readonly status: string }[];
+  readonly suggestions?: { readonly lemmas: readonly { readonly text: string; readonly excludes: unknown[] }[] };
+  readonly cpuSeconds: number;
+}
+
+/** A copy of a spec in the folder `out`, without the conjunct `name`, which is the `index`-th of those dropped. */
+interface Weakened {
+  readonly row: Row;
+  readonly name: string;
+  readonly index: number;
+  readonly out: string;
+}
+
+/** Prints a line for each run, and the totals. The specs take turns, so an interrupted benchmark has sampled all of
+ *  them. Returns 1 if a run ends with an error. */
+export async function dropConjuncts(settings: Settings): Promise<number> {
+  const runs: (Weakened & Measured)[] = [];
+  console.log("| spec | without | verdict | processor seconds |\n|---|---|---|---:|");
+  for (const one of rows.flatMap((row) => weaken(settings, row)).sort((a, b) => a.index - b.index)) {
+    const run = await measure(settings, one.row, one.out, "report");
+    runs.push({ ...run, ...one });
+    console.log(`| ${one.row.name} | ${one.name} | ${run.verdict} | ${run.cpuSeconds.toFixed(1)} |`);
+  }
+  const [proved, refuted] = ["proved", "violated"].map((kind) => runs.filter(({ verdict }) => verdict === kind));
+  console.log(`\n${runs.length} runs: ${proved.length} proved, ${refuted.length} refuted within ${maxCpuSeconds} s.`);
+  let restored = 0;
+  for (const run of refuted.sort((a, b) => a.cpuSeconds - b.cpuSeconds))
+    restored += Number(await isRestored(settings, run.row, run.out, run));
+  console.log(`One of the first ${maxConjectures} conjectures restores the proof in ${restored} of the refuted runs.`);
+  return runs.some(({ verdict = "error" }) => verdict === "error") ? 1 : 0;
+}
+
+function weaken({ root, checkouts, only }: Settings, row: Row): readonly Weakened[] {
+  const copy = (name: string): string => {
+    const out = join(root, "bench/results/invariants/drop", `${row.name}-${name}`.replaceAll(/\W+/g, "-"));
+    prepare(row, join(checkouts, row.folder), out, row.edit === undefined ? [] : [row.edit]);
+    return out;
+  };
+  return spread(conjunctsOf(row, copy("published")), maxConjuncts).flatMap(({ name, span }, index) => {
+    if (!new RegExp(only).test(`${row.name} ${name}`)) return [];
+    const out = copy(name);
+    const text = readFileSync(join(out, span.file), "utf8");
+    writeFileSync(join(out, span.file), `${text.slice(0, span.start)}TRUE${text.slice(span.end)}`);
+    return { row, name, index, out };
+  });
+}
+
+/** Returns the conjuncts as `induct` lists them, types included. */
+function conjunctsOf({ module, options }: Row, folder: string): readonly NamedExpr[] {
+  const files = Object.fromEntries(readdirSync(folder).map((name) => [name, readFileSync(join(folder, name), "utf8")]));
+  const model = readModel({ spec: `${module}.tla`, config: "Induct.cfg" }, memoryHost(files));
+  const { task } = posedInduction(model, { candidate: options[options.indexOf("--inv") + 1].split(",") });
+  if (task === null) throw new Error(`${module} has errors`);
+  return splitConjuncts(task.problem.program, task.written);
+}
+
+/** Whether the invariant is proved with one of the first conjectures. One that admits a counterexample needs no run. */
+async function isRestored(settings: Settings, row: Row, out: string, run: Measured): Promise<boolean> {
+  const failed = run.obligations?.filter(({ status }) => status === "failed").length;
+  for (const [i, { text, excludes }] of (run.suggestions?.lemmas ?? []).slice(0, maxConjectures).entries()) {
+    if (excludes.length !== failed) continue;
+    if ((await measure(settings, row, out, `conjecture-${i + 1}`, ["--inv", text])).verdict === "proved") return true;
+  }
+  return false;
+}
+
+async function measure(
+  { talus, fresh }: Settings,
+  { module, options }: Row,
+  cwd: string,
+  name: string,
+  more: readonly string[] = [],
+): Promise<Measured> {
+  const file = join(cwd, `${name}.json`);
+  if (fresh || !existsSync(file)) {
+    const input = [`${module}.tla`, "--config", "Induct.cfg", ...options, ...more];
+    const { stdout, cpuSeconds, isStopped } = await runProcess(
+      [process.execPath, talus, "induct", ...input, "--workers", "1", "--json"],
+      { cwd, isOver: (usage) => (usage.cpuSeconds ?? usage.seconds) > maxCpuSeconds },
+    );
+    const report = isStopped ? { verdict: "over the limit" } : JSON.parse(stdout || "{}");
+    writeFileSync(file, JSON.stringify({ ...report, cpuSeconds }));
+  }
+  return JSON.parse(readFileSync(file, "utf8"));
+}
