@@ -1,11 +1,15 @@
-// The ways to write scalars as formulas. All implement `IntegerEncoding` and are held to the laws of `test/encodings/`.
+// encodings: TLA+ as formulas. `tla` is the symbolic evaluator, `unrolling` repeats its step k times, `finite-domains`
+// builds a transition system over bits, and `first-order` encodes sets of any size. Start at `tla/actions/step.ts`.
+// This file exports the encodings of integers and cardinalities, which are held to the laws of `test/encodings/`.
 import { absurd, invariant } from "../src/base/invariant.ts";
 import type { TermTable } from "../src/solver/term/term-table.ts";
 import { BitsEncoding } from "./bits/index.ts";
 import { IntegersEncoding } from "./integers/index.ts";
 import { MixedEncoding, type MixedInteger } from "./mixed/index.ts";
 
-export type { Assignment, IntegerEncoding, Range } from "./integer-encoding.ts";
+export type { IntegerEncoding } from "./integer-encoding.ts";
+export type { Assignment } from "../src/solver/term/assignment.ts";
+export type { Range } from "../src/solver/term/range.ts";
 export { Unsupported } from "../src/solver/unsupported.ts";
 export { BitsEncoding, type BitVector } from "./bits/index.ts";
 export { IntegersEncoding } from "./integers/index.ts";

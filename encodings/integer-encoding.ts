@@ -1,16 +1,6 @@
+import type { Assignment } from "../src/solver/term/assignment.ts";
+import type { Range } from "../src/solver/term/range.ts";
 import type { Term } from "../src/solver/term/term-table.ts";
-
-/** Closed interval that an integer term is known to lie in; null where there is no bound on that side. */
-export interface Range {
-  readonly low: bigint | null;
-  readonly high: bigint | null;
-}
-
-/** Reads a model: the value of every boolean term, and of every integer of a solver. */
-export interface Assignment {
-  truth(t: Term): boolean;
-  integer(variable: number): bigint;
-}
 
 /** One way to write TLA+ integers as formulas. All operations are exact: there is no overflow and no wrap-around.
  *  `div` and `mod` are TLA+'s (floor; the divisor of `mod` is positive, checked by the caller; `div` by zero is

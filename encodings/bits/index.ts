@@ -3,7 +3,9 @@
 import { invariant } from "../../src/base/invariant.ts";
 import { hull, intersection, negated, product, quotient, remainder, sum } from "../../src/solver/term/interval.ts";
 import { FALSE, TRUE, not, type Term, type TermTable } from "../../src/solver/term/term-table.ts";
-import type { Assignment, IntegerEncoding, Range } from "../integer-encoding.ts";
+import type { IntegerEncoding } from "../integer-encoding.ts";
+import type { Assignment } from "../../src/solver/term/assignment.ts";
+import type { Range } from "../../src/solver/term/range.ts";
 import { UnboundedInteger } from "../../src/solver/unsupported.ts";
 import { divideFloor } from "./divide.ts";
 import { multiplyBits, subtractBits } from "./multiply.ts";

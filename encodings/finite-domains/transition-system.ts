@@ -7,7 +7,7 @@ import type { Ground } from "../tla/values/sym.ts";
 import { bitOf, type Cube, isPositive } from "./cube.ts";
 import type { Shape } from "./shape.ts";
 import type { TraceState } from "../../src/core/trace/trace.ts";
-import type { Assignment } from "../integer-encoding.ts";
+import type { Assignment } from "../../src/solver/term/assignment.ts";
 
 /** A finite transition system as circuits over state bits and inputs. What is said of initial states, steps and bad
  *  states is satisfiable together exactly by the spec's initial states, steps and errors, seen through the state

@@ -4,7 +4,9 @@ import { count } from "../../src/solver/term/interval.ts";
 import type { IntegerTerm } from "../../src/solver/term/integer-table.ts";
 import { Evaluator } from "../../src/solver/term/evaluate.ts";
 import { not, type Term, type TermTable } from "../../src/solver/term/term-table.ts";
-import type { Assignment, IntegerEncoding, Range } from "../integer-encoding.ts";
+import type { IntegerEncoding } from "../integer-encoding.ts";
+import type { Assignment } from "../../src/solver/term/assignment.ts";
+import type { Range } from "../../src/solver/term/range.ts";
 
 /** Up to this many values of a factor or divisor are written as a case distinction over constants. */
 const smallCases = 16n;

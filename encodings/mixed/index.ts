@@ -5,7 +5,9 @@ import { count } from "../../src/solver/term/interval.ts";
 import type { IntegerTerm } from "../../src/solver/term/integer-table.ts";
 import type { Term, TermTable } from "../../src/solver/term/term-table.ts";
 import { BitsEncoding, type BitVector } from "../bits/index.ts";
-import type { Assignment, IntegerEncoding, Range } from "../integer-encoding.ts";
+import type { IntegerEncoding } from "../integer-encoding.ts";
+import type { Assignment } from "../../src/solver/term/assignment.ts";
+import type { Range } from "../../src/solver/term/range.ts";
 import { IntegersEncoding } from "../integers/index.ts";
 
 export type MixedInteger = BitVector | IntegerTerm;

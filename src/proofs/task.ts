@@ -12,7 +12,7 @@ import { type Reporter, silentReporter, type CheckOptions } from "../semantics/v
 import { type Model, takenNames, writtenExpressions, type WrittenExpressions } from "../frontend/model/index.ts";
 import { type Budget, tuning } from "../runtime/index.ts";
 import { announced } from "./certify.ts";
-import type { Learned } from "../commands/answer/answer.ts";
+import type { Learned } from "./results.ts";
 import type { SystemLimits } from "../../encodings/finite-domains/build-system.ts";
 import type { InductReport } from "./induction/check-inductive.ts";
 import type { EngineDetails, Evidence } from "../semantics/verdict/evidence.ts";

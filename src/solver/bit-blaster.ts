@@ -1,7 +1,8 @@
 // Bit-blasting: translates integer terms to bit vectors, so that a SAT solver can decide them. A `Term` is a node of
 // the term table times two, plus one if it is negated.
 import { BitsEncoding, type BitVector } from "../../encodings/bits/index.ts";
-import type { Assignment, Range } from "../../encodings/integer-encoding.ts";
+import type { Assignment } from "./term/assignment.ts";
+import type { Range } from "./term/range.ts";
 import { absurd, invariant } from "../base/invariant.ts";
 import { cone } from "./term/cone.ts";
 import { Evaluator } from "./term/evaluate.ts";

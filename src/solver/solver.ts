@@ -1,6 +1,6 @@
 import type { Budget } from "../runtime/index.ts";
 import type { Term } from "./term/term-table.ts";
-import type { Assignment } from "../../encodings/integer-encoding.ts";
+import type { Assignment } from "./term/assignment.ts";
 
 export type Answer =
   | { readonly kind: "sat"; readonly model: Assignment }

@@ -12,9 +12,9 @@ const homes: Readonly<Record<string, RegExp>> = {
   2: /^src\/frontend\/(module|lower|quint)\//,
   3: /^src\/frontend\/(config|lower|generate|value-flow)\//,
   4: /^src\/frontend\/lower\//,
-  5: /^src\/eval\/(explicit|verdict|symbolic)\//,
-  6: /^src\/(frontend\/(lower|quint)|api|jobs|suite|cluster|proof|task|portfolio|run|eval\/(verdict|symbolic))\//,
-  7: /^src\/(frontend\/(model|quint)|api|jobs|suite|cluster|proof|task|portfolio|run|apps\/(suite|cluster|cli|lsp|mcp))\//,
+  5: /^(src\/semantics\/(evaluator|verdict)|encodings\/tla)\//,
+  6: /^(src\/(frontend\/(lower|quint)|commands|proofs|semantics\/verdict)|encodings\/tla)\//,
+  7: /^src\/(frontend\/(model|quint)|commands|proofs|apps\/(cli|lsp|mcp))\//,
 };
 
 test("no code stands for two findings", () => {

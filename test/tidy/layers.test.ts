@@ -1,6 +1,8 @@
 import { dirname, posix } from "node:path";
 import { expect, test } from "vitest";
-import { sourceFiles } from "./sources.ts";
+import { codeOnly, sourceFiles } from "./sources.ts";
+
+const proofEngines = ["houdini", "ic3", "k-induction", "sample-guided", "spacer"];
 
 /** The folders of the pipeline from the bottom up. A file imports from its own layer and from those above it in this
  *  list. A single file that is listed is a layer of its own: data that lower folders share with the folder it lives
@@ -28,33 +30,26 @@ const layers: readonly (string | readonly string[])[] = [
   "src/frontend/value-flow",
   "src/frontend/model",
   "src/frontend/quint",
-  ["src/solver/term", "encodings/integer-encoding.ts"], // the port of the encodings, which terms mention for ranges and models
-  "encodings",
+  "src/frontend/generate/random",
+  ["src/solver/term", "src/solver/unsupported.ts"],
   "src/solver/sat",
+  // the one exception to the order of the top folders: the solver's bit-blaster reuses the encoding of integers as bits
+  ["encodings/integer-encoding.ts", "encodings/bits"],
   "src/solver",
   "src/semantics/evaluator",
-  "encodings/tla",
   "src/semantics/problem",
   "src/semantics/verdict",
-  "encodings/unrolling",
   "src/semantics/temporal",
   "src/semantics/lasso",
   "src/semantics/replay",
+  "encodings",
+  "encodings/tla",
+  "encodings/unrolling",
   "encodings/first-order",
-  "src/frontend/print",
   "encodings/finite-domains",
-  "src/proofs/predicates",
-  "src/proofs/integers",
-  "src/proofs/lemmas",
-  "src/proofs/liveness-to-safety",
   "encodings/first-order/resize",
   "src/engines/shared/symmetry",
-  "src/frontend/generate/random",
   "src/engines/shared/cross-check",
-  "src/proofs/induction", // below the engines, since Houdini and certificate validation both use it
-  "src/proofs/certificate/invariant",
-  "src/proofs/certificate/validate",
-  "src/proofs/certificate/tlaps",
   "src/engines/shared/states",
   "src/engines",
   "src/analysis/profile",
@@ -68,11 +63,22 @@ const layers: readonly (string | readonly string[])[] = [
   "src/analysis/growth",
   "src/analysis/test-generation",
   "src/analysis/mutation",
-  "src/commands/answer", // above the analyses, whose results an answer contains
-  "src/commands/task/catalogue.ts",
+  "src/proofs/predicates",
+  "src/proofs/integers",
+  "src/proofs/lemmas",
+  "src/proofs/liveness-to-safety",
+  "src/proofs/symmetry",
+  "src/proofs/induction", // below the proof engines, since Houdini and certificate validation both use it
+  "src/proofs/certificate/invariant",
+  "src/proofs/certificate/validate",
+  "src/proofs/certificate/tlaps",
+  proofEngines.map((name) => `src/proofs/${name}`),
   "src/proofs",
-  ["src/commands/task", "src/commands/portfolio"],
-  "src/commands/runner",
+  "src/commands/answer", // above the analyses and the proofs, whose results an answer contains
+  "src/commands/task",
+  "src/commands/induct",
+  "src/commands/portfolio",
+  ["src/commands/runner", "src/commands/stages"],
   "src/commands/report",
   ["src/commands/api", "src/commands/jobs", "src/commands/suite"],
   "src/commands/cluster",
@@ -87,7 +93,7 @@ const layers: readonly (string | readonly string[])[] = [
 const strangers: readonly (readonly [string, string])[] = [
   ["src/semantics/evaluator", "encodings/tla"],
   ["src/semantics/evaluator", "encodings/finite-domains"],
-  ["src/solver/sat", "encodings"],
+  ...["bits", "cardinality", "integers", "mixed"].map((name) => ["src/solver/sat", `encodings/${name}`] as const),
 ];
 
 const ranks = new Map(layers.flatMap((layer, rank) => [layer].flat().map((path) => [path, rank] as const)));
@@ -113,7 +119,8 @@ const files = sourceFiles(["src", "encodings"], [".ts", ".tsx"]);
 const imports = files.flatMap((file) => importsOf(file.path, file.text));
 
 test("every file belongs to a layer", () => {
-  expect(files.filter((file) => layerOf(file.path) < 0).map((file) => file.path)).toEqual([]);
+  const hasCode = ({ text }: { text: string }): boolean => codeOnly(text).trim() !== "export {};";
+  expect(files.filter((file) => hasCode(file) && layerOf(file.path) < 0).map((file) => file.path)).toEqual([]);
 });
 
 test("imports go down", () => {
@@ -122,7 +129,8 @@ test("imports go down", () => {
 });
 
 /** Besides each other and the API, clients may use utilities, the runtime, data types, the front end and answers. */
-const forClients = /^src\/(apps|api|report|jobs|suite|cluster|browser\.ts|base|runtime|core|frontend|answer)(\/|$)/;
+const forClients =
+  /^src\/(apps|commands\/(api|report|jobs|suite|cluster|answer)|browser\.ts|base|runtime|core|frontend)(\/|$)/;
 
 test("clients reach the checker only through the API", () => {
   const ofClients = imports.filter(({ from }) => from.startsWith("src/apps/"));
@@ -132,7 +140,8 @@ test("clients reach the checker only through the API", () => {
 });
 
 test("no engine imports another", () => {
-  const engineOf = (path: string): string | undefined => /^src\/engines\/([^/]+)/.exec(path)?.[1];
+  const engine = new RegExp(`^src/(engines/(?!shared)[^/]+|proofs/(?:${proofEngines.join("|")}))/`);
+  const engineOf = (path: string): string | undefined => engine.exec(path)?.[1];
   const inside = imports.filter(({ from, to }) => engineOf(from) !== undefined && engineOf(to) !== undefined);
   expect(inside).not.toEqual([]);
   const wrong = inside.filter(({ from, to }) => engineOf(from) !== engineOf(to));
@@ -165,7 +174,7 @@ test("the thread of the terminal starts without the checker", () => {
   expect(loaded.size).toBeGreaterThan(5);
   expect(
     [...loaded].filter((path) =>
-      /^src\/(eval|transforms|certificate|search|engines|analysis|api|jobs|suite|cluster|proof|task|portfolio|run|frontend\/model|index)\b/.test(
+      /^(encodings|src\/(semantics|engines|analysis|proofs|commands\/(?!answer|report)\w+|frontend\/model|index))\b/.test(
         path,
       ),
     ),

@@ -17,7 +17,7 @@ function find(pattern: RegExp): readonly string[] {
 
 test("no pass reads the date, chance or the process", () => {
   const allowed =
-    /^src\/(apps\/(cli|lsp|mcp|tlc|apalache|quint)|cluster\/connect|base\/(platform|user-cache)|runtime|solver\/(?:(?:z3|external|threads)\/)?[\w.-]+:|frontend\/model\/disk-host)/;
+    /^src\/(apps\/(cli|lsp|mcp|tlc|apalache|quint)|commands\/cluster\/connect|base\/(platform|user-cache)|runtime|solver\/(?:(?:z3|external|threads)\/)?[\w.-]+:|frontend\/model\/disk-host)/;
   const impure = /\bMath\.random\b|\bnew Date\b|\bprocess\.(?:env|argv|exit|std)/;
   expect(find(impure).filter((line) => !allowed.test(line))).toEqual([]);
 });

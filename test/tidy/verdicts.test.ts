@@ -24,7 +24,7 @@ test("`conclude` is called only to build an answer", () => {
 test("nothing replaces the verdict of an answer", () => {
   const replaces = /\{\s*\.\.\.[\w.()]+,(?:[^{}]*,)?\s*(?:verdict|others)\s*[:,}]/;
   // these replace the verdict of a mutant, of TLC's run, and of a report that is withdrawn after a crash
-  expect(filesWith(replaces, /^src\/(?:apps|commands|proofs)\//).toSorted()).toEqual([
+  expect(filesWith(replaces, /^src\/(?:apps|commands(?!\/suite)|proofs)\//).toSorted()).toEqual([
     "apps/cli/cut-short.ts",
     "apps/cli/main.ts",
     "commands/api/compare-with-tlc.ts",
@@ -33,7 +33,7 @@ test("nothing replaces the verdict of an answer", () => {
 });
 
 test("only engines, provers and migrations make coverage", () => {
-  const elsewhere = /^(?!src\/(?:engines|proofs|semantics\/verdict))/;
+  const elsewhere = /^(?!src\/(?:engines|proofs|commands\/induct|semantics\/verdict))/;
   expect(filesWith(/import \{[^}]*\bcover\b[^}]*\} from "[^"]*verdict\/coverage/, elsewhere).toSorted()).toEqual([
     "commands/api/export.ts", // of no depth
     "commands/api/scope.ts", // of a search that was stopped, as are the last two

@@ -9,9 +9,10 @@ import { evaluation } from "../../../src/semantics/verdict/obligation.ts";
 import { notChecked } from "../../../src/semantics/verdict/omission.ts";
 import { unknownVerdict, type Verdict } from "../../../src/semantics/verdict/verdict.ts";
 import type { Forecast, StepProgress } from "../../../src/semantics/verdict/report.ts";
-import { type Outlook, outlookOfDiagrams, outlookOfSearch } from "../../../src/commands/portfolio/outlook.ts";
+import { outlookOfDiagrams, outlookOfSearch } from "../../../src/commands/portfolio/outlook.ts";
+import type { Outlook } from "../../../src/commands/task/strategy-events.ts";
 import { reach, skipsStates, strengthOf, traceLength, violatesLiveness } from "../../../src/commands/portfolio/rank.ts";
-import type { Result, StrategyEvent } from "../../../src/commands/portfolio/strategy.ts";
+import type { Result, StrategyEvent } from "../../../src/commands/task/strategy-events.ts";
 
 /** The work seconds of an event, its index in `kinds`, and its arguments. */
 export type Entry = readonly [at: number, kind: number, first: number, second: number, ...more: number[]];

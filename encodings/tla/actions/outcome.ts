@@ -9,7 +9,7 @@ import { mostElements } from "../values/most-elements.ts";
 import { emptyPath, assume, type Path } from "../path.ts";
 import type { Guarded, Sym } from "../values/sym.ts";
 import type { SymTable } from "../values/sym-table.ts";
-import type { Range } from "../../integer-encoding.ts";
+import type { Range } from "../../../src/solver/term/range.ts";
 import type { Chooser } from "../../../src/core/ir/positive-binders.ts";
 import { isHuge } from "../operators/intervals.ts";
 import { append, groupBy } from "../../../src/base/group-by.ts";

@@ -1,7 +1,7 @@
 // Operations on integer intervals that are kept as two symbolic bounds instead of being enumerated. A `Range` is a
 // static bound on an integer, where null means unbounded. The hull of an interval is the range of all its possible
 // elements.
-import type { Range } from "../../integer-encoding.ts";
+import type { Range } from "../../../src/solver/term/range.ts";
 import type { Span } from "../../../src/base/span.ts";
 import { intervalSize } from "../../../src/core/value/sizes.ts";
 import { hull, point } from "../../../src/solver/term/interval.ts";

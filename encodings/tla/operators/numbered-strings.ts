@@ -1,6 +1,6 @@
 // Encodes strings such as `"key" \o ToString(n)` for a symbolic integer n that has too many values to enumerate. Such a
 // string is represented by a placeholder, whose real text is filled in when a model is decoded.
-import type { Assignment } from "../../integer-encoding.ts";
+import type { Assignment } from "../../../src/solver/term/assignment.ts";
 import type { Span } from "../../../src/base/span.ts";
 import { domainList, isFunction, rangeList } from "../../../src/core/value/apply.ts";
 import { makeFunction, makeSet } from "../../../src/core/value/construct.ts";

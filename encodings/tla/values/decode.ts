@@ -3,7 +3,7 @@ import type { ActionLabel, TraceState } from "../../../src/core/trace/trace.ts";
 import { equalValues } from "../../../src/core/value/compare.ts";
 import { makeFunction, makeSet } from "../../../src/core/value/construct.ts";
 import type { Value } from "../../../src/core/value/value.ts";
-import type { Assignment } from "../../integer-encoding.ts";
+import type { Assignment } from "../../../src/solver/term/assignment.ts";
 import type { LabelSym } from "../actions/outcome.ts";
 import type { Guarded, Sym } from "./sym.ts";
 import { type SymTable, fromBigInt } from "./sym-table.ts";

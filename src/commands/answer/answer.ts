@@ -16,6 +16,7 @@ import type { Diagnosis, ValueCounts } from "../../analysis/growth/index.ts";
 import type { Circuit } from "../../analysis/export/index.ts";
 import type { Refusal } from "../../analysis/trace-validation/index.ts";
 import type { Obligation as InductionObligation } from "../../proofs/induction/obligation.ts";
+import type { Learned, LivenessCertificate } from "../../proofs/results.ts";
 import type { Profile } from "../../analysis/profile/index.ts";
 import type { Certificate } from "../../proofs/certificate/invariant/certificate-module.ts";
 import type { TheoremModule } from "../../proofs/certificate/tlaps/theorem-module.ts";
@@ -95,8 +96,8 @@ export interface Details {
   readonly certificate?: Certificate;
   /** The same proof for TLAPS, if it holds for sets of any size. */
   readonly theorem?: TheoremModule;
-  /** From `prove`: the certificates of temporal properties. `proves` is the name of the property. */
-  readonly liveness?: readonly (Certificate & { readonly proves: string })[];
+  /** From `prove`: the certificates of temporal properties. */
+  readonly liveness?: readonly LivenessCertificate[];
   /** From `induct`: the proof obligations and their results. */
   readonly induction?: Induction;
   /** From an undecided `prove`: the lemmas that it found to be inductive. */
@@ -272,24 +273,6 @@ export interface Induction {
   /** Whether the conjuncts with a failed obligation are false or only weak. Absent in a partial result. */
   readonly lemmaTests?: readonly LemmaTest[];
   readonly suggestions?: Suggestions | undefined;
-}
-
-/** An inductive invariant that is too weak for the properties. */
-export interface Learned {
-  /** A name that the spec does not use, and the conjuncts in TLA+. They give each variable a type. */
-  readonly name: string;
-  readonly conjuncts: readonly string[];
-  /** The lemmas given by option that are not among them. */
-  readonly unproved: readonly string[];
-  /** A counterexample to induction: a step that violates `property`, although it starts in a state that satisfies these
-   *  conjuncts and all invariants. Its values are TLA+ text. */
-  readonly blocked: {
-    readonly property: string;
-    readonly action: string;
-    readonly before: Readonly<Record<string, string>>;
-    /** The variables that change. */
-    readonly after: Readonly<Record<string, string>>;
-  } | null;
 }
 
 /** Conjectured lemmas. Each holds in all sampled reachable states, and is not proved. */

@@ -9,6 +9,7 @@ import { levelCatalogue } from "../../frontend/lower/level-catalogue.ts";
 import { modelCatalogue } from "../../frontend/model/catalogue.ts";
 import { moduleCatalogue } from "../../frontend/module/catalogue.ts";
 import { plusCalCatalogue } from "../../frontend/pluscal/catalogue.ts";
+import { proofCatalogue } from "../../proofs/catalogue.ts";
 import { quintCatalogue } from "../../frontend/quint/catalogue.ts";
 import { runCatalogue } from "../task/catalogue.ts";
 import { syntaxCatalogue } from "../../frontend/syntax/catalogue.ts";
@@ -31,6 +32,7 @@ export const apiCatalogue: Catalogue = {
   ...engineCatalogue,
   ...modelCatalogue,
   ...quintCatalogue,
+  ...proofCatalogue,
   ...runCatalogue,
   ...premiseCatalogue,
   ...stepCatalogue,

@@ -6,10 +6,10 @@ import { type Coverage, maySkipStates } from "../../semantics/verdict/coverage.t
 import type { Forecast, StepProgress } from "../../semantics/verdict/report.ts";
 import { type Counterexample, isCounterexample, type Verdict } from "../../semantics/verdict/verdict.ts";
 import { failedChecks } from "./further-errors.ts";
-import type { Outlook } from "./outlook.ts";
+import type { Outlook } from "../task/strategy-events.ts";
 import { compareResults, hasViolation, skipsStates, type Strength, strengthOf } from "./rank.ts";
 import { type Row, type StrategyName, strategies } from "./strategies.ts";
-import type { Failure, Result, StrategyEvent } from "./strategy.ts";
+import type { Failure, Result, StrategyEvent } from "../task/strategy-events.ts";
 import { isBoundedSearch, isExplicitSearch } from "./roles.ts";
 
 /** The row of one strategy of a run, with its state, which is accumulated from its events. */

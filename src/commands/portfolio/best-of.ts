@@ -8,7 +8,7 @@ import { type Attempt, hasSeenAll, ownVerdict } from "./attempt.ts";
 import { withFurtherErrors } from "./further-errors.ts";
 import { completed, depthOf, isShortest, ranked, refusalIn, violationsIn } from "./join-attempts.ts";
 import { isEngine } from "./strategies.ts";
-import type { Result } from "./strategy.ts";
+import type { Result } from "../task/strategy-events.ts";
 import { isBoundedSearch, isExplicitSearch, isSampler } from "./roles.ts";
 
 /** Why a run ended while strategies were still running: the time limit, Ctrl-C, or its work budget. */

@@ -10,21 +10,13 @@ import { type Body, runInline } from "../../runtime/run-inline.ts";
 import { runOnOpenChecks } from "./keep-going.ts";
 import { withoutFailed } from "../task/list-obligations.ts";
 import type { PlainOptions } from "../task/options.ts";
-import type { Outlook } from "./outlook.ts";
+import type { Outlook } from "../task/strategy-events.ts";
 import type { Allotment } from "./policy.ts";
 import { revived } from "./revive-evidence.ts";
 import { begin, type Run } from "../task/run.ts";
 import type { Row, StrategyName } from "./strategies.ts";
-import {
-  poseFor,
-  type Result,
-  rejection,
-  type Strategy,
-  type StrategyEvent,
-  type Subject,
-  type Task,
-  withinLimits,
-} from "./strategy.ts";
+import { poseFor, rejection, type Strategy, type Subject, type Task, withinLimits } from "./strategy.ts";
+import type { Result, StrategyEvent } from "../task/strategy-events.ts";
 
 /** A request to start a row once, on `options.workers` threads. A worker finds the row by its name. */
 export interface Request extends Row, Allotment {

@@ -6,7 +6,7 @@ import { evidenceOf, refutedIn } from "../../semantics/verdict/evidence.ts";
 import { distinctIds } from "../../semantics/verdict/obligation.ts";
 import { type Counterexample, failedCheck, isCounterexample } from "../../semantics/verdict/verdict.ts";
 import { compareResults } from "./rank.ts";
-import type { Result } from "./strategy.ts";
+import type { Result } from "../task/strategy-events.ts";
 
 /** Returns all counterexamples of a result. */
 export const errorsOf = ({ findings, details }: Result): readonly Counterexample[] => [

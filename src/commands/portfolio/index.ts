@@ -10,5 +10,5 @@ export { bodyOf, executorOf, type Request } from "./executors.ts";
 export { bugWarnings } from "./failures.ts";
 export { checkErrorsIn, joinedCoverage, violationsIn } from "./join-attempts.ts";
 export { chooseEngines, givenOptions, optionsOf, requestOf, requestWith } from "./plan-check.ts";
-export { onCluster, type StartEngine } from "./remote-executor.ts";
+export { onCluster } from "./remote-executor.ts";
 export { isBoundedSearch, isExplicitSearch } from "./roles.ts";

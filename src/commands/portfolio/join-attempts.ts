@@ -12,7 +12,7 @@ import { type Attempt, hasResult, isBounded, ownVerdict, strengthIn } from "./at
 import { failedChecks } from "./further-errors.ts";
 import { compareResults, hasViolation, lengthOf, type Strength, violatesLiveness } from "./rank.ts";
 import type { Objective } from "./check-termination.ts";
-import type { Result } from "./strategy.ts";
+import type { Result } from "../task/strategy-events.ts";
 import { isBoundedSearch } from "./roles.ts";
 
 /** Returns the depth up to which some strategy has checked all behaviours, or -1. */

@@ -19,7 +19,8 @@ import { hiddenInput, readsDeadlockFlag } from "../../engines/shared/states/hidd
 import { listObligations, requestedChecks, withoutFailed } from "../task/list-obligations.ts";
 import type { Options } from "../task/options.ts";
 import { boundFor, traceLength } from "./rank.ts";
-import { poseFor, rejection, type Result, type Strategy, type Task } from "./strategy.ts";
+import { poseFor, rejection, type Strategy, type Task } from "./strategy.ts";
+import type { Result } from "../task/strategy-events.ts";
 
 /** Runs a strategy, with the option `keepGoing` until no check is open. Unless its engine can drop a failed check, it
  *  starts again on a model without it, so that no proof assumes a violated invariant. It also starts again without a

@@ -1,20 +1,8 @@
 // How each strategy judges its own prospects, since only it knows its levels, frames or nodes. An outlook must follow
 // from counted work alone, never from timing.
 import type { StepProgress } from "../../semantics/verdict/report.ts";
+import type { Outlook } from "../task/strategy-events.ts";
 import { tuning } from "../../runtime/index.ts";
-
-/** A strategy's view of its prospects. `policy.ts` says what it earns. */
-export interface Outlook {
-  readonly trend: "stalled" | "open" | "promising" | "finishing" | "concluding";
-  /** The second of the schedule up to which the trend counts as "open"; default 0. */
-  readonly openUntil?: number;
-  /** The second of the schedule up to which an undecided run should wait for it; default 0. */
-  readonly until?: number;
-  /** An undecided run should last `tuning.policy.patience.renewal` times as long as it has up to this report. */
-  readonly renewsWait?: true;
-  /** The threads that it can keep busy, if that number changes as it runs. */
-  readonly threads?: number;
-}
 
 /** Returns the outlook after a report at `spent` work seconds; undefined if the report says nothing new. */
 export type OutlookEstimator = (progress: StepProgress, spent: number, before: Outlook) => Outlook | undefined;

@@ -1,7 +1,7 @@
 // How every portfolio shares its threads. The policy is pure, and knows no strategy by name. All times are seconds of
 // the schedule, which count work and not wall time. `termination.ts` says when a run ends.
 import { tuning } from "../../runtime/index.ts";
-import type { Outlook } from "./outlook.ts";
+import type { Outlook } from "../task/strategy-events.ts";
 
 /** The place of a strategy in the schedule of one run. */
 export interface Allotment {

@@ -4,7 +4,8 @@ import type { Request, StrategyExecutor } from "./executors.ts";
 import { vetoProofs } from "./veto-proofs.ts";
 import { type Decision, decide } from "./policy.ts";
 import type { Termination } from "./termination.ts";
-import { isLast, type StrategyEvent } from "./strategy.ts";
+import { isLast } from "./strategy.ts";
+import type { StrategyEvent } from "../task/strategy-events.ts";
 import { isExplicitSearch } from "./roles.ts";
 
 /** Called after each event of the strategy at `index`; may start and cancel strategies. */

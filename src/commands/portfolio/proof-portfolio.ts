@@ -1,4 +1,4 @@
-import type { Learned } from "../answer/answer.ts";
+import type { Learned } from "../../proofs/results.ts";
 import { InternalError } from "../../base/invariant.ts";
 import { unknownIn, verdictOf } from "../../semantics/verdict/conclude.ts";
 import { mapFindings, unanswered } from "../../semantics/verdict/evidence.ts";
@@ -15,7 +15,8 @@ import type { PlainOptions } from "../task/options.ts";
 import { Portfolio, type Reaction } from "./portfolio.ts";
 import { terminationOfProof } from "./proof-termination.ts";
 import { strategies } from "./strategies.ts";
-import type { Result, Subject, Task } from "./strategy.ts";
+import type { Subject, Task } from "./strategy.ts";
+import type { Result } from "../task/strategy-events.ts";
 import { knowsOfError } from "./veto-proofs.ts";
 import { isSampler } from "./roles.ts";
 

@@ -8,7 +8,7 @@ import {
 import type { Evidence } from "../../semantics/verdict/evidence.ts";
 import { verdictOf } from "../../semantics/verdict/conclude.ts";
 import { obligationsIn } from "../../semantics/verdict/coverage.ts";
-import type { Result } from "./strategy.ts";
+import type { Result } from "../task/strategy-events.ts";
 
 const strengths = ["violated", "complete", "bounded", "unknown"] as const;
 

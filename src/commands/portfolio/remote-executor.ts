@@ -1,19 +1,10 @@
-import type { EngineName } from "../answer/index.ts";
 import { unknownIn } from "../../semantics/verdict/conclude.ts";
 import type { StrategyExecutor } from "./executors.ts";
-import type { Options, PlainOptions } from "../task/options.ts";
+import type { Options } from "../task/options.ts";
 import { compareResults } from "./rank.ts";
 import { isEngine } from "./strategies.ts";
-import { isLast, type LastEvent, type StrategyEvent } from "./strategy.ts";
-
-/** Starts an engine outside this process, such as on a queue; returns a function that ends it. */
-export type StartEngine = (
-  engine: EngineName,
-  options: PlainOptions,
-  emit: (event: StrategyEvent) => void,
-  /** Resolves when the local run has ended undecided, so that only the remote one is still awaited. */
-  awaited?: Promise<void>,
-) => () => Promise<void>;
+import { isLast } from "./strategy.ts";
+import type { LastEvent, StrategyEvent } from "../task/strategy-events.ts";
 
 /** Runs each engine locally once it is this machine's `turn`, and also `elsewhere`. The first result that decides
  *  something ends both; otherwise the better one counts. Only local work is counted, so a remote result counts when it

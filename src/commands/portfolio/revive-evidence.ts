@@ -2,7 +2,7 @@ import { reviveTrace } from "../../core/trace/index.ts";
 import { modelValue } from "../../core/value/index.ts";
 import { mapFindings } from "../../semantics/verdict/evidence.ts";
 import type { Verdict } from "../../semantics/verdict/verdict.ts";
-import type { Result } from "./strategy.ts";
+import type { Result } from "../task/strategy-events.ts";
 
 /** Rebuilds the values in evidence that another thread has sent as a structured clone. */
 export function revived<R extends Result>(answer: R): R {

@@ -6,7 +6,7 @@ import { serveTask } from "../../runtime/run-in-worker.node.ts";
 import { bodyOf, type Request } from "./executors.ts";
 import { begin } from "../task/run.ts";
 import { strategies } from "./strategies.ts";
-import type { StrategyEvent } from "./strategy.ts";
+import type { StrategyEvent } from "../task/strategy-events.ts";
 
 /** Runs the strategy that `executorOf` gives this worker. `disk` is null in a browser. */
 export function serveStrategy(disk: FileHost | null): void {

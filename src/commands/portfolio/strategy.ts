@@ -1,17 +1,13 @@
-// The protocol of all strategies: the engines of `check` and the provers of `prove`, in a portfolio, alone or in a job.
-// A strategy takes a task, and emits evidence and its outlook. It never sees the answer of its run.
-import type { Details } from "../answer/index.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import type { Problem } from "../../core/ir/ir.ts";
-import { type Evidence, evidenceOf } from "../../semantics/verdict/evidence.ts";
+import { evidenceOf } from "../../semantics/verdict/evidence.ts";
 import { infinityAsLimit } from "../../semantics/verdict/limit-verdict.ts";
-import type { GoesOn, StepProgress } from "../../semantics/verdict/report.ts";
+import type { GoesOn } from "../../semantics/verdict/report.ts";
 import { type Model, type Posed, pose } from "../../frontend/model/index.ts";
 import type { Options } from "../task/options.ts";
-import type { OutlookEstimator, Outlook } from "./outlook.ts";
+import type { OutlookEstimator } from "./outlook.ts";
+import type { LastEvent, Result, StrategyEvent } from "../task/strategy-events.ts";
 import type { Run } from "../task/run.ts";
-
-export type Result = Evidence<Details>;
 
 /** A model with its problem, and the run that checks it. */
 export interface Subject {
@@ -55,24 +51,5 @@ export const withinLimits = (strategy: Strategy): Strategy => ({
   ...strategy,
   run: async (task) => infinityAsLimit(await strategy.run({ ...task, emit: (one) => task.emit(infinityAsLimit(one)) })),
 });
-
-/** Why a strategy has no result. `error` is the exception, if it threw one. */
-export interface Failure {
-  readonly failure: "memory" | "nesting" | "bug";
-  readonly message: string;
-  readonly error?: Error;
-}
-
-/** An event after which the strategy emits no other. */
-export type LastEvent = { readonly kind: "answer"; readonly answer: Result } | ({ readonly kind: "failure" } & Failure);
-
-/** An event of a strategy. "bound" carries a partial result. */
-export type StrategyEvent =
-  | { readonly kind: "progress"; readonly progress: StepProgress }
-  | { readonly kind: "note"; readonly text: string }
-  | { readonly kind: "veto"; readonly isErrorReachable: boolean }
-  | { readonly kind: "outlook"; readonly outlook: Outlook }
-  | { readonly kind: "bound"; readonly answer: Result }
-  | LastEvent;
 
 export const isLast = (event: StrategyEvent): event is LastEvent => event.kind === "answer" || event.kind === "failure";

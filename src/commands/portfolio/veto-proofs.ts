@@ -7,7 +7,7 @@ import type { Reporter } from "../../semantics/verdict/report.ts";
 import { isComplete } from "../../semantics/verdict/verdict.ts";
 import type { Run } from "../task/run.ts";
 import type { Attempt } from "./attempt.ts";
-import type { Result } from "./strategy.ts";
+import type { Result } from "../task/strategy-events.ts";
 
 /** Whether a strategy knows that an error is reachable, with or without a trace. */
 export const knowsOfError = (attempts: readonly Attempt[]): boolean => attempts.some((a) => a.isErrorReachable);

@@ -8,7 +8,8 @@ import { begin } from "../task/run.ts";
 import { refused } from "./answer/refused.ts";
 import { isAtBound } from "../portfolio/strategies/length-bound.ts";
 import type { strategies } from "../portfolio/strategies.ts";
-import { poseFor, type Result, type Strategy } from "../portfolio/strategy.ts";
+import { poseFor, type Strategy } from "../portfolio/strategy.ts";
+import type { Result } from "../task/strategy-events.ts";
 
 /** Runs a strategy in this thread, and returns its answer. `bound` is the length that the user has given to `check`. */
 export async function runAlone(

@@ -107,15 +107,6 @@ export const runCatalogue = {
       `'${p.name}' is not a state predicate, which ${p.option} of talus induct needs`,
     hint: "`talus check` and `talus prove` take an action with --inv",
   },
-  E738: {
-    text: (p: { name: string }) => `the lemma '${p.name}' is not a state predicate that a certificate can contain`,
-    hint: "--lemma takes Boolean formulas without primes and temporal operators",
-  },
-  W738: {
-    text: (p: { name: string; steps: number }) =>
-      `the lemma '${p.name}' is not true in a state that is reachable in ${p.steps} ${p.steps === 1 ? "step" : "steps"}`,
-    hint: "the proof does not assume it; `talus check` with --inv shows a trace",
-  },
   W762: {
     text: (p: { name: string }) => `the initial condition of ${p.name} is not checked, as in TLC's simulation mode`,
     hint: "talus simulate checks it",

@@ -8,7 +8,7 @@ import type { KeptResults } from "../../proofs/induction/result-cache.ts";
 import type { FieldRole } from "../../core/log/index.ts";
 import type { StorageOptions } from "../../engines/bfs/disk/storage.ts";
 import type { StepProgress } from "../../semantics/verdict/report.ts";
-import type { StartEngine } from "../portfolio/index.ts";
+import type { StrategyEvent } from "./strategy-events.ts";
 import type { Hints, HintStore } from "./hints.ts";
 
 /** The options of all commands. They are passed whole from the client to the code that honours an option, which also
@@ -213,6 +213,15 @@ export interface PlainOptions extends Omit<StorageOptions, "onCheckpoint"> {
   /** Set by a portfolio: run this proof strategy without first estimating whether it can help. */
   readonly isChosen?: boolean;
 }
+
+/** Starts an engine outside this process, such as on a queue; returns a function that ends it. */
+export type StartEngine = (
+  engine: EngineName,
+  options: PlainOptions,
+  emit: (event: StrategyEvent) => void,
+  /** Resolves when the local run has ended undecided, so that only the remote one is still awaited. */
+  awaited?: Promise<void>,
+) => () => Promise<void>;
 
 type LiveOption = Exclude<keyof Options, keyof PlainOptions | `on${Capitalize<string>}` | "poll" | "elsewhere">;
 

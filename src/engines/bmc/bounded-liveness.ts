@@ -1,4 +1,4 @@
-import type { Assignment } from "../../../encodings/integer-encoding.ts";
+import type { Assignment } from "../../solver/term/assignment.ts";
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import { createEvaluator, EvaluationError } from "../../semantics/evaluator/index.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";

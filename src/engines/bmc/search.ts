@@ -21,7 +21,7 @@ import {
   stepTargets,
 } from "../../../encodings/tla/index.ts";
 import { FALSE, type Term, not } from "../../solver/term/term-table.ts";
-import type { Assignment } from "../../../encodings/integer-encoding.ts";
+import type { Assignment } from "../../solver/term/assignment.ts";
 import { withLemmas } from "./bounded-lemmas.ts";
 import { BoundedLiveness } from "./bounded-liveness.ts";
 import { trueOfAll } from "../../semantics/temporal/true-of-all.ts";

@@ -1,7 +1,7 @@
 // Random walks miss the states behind a narrow condition, such as `x \in Nat /\ 3 * x = 2100`. The solver finds
 // behaviours that reach them, and the explicit evaluator recomputes these, so that the cross-check can walk on from
 // there.
-import type { Assignment } from "../../../encodings/integer-encoding.ts";
+import type { Assignment } from "../../solver/term/assignment.ts";
 import type { Probe } from "../shared/cross-check/index.ts";
 import type { Trace, TraceState } from "../../core/trace/trace.ts";
 import { keyOf } from "../../semantics/problem/named-actions.ts";

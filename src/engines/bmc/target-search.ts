@@ -1,7 +1,7 @@
 // The queries of bounded model checking at one depth. A target is a formula that holds in the behaviours with one
 // particular error: a violated check, an evaluation error or a deadlock. Each target is refuted, or yields a
 // counterexample that the explicit evaluator has replayed, or is left open.
-import type { Assignment } from "../../../encodings/integer-encoding.ts";
+import type { Assignment } from "../../solver/term/assignment.ts";
 import { invariant } from "../../base/invariant.ts";
 import type { Span } from "../../base/span.ts";
 import type { Problem } from "../../core/ir/ir.ts";

@@ -1,4 +1,4 @@
-import type { Assignment } from "../../../encodings/integer-encoding.ts";
+import type { Assignment } from "../../solver/term/assignment.ts";
 import { invariant } from "../../base/invariant.ts";
 import type { Check, Problem } from "../../core/ir/ir.ts";
 import type { Wrong } from "../../core/ir/wrong.ts";

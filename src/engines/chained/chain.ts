@@ -3,7 +3,7 @@
 // - A layer gives every action one turn, so it covers behaviours of many steps.
 // - A link is Init or a turn, and the chain is the sequence of all links.
 // - A target is a formula that holds in the behaviours with one particular error.
-import type { Assignment } from "../../../encodings/integer-encoding.ts";
+import type { Assignment } from "../../solver/term/assignment.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
 import type { Check, Expr, Problem } from "../../core/ir/ir.ts";
 import { mentionedVariables } from "../../core/ir/mentioned-variables.ts";

@@ -9,7 +9,7 @@ import { nonBooleanKind } from "../../frontend/config/non-boolean.ts";
 import { type Model, resolve } from "../../frontend/model/index.ts";
 import { printExpression } from "../../frontend/print/index.ts";
 import { statedPredicates } from "../predicates/stated-predicates.ts";
-import { runDiagnostic } from "../../commands/task/catalogue.ts";
+import { proofDiagnostic } from "../catalogue.ts";
 import type { Value } from "../../core/value/value.ts";
 
 /**
@@ -41,7 +41,7 @@ export function lemmaErrors({ lowered }: Model, texts: readonly string[] = []): 
     const isPredicate =
       definition !== null && definition.level <= 1 && nonBooleanKind(program, definition.body) === null;
     if (isPredicate && printExpression(program, reference(definition), { nameOf }).kind === "printed") return [];
-    return [runDiagnostic("E738", { name }, definition?.span ?? noSpan)];
+    return [proofDiagnostic("E738", { name }, definition?.span ?? noSpan)];
   });
 }
 
@@ -57,6 +57,6 @@ export function refutedLemmas(model: Model, problem: Problem, texts?: readonly s
       .filter((depth) => depth >= 0);
     return depths.length === 0
       ? []
-      : [runDiagnostic("W738", { name: lemma.name, steps: Math.min(...depths) }, lemma.span)];
+      : [proofDiagnostic("W738", { name: lemma.name, steps: Math.min(...depths) }, lemma.span)];
   });
 }

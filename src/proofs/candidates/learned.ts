@@ -1,4 +1,4 @@
-import type { Learned } from "../../commands/answer/answer.ts";
+import type { Learned } from "../results.ts";
 import { Probe } from "../../engines/shared/cross-check/probe.ts";
 import { expressionKey } from "../../core/ir/expression-key.ts";
 import type { Expr, NamedExpr, Problem } from "../../core/ir/ir.ts";

@@ -22,7 +22,7 @@ import {
 import { FALSE, TRUE, type Term, not } from "../../solver/term/term-table.ts";
 import type { Failure } from "../../../encodings/tla/context.ts";
 import { isLimit } from "../../../encodings/tla/unwinding.ts";
-import type { Assignment } from "../../../encodings/integer-encoding.ts";
+import type { Assignment } from "../../solver/term/assignment.ts";
 import {
   coveringPaths,
   decodability,

@@ -1,4 +1,4 @@
-import type { Assignment } from "../../../encodings/integer-encoding.ts";
+import type { Assignment } from "../../solver/term/assignment.ts";
 import { FALSE, not, type Term, type TermTable, TRUE } from "../../solver/term/term-table.ts";
 import type { Magnitude, StateCosts } from "./state-costs.ts";
 

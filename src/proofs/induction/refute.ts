@@ -1,4 +1,4 @@
-import type { Assignment } from "../../../encodings/integer-encoding.ts";
+import type { Assignment } from "../../solver/term/assignment.ts";
 import type { Span } from "../../base/span.ts";
 import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
 import type { Wrong } from "../../core/ir/wrong.ts";

@@ -1,4 +1,4 @@
-import type { Assignment } from "../../../encodings/integer-encoding.ts";
+import type { Assignment } from "../../solver/term/assignment.ts";
 import {
   applyFunction,
   domainList,

@@ -1,7 +1,7 @@
 // Proves one temporal property by the liveness-to-safety reduction. A monitor is added to the spec, with an invariant
 // that is violated exactly when a fair cycle violates the property. IC3 or Houdini then proves that invariant. An
 // inexact monitor may also report cycles that do not violate the property.
-import type { Details } from "../../commands/answer/index.ts";
+import type { LivenessCertificate } from "../results.ts";
 import { ReplayRefused } from "../../semantics/verdict/confirm.ts";
 import { confirmLasso } from "../../semantics/lasso/index.ts";
 import { NotCheckable } from "../../semantics/temporal/quantifier-scopes.ts";
@@ -27,9 +27,6 @@ import { type MonitorModule, monitorModule } from "./monitor-module.ts";
 import { sampleOf } from "../../engines/shared/cross-check/index.ts";
 import { announced } from "../certify.ts";
 import { verdictOf } from "../../semantics/verdict/conclude.ts";
-
-/** The certificate of a temporal property, or of a part of it. */
-type LivenessCertificate = NonNullable<Details["liveness"]>[number];
 
 /** The result for one temporal property. */
 export type LivenessResult =

@@ -1,5 +1,5 @@
 // Extends a safety proof to the temporal properties, by the state graph and by the liveness-to-safety reduction.
-import type { Details } from "../../commands/answer/index.ts";
+import type { LivenessCertificate } from "../results.ts";
 import { invariant } from "../../base/invariant.ts";
 import type { ProofResult } from "../task.ts";
 import type { Problem } from "../../core/ir/ir.ts";
@@ -18,7 +18,7 @@ import { groupBy } from "../../base/group-by.ts";
 /** A report that includes the temporal properties, and their certificates. */
 export interface WithBehaviours {
   readonly report: ProofResult;
-  readonly certificates: NonNullable<Details["liveness"]>;
+  readonly certificates: readonly LivenessCertificate[];
 }
 
 type BehavioursTask = Omit<LivenessTask, "seconds" | "modules">;
@@ -37,7 +37,7 @@ export async function withBehaviours(
 ): Promise<WithBehaviours> {
   const { problem, run } = task;
   const { proveLiveness } = await import("./prove-liveness.ts");
-  const certificates: NonNullable<Details["liveness"]>[number][] = [];
+  const certificates: LivenessCertificate[] = [];
   const undecided = new Map<string, Unknown>();
   const resultSoFar = (nextProperty: number, graph: GraphResult | null): WithBehaviours => {
     if (graph?.kind === "violated") return violatedBy(graph.verdict, report);

@@ -1,6 +1,6 @@
 import type { Program } from "../../core/ir/ir.ts";
 import type { TransitionSystem } from "../../../encodings/finite-domains/transition-system.ts";
-import type { ModelValue, Value } from "../../core/value/value.ts";
+import type { Value } from "../../core/value/value.ts";
 import {
   type BitLiteral,
   bitLiteral,
@@ -10,7 +10,7 @@ import {
   sortCube,
 } from "../../../encodings/finite-domains/cube.ts";
 import { stringSets } from "../../semantics/problem/string-sets.ts";
-import { constantSets } from "../../engines/shared/symmetry/constant-sets.ts";
+import { interchangeable } from "../../engines/shared/symmetry/interchangeable.ts";
 import { type Image, imageUnder, Renamer } from "./rename.ts";
 import type { Role } from "../../frontend/print/vocabulary.ts";
 
@@ -55,20 +55,6 @@ export const everywhere: ReadonlySet<Role> = new Set<Role>(["key", "element", "s
  *  about by itself. A limit of 500 took 1.5 times the queries of one of 150 for a commit protocol of 7 participants,
  *  and a twentieth for a server of 3 nodes with a database; the time of both changed by a fifth. */
 const mostImages = 150;
-
-/** The disjoint sets of at least two model values that constants of the program are. That they are interchangeable is a
- *  guess (CHOOSE can tell them apart): what is learned by it is checked again with the whole certificate. */
-export function interchangeable(program: Program): readonly (readonly ModelValue[])[] {
-  const groups: (readonly ModelValue[])[] = [];
-  const taken = new Set<Value>();
-  for (const { elements } of constantSets(program).values()) {
-    const models = elements.filter((v): v is ModelValue => typeof v === "object" && v.kind === "model");
-    if (models.length < 2 || models.length < elements.length || models.some((v) => taken.has(v))) continue;
-    models.forEach((v) => taken.add(v));
-    groups.push(models);
-  }
-  return groups;
-}
 
 /** The symmetries to try in turn: all groups whose permutations map every state bit to a literal of another, then those
  *  without integers, then none. `most`: more images are too many.

@@ -1,5 +1,5 @@
 import { spend, ticks } from "../../runtime/index.ts";
-import type { Assignment } from "../../../encodings/integer-encoding.ts";
+import type { Assignment } from "./assignment.ts";
 import { absurd } from "../../base/invariant.ts";
 import { floorDiv, floorMod } from "./interval.ts";
 import type { IntegerTerm } from "./integer-table.ts";

@@ -1,4 +1,4 @@
-import type { Assignment } from "../../../encodings/integer-encoding.ts";
+import type { Assignment } from "./assignment.ts";
 import { cone } from "./cone.ts";
 import type { IntegerTerm } from "./integer-table.ts";
 import { replace } from "./replace.ts";

@@ -1,5 +1,5 @@
 import { spend, ticks } from "../../runtime/index.ts";
-import type { Range } from "../../../encodings/integer-encoding.ts";
+import type { Range } from "./range.ts";
 import type { Brand } from "../../base/brand.ts";
 import { invariant } from "../../base/invariant.ts";
 import {

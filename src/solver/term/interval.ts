@@ -1,4 +1,4 @@
-import type { Range } from "../../../encodings/integer-encoding.ts";
+import type { Range } from "./range.ts";
 
 type Bound = bigint | null;
 

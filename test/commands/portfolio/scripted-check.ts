@@ -12,13 +12,14 @@ import type { Counterexample, Verdict } from "../../../src/semantics/verdict/ver
 import type { Evidence } from "../../../src/semantics/verdict/evidence.ts";
 import { bestOf } from "../../../src/commands/portfolio/best-of.ts";
 import {
-  type Outlook,
   outlookOfDiagrams,
   outlookOfProof,
   outlookOfSearch,
   outlookOfWalks,
 } from "../../../src/commands/portfolio/outlook.ts";
-import { isLast, type Strategy, type StrategyEvent } from "../../../src/commands/portfolio/strategy.ts";
+import type { Outlook } from "../../../src/commands/task/strategy-events.ts";
+import { isLast, type Strategy } from "../../../src/commands/portfolio/strategy.ts";
+import type { StrategyEvent } from "../../../src/commands/task/strategy-events.ts";
 import { runCheckPortfolio } from "../../../src/commands/portfolio/check-portfolio.ts";
 import type { StrategyExecutor } from "../../../src/commands/portfolio/executors.ts";
 import { requestOf } from "../../../src/commands/portfolio/plan-check.ts";

@@ -4,7 +4,8 @@ import { minimizeReport } from "../../../engines/simulation/minimize-verdict.ts"
 import { unknownVerdict } from "../../../semantics/verdict/verdict.ts";
 import { tuning } from "../../../runtime/index.ts";
 import { withTraceDepth } from "../rank.ts";
-import type { Result, Strategy, Task } from "../strategy.ts";
+import type { Strategy, Task } from "../strategy.ts";
+import type { Result } from "../../task/strategy-events.ts";
 import { withinBound } from "./length-bound.ts";
 
 /** Searches for a violation, and minimizes its trace. The search is symbolic and unrolls chained layers, in each of

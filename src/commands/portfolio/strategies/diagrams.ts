@@ -10,7 +10,8 @@ import { outlookOfDiagrams } from "../outlook.ts";
 import { withTraceDepth } from "../rank.ts";
 import { defaultMegabytes } from "../../task/machine.node.ts";
 import { beyondSafety } from "../../task/skip-checks.ts";
-import type { Result, Strategy, Task } from "../strategy.ts";
+import type { Strategy, Task } from "../strategy.ts";
+import type { Result } from "../../task/strategy-events.ts";
 import { completeOrBounded } from "./length-bound.ts";
 
 /** Checks safety and temporal properties on a decision diagram of all reachable states. Any other check is an omission.

@@ -9,7 +9,8 @@ import { tuning } from "../../../runtime/index.ts";
 import { asksOnlyPostcondition } from "../../../engines/shared/states/after-search.ts";
 import { searchedExpressions } from "../../../engines/shared/states/aspect.ts";
 import { asksIfLogMatches } from "../../../engines/shared/states/asks-if-log-matches.ts";
-import type { Result, Strategy, Task } from "../strategy.ts";
+import type { Strategy, Task } from "../strategy.ts";
+import type { Result } from "../../task/strategy-events.ts";
 import { explore } from "./explore.ts";
 import { withinBound, withOptions } from "./length-bound.ts";
 

@@ -20,7 +20,8 @@ import { defaultLength, type Options, plainOptions } from "../../task/options.ts
 import { verdictOf, verdictsOf } from "../../../semantics/verdict/conclude.ts";
 import { outlookOfSearch } from "../outlook.ts";
 import { violatesLiveness } from "../rank.ts";
-import { rejection, type Result, type Strategy, type Task } from "../strategy.ts";
+import { rejection, type Strategy, type Task } from "../strategy.ts";
+import type { Result } from "../../task/strategy-events.ts";
 import { mayInfluenceSearch } from "../../../engines/shared/states/hidden-input.ts";
 import { skipChecks } from "../../task/skip-checks.ts";
 

@@ -5,7 +5,8 @@ import { withdrawn } from "../../../semantics/verdict/evidence.ts";
 import { isCounterexample } from "../../../semantics/verdict/verdict.ts";
 import type { Options } from "../../task/options.ts";
 import { boundFor } from "../rank.ts";
-import type { Result, Strategy, Task } from "../strategy.ts";
+import type { Strategy, Task } from "../strategy.ts";
+import type { Result } from "../../task/strategy-events.ts";
 
 /** Returns the task with these options changed. */
 export function withOptions(task: Task, changes: Options): Task {

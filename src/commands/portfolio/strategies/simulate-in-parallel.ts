@@ -13,7 +13,8 @@ import { executorOf, type Request } from "../executors.ts";
 import { Portfolio } from "../portfolio.ts";
 import { settled, type Termination } from "../termination.ts";
 import { strategies } from "../strategies.ts";
-import type { Result, Strategy, StrategyEvent, Task } from "../strategy.ts";
+import type { Strategy, Task } from "../strategy.ts";
+import type { Result, StrategyEvent } from "../../task/strategy-events.ts";
 
 /** The seeds of consecutive jobs differ by one, so the seeds of threads are spaced far apart to avoid overlap. */
 const seedDistance = 1_000_003;

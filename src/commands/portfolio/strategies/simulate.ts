@@ -7,7 +7,8 @@ import type { Options } from "../../task/options.ts";
 import { outlookOfWalks } from "../outlook.ts";
 import { skipChecks } from "../../task/skip-checks.ts";
 import { workersFor } from "../../task/workers.ts";
-import type { Result, Strategy, Task } from "../strategy.ts";
+import type { Strategy, Task } from "../strategy.ts";
+import type { Result } from "../../task/strategy-events.ts";
 import { withinBound, withOptions } from "./length-bound.ts";
 
 /** Searches for a violation with guided random walks, and minimizes its trace. Walks cover no obligation, and

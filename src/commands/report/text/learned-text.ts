@@ -1,4 +1,5 @@
-import type { Checked, Learned } from "../../answer/answer.ts";
+import type { Checked } from "../../answer/answer.ts";
+import type { Learned } from "../../../proofs/results.ts";
 import { checksOf } from "../../../core/ir/checks-of.ts";
 
 /** After an undecided `prove`, shows the inductive lemmas that it has found, as a definition that can be pasted, and a

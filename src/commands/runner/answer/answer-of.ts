@@ -7,7 +7,7 @@ import type { Obligation, ObligationId } from "../../../semantics/verdict/obliga
 import { distinctObligations, evaluation, isSame } from "../../../semantics/verdict/obligation.ts";
 import { required } from "../../task/list-obligations.ts";
 import { limitTexts } from "../../answer/headline.ts";
-import type { Result } from "../../portfolio/strategy.ts";
+import type { Result } from "../../task/strategy-events.ts";
 import { errorsOf } from "../../portfolio/further-errors.ts";
 import { failedCheck, isError } from "../../../semantics/verdict/verdict.ts";
 

@@ -8,7 +8,7 @@ import type { Problem } from "../../../core/ir/ir.ts";
 import { invariantsWithin } from "../../../semantics/problem/invariants-within.ts";
 import { type Model, pose } from "../../../frontend/model/index.ts";
 import { errorsOf, withCheckErrors } from "../../portfolio/further-errors.ts";
-import type { Result } from "../../portfolio/strategy.ts";
+import type { Result } from "../../task/strategy-events.ts";
 import { aliasOf } from "./apply-alias.ts";
 import { runDiagnostic } from "../../task/catalogue.ts";
 import type { Run } from "../../task/run.ts";

@@ -3,7 +3,7 @@ import { evidenceOf } from "../../../semantics/verdict/evidence.ts";
 import { type Counterexample, failedCheck, isCounterexample } from "../../../semantics/verdict/verdict.ts";
 import { pose } from "../../../frontend/model/index.ts";
 import { withTraceDepth } from "../../portfolio/rank.ts";
-import type { Result } from "../../portfolio/strategy.ts";
+import type { Result } from "../../task/strategy-events.ts";
 import { type Budget, tuning, workwatch } from "../../../runtime/index.ts";
 import type { Hints } from "../../task/hints.ts";
 import { listObligations } from "../../task/list-obligations.ts";

@@ -9,7 +9,7 @@ import type { Trace } from "../../../core/trace/trace.ts";
 import type { ModelValue, Value } from "../../../core/value/value.ts";
 import { keyOf } from "../../../semantics/problem/named-actions.ts";
 import { hashOf } from "../../../core/value/state-map.ts";
-import type { Assignment } from "../../../../encodings/integer-encoding.ts";
+import type { Assignment } from "../../../solver/term/assignment.ts";
 import { domainList, rangeList } from "../../../core/value/apply.ts";
 import { isUnlistedFunction, isUnlistedSet } from "../../../semantics/evaluator/runtime/unlisted.ts";
 import { permute } from "../symmetry/symmetry.ts";

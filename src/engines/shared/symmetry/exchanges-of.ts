@@ -7,7 +7,7 @@ import type { ModelValue, Value } from "../../../core/value/value.ts";
 import { asymmetricConstant } from "./asymmetric-constant.ts";
 import { interchangeOf } from "./group-interchange.ts";
 import { type Permutation, permute } from "./symmetry.ts";
-import { interchangeable } from "../../../proofs/symmetry/symmetry-of.ts";
+import { interchangeable } from "./interchangeable.ts";
 import { NotCheckable } from "../../../semantics/temporal/quantifier-scopes.ts";
 import { Translator } from "../../../semantics/temporal/translate.ts";
 

@@ -8,7 +8,7 @@ import { tuning } from "../../../runtime/index.ts";
 import { grownVariables } from "../../../../encodings/finite-domains/growth-history.ts";
 import { type Shape, totalBits } from "../../../../encodings/finite-domains/shape.ts";
 import { rename } from "../../symmetry/rename.ts";
-import { interchangeable } from "../../symmetry/symmetry-of.ts";
+import { interchangeable } from "../../../engines/shared/symmetry/interchangeable.ts";
 
 /** Closes the shapes under the guessed symmetries that preserve `initial`, the shapes of the initial states. A sample
  *  lacks some images of its rare values, and a search can use only the symmetries of its state bits. A wrong guess adds
