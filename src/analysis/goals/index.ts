@@ -6,5 +6,5 @@ export { type Goal, type GoalResult, predicateGoal, problemOfGoals, withinConstr
 export { GoalTable } from "./goal-table.ts";
 export { type Premise, premisesOf } from "./premises.ts";
 export { type GoalSearch, searchGoals } from "./search-goals.ts";
-export { hasNoBehaviours } from "./has-no-behaviours.ts";
+export { emptinessWarnings } from "./emptiness-warnings.ts";
 export { hidingConstraints } from "./hiding-constraints.ts";

@@ -10,21 +10,26 @@ export interface FitInstance {
   readonly request: ModelRequest;
   /** The engines that have checked it. Default: all. */
   readonly engines?: readonly EngineName[] | undefined;
-  /** "invalid": it cannot be read, or an ASSUME is false. */
+  /** "invalid": it cannot be read, an ASSUME is false, or it has no initial state within the constraints. */
   readonly status: "complete" | "error" | "unfinished" | "invalid";
   /** The result in a few words. */
   readonly result: string;
   /** For a complete one: the actions and premises that were reached in the configured model, but not here. */
   readonly lost: readonly string[];
+  /** The temporal properties that could not be violated, because no behaviour of the instance is fair. */
+  readonly vacuous?: readonly string[];
 }
 
-/** Returns the largest of the complete instances that lose the fewest goals. Among these, a later one is larger. */
-export function largestComplete<T extends Pick<FitInstance, "status" | "lost">>(
+/** Returns the largest of the complete instances that lose the fewest goals, if possible one with a fair behaviour.
+ *  Among these, a later one is larger. */
+export function largestComplete<T extends Pick<FitInstance, "status" | "lost" | "vacuous">>(
   instances: readonly T[],
 ): T | undefined {
   const complete = instances.filter(({ status }) => status === "complete");
-  const fewest = Math.min(...complete.map(({ lost }) => lost.length));
-  return complete.findLast(({ lost }) => lost.length === fewest);
+  const fair = complete.filter(({ vacuous }) => vacuous === undefined);
+  const candidates = fair.length > 0 ? fair : complete;
+  const fewest = Math.min(...candidates.map(({ lost }) => lost.length));
+  return candidates.findLast(({ lost }) => lost.length === fewest);
 }
 
 /** Lists the differences of an instance from the configured model. */

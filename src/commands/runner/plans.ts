@@ -12,7 +12,14 @@ import { undefinedValues } from "../stages/undefined-values.ts";
 import { valueCounts } from "../stages/value-counts.ts";
 import { witnesses } from "../stages/witnesses.ts";
 
-/** The stages of each command. The later ones answer the queries of a stage, so the first one has the last word. */
+/**
+ * The stages of each command. The later ones answer the queries of a stage, so the first one has the last word. Hence:
+ * - `history` is first, since it stores the final answer.
+ * - `fit` precedes `diagnosis` and `coverage`, whose results it reads for the model and for each instance.
+ * - `coverage` precedes the stages that add evidence, since its warnings are about their joint answer.
+ * - `plusCalTexts` precedes the rest, since each text needs all of them.
+ * - `foldOrders` is last, so that the queries of all other stages are answered for every order too.
+ */
 export const plans = {
   check: [
     history,

@@ -1,5 +1,6 @@
 // The protocol between a stage and the runner. A stage poses queries, and says how their evidence joins. It reads no
-// clock and builds no verdict: `run-plan.ts` divides the time, passes on partial results and concludes.
+// clock and builds no verdict: `run-plan.ts` divides the time, passes on partial results and concludes. A
+// stage that adds no evidence is written with `advisory.ts`.
 import type { Checked, CommandName, EngineName } from "../answer/index.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import type { Model } from "../../frontend/model/index.ts";
@@ -46,7 +47,7 @@ export interface Part {
   /** Gets `tuning.stages.before` of a time limit. The main query gets whatever it leaves. */
   readonly before?: Work | undefined;
   /** Runs once in this thread if the main query takes long, see `tuning.stages.during`. A `report` follows it. */
-  readonly during?: Work;
+  readonly during?: Work | undefined;
   /** Returns the answer to the main query that `before` has come upon, if any. */
   readonly early?: () => EarlyAnswer | undefined;
   /** Returns the work that the answer to the main query calls for, or null. It gets all the time that is left. */
@@ -61,7 +62,7 @@ export interface Part {
   /** Whether a joined partial result would mislead, and is not to be passed on. */
   readonly withholds?: (partial: Checked) => boolean;
   /** The name under which `stats` has the seconds of its work. */
-  readonly statistic?: string;
+  readonly statistic?: string | undefined;
 }
 
 export interface EarlyAnswer {

@@ -1,55 +1,64 @@
 // After a run, says what it has exercised. The goals get a search of their own, so they cannot change how the checks are
 // searched: every reduction stays on, and an error in a premise is not an error of the run.
-import { GoalTable, hasNoBehaviours } from "../../analysis/goals/index.ts";
+import { emptinessWarnings, GoalTable } from "../../analysis/goals/index.ts";
 import type { Checked } from "../answer/index.ts";
-import type { Diagnostic } from "../../core/diagnostic/index.ts";
+import { isEmpty, isExact, type Scope, scopeOf } from "../answer/scope.ts";
 import { errorIn, isAboutSearch, isPastAssumptions } from "../../semantics/verdict/evidence.ts";
-import { omitsBehaviours } from "../../semantics/verdict/omission.ts";
 import { isError, isSuccess } from "../../semantics/verdict/verdict.ts";
 import { tuning } from "../../runtime/index.ts";
 import { actionReport } from "./goals/action-report.ts";
 import { coveredDepth, decideGoals } from "./goals/decide-goals.ts";
-import { orBugReport } from "./goals/or-bug-report.ts";
 import { premiseReport } from "./goals/premise-report.ts";
 import { seeksGoals } from "./goals/seeks-goals.ts";
-import type { Stage, Work } from "../runner/stage.ts";
+import { type Advice, advisory } from "../runner/advisory.ts";
+import type { Query, Work } from "../runner/stage.ts";
 
 /** Decides the premises of the properties, and the actions that the main query has left open. */
-export const coverage: Stage = (query, { name, loadEngine }) => {
+export const coverage = advisory("goals", (query, { name, loadEngine }) => {
   const { options } = query;
   const { coverage: listsAll = false } = options;
   if (options.findVacuous === false || !seeksGoals(query)) return null;
-  let reported: Checked | undefined;
+  let advice: Advice | null = null;
   const after = (answer: Checked): Work | null => {
-    const { model, problem, omissions } = answer;
+    const { model, problem } = answer;
     if (problem?.next == null || options.signal?.aborted === true || !isWorthGoals(answer, listsAll)) return null;
-    if (hasNoBehaviours(problem)) return null; // the run has said so, which is more urgent
+    const scope = scopeOfGoals(query, answer);
+    if (isEmpty(scope)) return null; // the run has said so, which is more urgent
+    const warnings = emptinessWarnings(problem);
+    if (warnings.length > 0) {
+      advice = { warnings, renews: "W603" };
+      return null;
+    }
     const depth = coveredDepth(answer);
     const subject = { answer, problem, depth, listsAll };
     const reports = [actionReport(subject), premiseReport(subject)];
     const goals = reports.flatMap((report) => report.goals);
-    const table = new GoalTable(problem, goals, lengthOf(answer, depth), !omissions.some(omitsBehaviours));
-    const addReports = (crashes: readonly Diagnostic[]): void => {
-      reported = { ...answer, warnings: [...answer.warnings, ...crashes] };
-      for (const report of reports) reported = report.addTo(reported, table);
+    const table = new GoalTable(problem, goals, lengthOf(answer, depth), isExact(scope));
+    const addReports = (): void => {
+      const own = { ...answer, warnings: answer.warnings.filter(({ code }) => code === "W603") };
+      const { warnings, details } = reports.reduce((sofar: Checked, report) => report.addTo(sofar, table), own);
+      advice = { warnings, renews: "W603", details: { untaken: details.untaken, goals: details.goals } };
     };
     if (goals.length === 0) {
-      addReports([]);
+      addReports();
       return null;
     }
     // `talus test` records the premises of a model that passes
     const isThorough = listsAll || (name === "test" && isSuccess(answer.verdict));
     const task = { model, options, table, answer, isThorough, loadEngine };
-    return async (turn) => addReports(await orBugReport(() => decideGoals(task, turn)));
+    return async (turn) => {
+      await decideGoals(task, turn);
+      addReports();
+    };
   };
   const { share, max } = tuning.stages.coverage;
-  return {
-    reserve: listsAll ? { share } : { share, max },
-    after,
-    join: (main) => reported ?? main,
-    statistic: "goalSeconds",
-  };
-};
+  return { reserve: listsAll ? { share } : { share, max }, after, advise: () => advice, statistic: "goalSeconds" };
+});
+
+/** An answer with errors keeps the problem with sorted folds, even if its other checks have passed in every order. */
+function scopeOfGoals(query: Query, answer: Checked): Scope {
+  return scopeOf({ ...answer, model: answer.model.lowered === query.model.lowered ? query.model : answer.model });
+}
 
 /** A run that an error has ended has more urgent things to say. */
 function isWorthGoals(answer: Checked, listsAll: boolean): boolean {

@@ -1,37 +1,33 @@
 import type { Diagnosis } from "../../analysis/growth/index.ts";
 import { diagnosisLines } from "../answer/diagnosis.ts";
 import type { Checked } from "../answer/index.ts";
-import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import { isComplete, isError } from "../../semantics/verdict/verdict.ts";
 import { pose } from "../../frontend/model/index.ts";
 import { tuning, uncounted } from "../../runtime/index.ts";
 import { asksForAll } from "../task/options.ts";
 import { checkAbilities } from "../runner/answer/merge-attempts.ts";
-import { orBugReport } from "./goals/or-bug-report.ts";
 import { seeksGoals } from "./goals/seeks-goals.ts";
-import type { Stage, Work } from "../runner/stage.ts";
+import { advisory } from "../runner/advisory.ts";
+import type { Work } from "../runner/stage.ts";
 
 /** Says why a search of all states does not finish: in a note while it runs, and again if its answer is undecided. */
-export const diagnosis: Stage = (query) => {
+export const diagnosis = advisory("diagnosis", (query) => {
   const { model, options } = query;
   if (options.diagnoses === false || !seeksGoals(query)) return null;
   if (!asksForAll(options) || options.looksBeyond === false || options.depth !== undefined) return null;
   let found: Diagnosis | null | undefined;
-  let crashes: readonly Diagnostic[] = [];
   let isDecided = false;
   const diagnose: Work = async ({ budget }) => {
     found = null;
-    crashes = await orBugReport(async () => {
-      const { diagnoseSize } = await import("../../analysis/growth/index.ts");
-      const own = budget.child({ timeShare: tuning.diagnosis.timeShare });
-      // the work of an engine that shares this thread must not depend on when this runs
-      found = uncounted(() => {
-        const { problem } = pose(model, checkAbilities);
-        return problem === null || budget.spent() !== null
-          ? null
-          : diagnoseSize(problem, own, { ...options, quint: model.quint });
-      });
-    }, "diagnosis");
+    const { diagnoseSize } = await import("../../analysis/growth/index.ts");
+    const own = budget.child({ timeShare: tuning.diagnosis.timeShare });
+    // the work of an engine that shares this thread must not depend on when this runs
+    found = uncounted(() => {
+      const { problem } = pose(model, checkAbilities);
+      return problem === null || budget.spent() !== null
+        ? null
+        : diagnoseSize(problem, own, { ...options, quint: model.quint });
+    });
   };
   return {
     during: async (turn) => {
@@ -39,14 +35,12 @@ export const diagnosis: Stage = (query) => {
       for (const line of found ? diagnosisLines(found, model.sources) : []) options.onNote?.(line);
     },
     after: (main) => (found === undefined && isUnfinished(main) && !isOutOfTime(main) ? diagnose : null),
-    join: (main) => {
+    advise: (main) => {
       isDecided = isComplete(main.verdict) || isError(main.verdict);
-      if (!isUnfinished(main)) return main;
-      const details = { ...main.details, ...(found && { diagnosis: found }) };
-      return { ...main, details, warnings: [...main.warnings, ...crashes] };
+      return found && isUnfinished(main) ? { details: { diagnosis: found } } : null;
     },
   };
-};
+});
 
 const isOutOfTime = ({ verdict }: Checked): boolean => verdict.kind === "unknown" && verdict.reason === "timeout";
 

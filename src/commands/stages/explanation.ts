@@ -1,10 +1,11 @@
 import type { Checked } from "../answer/index.ts";
 import { isCounterexample } from "../../semantics/verdict/verdict.ts";
 import { begin } from "../task/run.ts";
-import type { Search, Stage, Turn } from "../runner/stage.ts";
+import { advisory } from "../runner/advisory.ts";
+import type { Search, Turn } from "../runner/stage.ts";
 
 /** Explains the counterexample of the main query, with the option `explain`. */
-export const explanation: Stage = (query) => {
+export const explanation = advisory("explanation", (query) => {
   if (query.options.explain !== true) return null;
   let explained: Checked | undefined;
   const explain = async (main: Checked, { ask }: Turn): Promise<void> => {
@@ -14,6 +15,6 @@ export const explanation: Stage = (query) => {
   };
   return {
     after: (main) => (isCounterexample(main.verdict) ? (turn) => explain(main, turn) : null),
-    join: (main) => explained ?? main,
+    advise: () => (explained === undefined ? null : { details: { explanation: explained.details.explanation } }),
   };
-};
+});

@@ -1,11 +1,13 @@
 import type { FairnessTrial } from "../../analysis/explain/index.ts";
 import type { Checked } from "../answer/index.ts";
+import { isExact, scopeOf } from "../answer/scope.ts";
 import { inLanguageOf } from "../../core/trace/quint-notation.ts";
 import { pose } from "../../frontend/model/index.ts";
-import type { Stage, Work } from "../runner/stage.ts";
+import { advisory } from "../runner/advisory.ts";
+import type { Work } from "../runner/stage.ts";
 
-/** After a lasso, tries further fairness conditions. The result is advice, and changes no evidence. */
-export const fairnessAdvice: Stage = ({ options }) => {
+/** After a lasso, tries further fairness conditions. */
+export const fairnessAdvice = advisory("fairness advice", ({ options }) => {
   if (options.findVacuous === false) return null; // the caller wants only the verdict
   let fairnessTrial: FairnessTrial | null = null;
   const after = (main: Checked): Work | null => {
@@ -20,14 +22,14 @@ export const fairnessAdvice: Stage = ({ options }) => {
   };
   return {
     after,
-    join: (main) => (fairnessTrial === null ? main : { ...main, details: { ...main.details, fairnessTrial } }),
+    advise: () => fairnessTrial && { details: { fairnessTrial } },
   };
-};
+});
 
 /** Whether the problem is the whole model, so that a complete search of it is about the spec. */
 function hasAllBehaviours({ model, problem }: Checked): boolean {
   const { quint, request } = model;
-  if (quint?.everyOrder !== undefined || (quint?.omissions ?? []).length > 0) return false;
+  if (quint?.everyOrder !== undefined || !isExact(scopeOf({ model, problem }))) return false;
   if (problem?.program.skipsUndefined === true || (request.first ?? []).length > 0) return false;
   return !pose(model, { traceInvariants: true, generators: true }).generated;
 }

@@ -1,6 +1,7 @@
 import { type FitInstance, instanceText } from "../answer/fit.ts";
 import type { Checked } from "../answer/index.ts";
 import { noSpan } from "../../base/span.ts";
+import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import { isComplete, isCounterexample, isError, isSuccess, unknownVerdict } from "../../semantics/verdict/verdict.ts";
 import { subjectOf } from "../portfolio/further-errors.ts";
 import { isEndedBySpec } from "../portfolio/rank.ts";
@@ -8,6 +9,7 @@ import { tuning } from "../../runtime/index.ts";
 import { runDiagnostic } from "../task/catalogue.ts";
 import type { Unconcluded } from "../runner/answer/answer-of.ts";
 import type { Stage, Turn } from "../runner/stage.ts";
+import { orBugReport } from "./goals/or-bug-report.ts";
 import { mapFindings } from "../../semantics/verdict/evidence.ts";
 
 /** With the option `fit`, looks for the largest instance that finishes, unless the model itself soon does. Nothing of
@@ -24,7 +26,8 @@ export const fit: Stage = (query) => {
   let diagnosis: Checked["details"]["diagnosis"];
   const diagnosed = (answer: Checked): Checked =>
     diagnosis === undefined ? answer : { ...answer, details: { ...answer.details, diagnosis } };
-  const search = async (main: Checked, turn: Turn): Promise<void> => {
+  let crashes: readonly Diagnostic[] = [];
+  const tryInstances = async (main: Checked, turn: Turn): Promise<void> => {
     const { diagnoseSize } = await import("../../analysis/growth/index.ts");
     const { growInstances } = await import("./fit/grow-instances.ts");
     const { replayError } = await import("./fit/replay-error.ts");
@@ -40,6 +43,10 @@ export const fit: Stage = (query) => {
       turn.report();
       if (decided !== null) return;
     }
+  };
+  const search = async (main: Checked, turn: Turn): Promise<void> => {
+    crashes = await orBugReport(() => tryInstances(main, turn), "fit");
+    if (decided !== null) return;
     const mayFinish = instances
       .slice(-1)
       .every(({ status, constraint }) => status !== "unfinished" && constraint === null);
@@ -56,7 +63,8 @@ export const fit: Stage = (query) => {
     join: (main) => {
       if (isDecided(main)) return main;
       const warned = decided !== null && isError(decided.verdict) ? [] : [...failed.values()];
-      return withInstances(decided ?? undecided(diagnosed(deeper ?? main)), instances, warned);
+      const answer = decided ?? undecided(diagnosed(deeper ?? main));
+      return withInstances({ ...answer, warnings: [...answer.warnings, ...crashes] }, instances, warned);
     },
   };
 };

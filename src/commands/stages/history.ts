@@ -10,24 +10,24 @@ import type { Options } from "../task/options.ts";
 import { orBugReport } from "./goals/or-bug-report.ts";
 import { parseHints } from "./hints/parse-hints.ts";
 import { printHints } from "./hints/print-hints.ts";
-import type { Part, Query, Stage } from "../runner/stage.ts";
+import { type AdvisoryPart, advisory } from "../runner/advisory.ts";
+import type { Query } from "../runner/stage.ts";
 
 /** Reads the store of the option `hints` for the stage `hintsFirst`. After the run, it says what has changed, and
  *  writes the store. A store that cannot be read is left alone (W784). */
-export const history: Stage = (query) => {
+export const history = advisory("hints", (query) => {
   const { hints: store } = query.options;
   if (store === undefined) return null;
   try {
     return partFor(query, store, parseHints(store.read() ?? ""));
   } catch (error) {
     const warning = storeWarning("W784", store, error);
-    return { join: (main) => ({ ...main, warnings: [...main.warnings, warning] }) };
+    return { advise: () => ({ warnings: [warning] }) };
   }
-};
+});
 
-function partFor({ model, options }: Query, store: HintStore, knownHints: Hints): Part {
+function partFor({ options }: Query, store: HintStore, knownHints: Hints): AdvisoryPart {
   let failures: readonly Diagnostic[] = [];
-  let crashes: readonly Diagnostic[] = [];
   let savingEarly: Promise<unknown> | undefined;
   let changes: Changes | undefined;
   let rarePaths: readonly HintPath[] = [];
@@ -50,7 +50,7 @@ function partFor({ model, options }: Query, store: HintStore, knownHints: Hints)
     }
   };
   return {
-    mainQuery: { model, options: { ...options, hints: undefined, knownHints, reportsRarePaths: true, onProgress } },
+    hints: { hints: undefined, knownHints, reportsRarePaths: true, onProgress },
     reserve: tuning.stages.history,
     before: async () => void (await loading),
     // the first counterexample is saved at once, since a limit may kill the run while it looks for a shorter one
@@ -61,14 +61,10 @@ function partFor({ model, options }: Query, store: HintStore, knownHints: Hints)
       savingEarly ??= Promise.resolve(); // the runner repeats the answer as a partial result
       return async () => {
         await savingEarly;
-        crashes = await orBugReport(() => save(main, options.signal?.aborted !== true), "hints");
+        await save(main, options.signal?.aborted !== true);
       };
     },
-    join: (main) => ({
-      ...main,
-      warnings: [...main.warnings, ...failures, ...crashes],
-      details: { ...main.details, ...(changes && { changes }) },
-    }),
+    advise: () => ({ warnings: failures, details: { ...(changes && { changes }) } }),
     statistic: "hintSeconds",
   };
 }

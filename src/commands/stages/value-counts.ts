@@ -2,11 +2,12 @@ import type { ValueCounts } from "../../analysis/growth/index.ts";
 import type { Checked } from "../answer/index.ts";
 import { isComplete } from "../../semantics/verdict/verdict.ts";
 import { tuning } from "../../runtime/index.ts";
-import type { Stage, Work } from "../runner/stage.ts";
+import { advisory } from "../runner/advisory.ts";
+import type { Work } from "../runner/stage.ts";
 
 /** Counts the values of each variable, with the option `countsValues`. A search of its own does so, since most engines
  *  never build the states that they cover. */
-export const valueCounts: Stage = ({ options }) => {
+export const valueCounts = advisory("value counts", ({ options }) => {
   if (options.countsValues !== true) return null;
   let values: ValueCounts | null = null;
   const after = ({ problem, verdict, details }: Checked): Work | null => {
@@ -22,6 +23,6 @@ export const valueCounts: Stage = ({ options }) => {
   return {
     reserve: tuning.stages.coverage,
     after,
-    join: (main) => (values === null ? main : { ...main, details: { ...main.details, values } }),
+    advise: () => values && { details: { values } },
   };
-};
+});

@@ -5,7 +5,7 @@ import type { Checked, CommandName } from "../answer/index.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import { mayReadRegister } from "../../core/ir/effects.ts";
 import { errorIn, isAboutSearch, isPastAssumptions } from "../../semantics/verdict/evidence.ts";
-import { omitsBehaviours } from "../../semantics/verdict/omission.ts";
+import { isExact, scopeOf } from "../answer/scope.ts";
 import { tuning } from "../../runtime/index.ts";
 import { boundOf, type Options } from "../task/options.ts";
 import type { Unconcluded } from "../runner/answer/answer-of.ts";
@@ -44,7 +44,7 @@ function canOmitPossible({ problem, goals, isGenerated }: PosedWitnesses, table:
 function partFor(posed: PosedWitnesses, { model, options }: Query, { name, loadEngine }: Command): Part {
   const { scope, problem, goals } = posed;
   const length = options.depth ?? (name === "explore" ? undefined : boundOf(options)) ?? Infinity;
-  const table = new GoalTable(problem, goals, length, model.quint?.omissions?.some(omitsBehaviours) !== true);
+  const table = new GoalTable(problem, goals, length, isExact(scopeOf({ model, problem })));
   const isCounting = countingCommands.includes(name);
   // the jobs of a cluster read the whole configuration
   const omitsPossible = !isCounting && options.elsewhere === undefined && canOmitPossible(posed, table);

@@ -144,6 +144,24 @@ test.each([
   expect(exitCodeOf(await fitted(body, "N = 100 INVARIANT Inv", { undefinedValues }))).toBe(code);
 });
 
+test("an instance without an initial state is not recommended", async () => {
+  const { details } = await fitted(`${ring}\nMany == N > 1`, "N = 100 CONSTRAINT Many");
+  expect(details.fit?.[0]).toMatchObject({ status: "invalid", result: "no initial state within the constraints" });
+  expect(largestComplete(details.fit?.slice(0, 1) ?? [])).toBeUndefined();
+  expect(largestComplete(details.fit ?? [])?.result).toMatch(/^no error within CONSTRAINT Many, 5 states/);
+});
+
+test("an instance with a fair behaviour is preferred to a larger one without", () => {
+  const fair = { status: "complete", lost: ["Jump"] } as const;
+  expect(largestComplete([fair, { status: "complete", lost: [], vacuous: ["Live"] }])).toBe(fair);
+});
+
+test("under a VIEW, an action that an instance never takes is not counted", async () => {
+  const body = "Step == x' = (x + 1) % N\nJump == x = 9 /\\ x' = 0\nNext == Step \\/ Jump\nSeen == x";
+  const { details } = await fitted(body, "N = 100 VIEW Seen", { findVacuous: false });
+  expect(largestComplete(details.fit ?? [])?.result).toBe("no error under VIEW Seen, 5 states, 1 of 2 actions");
+});
+
 test("names the actions and premises that are lost", async () => {
   const body = "Step == x' = (x + 1) % N\nJump == x = 9 /\\ x' = 0\nNext == Step \\/ Jump\nInv == x = 8 => x > 0";
   const { details } = await fitted(body, "N = 100 INVARIANT Inv");

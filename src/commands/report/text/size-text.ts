@@ -29,9 +29,12 @@ function fitSections(instances: readonly FitInstance[]): readonly Section[] {
   const best = largestComplete(instances);
   const failed = instances.findLast(({ status }) => status === "error");
   const summary = [
-    best ? `Largest complete instance: ${instanceCommand(best)}` : "No instance finished without an error.",
+    best ? `Largest complete instance: ${instanceCommand(best)}` : "No valid instance finished without an error.",
     ...(best?.lost.length
       ? [`Reached in the configured model, but not in this instance: ${best.lost.join(", ")}.`]
+      : []),
+    ...(best?.vacuous
+      ? [`No behaviour of this instance is fair, so it does not check ${best.vacuous.join(", ")}.`]
       : []),
     ...(failed ? [`Largest instance with an error: ${instanceCommand(failed)}`] : []),
   ];

@@ -1,4 +1,5 @@
 import type { Checked } from "../../answer/index.ts";
+import { scopedWarnings, scopeOf } from "../../answer/scope.ts";
 import { coveredByAll } from "../../../semantics/verdict/covered-by-all.ts";
 import { conclude, verdictOf } from "../../../semantics/verdict/conclude.ts";
 import { type Coverage, narrowed, strongest } from "../../../semantics/verdict/coverage.ts";
@@ -17,8 +18,8 @@ export type Unconcluded = Omit<Checked, "verdict" | "others">;
 /** Returns the answer for this evidence; every command's verdict comes from here. It ignores an earlier verdict, and
  *  the earlier results of the obligations. `isPartial`: other engines work on the same problem. */
 export function answerOf(given: Unconcluded, isPartial = false): Checked {
-  const { model, obligations: listed, bound } = given;
-  const { omissions: untranslated = [], uncheckedAssumptions = [] } = listed === undefined ? {} : (model.quint ?? {});
+  const { model, problem, obligations: listed, bound } = given;
+  const { omissions: untranslated, uncheckedAssumptions } = scopeOf({ model: listed ? model : {}, problem });
   const unseen = isPartial ? [] : uncheckedAssumptions;
   const isUnseen = ({ kind, name }: ObligationId): boolean => kind === "assumption" && unseen.includes(name);
   const obligations = distinctObligations([...(listed ?? []), ...unseen.map((name) => required("assumption", name))]);
@@ -28,8 +29,9 @@ export function answerOf(given: Unconcluded, isPartial = false): Checked {
   const cause = answer.omissions.some(({ reason }) => reason === "translation") ? answer : given;
   const result = { status: "unchecked", reason: "it needs a constant without a value" } as const;
   const explained = withReasons(answer.obligations, cause).map((one) => (isUnseen(one) ? { ...one, result } : one));
+  const warnings = scopedWarnings(scopeOf(answer), answer.warnings);
   // evidence that is concluded again already has the omissions of the translation
-  return { ...answer, omissions: [...new Set(answer.omissions)], obligations: listed && explained };
+  return { ...answer, warnings, omissions: [...new Set(answer.omissions)], obligations: listed && explained };
 }
 
 /** Returns the evidence for several models that must all pass. `worst` is one of them, and gives it its findings

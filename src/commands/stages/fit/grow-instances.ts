@@ -1,12 +1,11 @@
-import { actionGoals, type Goal } from "../../../analysis/goals/index.ts";
+import type { Goal } from "../../../analysis/goals/index.ts";
 import type { FitInstance } from "../../answer/fit.ts";
-import { type Checked, headline } from "../../answer/index.ts";
-import { formatCount } from "../../../base/format-count.ts";
-import { isComplete, isError } from "../../../semantics/verdict/verdict.ts";
+import type { Checked } from "../../answer/index.ts";
 import { tuning } from "../../../runtime/index.ts";
 import type { Options } from "../../task/options.ts";
 import { auxiliaryQuery } from "../../runner/auxiliary-query.ts";
 import type { Turn } from "../../runner/stage.ts";
+import { instanceResult } from "./instance-result.ts";
 import { instancesOf, withProblemOf } from "./instances.ts";
 import { type History, nextSizes } from "./next-sizes.ts";
 import { missedBy, reachedGoals, takenIn } from "./reached-goals.ts";
@@ -47,7 +46,7 @@ export async function* growInstances(main: Checked, options: Options, turn: Turn
     const answer = await withProblemOf(model, instance, (_, own) =>
       turn.ask({ ...auxiliaryQuery(own, { ...options, ...instanceOptions, engines }), timeShare }),
     );
-    const result = resultOf(answer);
+    const result = instanceResult(answer, instance.constraint);
     const missed = answer !== null && result.status === "complete" ? missedBy(answer, wanted) : null;
     if (result.status === "unfinished") history.tooLarge.push(sizes);
     else if (missed !== null && textsOf(missed).length > textsOf(lost).length) history.worse.push(sizes);
@@ -79,18 +78,3 @@ const instanceOptions: Options = {
 
 const goalText = ({ kind, name }: Goal): string => (kind === "premise" ? `a premise of ${name}` : name);
 const textsOf = (goals: readonly Goal[]): readonly string[] => [...new Set(goals.map(goalText))];
-
-function resultOf(answer: Checked | null): Pick<FitInstance, "status" | "result"> {
-  if (answer === null || answer.verdict.kind === "error") return { status: "invalid", result: "not a valid model" };
-  const { verdict, problem, details, obligations = [] } = answer;
-  if (obligations.some(({ kind, result }) => kind === "assumption" && result.status === "violated"))
-    return { status: "invalid", result: "an ASSUME is false" };
-  if (isError(verdict)) return { status: "error", result: headline(verdict, { brief: true }).replace(/\.$/, "") };
-  if (!isComplete(verdict)) return { status: "unfinished", result: "did not finish" };
-  const states = details.search?.whole === true ? details.search.distinct : undefined;
-  const count = states === undefined ? "" : `, ${formatCount(states)} ${states === 1 ? "state" : "states"}`;
-  const total = problem === null ? 0 : actionGoals(problem).length;
-  const actions =
-    total === 0 ? "" : `, ${total - (details.untaken?.length ?? 0)} of ${total} ${total === 1 ? "action" : "actions"}`;
-  return { status: "complete", result: `no error${count}${actions}` };
-}

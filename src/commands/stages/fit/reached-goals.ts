@@ -2,6 +2,7 @@
 import { actionGoals, type Goal, GoalTable, premisesOf, searchGoals } from "../../../analysis/goals/index.ts";
 import type { Checked } from "../../answer/index.ts";
 import type { Problem } from "../../../core/ir/ir.ts";
+import { untakenBy } from "../../../engines/shared/states/vacuity-of.ts";
 import type { Budget } from "../../../runtime/index.ts";
 
 type Named = Pick<Goal, "name" | "span">;
@@ -23,13 +24,20 @@ export async function reachedGoals(
   return goals.filter((goal) => table.resultOf(goal).status === "reached");
 }
 
+/** Returns the actions that a run has not seen taken; undefined if it has kept no record. */
+export function untakenIn({ problem, details: { untaken, search } }: Checked): readonly Named[] | undefined {
+  return untaken ?? (problem === null || search === undefined ? undefined : untakenBy(problem, search.actions, 0));
+}
+
 /** Returns the actions that a run has taken, if it lists the others. */
-export function takenIn({ problem, details: { untaken } }: Checked): readonly Goal[] {
+export function takenIn(answer: Checked): readonly Goal[] {
+  const [{ problem }, untaken] = [answer, untakenIn(answer)];
   return problem === null || untaken === undefined ? [] : actionGoals(problem).filter((goal) => !has(untaken, goal));
 }
 
 /** Returns those of the goals that an answer reports as not reached. */
-export function missedBy({ details: { untaken = [], goals = [] } }: Checked, wanted: readonly Goal[]): readonly Goal[] {
-  const missed = [...untaken, ...goals.filter(({ status }) => status !== "reached")];
+export function missedBy(answer: Checked, wanted: readonly Goal[]): readonly Goal[] {
+  const { goals = [] } = answer.details;
+  const missed = [...(untakenIn(answer) ?? []), ...goals.filter(({ status }) => status !== "reached")];
   return wanted.filter((goal) => has(missed, goal));
 }

@@ -9,8 +9,13 @@ export async function orBugReport(search: () => Promise<void>, engine = "goals")
     await search();
     return [];
   } catch (error) {
-    if (error instanceof RangeError) return [];
-    if (!(error instanceof Error) || globalThis.process?.env.TALUS_FAIL_ON_CONTRADICTION !== undefined) throw error;
-    return [runDiagnostic("W712", { engine, message: error.message }, noSpan)];
+    return bugReport(error, engine);
   }
+}
+
+/** Returns the warnings for an exception of such a search, or throws it again. */
+export function bugReport(error: unknown, engine: string): readonly Diagnostic[] {
+  if (error instanceof RangeError) return [];
+  if (!(error instanceof Error) || globalThis.process?.env.TALUS_FAIL_ON_CONTRADICTION !== undefined) throw error;
+  return [runDiagnostic("W712", { engine, message: error.message }, noSpan)];
 }

@@ -1,0 +1,105 @@
+// A negative claim, such as "no error", "unreachable" or "the checkers disagree", is only about the behaviours that a
+// search could see. `scopeOf` is the one place that lists what it could not see, and each claim here takes its result.
+import type { Point } from "../../analysis/compare/index.ts";
+import type { Diagnostic } from "../../core/diagnostic/index.ts";
+import type { Problem } from "../../core/ir/ir.ts";
+import { hiddenInput } from "../../engines/shared/states/hidden-input.ts";
+import { isFirstStepsRestriction } from "../../frontend/model/first-steps.ts";
+import type { Model } from "../../frontend/model/index.ts";
+import { type Omission, omitsBehaviours } from "../../semantics/verdict/omission.ts";
+import { restrictionsOf, restrictionText } from "../../semantics/verdict/restriction.ts";
+import type { Restriction } from "../../semantics/verdict/verdict.ts";
+
+/** The limits of what a search of one problem can show. */
+export interface Scope {
+  /** The user's CONSTRAINTs and ACTION_CONSTRAINTs. */
+  readonly constraints: readonly Restriction[];
+  /** The VIEW, which hides states from the explicit search only. */
+  readonly view: Restriction | null;
+  /** Everything that the translation of the spec, or the search, has left out. */
+  readonly omissions: readonly Omission[];
+  /** What the spec reads besides its state, such as "random values". An enumeration is then only a sample. */
+  readonly hiddenInput: string | null;
+  /** The names of the assumptions that the translation has left out. */
+  readonly uncheckedAssumptions: readonly string[];
+  /** What the problem is known to lack, so that some claims hold vacuously. */
+  readonly lacks: Lack | null;
+}
+
+const lackByCode = {
+  W601: "initial state",
+  W602: "initial state within the constraints",
+  W606: "fair behaviour",
+} as const;
+
+export type Lack = (typeof lackByCode)[keyof typeof lackByCode];
+
+/** A problem with its model, and with what a search of it has reported so far. Every `Checked` is one. */
+export interface Searched {
+  readonly model: Pick<Model, "quint">;
+  readonly problem: Problem | null;
+  readonly omissions?: readonly Omission[];
+  readonly warnings?: readonly Diagnostic[];
+}
+
+/** Returns the scope of a query. */
+export function scopeOf({ model, problem, omissions = [], warnings = [] }: Searched): Scope {
+  const restrictions = problem === null ? [] : restrictionsOf(problem, true);
+  const lack = Object.entries(lackByCode).find(([code]) => warnings.some((warning) => warning.code === code));
+  return {
+    // the jobs for all first steps together cover the problem
+    constraints: restrictions.filter((one) => one.kind !== "VIEW" && !isFirstStepsRestriction(one)),
+    view: restrictions.find(({ kind }) => kind === "VIEW") ?? null,
+    omissions: [...new Set([...(model.quint?.omissions ?? []), ...omissions])],
+    hiddenInput: problem && hiddenInput(problem),
+    uncheckedAssumptions: model.quint?.uncheckedAssumptions ?? [],
+    lacks: lack?.[1] ?? null,
+  };
+}
+
+/** Whether the problem has all behaviours of the spec within the constraints. Otherwise nothing is unreachable. */
+export const isExact = ({ omissions }: Scope): boolean => !omissions.some(omitsBehaviours);
+
+/** Whether there is no step to check, so that every claim is vacuous. */
+export const isEmpty = ({ lacks }: Scope): boolean => lacks !== null && lacks !== "fair behaviour";
+
+/** Returns " within CONSTRAINT Bound"; empty without constraints. */
+export const withinText = ({ constraints }: Scope, preposition = "within"): string =>
+  constraints.length === 0 ? "" : ` ${preposition} ${restrictionText(constraints)}`;
+
+/** Words the result of a complete search without an error. `counts` follow the claim, and `temporal` names the
+ *  temporal properties. */
+export function noErrorText(scope: Scope, counts: readonly string[], temporal: readonly string[]): string {
+  if (isEmpty(scope)) return `no ${scope.lacks}`;
+  const view = scope.view === null ? "" : ` under ${restrictionText([scope.view])}`;
+  const claim = (subject: string): string => [`no ${subject}${withinText(scope)}${view}`, ...counts].join(", ");
+  if (scope.lacks === null) return claim("error");
+  return `${claim("safety error")}; no fair behaviour, so ${temporal.join(", ")} could not be violated`;
+}
+
+/** Returns why a goal may be reachable although an enumeration of all states has missed it; null if it is unreachable
+ *  within the constraints. Precondition: the enumeration has ignored the VIEW. */
+export function whyReachable({ omissions, hiddenInput }: Scope): string | null {
+  const missed = omissions.filter(omitsBehaviours).map(({ detail }) => detail);
+  if (missed.length > 0) return [...new Set(missed)].join("; ");
+  return hiddenInput === null ? null : `the spec depends on ${hiddenInput}`;
+}
+
+/** Restates the warnings that an action cannot be taken (W603), which engines raise about the problem that they were
+ *  given, as claims about the spec. Applying it twice changes nothing. */
+export function scopedWarnings(scope: Scope, warnings: readonly Diagnostic[]): readonly Diagnostic[] {
+  const ending = withinText(scope, "under");
+  return warnings.flatMap((warning) => {
+    if (warning.code !== "W603") return warning;
+    if (!isExact(scope)) return [];
+    return warning.message.endsWith(ending) ? warning : { ...warning, message: warning.message + ending };
+  });
+}
+
+/** Leaves a difference between checkers open if each may have read other values of a hidden input. Constraints and
+ *  omissions excuse none, since all checkers get the same problem. */
+export function scopedPoints({ hiddenInput }: Scope, points: readonly Point[]): readonly Point[] {
+  if (hiddenInput === null) return points;
+  const note = `the spec depends on ${hiddenInput}, so the checkers may differ`;
+  return points.map((point) => (point.agree === false ? { ...point, agree: null, note } : point));
+}
