@@ -1,11 +1,11 @@
 import type { Budget } from "../../runtime/index.ts";
 import { chooseEncoding } from "../../../encodings/index.ts";
-import { createLevelled, replay } from "../../semantics/evaluator/index.ts";
+import { replay } from "../../semantics/evaluator/index.ts";
 import { withoutChecks } from "../../core/ir/checks-of.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { type CheckLimits, isSolverName } from "../../solver/index.ts";
 import type { Trace } from "../../core/trace/trace.ts";
-import { checkAssumptions } from "../../semantics/verdict/check-assumptions.ts";
+import { checkAssumptions, createAfterAssumptions } from "../../semantics/verdict/check-assumptions.ts";
 import { ReplayRefused } from "../../semantics/verdict/confirm.ts";
 import type { ExploreOptions, ExploreResult } from "../../engines/bfs/explore-options.ts";
 import { type CheckOptions, type Reporter, silentReporter } from "../../semantics/verdict/report.ts";
@@ -211,7 +211,7 @@ function symbolicSettings(options: CheckOptions, budget: Budget): AcceptanceOpti
 function checkTracePoint(problem: Problem, report: Evidence): readonly Point[] {
   const verdict = verdictOf(report);
   if (!("trace" in verdict) || verdict.trace.states.length === 0) return [];
-  const { evaluator, atLevel } = createLevelled(problem.program);
+  const { evaluator, atLevel } = createAfterAssumptions(problem.program);
   const answer = replay(problem, evaluator, verdict.trace, null, atLevel);
   const said = { check: "found", enumeration: answer.ok ? "accepted" : answer.undecided ? "cannot tell" : "refused" };
   return [

@@ -1,5 +1,6 @@
 import { invariant } from "../../base/invariant.ts";
-import { EvaluationError, type Evaluator, Judge, type Tell, createLevelled } from "../../semantics/evaluator/index.ts";
+import { EvaluationError, type Evaluator, Judge, type Tell } from "../../semantics/evaluator/index.ts";
+import { createAfterAssumptions } from "../../semantics/verdict/check-assumptions.ts";
 import type { Expr, Problem } from "../../core/ir/ir.ts";
 import type { ActionLabel, Trace, TraceState } from "../../core/trace/trace.ts";
 import type { Value } from "../../core/value/value.ts";
@@ -80,7 +81,7 @@ class Enumerator {
 
   constructor(problem: Problem, init: Expr, next: Expr, limits: EnumerationLimits) {
     this.#problem = problem;
-    const { evaluator, atLevel } = createLevelled(problem.program);
+    const { evaluator, atLevel } = createAfterAssumptions(problem.program);
     this.#evaluator = evaluator;
     this.#atLevel = atLevel;
     this.#judge = new Judge(problem, this.#evaluator);

@@ -1,4 +1,5 @@
-import { type Evaluator, EvaluationError, Judge, createLevelled } from "../../semantics/evaluator/index.ts";
+import { type Evaluator, EvaluationError, Judge } from "../../semantics/evaluator/index.ts";
+import { createAfterAssumptions } from "../../semantics/verdict/check-assumptions.ts";
 import type { Expr, Problem } from "../../core/ir/ir.ts";
 import type { Value } from "../../core/value/value.ts";
 import { throwLimit } from "./fault.ts";
@@ -10,7 +11,7 @@ import type { Layer } from "../../../encodings/unrolling/symbolic-states.ts";
 export function explicitLayers(problem: Problem, depth: number, limit: number): readonly Layer[] {
   const { init, next } = problem;
   if (init === null || next === null) return [];
-  const { evaluator, atLevel } = createLevelled(problem.program);
+  const { evaluator, atLevel } = createAfterAssumptions(problem.program);
   const judge = new Judge(problem, evaluator);
   const kept = (values: readonly Value[], before: readonly Value[] | null, level: number): boolean => {
     atLevel(level);

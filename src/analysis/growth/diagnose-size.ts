@@ -33,7 +33,7 @@ export interface Growth extends MeasureText {
   readonly max: number;
   /** An action that has raised it, with the span of its assignment; null if it is not known. */
   readonly action: Pick<ActionLabel, "name" | "span"> | null;
-  /** No guard, check, constraint or fairness condition depends on the variable. */
+  /** A VIEW can omit the variable: no guard, check or constraint depends on it, and there is no temporal property. */
   readonly isUnread: boolean;
 }
 
@@ -61,7 +61,9 @@ export function diagnoseSize(
   const all = growingMeasures(behaviours, counter, budget);
   const found = all.filter(({ location }) => variables.includes(location.variable));
   if (counter.states === 0 || variables.length === 0) return null;
-  const cone = found.length === 0 || witnesses.length > 0 ? null : coneOfInfluence(problem);
+  // temporal properties are checked without the VIEW, and a Quint spec has none
+  const mayHaveView = problem.liveness.length === 0 && quint === undefined;
+  const cone = found.length > 0 && witnesses.length === 0 && mayHaveView ? coneOfInfluence(problem) : null;
   const levelled = createLevelled(program);
   const growing = found.slice(0, tuning.diagnosis.maxListed).map((measure): Growth => {
     const { location, kind, start, max } = measure;

@@ -3,4 +3,4 @@
 // Each `search-*.ts` gives its steps to one `CoverageTracker`, and the tests are selected from what that has kept. Every
 // step is computed from the spec's own Next by the explicit evaluator. Start reading at `cover.ts`.
 export { cover, type CoverReport } from "./cover.ts";
-export type { CoverGoal, Goal, TestBehaviour } from "./goal.ts";
+export type { CoverGoal, Goal, TestBehaviour, Missing } from "./goal.ts";

@@ -1,4 +1,4 @@
-import { createLevelled } from "../../semantics/evaluator/index.ts";
+import { createAfterAssumptions } from "../../semantics/verdict/check-assumptions.ts";
 import type { Reporter } from "../../semantics/verdict/report.ts";
 import { abandonAfter, checkpoint, type Limit, spend, stopwatch, tuning, workwatch } from "../../runtime/index.ts";
 import { type Arrival, traverseGraph } from "../../engines/shared/states/traverse-graph.ts";
@@ -32,7 +32,7 @@ export async function searchLevels(
   let depth = 0;
   let generated = 0;
   // a successor costs far more to store than to compute
-  const levelled = createLevelled(problem.program, { onStored: () => spend(tuning.tests.successorTicks) });
+  const levelled = createAfterAssumptions(problem.program, { onStored: () => spend(tuning.tests.successorTicks) });
   // Each round has the successors (`arrivals`) of one `source` state. Without a source, they are the initial states.
   for (const { source, arrivals } of traverseGraph(problem, throwError, levelled)) {
     const from = source === null ? null : states[source.index];

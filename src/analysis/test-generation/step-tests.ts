@@ -5,7 +5,8 @@ import type { Expr, Program } from "../../core/ir/ir.ts";
 import { makeTuple } from "../../core/value/index.ts";
 import { hashOf, sameState, StateMap } from "../../core/value/state-map.ts";
 import { readsLevel } from "../../engines/simulation/is-resumable.ts";
-import { createLevelled, type Levelled, type Successor, truthOf } from "../../semantics/evaluator/index.ts";
+import { type Levelled, type Successor, truthOf } from "../../semantics/evaluator/index.ts";
+import { createAfterAssumptions } from "../../semantics/verdict/check-assumptions.ts";
 import { spend, ticks, tuning } from "../../runtime/index.ts";
 import type { Goal as Formula } from "../goals/index.ts";
 import type { Branch } from "./branches.ts";
@@ -29,11 +30,11 @@ export function branchTest({ goal, without }: Branch, next: Expr): StepTest {
   };
   const remaining = ({ from, to }: Edge): readonly Successor[] => {
     if (to.observed !== undefined) {
-      sampled ??= createLevelled(without, { sampler });
+      sampled ??= createAfterAssumptions(without, { sampler });
       sampler.begin(tuning.guided.maxChoices, wideChoices(to));
       return successorsBy(sampled, from);
     }
-    exact ??= createLevelled(without);
+    exact ??= createAfterAssumptions(without);
     if (last?.from !== from)
       last = { from, byHash: groupBy(successorsBy(exact, from), ({ values }) => hashOf(values)) };
     return last.byHash.get(hashOf(to.values)) ?? [];
@@ -85,7 +86,7 @@ export class FormulaTests {
   constructor(program: Program, labels: ReadonlySet<string>) {
     this.#program = program;
     this.#labels = [...labels];
-    this.#levelled = createLevelled(program, { enumerationSeconds: tuning.tests.enumeration });
+    this.#levelled = createAfterAssumptions(program, { enumerationSeconds: tuning.tests.enumeration });
   }
 
   /** The first step of a behaviour also covers what its initial state does. */

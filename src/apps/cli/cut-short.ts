@@ -35,7 +35,8 @@ export interface KnownSoFar {
 
 /** Returns the outcome of a run that was cut short, with its profile so far. */
 export function outcomeOfCutShort(reason: CutReason, known: KnownSoFar, order: RunOrder): Outcome {
-  if (known.draft !== undefined) return outcomeOfPartial(reason, withoutEarlySuccess(reason, known.draft), order);
+  if (known.draft !== undefined)
+    return outcomeOfPartial(reason, withoutEarlySuccess(reason, known.draft, order), order);
   const phase = known.isCompiling === true ? "Quint's compiler had not finished" : "";
   const cause = cutCauses[reason];
   const { command, settings } = order;
@@ -70,11 +71,12 @@ function stateCounts({ generated, distinct }: StateProgress): string {
 const causeOf = (reason: CutReason): string =>
   reason === "interrupted" ? "the run was interrupted" : whyUnknown(cutCauses[reason]);
 
-/** A bounded success stands if the user ended the run. Otherwise it is `unknown`: the engines that were killed
- *  might still have found an error. */
-function withoutEarlySuccess(reason: CutReason, partial: Outcome): Outcome {
+/** A bounded success stands at the user's time limit, and when Ctrl-C ends `--watch`. Otherwise it is `unknown`: the
+ *  engines that were killed might still have found an error. */
+function withoutEarlySuccess(reason: CutReason, partial: Outcome, { settings }: RunOrder): Outcome {
   const { json } = partial;
-  if (reason === "timeout" || reason === "interrupted" || json.verdict !== "holds" || json.complete) return partial;
+  const isPlanned = reason === "timeout" || (reason === "interrupted" && settings.watch);
+  if (isPlanned || json.verdict !== "holds" || json.complete) return partial;
   return {
     ...withSections(partial, [essential(`Unknown: ${causeOf(reason)}. Partial result:\n`)], []),
     exitCode: exitCodes.unknown.code,

@@ -2,6 +2,7 @@
 // receives the messages that it emits.
 import type { Answer, CommandName, Profile } from "../../commands/answer/index.ts";
 import type { Options, StepProgress } from "../../commands/api/options.ts";
+import { asInterrupted } from "../../commands/api/as-interrupted.ts";
 import { earlyWarnings } from "../../commands/api/early-warnings.ts";
 import { readSpec } from "../../commands/api/read-spec.ts";
 import { scopeOf, type Scope } from "../../commands/api/scope.ts";
@@ -10,12 +11,12 @@ import { invariant } from "../../base/invariant.ts";
 import { restrictDataAccess, type DataAccess } from "../../frontend/model/data-access.ts";
 import { diskHost } from "../../frontend/model/disk-host.ts";
 import { memoryHost } from "../../frontend/model/memory-host.ts";
+import { reportingHost } from "../../frontend/model/reporting-host.ts";
 import { writingHost } from "../../frontend/model/writing-host.ts";
 import type { FileHost } from "../../frontend/module/loaded.ts";
 import { epochMilliseconds } from "../../runtime/clock.ts";
 import { rememberParsed } from "../language/remember-parsed.ts";
 import { commands } from "./commands.ts";
-import { fileStamp } from "./file-stamp.ts";
 import { messagesOf, type Outcome, outcomeOf } from "./outcome.ts";
 import type { Settings } from "./settings.ts";
 import { type OutFile, profileFiles, profileJson, profileText } from "../../commands/report/index.ts";
@@ -35,7 +36,8 @@ export async function runOrder(order: RunOrder, { emit, signal, poll }: Supervis
   if (order.access !== undefined) restrictDataAccess(order.access);
   const row = commands[command];
   invariant("ask" in row, "only a command that asks something of a model is supervised");
-  const host = order.reportsInputs === true ? reporting(hostOf(order), emit) : hostOf(order);
+  const onInput = (path: string, stamp: string): void => emit({ kind: "input", path, stamp });
+  const host = order.reportsInputs === true ? reportingHost(hostOf(order), onInput) : hostOf(order);
   const onCompile = (): void => emit({ kind: "compiling" });
   const { model, options: given } =
     row.read === undefined
@@ -59,9 +61,11 @@ export async function runOrder(order: RunOrder, { emit, signal, poll }: Supervis
     onDraft: (draft) => emit({ kind: "draft", outcome: format(draft) }),
   });
   const answer = await row.ask(model, currentOptions(), settings);
-  if (!settings.explain || answer.kind !== "checked") return format(answer);
+  const finish = (last: Answer): Outcome =>
+    format(signal?.aborted === true && !settings.watch ? asInterrupted(last) : last);
+  if (!settings.explain || answer.kind !== "checked") return finish(answer);
   const { explainAnswer } = await import("../../commands/api/explain-with.ts");
-  return format(await explainAnswer(answer, currentOptions()));
+  return finish(await explainAnswer(answer, currentOptions()));
 }
 
 /** Returns the file of `--hints`, or else the client's memory. Hints are about one model, checked on this machine. */
@@ -77,17 +81,6 @@ function hostOf({ settings, texts, kept }: RunOrder): FileHost {
   const disk = settings.writable.length === 0 ? diskHost() : writingHost(diskHost(), settings.writable);
   const files = texts === undefined ? disk : memoryHost(texts, disk);
   return kept === undefined ? files : { ...files, parse };
-}
-
-/** Wraps a host so that it reports each file before it first reads it, also a missing one. */
-function reporting(host: FileHost, emit: Supervisor["emit"]): FileHost {
-  const reported = new Set<string>();
-  const read = (path: string): string | null => {
-    if (!reported.has(path)) emit({ kind: "input", path, stamp: fileStamp(path) });
-    reported.add(path);
-    return host.read(path);
-  };
-  return { ...host, read };
 }
 
 /** Returns the rest of the time limit, which counts from `startedAt`. It is always positive. */

@@ -6,13 +6,12 @@ import {
   afterUpdate,
   allWarnings,
   exitCodeOfSuite,
-  filesBelow,
-  kindOf,
   githubAnnotations,
   junitXml,
   markdownSummary,
   recordedFiles,
   type Suite,
+  suiteFiles,
   suiteJson,
   suiteText,
   testModels,
@@ -21,7 +20,7 @@ import {
 import type { Settings } from "./settings.ts";
 import type { Signals } from "./signals.ts";
 import type { Terminal } from "./terminal.ts";
-import { watchFiles } from "./watch-files.ts";
+import { type WatchedFiles, watchFiles } from "./watch-files.ts";
 import { resultsFolder, writeInto } from "./write-files.ts";
 
 /** The cache of earlier results, in `resultsFolder`. */
@@ -32,21 +31,19 @@ const resultsFile = "results.json";
  * repeats that after each change, until it is interrupted.
  */
 export async function runTests(settings: Settings, terminal: Terminal, signals: Signals): Promise<number> {
-  const run = (): Promise<number> => runOnce(settings, terminal, signals);
-  if (settings.watch) return watchFiles(() => settings.paths.flatMap(inputsAt), terminal, signals.soon, run);
+  const run = (files?: WatchedFiles): Promise<number> => runOnce(settings, terminal, signals, files);
+  if (settings.watch) return watchFiles(() => suiteFiles(settings.paths), terminal, signals.soon, run);
   const code = await run();
   process.exitCode = code; // tells the signal listener that the result is printed
   return code;
 }
 
-/** Lists the files that models may depend on: those below a folder, or beside a file. */
-function inputsAt(path: string): readonly string[] {
-  const deep = kindOf(path) === "folder";
-  const files = filesBelow(deep ? path : dirname(path), { deep });
-  return files.filter((file) => /\.(?:tla|qnt|cfg|launch|json|ndjson|csv)$/.test(file));
-}
-
-async function runOnce(settings: Settings, terminal: Terminal, signals: Signals): Promise<number> {
+async function runOnce(
+  settings: Settings,
+  terminal: Terminal,
+  signals: Signals,
+  files?: WatchedFiles,
+): Promise<number> {
   const { paths, request, options, json, quiet, fresh } = settings;
   const progress = json || quiet ? null : progressOn(terminal);
   const cachedResults = fresh ? null : textOf(`${resultsFolder}/${resultsFile}`);
@@ -62,11 +59,12 @@ async function runOnce(settings: Settings, terminal: Terminal, signals: Signals)
       cacheErrors = writeTo(resultsFolder, resultsFile, text);
     },
     onTested: (model, count) => progress?.report(model, count),
+    onInput: (path, stamp) => files?.add(path, stamp),
   });
   progress?.end();
   if (hasErrors(suite.diagnostics)) return reportInvalidSuite(suite, settings, terminal);
 
-  const recorded = settings.update ? record(suite) : null;
+  const recorded = settings.update ? record(suite, files) : null;
   const shown = recorded?.suite ?? suite;
   const errors = [...(recorded?.errors ?? []), ...writeReports(shown, settings, terminal), ...cacheErrors];
   if (json) terminal.print(`${JSON.stringify(suiteJson(shown))}\n`);
@@ -110,7 +108,10 @@ function append(path: string, text: string): void {
  * Records the results as the new expectations. Returns the updated suite, in which only the models that could not be
  * recorded still fail.
  */
-function record(suite: Suite): {
+function record(
+  suite: Suite,
+  watched?: WatchedFiles,
+): {
   readonly suite: Suite;
   readonly text: string;
   readonly errors: readonly Diagnostic[];
@@ -122,9 +123,12 @@ function record(suite: Suite): {
   return {
     suite: { ...suite, models: suite.models.map(afterUpdate) },
     text: lines.length === 0 ? "Nothing to update: all results are as expected.\n" : lines.join(""),
-    errors: files.flatMap(
-      ({ path, text }) => writeInto(dirname(path), [{ name: basename(path), text, isUserFile: true }]) ?? [],
-    ),
+    errors: files.flatMap(({ path, text }) => {
+      const error = writeInto(dirname(path), [{ name: basename(path), text, isUserFile: true }]);
+      watched?.add(path, "");
+      watched?.accept(path);
+      return error ?? [];
+    }),
   };
 }
 

@@ -1,7 +1,7 @@
 // The loop of `--watch`. It polls paths, so it also follows a file that an editor replaces by renaming another.
 import { resolve } from "node:path";
 import { paintFor } from "../../core/diagnostic/index.ts";
-import { fileStamp } from "./file-stamp.ts";
+import { fileStamp } from "../../base/file-stamp.node.ts";
 import type { Terminal } from "./terminal.ts";
 import { callAfter } from "../../runtime/timers.node.ts";
 

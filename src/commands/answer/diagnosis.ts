@@ -28,9 +28,7 @@ function growthLines(
     kind === "negative"
       ? `${expression} keeps falling: ${cause} took it to -${amount}.`
       : `${expression} keeps growing: ${cause} took it to ${amount}.`,
-    ...(isUnread
-      ? [`No guard, check, constraint or fairness condition depends on ${variable}: a VIEW can omit it.`]
-      : []),
+    ...(isUnread ? [`No guard, check or constraint depends on ${variable}: a VIEW can omit it.`] : []),
   ];
 }
 

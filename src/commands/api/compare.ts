@@ -9,7 +9,8 @@ import {
   pointsOf,
   realEngines,
 } from "../../analysis/compare/index.ts";
-import { constraintsOf } from "../../semantics/verdict/restriction.ts";
+import { emptinessWarnings } from "../../analysis/goals/index.ts";
+import { scopedPoints, scopeOf } from "../answer/scope.ts";
 import { nothingToCheck } from "../../frontend/config/nothing-to-check.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { type Model, pose } from "../../frontend/model/index.ts";
@@ -65,14 +66,16 @@ export async function compare(
   }
   const ofTlc = await tlcPart(model, problem, { length, tlc }, comparison, run);
   const unsupportedChecks = beyondSafety({ ...problem, liveness: [] });
+  const emptiness = comparison.enumeration?.states.length === 0 ? emptinessWarnings(problem) : [];
+  const scope = scopeOf({ model, problem, warnings: emptiness });
   // The rows of the comparison table.
   const points = [
-    ...pointsOf(comparison, ofTlc),
+    ...scopedPoints(scope, pointsOf(comparison, ofTlc)),
     ...unsupportedChecks.map((name) => ({ what: name, said: {}, agree: null, note: "compare does not check it" })),
   ];
   const verdict = conclusion(points);
   // A "lost" state is one that only one of two checkers reaches.
-  const lostState = comparison.lost ?? ofTlc.party?.lost ?? null;
+  const lostState = scope.hiddenInput === null ? (comparison.lost ?? ofTlc.party?.lost ?? null) : null;
   const lost = lostState === null ? null : { state: lostState, way: await comparison.wayTo(lostState) };
   const livenessResults = [...comparison.liveness.opinions, ...(ofTlc.opinions === null ? [] : [ofTlc.opinions])];
   const { config, lowered } = model;
@@ -91,9 +94,9 @@ export async function compare(
       ...(lost === null ? [] : [{ name: "difference", finding: lostStateText(lost.state), trace: lost.way }]),
     ],
     lost,
-    within: constraintsOf(problem),
+    within: scope.constraints,
     notes: ofTlc.notes,
-    warnings: [...diagnostics, ...vacuous],
+    warnings: [...diagnostics, ...vacuous, ...emptiness],
     stats: run.measured(comparison.stats),
   };
 }

@@ -7,7 +7,11 @@ import { runDiagnostic } from "../task/catalogue.ts";
 import { begin } from "../task/run.ts";
 import { refused } from "../runner/answer/refused.ts";
 import { poseWitnesses } from "../stages/goals/pose-witnesses.ts";
-import { hiddenInput } from "../../engines/shared/states/hidden-input.ts";
+import { emptinessWarnings } from "../../analysis/goals/index.ts";
+import { checkAssumptions } from "../../semantics/verdict/check-assumptions.ts";
+import { mapFindings } from "../../semantics/verdict/evidence.ts";
+import { scopeOf } from "../answer/scope.ts";
+import { answerOf } from "../runner/answer/answer-of.ts";
 import type { OptionsOf } from "./options.ts";
 
 export type TestsOptions = OptionsOf<"goal" | "depth" | "states" | "totalSteps" | "witnesses" | "seed"> & {
@@ -28,6 +32,9 @@ export async function tests(given: Model, options: TestsOptions = {}): Promise<C
   const { init, next } = problem;
   if (init === null || next === null)
     return refused("tests", model, [...diagnostics, runDiagnostic("E706", {}, noSpan)], run);
+  const failure = checkAssumptions(problem);
+  if (failure !== null)
+    return answerOf({ ...mapFindings(refused("tests", model, diagnostics, run), () => failure), problem });
   const { goal = "actions", depth: length = null, states: maxStates = 200_000 } = options;
   const { totalSteps = null, maxTests = Infinity, seed = 1 } = options;
   const own = { goal, length, maxStates, totalSteps, maxTests, seed, witnesses, sources: model.sources };
@@ -36,9 +43,11 @@ export async function tests(given: Model, options: TestsOptions = {}): Promise<C
       cover({ ...problem, init, next }, { ...common, ...own }, run.reporter),
     );
     const stats = run.measured({ distinct: report.states });
+    const warnings = [...diagnostics, ...(report.states === 0 ? emptinessWarnings(problem) : [])];
+    const scope = scopeOf({ model, problem, warnings });
     // If the search may have missed steps, an uncovered goal is not known to be unreachable. `sampled` says why.
     const undecided = report.isUndecided ? "a condition that cannot be evaluated on its own" : null;
-    const sampled = report.missing.length === 0 ? null : (hiddenInput(problem) ?? undecided);
+    const sampled = report.missing.length === 0 ? null : (scope.hiddenInput ?? undecided);
     return {
       kind: "covered",
       command: "tests",
@@ -46,7 +55,8 @@ export async function tests(given: Model, options: TestsOptions = {}): Promise<C
       goal,
       report,
       ...(sampled === null ? {} : { sampled }),
-      warnings: diagnostics,
+      scope,
+      warnings,
       stats,
     };
   } catch (error) {

@@ -7,6 +7,7 @@ import { nameSteps } from "../../analysis/explain/index.ts";
 import { describePlace, diagnosticToJson, type Sources } from "../../core/diagnostic/index.ts";
 import { describe, isImplication, statusOf, unfinished } from "../../proofs/induction/obligation.ts";
 import type { FailingConjunct } from "../../semantics/replay/index.ts";
+import { mayLackTests, statusOfUncovered, whyNotFound } from "../answer/uncovered.ts";
 import { restrictionText } from "../../semantics/verdict/restriction.ts";
 import {
   type AnySize,
@@ -353,21 +354,27 @@ function followedFields({ result, lines, summary, trace, model }: Followed): Par
   };
 }
 
-function coveredFields({ report, model, sampled, goal: criterion }: Covered): Partial<Report> {
+function coveredFields(answer: Covered): Partial<Report> {
+  const { report, model, sampled, scope, goal: criterion } = answer;
   const { behaviours, missing, cut, depth, outcomes } = report;
   return {
-    verdict: cut === null ? "covered" : "unknown",
+    verdict: mayLackTests(answer) ? "unknown" : "covered",
     depth,
     engine: "explicit",
-    complete: cut === null && sampled === undefined,
+    complete: cut === null && whyNotFound(answer) === null,
+    within: scope.constraints.map((r) => restrictionText([r])),
     ...(sampled === undefined ? {} : { sampled }),
-    reason: cut === null ? null : cutText(report),
+    reason: cut !== null ? cutText(report) : mayLackTests(answer) ? whyNotFound(answer) : null,
     tests: behaviours.map((behaviour) => ({
       covers: behaviour.covers.map((goal) => goalText(goal, model, criterion === "all" && needsText(goal))),
       trace: testItf(behaviour, model),
     })),
     ...(outcomes === undefined ? {} : { outcomes }),
-    uncovered: missing.map((goal) => ({ goal: goalText(goal, model), place: describePlace(goal.span, model.sources) })),
+    uncovered: missing.map((goal) => ({
+      goal: goalText(goal, model),
+      place: describePlace(goal.span, model.sources),
+      status: statusOfUncovered(answer, goal),
+    })),
   };
 }
 

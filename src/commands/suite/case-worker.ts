@@ -8,11 +8,13 @@ import { restrictDataAccess } from "../../frontend/model/data-access.ts";
 import { diskHost } from "../../frontend/model/disk-host.ts";
 import type { Model, ModelRequest } from "../../frontend/model/index.ts";
 import { readModel } from "../../frontend/model/read-model.ts";
+import { reportingHost } from "../../frontend/model/reporting-host.ts";
+import { importedFiles } from "../../frontend/quint/imported-files.node.ts";
 import { runRow } from "../runner/run-alone.ts";
 import { walks as walksOf } from "../portfolio/strategies/simulate.ts";
 import { loadStrategy, strategies } from "../portfolio/strategies.ts";
 import { revalidate } from "../../proofs/certificate/validate/revalidate.ts";
-import type { CaseRequest, CaseResult, CaseRun } from "./run-case.ts";
+import type { CaseEvent, CaseRequest, CaseResult, CaseRun } from "./run-case.ts";
 import { foundOf, withSize } from "./found-of.ts";
 import { inputsOf, WatchedEnvironment } from "./inputs.ts";
 import { needsRecount } from "./found.ts";
@@ -30,16 +32,17 @@ import { runPlan } from "../runner/run-plan.ts";
 
 serveSupervisor(withNewTables(checkCase));
 
-async function checkCase(caseRequest: CaseRequest, { emit }: Supervisor<CaseRun>): Promise<CaseResult> {
+async function checkCase(caseRequest: CaseRequest, { emit }: Supervisor<CaseEvent>): Promise<CaseResult> {
   if (caseRequest.access !== undefined) restrictDataAccess(caseRequest.access);
-  const host = diskHost();
+  const host = reportingHost(diskHost(), (input, stamp) => emit({ input, stamp }));
+  // Its result depends on Quint's version and on files that only the compiler reads, so it is not cached.
+  const isQuint = isQuintSpec(caseRequest.request.spec);
+  if (isQuint) importedFiles(caseRequest.request.spec, host); // reads them, and so reports them
   const environment = new WatchedEnvironment();
   for (const [name, value] of host.environment ?? []) environment.set(name, value);
   const read = (options: Partial<ModelRequest>): Model =>
     readModel({ ...caseRequest.request, ...options }, { ...host, environment });
   const { model } = await readSpec(caseRequest.request, { ...host, environment });
-  // Its result depends on Quint's version and on files that only the compiler reads, so it is not cached.
-  const isQuint = isQuintSpec(caseRequest.request.spec);
   const { earlier, recorded, timeoutSeconds, memoryMegabytes } = caseRequest;
   const certificate = isInDoubt(model) ? null : (earlier?.certificate ?? null); // it is about one of two texts
   if (certificate !== null && (await revalidate(model, certificate, begin({ timeoutSeconds })))) return "confirmed";

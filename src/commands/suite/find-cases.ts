@@ -170,6 +170,17 @@ function completeCases(
   };
 }
 
+/** Returns the paths at which a new file may add a model to the given ones, or an expectation. */
+export function suiteFiles(paths: readonly string[]): readonly string[] {
+  const given = paths.map((path) => fileOf(path.replaceAll("\\", "/")));
+  const lists = [expectationFile, "manifest.json"];
+  const below = [...relevantFiles(given)].filter(
+    (path) => !path.endsWith(".json") || lists.includes(posix.basename(path)),
+  );
+  const above = given.flatMap(foldersAround).flatMap((folder) => lists.map((name) => posix.join(folder, name)));
+  return [...given, ...below, ...above];
+}
+
 const howToAssign = 'name its module as "spec" in talus.json';
 
 /** Returns the modules, configurations and JSON files below the given folders, and next to the given files. */

@@ -8,6 +8,7 @@ import { whyUnknown } from "../answer/headline.ts";
 import { cutCauses } from "../../runtime/cut-causes.ts";
 import type { EngineName } from "../answer/index.ts";
 import type { ModelRequest } from "../../frontend/model/index.ts";
+import type { InputListener } from "../../frontend/model/reporting-host.ts";
 import type { Certificate } from "../../proofs/certificate/invariant/certificate-module.ts";
 import type { Inputs } from "./inputs.ts";
 
@@ -22,13 +23,17 @@ function cutSentence(reason: CutReason): string {
 /** Checks one model. If the request names no engine and the searches leave the model open, the `completeEngines` get a
  *  turn, each in a process of its own, so that a crash cannot lose the partial result. Returns `caseRequest.earlier` if
  *  its certificate is still valid. */
-export async function runCase(caseRequest: CaseRequest, signal: AbortSignal): Promise<CaseRun> {
-  const searched = await runSupervised(caseRequest, signal);
+export async function runCase(
+  caseRequest: CaseRequest,
+  signal: AbortSignal,
+  onInput?: InputListener,
+): Promise<CaseRun> {
+  const searched = await runSupervised(caseRequest, signal, onInput);
   const hasFailed = searched.isFinal === undefined && !searched.found.isCut;
   if (caseRequest.engine !== null || searched.isFinal === true || hasFailed) return searched;
   const timeoutSeconds = share * caseRequest.timeoutSeconds;
   for (const engine of completeEngines) {
-    const run = await runSupervised({ ...caseRequest, engine, timeoutSeconds, earlier: null }, signal);
+    const run = await runSupervised({ ...caseRequest, engine, timeoutSeconds, earlier: null }, signal, onInput);
     if (run.isFinal === true) return { ...run, chosen: { engine } };
     if (signal.aborted) return run;
   }
@@ -37,7 +42,7 @@ export async function runCase(caseRequest: CaseRequest, signal: AbortSignal): Pr
 
 /** Runs a request in a supervised process. A time or memory limit gives `unknown`, as does a bug in Talus, so that the
  *  other models still run. */
-async function runSupervised(caseRequest: CaseRequest, signal: AbortSignal): Promise<CaseRun> {
+async function runSupervised(caseRequest: CaseRequest, signal: AbortSignal, onInput?: InputListener): Promise<CaseRun> {
   const unknownRun = (why: string, isCut: boolean): CaseRun => ({
     found: nothingFound(why, isCut),
     engine: caseRequest.engine ?? "explore",
@@ -51,13 +56,14 @@ async function runSupervised(caseRequest: CaseRequest, signal: AbortSignal): Pro
   const attempts = searches + share + ((earlier ?? recorded) === null ? 0 : 1);
   let partial: CaseRun | undefined; // the last result that the worker has emitted
   try {
-    const ending = await supervise<CaseRun, CaseResult>("case-worker", caseRequest, {
+    const ending = await supervise<CaseEvent, CaseResult>("case-worker", caseRequest, {
       megabytes: caseRequest.memoryMegabytes,
       timeoutSeconds: caseRequest.timeoutSeconds * attempts + graceSeconds,
       soon: signal,
       now: signal,
-      onEvent: (run) => {
-        partial = run;
+      onEvent: (event) => {
+        if ("input" in event) onInput?.(event.input, event.stamp);
+        else partial = event;
       },
     });
     if (ending.kind === "cut") {
@@ -98,6 +104,9 @@ export interface CaseRequest {
   /** A cached proof for the same sources. If its certificate is still valid, no engine runs. */
   readonly earlier: CaseRun | null;
 }
+
+/** A partial result, or a file that the worker is about to read. */
+export type CaseEvent = CaseRun | { readonly input: string; readonly stamp: string };
 
 /** The worker's result; "confirmed" means that the cached proof is still valid. */
 export type CaseResult = CaseRun | "confirmed";

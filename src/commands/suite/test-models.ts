@@ -3,6 +3,7 @@ import { processors } from "../../base/platform.node.ts";
 import { type Diagnostic, hasErrors } from "../../core/diagnostic/index.ts";
 import type { DataAccess } from "../../frontend/model/data-access.ts";
 import { diskHost } from "../../frontend/model/disk-host.ts";
+import { type InputListener, reportingHost } from "../../frontend/model/reporting-host.ts";
 import type { FileHost } from "../../frontend/module/loaded.ts";
 import { buildId } from "../../base/build-id.ts";
 import { type CaseRequest, type CaseRun, runCase } from "./run-case.ts";
@@ -36,6 +37,8 @@ export interface TestOptions extends Pick<Options, "workers" | "timeoutSeconds" 
   readonly onResults?: (text: string) => void;
   /** Called with each model's result, and the total number of models. */
   readonly onTested?: (model: Tested, count: number) => void;
+  /** Called for each file on which a result depends, cached or not, with a stamp that changes when the file does. */
+  readonly onInput?: InputListener;
 }
 
 /** Checks all models of a repository, and compares the results with `talus.json`. The slowest models start first. A
@@ -43,7 +46,7 @@ export interface TestOptions extends Pick<Options, "workers" | "timeoutSeconds" 
 export async function testModels(options: TestOptions = {}): Promise<Suite> {
   const { paths = ["."], libraries, pluscal } = options;
   const workers = options.workers ?? Math.min(processors(), processesWithin(options.memoryMegabytes));
-  const host = diskHost();
+  const host = options.onInput === undefined ? diskHost() : reportingHost(diskHost(), options.onInput);
   const { cases, ...files } = findCases(paths, host, { libraries, pluscal });
   if (hasErrors(files.diagnostics)) return { ...files, models: [] };
   const cache = new ResultCache(options.results ?? null, buildId);
@@ -114,7 +117,7 @@ function planOf(model: Case, isSecond: boolean, { options, workers, cache, host 
   const { signal = new AbortController().signal } = options;
   return async () => {
     const elapsed = stopwatch();
-    const run = await runCase(caseRequest, signal);
+    const run = await runCase(caseRequest, signal, options.onInput);
     const seconds = elapsed();
     const compared = compareWithExpectation(testCase, run);
     if (!signal.aborted) {

@@ -27,6 +27,7 @@ Spec == Init /\\ [][Next]_<<x, y>> /\\ WF_<<x, y>>(Next)
 Hidden == <<x % 2, y>>
 Few == x < 50000
 Shallow == TLCGet("level") < 50000
+Settles == <>[](y = 0)
 Natural == y >= 0
 ====`,
     "M.cfg": `SPECIFICATION Spec CONSTANT Nil = Nil ${config}`,
@@ -76,6 +77,7 @@ test.each([
 
 test.each([
   ["C!Tick /\\ UNCHANGED y", "INVARIANT Natural", true],
+  ["C!Tick /\\ UNCHANGED y", "PROPERTY Settles", false],
   ["C!Tick /\\ y' = x % 2", "", true],
   ["C!Tick /\\ y' = x % 2", "INVARIANT Natural", false],
   ["C!Tick /\\ y' = y /\\ LET z == x IN Below(-1, z)", "", false],

@@ -4,10 +4,12 @@ import { outcomeOfCutShort, unanswered } from "../../../src/apps/cli/cut-short.t
 import { readOptions } from "../../../src/apps/cli/read-options.ts";
 import { earned } from "../../earned.ts";
 
-// A bounded success stands after the user's time limit. After running out of memory, only a complete one does.
+// A bounded success stands after the user's time limit. After Ctrl-C or a lack of memory, only a complete one does.
 test.each([
   { reason: "memory", complete: false, verdict: "unknown", exitCode: 20 },
   { reason: "memory", complete: true, verdict: "holds", exitCode: 0 },
+  { reason: "interrupted", complete: false, verdict: "unknown", exitCode: 20 },
+  { reason: "interrupted", complete: true, verdict: "holds", exitCode: 0 },
   { reason: "timeout", complete: false, verdict: "holds", exitCode: 0 },
 ] as const)("a success (complete: $complete) is $verdict after $reason", ({ reason, complete, verdict, exitCode }) => {
   const order = {

@@ -1,8 +1,11 @@
 import { plural } from "../../../base/format-count.ts";
 import { paintFor } from "../../../core/diagnostic/index.ts";
-import type { CoverGoal } from "../../../analysis/test-generation/index.ts";
+import { groupBy } from "../../../base/group-by.ts";
+import type { CoverGoal, Missing } from "../../../analysis/test-generation/index.ts";
 import { readableAction } from "../../../core/trace/index.ts";
 import type { Covered } from "../../answer/answer.ts";
+import { withinText } from "../../answer/scope.ts";
+import { statusOfUncovered, type UncoveredStatus, whyNotFound } from "../../answer/uncovered.ts";
 import { cutText, goalText, needsText } from "../cover-words.ts";
 import { steps } from "../../answer/headline.ts";
 import { layoutOf } from "./explain-layout.ts";
@@ -41,19 +44,34 @@ export function coverText(answer: Covered, style: Style): readonly string[] {
   return [paint.warning(head), ...listed, "", ...missingLines(answer, style)];
 }
 
-/** Lists the uncovered goals, with the reason why each action is disabled. */
-function missingLines({ goal, report, model, sampled }: Covered, style: Style): readonly string[] {
-  const { missing, cut } = report;
+/** Lists the uncovered goals under the claim about each, with the reason why each action is disabled. */
+function missingLines(answer: Covered, style: Style): readonly string[] {
+  const { goal, report, model } = answer;
+  const { missing } = report;
   const layout = layoutOf(style.color, style.width, model.sources);
   const explained = new Set<string>();
-  const goals = missing.slice(0, shownMissing).flatMap((missed) => {
+  const linesOf = (missed: Missing): readonly string[] => {
     const name = goalText(missed, model, goal === "branches" || needsText(missed));
     const reasons = missed.why === null || goal === "pairs" ? [] : disabledLines(missed.why, layout, explained);
     return [name, ...reasons].map((line) => `  ${line}`);
-  });
+  };
+  const groups = groupBy(missing.slice(0, shownMissing), (missed) => statusOfUncovered(answer, missed));
   const more = missing.length > shownMissing ? [`  and ${missing.length - shownMissing} more`] : [];
-  // A goal is known to be unreachable only if no limit ended the search (`cut`), and the search was not a sample.
-  const heading = cut === null && sampled === undefined ? "Unreachable" : cut === "steps" ? "Not covered" : "Not found";
-  const why = cut === null && sampled !== undefined ? `the spec depends on ${sampled}` : cutText(report);
-  return [paintFor(style.color).strong(`${heading} (${why}):`), ...goals, ...more];
+  const { strong } = paintFor(style.color);
+  const listed = [...groups].flatMap(([status, goals]) => [
+    strong(headingOf(answer, status)),
+    ...goals.flatMap(linesOf),
+  ]);
+  return [...listed, ...more];
+}
+
+function headingOf(answer: Covered, status: UncoveredStatus): string {
+  const { report, scope } = answer;
+  const claims = {
+    unreachable: "Unreachable",
+    redundant: "No step depends on these branches",
+    "not found": report.cut === "steps" ? "Not covered" : "Not found",
+  };
+  const why = (report.cut === null ? whyNotFound(answer) : null) ?? cutText(report);
+  return `${claims[status]}${withinText(scope)} (${why}):`;
 }
