@@ -43,12 +43,16 @@ runs:
         path: .talus
         key: ${{ steps.cache.outputs.key }}
         restore-keys: ${{ steps.cache.outputs.prefix }}
+    # The job's npm configuration applies here, and may turn scripts off or omit the packages that the build needs.
     - name: Install Talus
       shell: bash
       working-directory: ${{ github.action_path }}
       env:
         TALUS_NODE: ${{ steps.node.outputs.prefix }}
-      run: PATH="$TALUS_NODE$PATH" npm ci --include=dev
+      run: |
+        export PATH="$TALUS_NODE$PATH"
+        npm ci --include=dev --include=optional --ignore-scripts
+        node build.js
     - name: Check the models
       shell: bash
       env:
