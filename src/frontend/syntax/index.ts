@@ -5,5 +5,6 @@
 export { columnCounter } from "./columns.ts";
 export { canonicalOperator } from "./operators.ts";
 export { parse, parseExpression, parseUnits, type ParseResult } from "./parse.ts";
+/** @internal The scanner's declarations import chevrotain, which users of the library do not have. */
 export { symbols } from "./scan.ts";
 export type * from "./tree.ts";

@@ -17,6 +17,7 @@ import { fileURLToPath, pathToFileURL } from "node:url";
 import { Client } from "@modelcontextprotocol/client";
 import { StdioClientTransport } from "@modelcontextprotocol/client/stdio";
 import { afterAll, beforeAll, describe, expect, inject, onTestFinished, test } from "vitest";
+import { temporaryFolder } from "../../temporary-folder.ts";
 import { sourceFiles } from "../../tidy/sources.ts";
 import { renewPage } from "./guide-page.ts";
 
@@ -28,9 +29,10 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 /** Returns the output of a program, which must succeed without a warning. */
 function run(cwd: string, program: string, ...words: readonly string[]): string {
-  const env = { ...process.env, NODE_EXTRA_CA_CERTS: inject("extraCertificates") };
+  // npm 12 rejects git URLs by default; this makes npm 11 do the same
+  const env = { ...process.env, NODE_EXTRA_CA_CERTS: inject("extraCertificates"), npm_config_allow_git: "none" };
   const { status, stdout, stderr } = spawnSync(program, words, { cwd, env, encoding: "utf8" });
-  expect([status, stderr]).toEqual([0, ""]);
+  expect([status, stderr], stdout).toEqual([0, ""]);
   return stdout;
 }
 
@@ -49,6 +51,15 @@ function commitCopy(): void {
   run(repository, "git", ...identity, "commit", "--quiet", "--no-gpg-sign", "--message=Copy");
 }
 
+const consumerSource = `import { check, readModel } from "talus";
+import * as browser from "talus/browser";
+
+const answer = await check(await readModel({ spec: "Lamp.tla" }));
+export const kind: string = answer.verdict.kind;
+// @ts-expect-error: the types are found, so a wrong argument is an error
+await browser.check("Lamp.tla");
+`;
+
 // `npm install -g GIT-URL` cannot work: npm passes `-g` on to the install that should build its temporary clone.
 describe("the tarball that npm packs from a git URL", () => {
   let tarball: string;
@@ -56,7 +67,9 @@ describe("the tarball that npm packs from a git URL", () => {
     commitCopy();
     mkdirSync(project);
     const source = `git+${pathToFileURL(repository)}`;
-    tarball = join(project, npm("pack", source, "--foreground-scripts=false").trim());
+    const guide = readFileSync(`${root}docs/guide/install.md`, "utf8");
+    const flags = /^npm pack (.*?) "git\+/m.exec(guide)?.[1].split(" ") ?? [];
+    tarball = join(project, npm("pack", ...flags, source, "--foreground-scripts=false").trim());
     npm("install", "--global", "--prefix", prefix, tarball);
   });
 
@@ -95,6 +108,18 @@ describe("the tarball that npm packs from a git URL", () => {
     ]);
     expect(run(project, "node_modules/.bin/talus", "eval", "6 * 7")).toBe("42\n");
     expect(existsSync(join(project, "node_modules/talus/types/src/index.d.ts"))).toBe(true);
+  });
+
+  test("has types that compile without its development dependencies, and without skipLibCheck", () => {
+    const consumer = temporaryFolder({ "package.json": '{ "type": "module" }', "use.ts": consumerSource });
+    cpSync(join(prefix, "lib/node_modules/talus/types"), join(consumer, "node_modules/talus/types"), {
+      recursive: true,
+    });
+    cpSync(join(prefix, "lib/node_modules/talus/package.json"), join(consumer, "node_modules/talus/package.json"));
+    for (const name of ["@types/node", "undici-types"])
+      cpSync(`${root}node_modules/${name}`, join(consumer, "node_modules", name), { recursive: true });
+    const options = "--noEmit --strict --module nodenext --target es2023 --types node".split(" ");
+    expect(run(consumer, process.execPath, `${root}node_modules/typescript/bin/tsc`, ...options, "use.ts")).toBe("");
   });
 });
 

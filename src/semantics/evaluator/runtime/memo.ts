@@ -20,6 +20,7 @@ interface Entry {
 }
 
 export interface MemoTable {
+  /** @internal Its type comes from lru-cache, which users of the library do not have. */
   readonly entries: LRUCache<number, Entry>;
   /** The table is valid until `demand.unmade` changes: from then on a lazy result or a thunk may hide an error that
    *  another evaluation would report, see NOTE(demand). */
