@@ -33,6 +33,8 @@ export type FailureKind =
   | "choose"
   | "case"
   | "compare"
+  /** `=` of a record and another form of function, which can be ordered if their sizes differ. */
+  | "record"
   | "kind"
   | "divide"
   | "assert"
@@ -260,6 +262,12 @@ export function onlyWhere(cx: Context, before: number, t: Term): void {
     if (guard !== FALSE) cx.failures[kept++] = { ...cx.failures[i], guard };
   }
   cx.failures.length = kept;
+}
+
+/** Forgets those of the failures noted since there were `before` of them that pass the test. */
+export function dropFailures(cx: Context, before: number, test: (failure: Failure) => boolean): void {
+  if (cx.failures.length === before) return;
+  for (const failure of cx.failures.splice(before)) if (!test(failure)) cx.failures.push(failure);
 }
 
 /** Whether `holds` is true of all items; it is asked of one item after the other up to the first of which it is false,

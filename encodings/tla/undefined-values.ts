@@ -19,6 +19,7 @@ const undefinedKinds: ReadonlySet<FailureKind> = new Set<FailureKind>([
   "choose",
   "case",
   "compare",
+  "record",
   "kind",
   "divide",
   "power",

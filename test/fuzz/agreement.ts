@@ -32,6 +32,7 @@ export const inputs: Readonly<Record<string, string>> = {
   r: "[a : 1..2, c : BOOLEAN]",
   u: "[a : {1}] \\union [d : {2}]",
   m: "", // several sorts: a set of them is an error
+  wide: "1..20000 /\\ wide <= 2", // too wide to be listed, so values that contain it stay symbolic
   z: '{"x", "y"}',
   n: "{{}, {{}}, {{1}, {2, 1}}}",
 };

@@ -1,8 +1,6 @@
 // The symbolic and the explicit evaluator agree on membership, equality and application, for all pairs of operands of
 // matching kinds. Random expressions rarely pair a value with a set that it almost belongs to, so these are listed. The
 // single letters are the variables of `agreement.ts`, and `disagreement` compares the evaluators in all their states.
-// Some kinds are not mixed: for a tuple in a record set and the like, one evaluator returns FALSE and the other an
-// error.
 import { expect, test } from "vitest";
 import { disagreement } from "./agreement.ts";
 
@@ -35,8 +33,7 @@ test.each([
   ...pairs("$L \\in $R", integers, integerSets),
   ...pairs("$L \\in $R", sets, powersets),
   ...pairs("$L \\in $R", [...functions, ...records], functionSets),
-  ...pairs("$L \\in $R", sequences, sequenceSets),
-  ...pairs("$L \\in $R", records, recordSets),
+  ...pairs("$L \\in $R", [...functions, ...records], [...sequenceSets, ...recordSets]),
   ...pairs("$L \\subseteq $R", sets, integerSets),
   ...[sets, functions, records].flatMap((operands) => pairs("$L = $R", operands, operands)),
   ...[mixedDomains, mixedSets].flatMap((operands) => pairs("$L = $R", operands, operands)),

@@ -49,6 +49,27 @@ test("comparing a sequence with a bag is an evaluation error in the bounded sear
   expect(verdict).toMatchObject({ kind: "evaluation-error", diagnostic: { code: "E508" } });
 });
 
+// Columns: the first value of x, which contains a wide integer, and the second one.
+test.each([
+  ['{[kind |-> "offer", price |-> p]}', r`x \union {[kind |-> "offer", price |-> "none"]}`],
+  ["{<<p>>}", r`x \union {<<"none">>}`],
+  ["(<<p>> :> 0)", '(<<"none">> :> 0) @@ x'],
+  [r`[k \in {"a", "b"} \X {1} |-> p]`, "[x EXCEPT ![<<last, 1>>] = 1]"],
+  ["(p :> 0)", '[x EXCEPT !["none"] = 1]'],
+  ["(p :> 0)", r`x \in Seq(Nat)`],
+  ["<<p>>", r`x \in [price : Nat]`],
+  ["[price |-> p]", r`x \in Nat \X Nat`],
+])("a type error for one value of a wide integer is found: %s, then %s", async (first, second) => {
+  const lines = [
+    "VARIABLES x, last",
+    r`Init == \E p \in 1..5000 : x = ${first} /\ last = p`,
+    r`Next == last = 4321 /\ last' = 0 /\ x' = (${second})`,
+  ];
+  const model = modelOfLines(lines, "INIT Init NEXT Next CHECK_DEADLOCK FALSE");
+  expect((await check(model, { engines: ["bounded"], workers: 1 })).verdict.kind).toBe("evaluation-error");
+  expect((await explore(model, { workers: 1 })).verdict.kind).toBe("evaluation-error");
+});
+
 test("a function of integers that is not a tuple is in no product, as in TLC", async () => {
   const lines = [
     "VARIABLE n",

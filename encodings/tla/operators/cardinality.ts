@@ -2,7 +2,7 @@ import { counter } from "../../cardinality/index.ts";
 import type { Span } from "../../../src/base/span.ts";
 import { FALSE, type Term, not } from "../../../src/solver/term/term-table.ts";
 import { type Context, under } from "../context.ts";
-import { equal } from "../values/equal.ts";
+import { identical } from "../values/equal.ts";
 import { elementsOf } from "../values/expand.ts";
 import { unaryNumber } from "./sequences.ts";
 import type { Guarded, Sym } from "../values/sym.ts";
@@ -46,7 +46,7 @@ function withoutEarlier(cx: Context, cell: Guarded<Sym>, cells: readonly Guarded
     const both = terms.and(cell.guard, other.guard);
     const inside = both === FALSE ? null : under(cx, both);
     if (inside !== null)
-      result = terms.and(result, not(terms.and(other.guard, equal(inside, cell.value, other.value, span))));
+      result = terms.and(result, not(terms.and(other.guard, identical(inside, cell.value, other.value, span))));
   }
   return result;
 }

@@ -1,7 +1,7 @@
 import type { Span } from "../../../src/base/span.ts";
 import { FALSE, TRUE, type Term, not } from "../../../src/solver/term/term-table.ts";
 import { type Context, type Failure, fail, under } from "../context.ts";
-import { equal } from "../values/equal.ts";
+import { identical } from "../values/equal.ts";
 import { listed, setOfCells } from "../values/expand.ts";
 import { doubt, refuseOrder, reorders } from "../actions/first-choice.ts";
 import { less } from "./integers.ts";
@@ -104,7 +104,7 @@ function sortCells(
   const { terms } = cx.m;
   const same = (c: Guarded<Sym>, d: Guarded<Sym>): Term => {
     const inside = under(cx, terms.and(c.guard, d.guard));
-    return inside === null ? FALSE : equal(inside, c.value, d.value, span);
+    return inside === null ? FALSE : identical(inside, c.value, d.value, span);
   };
   const present: Term[] = [];
   cells.forEach((c, i) =>

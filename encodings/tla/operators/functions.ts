@@ -2,10 +2,12 @@ import type { Span } from "../../../src/base/span.ts";
 import { FALSE, TRUE, type Term, not } from "../../../src/solver/term/term-table.ts";
 import { alternativesOf } from "../values/alternatives.ts";
 import { cellsOfFunction } from "../values/cells.ts";
-import { type Context, Unsupported, fail, under } from "../context.ts";
-import { equal } from "../values/equal.ts";
+import { type Context, Unsupported, fail, onlyWhere, under } from "../context.ts";
+import { equalElements, identical } from "../values/equal.ts";
 import { expand, requireComparable } from "../values/expand.ts";
 import { isInfinite } from "../values/infinite.ts";
+import { member } from "./member.ts";
+import { requireAlike } from "../values/mixed.ts";
 import { scalarsOf } from "../values/merge.ts";
 import { mergeAll } from "../values/merge.ts";
 import { applyPointwise, domainOfPointwise, exceptPointwise, listed } from "./pointwise.ts";
@@ -76,7 +78,7 @@ function applyPart(cx: Context, f: PlainSym, x: Sym, span: Span): Guarded<Sym>[]
     } else {
       for (const cell of cellsOfFunction(cx.m, f)) {
         if (cell.key.kind !== "ground") continue;
-        const guard = cx.m.terms.and(p.guard, equal(inside, p.value, cell.key, span));
+        const guard = cx.m.terms.and(p.guard, identical(inside, p.value, cell.key, span));
         if (guard !== FALSE) hit(counted(guard, cell), cell);
       }
     }
@@ -108,14 +110,14 @@ function othersAt(
   return open.map((c) => ({ guard: keyHit(inside, x.value, c, span), value: c })).filter((c) => c.guard !== FALSE);
 }
 
-/** When a present cell has the key x. A key that is not ground is an integer or composite; as with ground keys, a scalar
- *  of another sort misses it without an error. */
+/** When a present cell has the key x. A key that is not ground is an integer or composite; as with ground keys, a value
+ *  of another kind misses it without an error. */
 function keyHit(cx: Context, x: Sym, cell: FunctionCell, span: Span): Term {
   if (x === cell.key) return cell.guard;
   const isInteger = x.kind === "integer" || cell.key.kind === "integer";
   const inside = !isInteger && partsOf(x).every((p) => isScalar(p.value)) ? null : under(cx, cell.guard);
   if (inside === null) return FALSE;
-  return cx.m.terms.and(cell.guard, equal(isInteger ? { ...inside, failures: [] } : inside, x, cell.key, span));
+  return cx.m.terms.and(cell.guard, identical(isInteger ? { ...inside, failures: [] } : inside, x, cell.key, span));
 }
 
 /** A choice is surely inside where each of its alternatives hits a cell that is always there. */
@@ -254,6 +256,7 @@ export function override(cx: Context, f: Sym, g: Sym, span: Span): Sym {
 export function requireAlikeKeys(cx: Context, f: PlainSym, g: PlainSym, span: Span): void {
   const keys = [f, g].flatMap((part) => cellsOfFunction(cx.m, part).map((c) => ({ guard: c.guard, value: c.key })));
   requireComparable(cx, keys, span);
+  requireAlike(cx, keys, span);
 }
 
 function overridePart(cx: Context, f: PlainSym, g: PlainSym, span: Span): Sym {
@@ -286,8 +289,9 @@ export interface Update {
   readonly value: (cx: Context, old: Sym) => Sym;
 }
 
-/** `[f EXCEPT ![path] = update(old)]`. A key outside the domain changes nothing, as in TLC. `update` is called once for
- *  each cell that the path may mean, in the context where it does. */
+/** `[f EXCEPT ![path] = update(old)]`. A key outside the domain changes nothing, as in TLC; one that cannot be compared
+ *  with the domain is a failure. `update` is called once for each cell that the path may mean, in the context where it
+ *  does. */
 export function except(cx: Context, f: Sym, path: readonly Sym[], span: Span, update: Update): Sym {
   if (path.length === 0) return update.value(cx, f);
   const [key, ...rest] = path;
@@ -311,10 +315,15 @@ export function except(cx: Context, f: Sym, path: readonly Sym[], span: Span, up
 
 /** When the key of the path is that of the cell, wherever the cell is present. */
 function hitOf(cx: Context, key: Sym, cell: FunctionCell, span: Span): Term {
-  return cell.key.kind === "ground" ? equal(cx, key, cell.key, span) : keyHit(cx, key, { ...cell, guard: TRUE }, span);
+  const before = cx.failures.length;
+  const hit = equalElements(cx, key, cell.key, span);
+  onlyWhere(cx, before, cell.guard);
+  return hit;
 }
 
 function exceptPart(cx: Context, f: PlainSym, key: Sym, rest: readonly Sym[], span: Span, update: Update): Sym {
+  // for its failures: two ground keys are not compared below
+  if (key.kind === "ground" && indexOf(cx, f).get(key)?.guard !== TRUE) member(cx, key, domainOfPart(cx, f), span);
   const cells = cellsOfFunction(cx.m, f).map((cell) => {
     const hit =
       key.kind === "ground" && cell.key.kind === "ground"

@@ -4,8 +4,8 @@ import { FALSE, TRUE, type Term, not } from "../../../src/solver/term/term-table
 import { cellsOfFunction, cellsOfSet } from "../values/cells.ts";
 import { cardinality } from "./cardinality.ts";
 import { inOrder as ascending } from "./choose.ts";
-import { type Context, type Failure, fail, inOrder, under } from "../context.ts";
-import { equal, within } from "../values/equal.ts";
+import { type Context, type Failure, fail, inOrder, onlyWhere, under } from "../context.ts";
+import { equal, equalElements, within } from "../values/equal.ts";
 import { expand } from "../values/expand.ts";
 import { isInfinite } from "../values/infinite.ts";
 import { lessOrEqual } from "./integers.ts";
@@ -21,6 +21,7 @@ import {
   keyValue,
   partsOf,
   sortOf,
+  sortOfPart,
 } from "../values/parts.ts";
 import { requireAlikeElement } from "../values/mixed.ts";
 import { length } from "./sequences.ts";
@@ -83,7 +84,7 @@ function memberCells(cx: Context, x: PlainSym, set: PlainSym, span: Span): Term 
   return terms.any(
     cells.map((c) => {
       const inside = under(cx, c.guard);
-      return inside === null ? FALSE : terms.and(c.guard, equal(inside, x, c.value, span));
+      return inside === null ? FALSE : terms.and(c.guard, equalElements(inside, x, c.value, span));
     }),
   );
 }
@@ -112,9 +113,10 @@ function memberGround(cx: Context, x: Ground, set: PlainSym, cells: readonly Gua
         continue;
       }
       const inside = under(cx, c.guard);
-      if (inside !== null) found.push(cx.m.terms.and(c.guard, equal(inside, x, c.value, span)));
+      if (inside !== null) found.push(cx.m.terms.and(c.guard, equalElements(inside, x, c.value, span)));
     }
-  } else if (!isScalar(x)) requireAlikeElement(cx, x, not(found[0]), cells, span);
+  }
+  if (!isScalar(x)) requireAlikeElement(cx, x, cells, span);
   return cx.m.terms.any(found);
 }
 
@@ -169,10 +171,15 @@ function memberLazy(cx: Context, x: PlainSym, set: LazySet, span: Span): Term {
             ),
           );
     }
-    case "interval":
-      return scalarsWhere(cx, x, "integer", span, (i) =>
+    case "interval": {
+      const before = cx.failures.length;
+      const isInside = scalarsWhere(cx, x, "integer", span, (i) =>
         cx.m.terms.and(lessOrEqual(cx, set.low, i, span), lessOrEqual(cx, i, set.high, span)),
       );
+      // an empty interval has no element to compare with
+      if (cx.failures.length > before) onlyWhere(cx, before, lessOrEqual(cx, set.low, set.high, span));
+      return isInside;
+    }
     case "naturals":
       return scalarsWhere(cx, x, "integer", span, (i) => lessOrEqual(cx, cx.m.ground(0), i, span));
     case "integers":
@@ -280,6 +287,10 @@ function hasValuesIn(
 function memberOfFields(cx: Context, f: PlainSym, fields: readonly (readonly [Ground, Sym])[], span: Span): Term {
   const cells = new Map<Sym, FunctionCell>(cellsOfFunction(cx.m, withIndices(cx, f)).map((c) => [c.key, c]));
   const terms = cx.m.terms;
+  // TLC asks only records for fields, and only functions of integers for the components of a tuple
+  const sort = sortOf(fields[0][0].value);
+  for (const { key, guard } of cells.values())
+    if (key.kind === "union" || sortOfPart(key) !== sort) fail(cx, guard, "kind", span);
   const all: Term[] = [];
   for (const [key] of fields) all.push(cells.get(key)?.guard ?? FALSE);
   const wanted = new Set<Sym>(fields.map(([key]) => key));
@@ -298,7 +309,9 @@ function memberOfFields(cx: Context, f: PlainSym, fields: readonly (readonly [Gr
 
 function memberOfSequences(cx: Context, f: PlainSym, base: Sym, span: Span): Term {
   const cells = cellsOfFunction(cx.m, f);
-  return hasValuesIn(cx, sequenceGuard(cx, f), cells, base, span);
+  const isTuple = sequenceGuard(cx, f);
+  fail(cx, not(isTuple), "kind", span);
+  return hasValuesIn(cx, isTuple, cells, base, span);
 }
 
 /** When the function's domain is 1..n for some n. Precondition: `f` comes from `withIndices`. */

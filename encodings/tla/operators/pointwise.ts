@@ -3,7 +3,7 @@ import { FALSE, TRUE, type Term, not } from "../../../src/solver/term/term-table
 import { type Context, fail, under } from "../context.ts";
 import type { LazyFunction } from "../environment.ts";
 import { type Update, apply, domainOf, except } from "./functions.ts";
-import { equal } from "../values/equal.ts";
+import { identical } from "../values/equal.ts";
 import { unlistedIn } from "../values/infinite.ts";
 import { member } from "./member.ts";
 import { merge, mergeAll } from "../values/merge.ts";
@@ -40,14 +40,14 @@ export function applyPointwise(cx: Context, p: Pointwise, x: Sym, span: Span): S
   if (form.kind === "known") {
     for (const l of form.late) {
       const inside = under({ ...cx, failures: [] }, l.when);
-      if (inside !== null) meet(cx, l, equal(inside, x, l.key, span));
+      if (inside !== null) meet(cx, l, identical(inside, x, l.key, span));
     }
     return apply(cx, form.f, x, span);
   }
   const isKey = member(cx, x, domainOfPointwise(cx, p, span), span);
   fail(cx, not(isKey), "apply", span);
   const inside = under(cx, cx.m.terms.and(isKey, form.when));
-  const hit = inside === null ? FALSE : cx.m.terms.and(form.when, equal(inside, x, form.key, span));
+  const hit = inside === null ? FALSE : cx.m.terms.and(form.when, identical(inside, x, form.key, span));
   const parts: Guarded<Sym>[] = [];
   if (hit !== FALSE) parts.push({ guard: hit, value: form.value });
   const missed = under(cx, cx.m.terms.and(isKey, not(hit)));

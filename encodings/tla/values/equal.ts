@@ -2,14 +2,15 @@ import { spend, ticks } from "../../../src/runtime/index.ts";
 import type { Span } from "../../../src/base/span.ts";
 import { FALSE, TRUE, type Term, not } from "../../../src/solver/term/term-table.ts";
 import { cellsOfFunction, cellsOfSet } from "./cells.ts";
-import { type Context, fail, inOrder, onlyWhere, under } from "../context.ts";
+import { type Context, dropFailures, fail, inOrder, onlyWhere, under } from "../context.ts";
 import { decided } from "../path.ts";
 import { expand } from "./expand.ts";
 import { incomparableIn, isInfinite, unlistedIn } from "./infinite.ts";
 import { integerOf } from "./integer-of.ts";
 import { member, subset } from "../operators/member.ts";
 import { scalarsOf, select } from "./merge.ts";
-import { requireAlikeSets, sameSize } from "./mixed.ts";
+import { compareAtFirstDifference, leastOf } from "./first-difference.ts";
+import { hasLazySet, isMismatch, requireAlikeSets, sameSize } from "./mixed.ts";
 import { comparable, isFunction, isInteger, isScalar, isSet, keyValue, partsOf, sortOf, sortOfPart } from "./parts.ts";
 import { listed, listedInside } from "../operators/pointwise.ts";
 import { IncomparableRecords, richShapeOf } from "./rich-records.ts";
@@ -33,6 +34,22 @@ export function equal(cx: Context, a: Sym, b: Sym, span: Span): Term {
     }
   }
   return terms.any(found);
+}
+
+/** a = b, as TLC compares the elements of a set. It orders them, which fails in fewer cases than `=`. */
+export function equalElements(cx: Context, a: Sym, b: Sym, span: Span): Term {
+  const before = cx.failures.length;
+  const same = equal(cx, a, b, span);
+  dropFailures(cx, before, ({ kind }) => kind === "record");
+  return same;
+}
+
+/** a = b, where values of different kinds are unequal without a failure. */
+export function identical(cx: Context, a: Sym, b: Sym, span: Span): Term {
+  const before = cx.failures.length;
+  const same = equal(cx, a, b, span);
+  dropFailures(cx, before, isMismatch);
+  return same;
 }
 
 function equalParts(cx: Context, a: PlainSym, b: PlainSym, span: Span): Term {
@@ -171,10 +188,15 @@ function equalCells(cx: Context, a: PlainSym, b: PlainSym, span: Span): Term {
   const sides = [cellsOfSet(m, a), cellsOfSet(m, b)] as const;
   const before = cx.failures.length;
   const same = m.terms.and(within(cx, sides[0], b, span), within(cx, sides[1], a, span));
-  if (cx.failures.length > before && sides.some((cells) => cells.some((c) => unlistedIn(m, c.value) !== FALSE)))
-    onlyWhere(cx, before, sameSize(cx, ...sides, span));
+  if (sides.every((cells) => cells.every(({ value }) => isOrdered(cx, value)))) {
+    dropFailures(cx, before, isMismatch);
+    compareAtFirstDifference(cx, a, b, span);
+  } else if (cx.failures.length > before) onlyWhere(cx, before, sameSize(cx, ...sides, span));
   return same;
 }
+
+/** Whether `precedes` can order the value. */
+const isOrdered = ({ m }: Context, s: Sym): boolean => !hasLazySet(s) && unlistedIn(m, s) === FALSE;
 
 /** Every present cell is an element of `s`. */
 export function within(
@@ -213,7 +235,7 @@ function refuseRecords(cx: Context, a: PlainSym, b: PlainSym, span: Span): void 
   const isOther = (key: Sym): boolean => key.kind !== "ground" || !comparable(sortOf(key.value), "string");
   const foreign = present(b, isOther);
   if (foreign !== FALSE)
-    fail(cx, cx.m.terms.all([foreign, present(a, isField), not(present(a, (key) => !isField(key)))]), "compare", span);
+    fail(cx, cx.m.terms.all([foreign, present(a, isField), not(present(a, (key) => !isField(key)))]), "record", span);
 }
 
 /** Records whose fields are always present are compared without an index. Null for any other functions. */
@@ -275,16 +297,39 @@ function equalByKeys(cx: Context, a: PlainSym, b: PlainSym, span: Span): Term {
       return inside === null ? FALSE : terms.and(both, equal(inside, c.key, d.key, span));
     }),
   );
-  if (cx.failures.length > before) onlyWhere(cx, before, sameSize(cx, left, right, span)); // sizes come first
-  const all = [
+  const keysOf = (cells: readonly FunctionCell[]) => cells.map(({ guard, key }) => ({ guard, value: key }));
+  if (cx.failures.length > before) {
+    if ([...left, ...right].every(({ key }) => isOrdered(cx, key))) {
+      dropFailures(cx, before, isMismatch);
+      const [ours, theirs] = [left, right].map((cells) => partsOf(cx.m.set(keysOf(cells)))[0].value);
+      compareAtFirstDifference(cx, ours, theirs, span);
+    }
+    onlyWhere(cx, before, sameSize(cx, left, right, span)); // sizes come first
+  }
+  const domains = [
     ...left.map((c, i) => terms.implies(c.guard, terms.any(met[i]))),
     ...right.map((d, j) => terms.implies(d.guard, terms.any(met.map((row) => row[j])))),
   ];
-  left.forEach((c, i) =>
-    right.forEach((d, j) => {
-      const inside = met[i][j] === FALSE ? null : under(cx, met[i][j]);
-      if (inside !== null) all.push(terms.implies(met[i][j], equal(inside, c.value, d.value, span)));
-    }),
-  );
-  return terms.all(all);
+  const rows = left.map((c, i) => {
+    const own: Context = { ...cx, failures: [] };
+    const agree = right.flatMap((d, j) => {
+      const inside = met[i][j] === FALSE ? null : under(own, met[i][j]);
+      return inside === null ? [] : [terms.implies(met[i][j], equal(inside, c.value, d.value, span))];
+    });
+    return { key: c.key, agree, failures: own.failures };
+  });
+  if (rows.some(({ failures }) => failures.length > 0)) {
+    // the values are compared after the domains, and up to the least key at which they differ or fail
+    const stops = rows.map(({ key, agree, failures }) => ({
+      value: key,
+      guard: terms.any([...agree.map(not), ...failures.map(({ guard }) => guard)]),
+    }));
+    const isReached = leastOf(cx, stops, span);
+    rows.forEach(({ failures }, i) => {
+      const start = cx.failures.length;
+      cx.failures.push(...failures);
+      onlyWhere(cx, start, terms.all([...domains, isReached[i]]));
+    });
+  }
+  return terms.all([...domains, ...rows.flatMap(({ agree }) => agree)]);
 }

@@ -32,7 +32,7 @@ export function setOfCells(cx: Context, written: readonly Guarded<Sym>[], span: 
     if (guard !== FALSE) guards.set(value, cx.m.terms.or(guards.get(value) ?? FALSE, guard));
   };
   const { expansion, composites, richShapes } = cx.machine.limits;
-  let mixed: boolean | null = null; // errors of a comparison are looked for among ground elements
+  let mixed: boolean | null = null; // errors of a comparison are cheaper to find among ground elements
   const most = (value: Sym): number => {
     if (partsOf(value).every((p) => isScalar(p.value) || p.value.kind === "integer")) return expansion;
     mixed ??= mayBeMixed(cells);
@@ -45,8 +45,8 @@ export function setOfCells(cx: Context, written: readonly Guarded<Sym>[], span: 
     else for (const a of list) add(a.value, cx.m.terms.and(cell.guard, a.guard));
   }
   const all = [...guards].map(([value, guard]) => ({ guard, value }));
-  requireAlike(cx, all, span);
   if (richShapes.size > 0) requireAlikeSymbolic(cx.m, all);
+  requireAlike(cx, all, span);
   return cx.m.set(all);
 }
 

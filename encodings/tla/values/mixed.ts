@@ -3,14 +3,15 @@ import { compareValues } from "../../../src/core/value/compare.ts";
 import { KindMismatch, strictCompare, strictEqual } from "../../../src/core/value/strict.ts";
 import type { Value } from "../../../src/core/value/value.ts";
 import { countTrue } from "../operators/cardinality.ts";
-import { type Context, fail } from "../context.ts";
-import { equal } from "./equal.ts";
+import { type Context, type Failure, fail, under } from "../context.ts";
+import { equal, equalElements } from "./equal.ts";
 import { sortOf } from "./parts.ts";
 import { IncomparableRecords, shapeOf } from "./rich-records.ts";
 import type { SymTable } from "./sym-table.ts";
 import type { Span } from "../../../src/base/span.ts";
 import type { Ground, Guarded, Sym } from "./sym.ts";
 import { groupBy } from "../../../src/base/group-by.ts";
+import { remember } from "../../../src/base/remember.ts";
 
 /** What the values at one place inside of others are: their sorts, and what is inside of them. */
 interface SortTree {
@@ -18,47 +19,56 @@ interface SortTree {
   readonly inside: Map<string, SortTree>;
 }
 
+/** Whether the failure is that of comparing values of different kinds. */
+export const isMismatch = ({ kind }: Failure): boolean => kind === "compare" || kind === "record";
+
 /** Fails where two elements are present that are of one sort and that TLC cannot compare all the same, as [v |-> 1]
- *  and [v |-> "a"]. Looks at elements that are ground. Cost: linear, unless there are such elements. */
+ *  and [v |-> "a"]. Cost: linear, unless the elements have different sorts at one place. */
 export function requireAlike(cx: Context, cells: readonly Guarded<Sym>[], span: Span): void {
-  const composite = cells.filter(
-    (c): c is Guarded<Ground> =>
-      c.value.kind === "ground" && typeof c.value.value === "object" && c.value.value.kind !== "model",
-  );
-  if (composite.length < 2 || !areMixed(composite)) return;
-  composite.forEach((a, i) =>
-    composite.slice(i + 1).forEach((b) => {
-      if (refuses(a.value.value, b.value.value)) fail(cx, cx.m.terms.and(a.guard, b.guard), "compare", span);
-    }),
-  );
+  const composite = cells.filter(isGroundComposite);
+  if (composite.length > 1 && areMixed(composite))
+    composite.forEach((a, i) =>
+      composite.slice(i + 1).forEach((b) => {
+        if (refuses(a.value.value, b.value.value)) fail(cx, cx.m.terms.and(a.guard, b.guard), "compare", span);
+      }),
+    );
+  if (cells.every(({ value }) => value.kind === "ground" || value.kind === "integer")) return;
+  for (const [own, others] of mixedGroups(cx.m, cells))
+    own.forEach((a, i) => {
+      for (const b of [...own.slice(i + 1), ...others]) {
+        if (a.value.kind === "ground" && b.value.kind === "ground") continue;
+        const inside = under(cx, cx.m.terms.and(a.guard, b.guard));
+        if (inside !== null) equalElements(inside, a.value, b.value, span);
+      }
+    });
 }
 
-/** Fails where `x` is absent from a set, and cannot be compared with its least or its greatest element, as [v |-> "a"]
- *  and {[v |-> 1]}. Precondition: the cells are ground and ascend. Cost: logarithmic, unless there are such cells. */
-export function requireAlikeElement(
-  cx: Context,
-  x: Ground,
-  isAbsent: Term,
-  cells: readonly Guarded<Sym>[],
-  span: Span,
-): void {
-  const { terms } = cx.m;
-  if (!meetsIncomparable(x, cells)) return;
-  for (const fromOneEnd of [cells, cells.toReversed()]) {
-    let isNext = isAbsent;
-    for (const { guard, value } of fromOneEnd) {
-      if (value.kind === "ground" && refuses(value.value, x.value)) fail(cx, terms.and(isNext, guard), "compare", span);
-      isNext = terms.and(isNext, not(guard));
-    }
-  }
+const isGroundComposite = (c: Guarded<Sym>): c is Guarded<Ground> =>
+  c.value.kind === "ground" && typeof c.value.value === "object" && c.value.value.kind !== "model";
+
+/** Fails where a ground cell is present that cannot be compared with `x`, as [v |-> 1] with [v |-> "a"].
+ *  Precondition: the ground cells come first, and ascend. Cost: linear once for each list, and then logarithmic, unless
+ *  there are such cells. */
+export function requireAlikeElement(cx: Context, x: Ground, cells: readonly Guarded<Sym>[], span: Span): void {
+  const { ground, areComparable } = groundCellsOf(cells);
+  if (areComparable && !meetsIncomparable(x, ground)) return;
+  for (const { guard, value } of ground) if (refuses(value.value, x.value)) fail(cx, guard, "compare", span);
 }
+
+/** If any two values of an ascending list are incomparable, so are two neighbours. */
+const groundCellsOf = remember((cells: readonly Guarded<Sym>[]) => {
+  const ground = cells.filter((c): c is Guarded<Ground> => c.value.kind === "ground");
+  return {
+    ground,
+    areComparable: ground.every((c, i) => i === 0 || !refuses(ground[i - 1].value.value, c.value.value)),
+  };
+}, new WeakMap());
 
 /** Searches for `x` by bisection. Incomparable cells agree with it up to the mismatch, so they are its neighbours. */
-function meetsIncomparable(x: Ground, cells: readonly Guarded<Sym>[]): boolean {
+function meetsIncomparable(x: Ground, cells: readonly Guarded<Ground>[]): boolean {
   for (let low = 0, high = cells.length; low < high; ) {
     const middle = (low + high) >> 1;
     const { value } = cells[middle];
-    if (value.kind !== "ground") return false;
     if (refuses(value.value, x.value)) return true;
     if (compareValues(value.value, x.value) < 0) low = middle + 1;
     else high = middle;
@@ -66,19 +76,27 @@ function meetsIncomparable(x: Ground, cells: readonly Guarded<Sym>[]): boolean {
   return false;
 }
 
-/** Throws `IncomparableRecords` unless the cells that `requireAlike` skips can be compared with all others, whatever
- *  their values are; see NOTE(rich records). Records of different shapes are unequal without an error. */
+/** Throws `IncomparableRecords` unless the cells that are not ground can be compared with all others, whatever their
+ *  values are; see NOTE(rich records). */
 export function requireAlikeSymbolic(m: SymTable, cells: readonly Guarded<Sym>[]): void {
-  const listed = cells.filter(({ value }) => !hasLazySet(value)); // the others are not expanded in any encoding
-  const groups = groupBy(listed, ({ value }) => shapeOf(m, value));
-  for (const [shape, group] of groups) {
-    const compared = shape === null ? group : [...group, ...(groups.get(null) ?? [])];
-    if (compared.length > 1 && compared.some(({ value }) => value.kind !== "ground") && mayBeMixed(compared))
-      throw new IncomparableRecords();
-  }
+  if (mixedGroups(m, cells).length > 0) throw new IncomparableRecords();
 }
 
-function hasLazySet(s: Sym): boolean {
+/** Returns the groups in which a cell that is not ground may be incomparable with another: the cells of one shape, and
+ *  those without a shape. Records of different shapes are unequal without an error. */
+function mixedGroups(m: SymTable, cells: readonly Guarded<Sym>[]): readonly (readonly (readonly Guarded<Sym>[])[])[] {
+  const listed = cells.filter(({ value }) => !hasLazySet(value)); // the others are not expanded in any encoding
+  const groups = groupBy(listed, ({ value }) => shapeOf(m, value));
+  return [...groups]
+    .map(([shape, group]) => [group, shape === null ? [] : (groups.get(null) ?? [])])
+    .filter((parts) => {
+      const compared = parts.flat();
+      return compared.length > 1 && compared.some(({ value }) => value.kind !== "ground") && mayBeMixed(compared);
+    });
+}
+
+/** Whether the value may contain a set that is not enumerated. */
+export function hasLazySet(s: Sym): boolean {
   if (s.kind === "union") return s.alternatives.some(({ value }) => hasLazySet(value));
   if (s.kind === "set" || s.kind === "function") return s.cells.some(({ value }) => hasLazySet(value));
   return s.kind === "lazy";
@@ -101,7 +119,7 @@ export function requireAlikeSets(
     const guards = new Map(cells.map((c) => [c.value, c.guard]));
     return all.map((element) => guards.get(element) ?? FALSE);
   });
-  const met: Term[] = [];
+  const met: Record<"compare" | "record", Term[]> = { compare: [], record: [] };
   let same: Term = TRUE;
   for (const [i, element] of all.entries()) {
     for (const [own, other] of [
@@ -113,13 +131,15 @@ export function requireAlikeSets(
       for (let j = i + 1; j < all.length && waiting !== FALSE; j++) {
         if (other[j] === FALSE) continue;
         const [x, y] = own === inLeft ? [element, all[j]] : [all[j], element];
-        if (refuses(x.value, y.value, strictEqual)) met.push(terms.and(waiting, other[j]));
+        if (refuses(x.value, y.value, strictEqual))
+          met[refuses(x.value, y.value) ? "compare" : "record"].push(terms.and(waiting, other[j]));
         waiting = terms.and(waiting, not(other[j]));
       }
     }
     same = terms.and(same, terms.iff(inLeft[i], inRight[i]));
   }
-  if (met.length > 0) fail(cx, terms.and(terms.any(met), sameSize(cx, left, right, span)), "compare", span);
+  for (const kind of ["compare", "record"] as const)
+    if (met[kind].length > 0) fail(cx, terms.and(terms.any(met[kind]), sameSize(cx, left, right, span)), kind, span);
 }
 
 /** When equally many cells are present on both sides. Precondition: the present cells of a side are distinct. */
@@ -178,16 +198,25 @@ function addsPossible(shape: SortTree, s: Sym): boolean {
       return (
         addsSort(shape, "function") ||
         s.cells.some(({ key, value }) => {
-          const isNamed = key.kind === "ground" && typeof key.value !== "object";
-          const place = isNamed ? `value ${String(key.value)}` : "value";
+          const place = key.kind === "ground" ? placeOfKey(key.value) : key.kind === "integer" ? anyIndex : "value";
           return addsPossible(placeIn(shape, "key"), key) || addsPossible(placeIn(shape, place), value);
-        })
+        }) ||
+        hasOverlappingPlaces(shape)
       );
     case "lazy":
     case "pointwise":
       return true;
   }
 }
+
+const placeOfKey = (key: Value): string => (typeof key === "object" ? "value" : `value ${key}`);
+
+/** The place of the values at symbolic integer keys. */
+const anyIndex = "value at an integer";
+
+/** Whether the values at symbolic integer keys may meet others, whose sorts are kept apart. */
+const hasOverlappingPlaces = ({ inside }: SortTree): boolean =>
+  inside.has(anyIndex) && [...inside.keys()].some((place) => place !== anyIndex && place !== "key");
 
 function addsSort({ sorts }: SortTree, sort: string): boolean {
   sorts.add(sort);
@@ -211,12 +240,16 @@ function adds(shape: SortTree, value: Value): boolean {
     case "set":
       return value.elements.some((e) => add("element", e));
     case "tuple":
-      return (value.elements.length > 0 && add("key", 1)) || value.elements.some((e, i) => add(`value ${i + 1}`, e));
+      return (
+        (value.elements.length > 0 && add("key", 1)) ||
+        value.elements.some((e, i) => add(`value ${i + 1}`, e)) ||
+        hasOverlappingPlaces(shape)
+      );
     case "record":
       return value.fields.some((f) => add("key", f)) || value.fields.some((f, i) => add(`value ${f}`, value.values[i]));
     case "function":
-      return value.keys.some(
-        (k, i) => add("key", k) || add(typeof k === "number" ? `value ${k}` : "value", value.values[i]),
+      return (
+        value.keys.some((k, i) => add("key", k) || add(placeOfKey(k), value.values[i])) || hasOverlappingPlaces(shape)
       );
   }
 }

@@ -12,7 +12,7 @@ import type { SymTable } from "./sym-table.ts";
  *  - those that no branch of a merge has together share a cell, so a set grows by the messages of one action per step;
  *  - an \E of an action selects one of them by inputs, and evaluates its body once.
  *  Each of the three is exact for values. Precondition for errors: no comparison of such a record can fail, because
- *  incomparable elements are detected exactly only among ground cells. `IncomparableRecords` is thrown otherwise. */
+ *  it is made in either order, and in cells that branches share. `IncomparableRecords` is thrown otherwise. */
 export class IncomparableRecords extends Error {
   constructor() {
     super("records that are not enumerated may be incomparable");

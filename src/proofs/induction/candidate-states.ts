@@ -113,6 +113,7 @@ const losesStates: Readonly<Record<FailureKind, boolean>> = {
   case: false,
   choose: false,
   compare: false,
+  record: false,
   divide: false,
   endless: false,
   exponent: false,

@@ -18,7 +18,7 @@ import { force, showOutcome } from "./force.ts";
 import { isEnumerated, LazyFunction, RegisterFunction } from "./lazy-function.ts";
 import type { LazySet, Outcome } from "./lazy.ts";
 import { FunctionSet, PowerSet, ProductSet, RecordSet } from "./lazy-sets.ts";
-import { memberOf } from "./members.ts";
+import { memberOf, requireAlike } from "./members.ts";
 import { isUnlistedFunction } from "./unlisted.ts";
 import { cachedOperation, keep, kept, slotOf } from "./operation-cache.ts";
 import { requireComparable } from "./hidden-errors.ts";
@@ -98,19 +98,27 @@ export function domain(f: Outcome, site: Site): Outcome {
 }
 
 /** Where the value for `key` is in the list of values of `f`, any place for an unlisted function; -1 outside the
- *  domain. */
+ *  domain. Refuses a key that cannot be compared with the domain. */
 export function indexOf(f: Value, key: Value, site: Site): number {
   if (typeof f === "object") {
     switch (f.kind) {
-      case "function":
-        return isUnlistedFunction(f) ? (memberOf(key, f.lazy.domain, site) ? 0 : -1) : indexOfKey(f, key);
+      case "function": {
+        if (isUnlistedFunction(f)) return memberOf(key, f.lazy.domain, site) ? 0 : -1;
+        const index = indexOfKey(f, key);
+        return index >= 0 ? index : missingKey(f, key, site);
+      }
       case "record":
-        return typeof key === "string" ? f.fields.indexOf(key) : -1;
+        return typeof key === "string" ? f.fields.indexOf(key) : missingKey(f, key, site);
       case "tuple":
-        return typeof key === "number" && key >= 1 && key <= f.elements.length ? key - 1 : -1;
+        return typeof key === "number" && key >= 1 && key <= f.elements.length ? key - 1 : missingKey(f, key, site);
     }
   }
   throw new Failure(site, (span) => evaluationDiagnostic("E529", { operator: "EXCEPT", value: show(f) }, span));
+}
+
+function missingKey(f: Concrete, key: Value, site: Site): -1 {
+  requireAlike(key, domainList(f), site);
+  return -1;
 }
 
 export function valueAt(f: Concrete, index: number, key: Value, site: Site): Value {

@@ -33,29 +33,15 @@ export function memberOfListed(value: Value, set: SetValue, site: Site): boolean
       if (typeof value !== "object" && typeof elements[0] === typeof value) return false;
     }
   } else if (indexOfElement(set, value) >= 0) return true;
-  else {
-    requireAlike(value, elements, site);
-    return false;
-  }
   return search(value, elements, site);
 }
 
 /** Refuses a value that cannot be compared with these, which are the elements of a set in their order. */
 export function requireAlike(value: Value, elements: readonly Value[], site: Site): void {
-  // This is decided by the ends: all others are like them.
-  if (elements.length > 0) refuseOtherKind(value, elements[0], site);
-  if (elements.length > 1) refuseOtherKind(value, elements[elements.length - 1], site);
+  search(value, elements, site);
 }
 
-function refuseOtherKind(value: Value, element: Value, site: Site): void {
-  try {
-    strictCompare(element, value);
-  } catch (error) {
-    if (error instanceof KindMismatch) failKind(site, value, error.left === value ? error.right : error.left);
-    throw error;
-  }
-}
-
+/** Searches by bisection. If an element cannot be compared with `value`, neither can a neighbour of `value`. */
 function search(value: Value, elements: readonly Value[], site: Site): boolean {
   try {
     let low = 0;
