@@ -15,6 +15,7 @@ import type { Walk } from "../shared/cross-check/probe-walk.ts";
 import { checksOf, withoutNamed } from "../../core/ir/checks-of.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import type { Trace } from "../../core/trace/trace.ts";
+import { typeSuffix } from "../../core/value/type-suffix.ts";
 import { withTotals } from "../../semantics/evaluator/runtime/totals.ts";
 import type { EncodedPredicate, Machine, StateSym } from "../../../encodings/tla/index.ts";
 import type { CheckOptions } from "../../semantics/verdict/report.ts";
@@ -64,7 +65,7 @@ export class BoundedCrossCheck {
     };
     this.#probe = new Probe(problem);
     const { strings } = machine;
-    if (strings !== null) this.#probe.sampler.strings = () => stringsToDraw(strings.mentioned());
+    if (strings !== null) this.#probe.sampler.strings = (suffix) => stringsToDraw(strings.mentioned(), suffix);
     this.#walker = new Walker(problem, this.#probe);
     this.#add(() => this.#walker.walks(options.length));
     this.#isInitNarrow = this.#walks.every(({ states }) => states.length === 0);
@@ -190,8 +191,10 @@ export class BoundedCrossCheck {
   }
 }
 
-/** Returns the candidates for a draw from STRING: half are the spec's strings, and half are a few new ones. */
-function stringsToDraw(mentioned: ReadonlySet<string>): readonly string[] {
-  const others = Array.from({ length: Math.max(4, mentioned.size) }, (_, i) => `string ${(i % 4) + 1}`);
-  return [...mentioned, ...others];
+/** Returns the candidates for a draw from STRING: half are the spec's strings, and half are a few new ones. With a
+ *  `suffix`, all are of that uninterpreted type, since no value of `Gen` has two types. */
+function stringsToDraw(mentioned: ReadonlySet<string>, suffix: string | undefined): readonly string[] {
+  const own = [...mentioned].filter((text) => suffix === undefined || typeSuffix(text) === suffix);
+  const others = Array.from({ length: Math.max(4, own.length) }, (_, i) => `string ${(i % 4) + 1}${suffix ?? ""}`);
+  return [...own, ...others];
 }

@@ -112,3 +112,10 @@ test.each<[invariant: string, verdict: string]>([
   expect(verdict.kind).toBe(expected);
   expect(verdict).not.toHaveProperty("except");
 });
+
+test("the cross-check draws no string for two uninterpreted types", async () => {
+  const spec = String.raw`Init == x = Gen(2) /\ seen = Gen(2) /\ "ann_OF_CLERK" \notin x /\ "d1_OF_DESK" \notin seen
+Next == UNCHANGED <<x, seen>>
+Inv == Cardinality(x) + Cardinality(seen) <= 4`;
+  expect((await verdictOf(spec, `${steps}INVARIANT Inv`)).kind).toBe("holds");
+});

@@ -39,7 +39,10 @@ const operators: { readonly [N in BuiltinName]: keyof typeof helpers | Compile }
   UNION: compileBigUnion,
   DOMAIN: compileDomain,
   BOOLEAN: "booleanSet",
-  STRING: "strings",
+  STRING: ({ suffix, operator }) => ({
+    code: suffix === undefined ? "strings" : `typedStrings(${JSON.stringify(suffix)})`,
+    type: typeOfBuiltin(operator),
+  }),
   "\\cdot": compileComposition,
   "->": "functionSet",
   "+": "add",

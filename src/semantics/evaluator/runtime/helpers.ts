@@ -114,6 +114,7 @@ export const helpers = {
   integers: new InfiniteSet("Int"),
   reals: new InfiniteSet("Real"),
   strings: new InfiniteSet("STRING"),
+  typedStrings: (suffix: string) => new InfiniteSet("STRING", suffix),
   anything: new InfiniteSet("Any"),
   chosen,
   withChosen,

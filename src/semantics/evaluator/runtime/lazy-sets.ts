@@ -96,9 +96,12 @@ export class Interval extends LazySet {
 export class InfiniteSet extends LazySet {
   readonly name: "Nat" | "Int" | "Real" | "STRING" | "Any";
   readonly size = Infinity;
-  constructor(name: "Nat" | "Int" | "Real" | "STRING" | "Any") {
+  /** On the STRING of a `Gen`: only strings with this `typeSuffix` are drawn. */
+  readonly suffix: string | undefined;
+  constructor(name: "Nat" | "Int" | "Real" | "STRING" | "Any", suffix?: string) {
     super();
     this.name = name;
+    this.suffix = suffix;
   }
   text(): string {
     return this.name;

@@ -54,8 +54,8 @@ export class Sampler {
   /** The number of times that a set was sampled instead of enumerated. If it grows during a search, that search may
    *  have missed states. */
   sampledSets = 0;
-  /** Returns the candidates for a draw from STRING. Null: such a draw finds nothing. */
-  strings: (() => readonly string[]) | null = null;
+  /** Returns the candidates for a draw from STRING, or from its strings of one type. Null: such a draw finds nothing. */
+  strings: ((suffix: string | undefined) => readonly string[]) | null = null;
   readonly #random: () => number;
   readonly #range: SampleRange;
 
@@ -107,7 +107,7 @@ export class Sampler {
     if (set instanceof Interval) return this.#between(BigInt(set.low), BigInt(set.high));
     if (set instanceof InfiniteSet) {
       if (set.name === "Nat") return this.#smallNatural();
-      if (set.name === "STRING" && this.strings !== null) return this.#pick(this.strings());
+      if (set.name === "STRING" && this.strings !== null) return this.#pick(this.strings(set.suffix));
       return set.name === "Int" ? this.#smallNatural() - this.#smallNatural() : undefined;
     }
     if (set instanceof SequenceSet) return makeTuple(this.#drawFew(set.base, site));
