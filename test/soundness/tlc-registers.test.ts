@@ -144,3 +144,16 @@ test("the walks of check still apply to a spec that only counts in a register", 
   const model = countdown("TLCSet(1, TLCGet(1) + 1)", "ASSUME TLCSet(1, 0)", "Inv == x > -2");
   expect((await check(model, { engines: ["walks"], workers: 1 })).verdict.kind).toBe("violated");
 });
+
+test.each([
+  ['TLCGet("stats").initial = 6 /\\ TLCGet("stats").worker = 0', { kind: "holds" }],
+  ['TLCGet("stats").initial = 5', { kind: "assumption" }],
+  ['LET all == TLCGet("stats") IN all["retries"] < 0', { kind: "unknown", detail: expect.stringContaining("retries") }],
+  ['TLCGet("stats").behavior.id > 0', { kind: "unknown", detail: expect.stringContaining('("stats").behavior') }],
+  ['TLCGet("config").install # ""', { kind: "unknown", detail: expect.stringContaining('("config").install') }],
+  ['TLCGet("stats").initials = 6', { diagnostics: [{ code: "E503" }] }],
+])("a field of TLC's records has its value, or is a limit of Talus: %s", async (condition, verdict) => {
+  const lines = ["VARIABLE face", "Init == face \\in 1..6", "Next == face' = 7 - face", `Post == ${condition}`];
+  const model = modelOfLines(lines, "INIT Init NEXT Next POSTCONDITION Post");
+  expect((await check(model, { workers: 1 })).verdict).toMatchObject(verdict);
+});

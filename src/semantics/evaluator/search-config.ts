@@ -1,5 +1,5 @@
-import { makeRecord } from "../../core/value/construct.ts";
 import type { Value } from "../../core/value/value.ts";
+import { partialRecord } from "./runtime/partial-record.ts";
 
 /** The settings of a search that a spec can read with TLCGet("config"). */
 export interface SearchConfig {
@@ -30,11 +30,15 @@ export function searchConfig({
   deadlock = true,
   simulation,
 }: SearchConfig): Value {
-  return makeRecord([
-    ["deadlock", deadlock],
-    ["mode", simulation?.mode ?? mode],
-    ...(simulation === undefined ? [] : (["depth", "traces"] as const).map((key) => [key, simulation[key]] as const)),
-    ["seed", seed],
-    ["worker", workers],
-  ]);
+  const ofMode =
+    simulation === undefined
+      ? { mode, fingerprint: undefined }
+      : {
+          mode: simulation.mode,
+          depth: simulation.depth,
+          traces: simulation.traces,
+          aril: undefined,
+          sched: undefined,
+        };
+  return partialRecord("config", { ...ofMode, deadlock, seed, worker: workers, install: undefined });
 }

@@ -204,6 +204,7 @@ export class Expander {
     if (this.#needsBehaviour) facts.behaviour = this.#behaviour;
     try {
       search();
+      if (level === 0) facts.initial = facts.shared.generated;
       return null;
     } catch (thrown) {
       if (thrown instanceof ErrorFound) return thrown.claim;

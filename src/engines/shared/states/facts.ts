@@ -7,6 +7,7 @@ import { reaches } from "../../../core/ir/reaches.ts";
 import { searchedExpressions } from "./aspect.ts";
 import type { SharedSearch } from "./shared-search.ts";
 import type { Value } from "../../../core/value/value.ts";
+import { partialRecord } from "../../../semantics/evaluator/runtime/partial-record.ts";
 import type { SimulationConfig } from "../../../semantics/evaluator/search-config.ts";
 
 /** What a search knows about itself, for TLCGet("level") and the like. */
@@ -15,6 +16,8 @@ export interface Facts {
   level: number;
   /** The greatest level so far. */
   diameter: number;
+  /** The initial states that were generated. Absent until all are, and in a resumed search. */
+  initial?: number;
   /** Counts of all threads. */
   readonly shared: SharedSearch;
   /** Seconds since the search began. */
@@ -64,13 +67,7 @@ export function factValue(facts: Facts, name: string, registers: Registers): Val
     case "duration":
       return Math.floor(facts.duration());
     case "stats":
-      return makeRecord([
-        ...["diameter", "distinct", "duration", "generated", "queue"].map((key): [string, Value] => [
-          key,
-          factValue(facts, key, registers) ?? 0,
-        ]),
-        ["traces", facts.simulation?.taken() ?? 0],
-      ]);
+      return statistics(facts, registers);
     case "config":
       return searchConfig(facts);
     case "spec":
@@ -84,6 +81,19 @@ export function factValue(facts: Facts, name: string, registers: Registers): Val
     default:
       return undefined;
   }
+}
+
+/** Returns TLCGet("stats"), with TLC's fields for both a search and a simulation. A spec that reads it has one thread. */
+function statistics(facts: Facts, registers: Registers): Value {
+  const counts = ["diameter", "distinct", "duration", "generated", "queue"];
+  const unsupported = ["actions", "behavior", "distinctvalues", "levelmean", "levelvariance", "retries"];
+  return partialRecord("stats", {
+    ...Object.fromEntries(counts.map((key) => [key, factValue(facts, key, registers)])),
+    ...Object.fromEntries(unsupported.map((key) => [key, undefined])),
+    initial: facts.mode === "bfs" ? facts.initial : undefined,
+    traces: facts.simulation?.taken() ?? 0,
+    worker: 0,
+  });
 }
 
 /** From the key of a register to its values in all threads, of which there is one. */

@@ -13,12 +13,13 @@ import { hashReplaced } from "../../../core/value/hash.ts";
 import { listed } from "../../../core/value/unlisted.ts";
 import { evaluationDiagnostic } from "../catalogue.ts";
 import { attempt, demand } from "./demand.ts";
-import { Failure, failKind, show, type Site } from "./failure.ts";
+import { Failure, failConstruct, failKind, show, type Site } from "./failure.ts";
 import { force, showOutcome } from "./force.ts";
 import { isEnumerated, LazyFunction, RegisterFunction } from "./lazy-function.ts";
 import type { LazySet, Outcome } from "./lazy.ts";
 import { FunctionSet, PowerSet, ProductSet, RecordSet } from "./lazy-sets.ts";
 import { memberOf, requireAlike } from "./members.ts";
+import { lacksField } from "./partial-record.ts";
 import { isUnlistedFunction } from "./unlisted.ts";
 import { cachedOperation, keep, kept, slotOf } from "./operation-cache.ts";
 import { requireComparable } from "./hidden-errors.ts";
@@ -54,8 +55,11 @@ function failSelect(f: Outcome, argument: Value, site: Site): never {
     throw new Failure(site, (span) =>
       evaluationDiagnostic("E502", { value: showOutcome(f), argument: show(argument) }, span),
     );
-  if (f.kind === "record" && typeof argument === "string")
+  if (f.kind === "record" && typeof argument === "string") {
+    const name = lacksField(f, argument);
+    if (name !== undefined) failConstruct("E532", `TLCGet("${name}").${argument}`, site);
     throw new Failure(site, (span) => evaluationDiagnostic("E503", { record: show(f), field: argument }, span));
+  }
   throw new Failure(site, (span) =>
     evaluationDiagnostic("E501", { function: show(f), argument: show(argument) }, span),
   );
