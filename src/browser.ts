@@ -11,6 +11,7 @@ import type { BoundedOptionName, OptionsOf } from "./commands/api/options.ts";
 
 export { type Answer, type Checked, exitCodeOf, headline } from "./commands/answer/index.ts";
 export { toJson, toText, version } from "./commands/report/index.ts";
+export { type PlainValue, toJavaScript } from "./core/value/to-javascript.ts";
 export { memoryHost } from "./frontend/model/memory-host.ts";
 export type { ExplainOptions };
 export { parse } from "./commands/api/parse.ts";

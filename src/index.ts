@@ -97,6 +97,7 @@ export {
 } from "./commands/suite/index.ts";
 export type { Mutant, MutationReport } from "./commands/answer/mutation.ts";
 export type { Trace, TraceState } from "./core/trace/index.ts";
+export { type PlainValue, toJavaScript } from "./core/value/to-javascript.ts";
 export type { Value } from "./core/value/value.ts";
 
 /** Reads a spec with its configuration: from the disk, or from a `host` that has other texts (see `memoryHost`). A model

@@ -164,10 +164,22 @@ function ofBuiltin(scene: Scene, e: Extract<Expr, { kind: "builtin" }>, part: Pa
   const [left, right] = e.arguments;
   const inner = (x: Expr, wanted: boolean): Reason => because(scene, { expr: x, frames: part.frames }, wanted);
   if (left === undefined || left.kind === "lambda") return leaf(scene, part);
-  if (e.operator === "~") return inner(left, !truth);
+  if (e.operator === "~") return negated(scene, part, left, inner(left, !truth), truth);
   if (e.operator !== "=>" || right.kind === "lambda") return leaf(scene, part);
   if (!truth) return joined([inner(left, true), inner(right, false)]);
   return valueOf(scene, left, part.frames) === false ? inner(left, false) : inner(right, true);
+}
+
+/** The reason for `~operand`, given that for the operand. Alone, that one would say "holds" of a guard that fails. */
+function negated(scene: Scene, part: Part, operand: Expr, inside: Reason, truth: boolean): Reason {
+  const negation = { text: quote(scene, part), truth, span: part.expr.span };
+  if (inside.kind === "leaf" && inside.truth === null) return inside;
+  if (inside.kind === "leaf" && inside.span === operand.span) {
+    const places = truth ? [] : inside.reads.map((read) => ({ text: readText(scene, read), value: read.value }));
+    return { ...inside, ...negation, values: inside.values.length > 0 ? inside.values : places };
+  }
+  if (inside.kind === "because" && inside.named === null) return { ...inside, named: negation };
+  return { kind: "because", named: negation, bound: [], parts: [inside], others: 0, passed: 0 };
 }
 
 /** A part that is not taken apart: what its operands are, and the places of the state that they depend on. */

@@ -36,6 +36,15 @@ export function explainBriefly(problem: Problem, verdict: Counterexample, source
  *  a trace that omits a variable or a value. */
 export function whyViolated(problem: Problem, verdict: Counterexample, sources: Sources): Why | null {
   if (verdict.kind !== "violated" || verdict.of === "liveness" || propertyOf(problem, verdict) === null) return null;
+  return whyAtOnce(problem, verdict, sources);
+}
+
+/** Like `whyViolated`, for a deadlock. */
+export function whyDeadlocked(problem: Problem, verdict: Counterexample, sources: Sources): Why | null {
+  return verdict.kind === "deadlock" && verdict.trace.states.length > 0 ? whyAtOnce(problem, verdict, sources) : null;
+}
+
+function whyAtOnce(problem: Problem, verdict: Counterexample, sources: Sources): Why | null {
   const { variables, states } = verdict.trace;
   const isWhole = variables.length === problem.program.variables.length;
   if (!isWhole || states.slice(-2).some(({ values }) => values.some(hasSummary))) return null;

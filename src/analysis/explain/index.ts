@@ -3,7 +3,7 @@
 // (NOTE(flow)) and the choices that force it, from a core of the unrolled spec (NOTE(choices));
 // docs/internals/analyses.md. Start reading at `explain-counterexample.ts`, then `because.ts`, `flow.ts`, `choices.ts`.
 export { type Explained, explainCounterexample, explainSoon } from "./explain-counterexample.ts";
-export { explainBriefly, whyViolated } from "./explain-briefly.ts";
+export { explainBriefly, whyDeadlocked, whyViolated } from "./explain-briefly.ts";
 export { propertyOf, type Why, whyLasso } from "./why.ts";
 export { nameSteps } from "./name-steps.ts";
 export type { Delivery } from "./deliveries.ts";

@@ -13,11 +13,12 @@ export interface NamedValue {
 /** Why a predicate has the truth that it has: a tree whose leaves are the parts that decide it. */
 export type Reason =
   /** All of `parts` together; `bound` are the variables that a quantifier binds for them, `others` how many more
-   *  choices of these there are, `named` the application of the user's operator that they explain, with its truth.
+   *  choices of these there are, `named` the application of the user's operator that they explain, with its truth,
+   *  or a negation, with its span too.
    *  `passed`: conjuncts that hold before the first that fails. */
   | {
       readonly kind: "because";
-      readonly named: { readonly text: string; readonly truth: boolean } | null;
+      readonly named: { readonly text: string; readonly truth: boolean; readonly span?: Span } | null;
       readonly bound: readonly BoundValue[];
       readonly parts: readonly Reason[];
       readonly others: number;

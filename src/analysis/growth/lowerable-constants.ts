@@ -11,6 +11,7 @@ import { limitingOperators, operandsOf } from "./operands.ts";
 
 /** The constants that can be lowered. The *size* of a number is its value, and that of a set its cardinality. */
 export interface LowerableConstants {
+  readonly names: readonly string[];
   /** The configured size of each. */
   readonly sizes: readonly number[];
   /** Returns the entries, such as `N=3`, that give them these sizes. */
@@ -49,6 +50,7 @@ export function lowerableConstants(problem: Problem, lowered: Lowered): Lowerabl
   const configured = createEvaluator(program);
   const assumptions = all.filter((e) => valueOrNull(configured, e) !== false);
   return {
+    names: lowerable.map(({ name }) => name),
     sizes: lowerable.map(sizeOf),
     entriesFor: (sizes) => changesFor(sizes).map(({ name, value }) => `${name}=${printValue(value)}`),
     allows: (sizes) => {

@@ -125,7 +125,8 @@ function reportCounterexamples(verdicts: readonly Counterexample[], run: Run): n
   } else {
     for (const [i, verdict] of verdicts.entries()) {
       writeTrace(verdict.trace, verdict, i + 1, run);
-      if (verdict.kind === "violated") print(`${violationLine(verdict, model)}\n  ${headline(verdict)}`);
+      if (verdict.kind === "violated")
+        print(`${violationLine(verdict, model)}\n  ${headline(verdict, { numbersSteps: true })}`);
     }
     print(`Found ${verdicts.length} error(s)\nThe outcome is: Error`);
   }

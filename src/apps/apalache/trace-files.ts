@@ -23,7 +23,7 @@ export function apalacheTraceFiles(
   // ITF lists variables under `vars`, and constants under `params`
   const vars = model.lowered?.program.variables.map(({ name }) => name) ?? [];
   const params = trace.variables.filter((name) => !vars.includes(name));
-  const description = verdict === null ? "An example run." : headline(verdict);
+  const description = verdict === null ? "An example run." : headline(verdict, { numbersSteps: true });
   const itf = toItf(trace, { source: model.request.spec, description }, model);
   const message = verdict === null ? { code: 1000, text: description } : tlcMessage(verdict);
   const run = { ...message, started: new Date(), finished: new Date(), files: [] };

@@ -30,8 +30,9 @@ export const commandHelp: Readonly<Record<CommandName, CommandHelp>> = {
       "engines: bounded model checking, chained layers, explicit-state search, guided search, decision diagrams",
       "and invariant inference.",
       "Every counterexample is replayed, and is a shortest one unless the result says otherwise. Without --timeout,",
-      "the run continues after the bounded search while an engine makes progress: for about a minute, or until the",
-      "explicit search ends if its forecast is under ten minutes. With --length, an error beyond the bound is only a",
+      "a run has no time limit: it first covers the bound of 10 steps, which may take hours for a large model. It then",
+      "continues while an engine makes progress: for about a minute, or until the explicit search ends if its forecast",
+      "is under ten minutes. Ctrl-C prints the result so far. With --length, an error beyond the bound is only a",
       "warning.",
     ],
     examples: [

@@ -3,7 +3,7 @@ import { wrapWords } from "../../core/diagnostic/wrap-words.ts";
 import { commandGroups, commandHelp } from "./command-help.ts";
 import { exitCodes } from "../../commands/answer/exit-code.ts";
 import type { CommandName } from "../../commands/answer/index.ts";
-import { type OptionEntry, optionGroups, optionsOf } from "./options.ts";
+import { type OptionEntry, type OptionName, optionGroups, optionsOf } from "./options.ts";
 import { commandWord } from "./command-word.ts";
 import { dropIns } from "./drop-ins.ts";
 
@@ -14,10 +14,12 @@ interface Layout {
   readonly width: number;
 }
 
-/** The help of `talus`, or of one command, in lines of up to `width` columns; ends with a line break. */
-export function helpText(command: CommandName | null, color: boolean, width: number): string {
+/** The help of `talus`, or of one command, in lines of up to `width` columns; ends with a line break. `isShort`
+ *  selects the help of `-h`, which has only the common options. */
+export function helpText(command: CommandName | null, color: boolean, width: number, isShort = false): string {
   const layout = { paint: paintFor(color), width };
-  return `${(command === null ? general(layout) : ofCommand(command, layout)).join("\n")}\n`;
+  const lines = command === null ? general(layout) : (isShort ? briefly : ofCommand)(command, layout);
+  return `${lines.join("\n")}\n`;
 }
 
 /** Returns the text of `talus help exit-codes`. */
@@ -38,7 +40,7 @@ function general(layout: Layout): readonly string[] {
       const rows = commands.filter((c) => c.heading === heading).map((c) => [c.word, c.summary] as const);
       return section(heading, rows, layout, left);
     }),
-    "Options and examples: talus <command> --help. Diagnostics: talus help E520.",
+    "Options and examples: talus <command> -h. Diagnostics: talus help E520.",
     "Also: talus help exit-codes, talus completion bash|zsh|fish, talus --version.",
   ];
 }
@@ -63,6 +65,51 @@ function ofCommand(name: CommandName, layout: Layout): readonly string[] {
     }),
     paint.strong("Examples"),
     ...examples.map((example) => `  ${example}`),
+  ];
+}
+
+/** The options that most runs need, the most common first. */
+const commonOptions: readonly OptionName[] = [
+  "config",
+  "const",
+  "inv",
+  "timeout",
+  "length",
+  "no-deadlock",
+  "explain",
+  "out",
+  "watch",
+  "fit",
+  "json",
+  "keep-going",
+  "constraint",
+  "verbose",
+];
+
+const maxCommonOptions = 12;
+
+/** Shows the options that the command's examples use, then the common ones, and the examples. */
+function briefly(name: CommandName, layout: Layout): readonly string[] {
+  const { paint } = layout;
+  const { word, operands, summary } = listedCommand(name);
+  const { examples } = commandHelp[name];
+  const entries = optionsOf(name);
+  const used = examples.flatMap((example) => example.split(" "));
+  const names = entries.map(([option]) => option);
+  const wanted = [...names.filter((option) => used.includes(`--${option}`)), ...commonOptions];
+  const chosen = [...new Set(wanted.filter((option) => names.includes(option)))].slice(0, maxCommonOptions);
+  const rows = entries
+    .filter(([option]) => chosen.includes(option))
+    .map(([option, entry]) => [optionHead(option, entry), optionText(entry)] as const);
+  return [
+    `${paint.strong(`talus ${word}`)}: ${summary}`,
+    `${paint.strong("Usage:")} talus ${`${word} ${operands}`.trimEnd()} [options]`,
+    "",
+    ...section("Common options", rows, layout, Math.max(0, ...rows.map(([head]) => head.length))),
+    paint.strong("Examples"),
+    ...examples.map((example) => `  ${example}`),
+    "",
+    `All ${entries.length} options: talus ${word} --help`,
   ];
 }
 

@@ -61,7 +61,12 @@ async function run(argv: readonly string[], terminal: Terminal, signals: Signals
       if (request.usage && argv.includes("--json"))
         throw new UsageError("missing command", "talus <command> SPEC.tla [options]");
       (request.usage ? terminal.tell : terminal.print)(
-        helpText(request.command, request.usage ? terminal.errorColor : terminal.color, terminal.width),
+        helpText(
+          request.command,
+          request.usage ? terminal.errorColor : terminal.color,
+          terminal.width,
+          argv.includes("-h"),
+        ),
       );
       return request.usage ? exitCodes.usage.code : exitCodes.ok.code;
     }
@@ -82,7 +87,8 @@ async function run(argv: readonly string[], terminal: Terminal, signals: Signals
       return exitCodes.ok.code;
     }
     case "run": {
-      const settings = await withSpec(readOptions(request.command, request.operands, request.given), terminal);
+      const operands = { ...request.operands, words: argv };
+      const settings = await withSpec(readOptions(request.command, operands, request.given), terminal);
       const row = commands[request.command];
       const isTerminal = process.stdin.isTTY === true && process.stdout.isTTY === true && !settings.json;
       if (request.command === "step" && settings.steps.length === 0 && isTerminal)

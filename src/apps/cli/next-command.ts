@@ -1,89 +1,53 @@
-import {
-  type Answer,
-  type Checked,
-  type CommandName,
-  failedCheck,
-  isAboutUndefined,
-  isCounterexample,
-} from "../../commands/answer/index.ts";
+import { type Answer, type Checked, type CommandName, isCounterexample } from "../../commands/answer/index.ts";
 import { constraintOn, mainGrowths } from "../../commands/answer/diagnosis.ts";
-import { commandLine, type GivenOption, optionsOfRequest } from "../../commands/report/index.ts";
+import { largestComplete } from "../../commands/answer/fit.ts";
+import { commandLine, type GivenOption, instanceCommand, optionsOfRequest } from "../../commands/report/index.ts";
 import { inDirectory } from "../../base/path.ts";
 import { withConstraint } from "../../frontend/model/with-constraint.ts";
 import { tuning } from "../../runtime/index.ts";
 import { codeExamples } from "./codes/code-examples.ts";
 import { forecastText } from "./progress.ts";
 import { takesOption } from "./options.ts";
+import { repeatedWith } from "./repeated-with.ts";
 import type { Settings } from "./settings.ts";
 import { longerTimeout, unknownAdvice } from "./unknown-advice.ts";
 
-type AdviceSettings = Pick<Settings, "out" | "options">;
+type AdviceSettings = Pick<Settings, "out" | "options"> & Partial<Pick<Settings, "words">>;
 
 /**
- * Suggests the next command after an answer, with its purpose, as in `To see why: talus explain Spec.tla`. Empty if
+ * Suggests one next command after an answer, with its purpose, as in `To see why: talus explain Spec.tla`. Empty if
  * there is nothing to suggest.
  */
 export function nextCommand(answer: Answer, settings: AdviceSettings): string {
+  // the error for a missing configuration names its own command
+  if (answer.warnings.some(({ code }) => code === "N701")) return "";
   const documentedError = answer.warnings.find((d) => d.severity === "error" && codeExamples.has(d.code));
   if (documentedError !== undefined) return `To see an example: talus help ${documentedError.code}`;
-  const advice = [keepGoingAdvice(answer), followUp(answer, settings)].filter((line) => line !== "").join("\n");
-  if (isSkippable(answer, settings)) {
-    const how = answer.command === "check" ? "add" : "use talus check with";
-    const skipAdvice = `To skip the steps that need this value: ${how} --undefined skip`;
-    return advice === "" ? skipAdvice : `${advice}\n${skipAdvice}`;
-  }
-  const isDeadlock = answer.kind === "checked" && answer.verdict.kind === "deadlock";
-  if (advice !== "" && isDeadlock)
-    return `${advice}\nIf the spec may stop there, that is not an error: add --no-deadlock`;
-  return advice;
+  return answer.kind === "checked" ? followUp(answer, settings) : "";
 }
-
-/** Names `--keep-going` if the failure of one check has left invariants or properties open. */
-function keepGoingAdvice(answer: Answer): string {
-  if (answer.kind !== "checked" || answer.details.hasKeptGoing === true) return "";
-  const { command, verdict, obligations = [] } = answer;
-  if (!["check", "prove", "explore"].includes(command) || !isCounterexample(verdict)) return "";
-  const failed = failedCheck(verdict);
-  const isOpen = obligations.some(
-    ({ kind, name, required, result }) =>
-      required &&
-      ["invariant", "property", "temporal"].includes(kind) &&
-      name !== failed &&
-      result.status === "unchecked",
-  );
-  if (failed === null || !isOpen) return "";
-  return `To answer the other checks: ${command === "explore" ? "use talus check with" : "add"} --keep-going`;
-}
-
-/** Whether a search stopped at an undefined value in Next, which `--undefined skip` would pass over. */
-function isSkippable(answer: Answer, { options }: AdviceSettings): boolean {
-  if (answer.kind !== "checked" || options.undefinedValues === "skip") return false;
-  const { command, verdict } = answer;
-  const isSearch = command === "check" || command === "explore" || command === "simulate" || command === "dfs";
-  return isSearch && isAboutUndefined(verdict) && verdict.in === "next" && !typeErrors.has(verdict.diagnostic.code);
-}
-
-/** An operand of the wrong kind is a mistake in the spec, which skipping would only hide. */
-const typeErrors: ReadonlySet<string> = new Set(["E510", "E511", "E512", "E513", "E529"]);
 
 /** Chooses the advice by the verdict. `given` holds the options that a suggestion needs to check the same model. */
-function followUp(answer: Answer, settings: AdviceSettings): string {
-  if (answer.kind !== "checked") return "";
+function followUp(answer: Checked, settings: AdviceSettings): string {
   const { request } = answer.model;
   const given = optionsOfRequest(request);
   if (answer.details.mutation !== undefined)
     return `To re-run one mutant: ${commandLine("mutate", [request.spec], [...given, ["mutant", "N"]])}`;
-  if (request.mutation !== undefined) return isCounterexample(answer.verdict) ? afterTrace(answer, given, null) : "";
-  if (isCounterexample(answer.verdict)) return afterTrace(answer, given, settings.out);
-  if (answer.details.fit?.length) return "";
-  const advice = [growthAdvice(answer) ?? effortAdvice(answer, given, settings), fitAdvice(answer, settings)];
-  return advice.filter((line) => line !== "").join("\n");
+  const directory = request.mutation === undefined ? settings.out : null;
+  if (isCounterexample(answer.verdict)) return afterTrace(answer, given, directory, settings.words);
+  if (request.mutation !== undefined) return "";
+  if (answer.details.fit?.length) {
+    const best = answer.verdict.kind === "unknown" ? largestComplete(answer.details.fit) : undefined;
+    return best === undefined ? "" : `Largest complete instance: ${instanceCommand(best)}`;
+  }
+  const remedy = growthAdvice(answer) ?? completionAdvice(answer, given) ?? fitAdvice(answer, settings);
+  return remedy ?? effortAdvice(answer, given, settings);
 }
 
-function fitAdvice({ command, verdict, details }: Checked, { options }: AdviceSettings): string {
+/** Suggests `--fit` for a model that is too large; null if it is not, or if that does not apply. */
+function fitAdvice({ command, verdict, details }: Checked, { options, words }: AdviceSettings): string | null {
   const isTooLarge = details.diagnosis !== undefined || (details.completion !== undefined && lacksEffort(verdict));
-  if (!isTooLarge || command !== "check" || options.fit === true) return "";
-  return "To find an instance that finishes: add --fit";
+  if (!isTooLarge || command !== "check" || options.fit === true) return null;
+  return `To find an instance that finishes: ${repeatedWith(words, "fit")}`;
 }
 
 /** Suggests a constraint on whatever keeps growing, since more time is unlikely to help. Null if nothing does. */
@@ -101,10 +65,8 @@ const lacksEffort = (verdict: Checked["verdict"]): boolean =>
 
 /** Suggests more time or another engine. */
 function effortAdvice(answer: Checked, given: readonly GivenOption[], settings: AdviceSettings): string {
-  const completion = completionAdvice(answer, given);
-  if (completion !== null) return completion;
   if (isWorthMoreTime(answer)) return moreWalksAdvice(answer, given);
-  if (answer.verdict.kind === "unknown") return unknownAdvice(answer, answer.verdict, settings.options);
+  if (answer.verdict.kind === "unknown") return unknownAdvice(answer, answer.verdict, settings.options, settings.words);
   return afterBound(answer, given);
 }
 
@@ -144,7 +106,12 @@ function takesAll(command: CommandName, given: readonly GivenOption[]): boolean 
 }
 
 /** Suggests explaining this very trace: another command, or this one with other options, might not find it again. */
-function afterTrace(answer: Checked, given: readonly GivenOption[], directory: string | null): string {
+function afterTrace(
+  answer: Checked,
+  given: readonly GivenOption[],
+  directory: string | null,
+  words: AdviceSettings["words"],
+): string {
   const { command, model, problem, details } = answer;
   if (details.explanation !== undefined || command === "induct" || command === "export") return "";
   if (directory !== null && problem?.alias === null && takesAll("explain", given)) {
@@ -152,7 +119,7 @@ function afterTrace(answer: Checked, given: readonly GivenOption[], directory: s
     const skipOption: GivenOption[] = problem.program.skipsUndefined === true ? [["undefined", "skip"]] : [];
     return `To see why: ${commandLine("explain", [model.request.spec, trace], [...given, ...skipOption])}`;
   }
-  return takesAll(command, [["explain", null]]) ? "To see why: add --explain" : "";
+  return takesAll(command, [["explain", null]]) ? `To see why: ${repeatedWith(words, "explain")}` : "";
 }
 
 /** Suggests how to go beyond a bounded success. */

@@ -8,7 +8,7 @@ import { searchOptions } from "./options/search-options.ts";
 export type { OptionEntry };
 
 const generalOptions = {
-  help: { value: null, text: "show this help", alias: "h", read: () => ({}) },
+  help: { value: null, text: "show all options; -h shows the common ones", alias: "h", read: () => ({}) },
   version: { value: null, text: "show the version", alias: "V", read: () => ({}) },
 } as const satisfies OptionTable;
 

@@ -1,5 +1,6 @@
 import { type Answer, type Checked, exitCodeOf, exitCodes } from "../../commands/answer/index.ts";
 import {
+  condenseDiagnostics,
   filesOf,
   type OutFile,
   pageFiles,
@@ -7,6 +8,7 @@ import {
   resultPageFiles,
   toJson,
   type Section,
+  type Style,
   sectionsOf,
   textOf,
   verdictsText,
@@ -45,7 +47,7 @@ export interface Outcome {
   readonly files: readonly OutFile[];
   /** Where the files go; null: they are not wanted. */
   readonly directory: string | null;
-  /** A last line for people: time, formula size. Empty when there is nothing to say. */
+  /** The line of `--verbose` with time, formula size and memory. Empty when there is nothing to say. */
   readonly summary: string;
   /** The command to go on with, for people; empty where there is none. */
   readonly next: string;
@@ -54,7 +56,7 @@ export interface Outcome {
 /** An answer in the forms that the command line shows and writes. Times count from the start of the process. The
  *  messages leave out the warnings that are `printed` already. */
 export function outcomeOf(answer: Answer, order: RunOrder, now: number, printed: readonly Diagnostic[] = []): Outcome {
-  const { settings, color, width, startedAt } = order;
+  const { settings, startedAt } = order;
   const wallSeconds = (now - startedAt) / 1000;
   const reason = settings.requireComplete ? whyIncomplete(answer) : null;
   const unmet = reason === null ? [] : [cliDiagnostic("W769", { reason }, noSpan)];
@@ -70,10 +72,8 @@ export function outcomeOf(answer: Answer, order: RunOrder, now: number, printed:
     (d) => (d.severity !== "note" || !settings.quiet) && !printed.some((other) => isSame(d, other)),
   );
   const sections = sectionsOf(answer, {
-    color,
-    width,
-    full: settings.full,
-    brief: settings.quiet,
+    ...styleOf(order),
+    listsChecks: order.listsChecks,
     coverage: settings.coverage,
     files: settings.out !== null,
     ...(settings.markdown ? { markdown: { date: new Date(startedAt) } } : {}),
@@ -97,9 +97,14 @@ export function outcomeOf(answer: Answer, order: RunOrder, now: number, printed:
   };
 }
 
+function styleOf({ color, width, ascii = false, settings }: RunOrder): Style {
+  return { color, width, ascii, full: settings.full, brief: settings.quiet, verbose: settings.verbose };
+}
+
 /** Formats diagnostics for stderr. */
 export function messagesOf(diagnostics: readonly Diagnostic[], sources: Sources, { color, width }: RunOrder): string {
-  return diagnostics.length === 0 ? "" : `${renderDiagnostics(diagnostics, sources, { color, width })}\n\n`;
+  const condensed = condenseDiagnostics(diagnostics, sources);
+  return condensed.length === 0 ? "" : `${renderDiagnostics(condensed, sources, { color, width })}\n\n`;
 }
 
 const isSame = (a: Diagnostic, b: Diagnostic): boolean =>
@@ -111,10 +116,9 @@ function settledText(sections: readonly Section[]): string | undefined {
   return late < 0 ? undefined : textOf(sections.slice(0, late));
 }
 
-function earlyText(answer: Answer, { color, width, settings }: RunOrder): string | undefined {
+function earlyText(answer: Answer, order: RunOrder): string | undefined {
   if (answer.kind !== "checked" || answer.details.sweep !== undefined) return undefined;
-  const text = (): string =>
-    inLanguageOf(answer.model, () => verdictsText(answer, { color, width, full: settings.full }));
+  const text = (): string => inLanguageOf(answer.model, () => verdictsText(answer, styleOf(order)));
   if (answer.details.isShortest !== undefined) return text();
   const isProof =
     answer.command === "prove" && answer.verdict.kind === "proved" && exitCodeOf(answer) === exitCodes.ok.code;

@@ -46,7 +46,7 @@ export function liveProgress(options: ProgressOptions): Progress {
       checked = checkedAfter(checked, running, progress);
       if (options.now() - shownAt >= 100) show();
     },
-    note: (text) => options.overwrite(`${paint.faint(text)}\n`),
+    note: (text) => options.overwrite(`${text}\n`),
     end() {
       stopTimer();
       if (!ended && shownAt > -Infinity) options.overwrite("");

@@ -39,8 +39,8 @@ export async function runCommand(
   ]);
   const session = newInductionSession();
   const opened = new Set<string>();
-  const run = (files: WatchedFiles): Promise<number> =>
-    runOnce(command, settings, terminal, signals, { session, opened, files });
+  const run = (files: WatchedFiles, explain: boolean): Promise<number> =>
+    runOnce(command, explain ? { ...settings, explain } : settings, terminal, signals, { session, opened, files });
   const { spec } = settings.request;
   // a run reports the files that it reads, but Quint's compiler does not
   const list = (): readonly string[] => (spec.endsWith(".qnt") ? importedFiles(spec, diskHost()) : [spec]);
@@ -67,6 +67,7 @@ async function runOnce(
     settings,
     color: (terminal.color || terminal.errorColor) && !settings.json,
     width: terminal.width,
+    ascii: terminal.ascii,
     startedAt: watch === undefined ? processStart() : epochMilliseconds(),
     warnsEarly: !settings.json,
     reportsInputs: watch !== undefined,
@@ -106,7 +107,7 @@ async function runOnce(
     });
     quiet();
     if (watch?.files.stale.aborted === true) return exitCodes.unknown.code;
-    const code = present(early.rest(outcome), settings, terminal);
+    const code = present(withTime(early.rest(outcome), settings, terminal), settings, terminal);
     process.exitCode = code;
     for (const { name } of outcome.files) watch?.files.accept(join(outcome.directory ?? ".", name));
     if (settings.open) await openPage(outcome, terminal, watch?.opened);
@@ -133,16 +134,28 @@ async function openPage({ files, directory }: Outcome, terminal: Terminal, opene
 
 function progressFor({ command, settings, startedAt }: RunOrder, terminal: Terminal): Progress {
   if (settings.json || settings.quiet) return noProgress;
+  const legible = (text: string): string => (terminal.ascii ? text.replaceAll(" · ", " | ") : text);
   const display = {
     length: command === "induct" ? null : (settings.options.length ?? Number(options.length.default)),
     color: terminal.errorColor,
-    write: terminal.tell,
-    overwrite: terminal.overwrite,
+    write: (text: string) => terminal.tell(legible(text)),
+    overwrite: (text: string) => terminal.overwrite(legible(text)),
     now: epochMilliseconds,
     startedAt,
     width: terminal.errorColumns,
   };
   return terminal.live ? liveProgress(display) : lineProgress(display);
+}
+
+/** Adds the time of the run to the last verdict on a screen. A pipe gets the same text from every run. */
+function withTime(outcome: Outcome, { quiet, verbose }: Settings, terminal: Terminal): Outcome {
+  const { text, sections, json } = outcome;
+  const line = sections.findLast(({ verdict }) => verdict !== undefined)?.verdict?.split("\n")[0];
+  const start = line === undefined ? -1 : text.lastIndexOf(line);
+  if (line === undefined || start < 0 || quiet || verbose || terminal.columns() === Infinity) return outcome;
+  const { wallSeconds } = json.stats;
+  const time = paintFor(terminal.color).faint(`[${wallSeconds.toFixed(wallSeconds < 10 ? 1 : 0)}s]`);
+  return { ...outcome, text: `${text.slice(0, start)}${line} ${time}${text.slice(start + line.length)}` };
 }
 
 /** Whether the text is for a file or another program, in which a line break may mean something. */
@@ -176,7 +189,8 @@ function present(outcome: Outcome, settings: Settings, terminal: Terminal): numb
   if (unwritten !== null) terminal.tell(`${renderDiagnostic(unwritten, new Map(), { color: terminal.errorColor })}\n`);
   else if (directory !== null && outcome.files.length > 0) terminal.print(`${wroteText(directory, outcome.files)}\n`);
   if (!settings.quiet) {
-    if (outcome.summary !== "") terminal.tell(`${paintFor(terminal.errorColor).faint(outcome.summary)}\n`);
+    if (settings.verbose && outcome.summary !== "")
+      terminal.tell(`${paintFor(terminal.errorColor).faint(outcome.summary)}\n`);
     if (outcome.next !== "") terminal.tell(`${outcome.next}\n`);
   }
   return codeAfter(unwritten);

@@ -95,6 +95,9 @@ export interface RunOrder {
   readonly settings: Settings;
   readonly color: boolean;
   readonly width: number;
+  /** See `TextOptions`. */
+  readonly ascii?: boolean;
+  readonly listsChecks?: boolean;
   readonly startedAt: number; // milliseconds since 1970
   /** Texts by path in place of those of the disk: what an editor has not saved. */
   readonly texts?: Readonly<Record<string, string>>;

@@ -53,6 +53,9 @@ interface ClientSettings {
   readonly open: boolean;
   readonly json: boolean;
   readonly quiet: boolean;
+  readonly verbose: boolean;
+  /** The arguments as they were written, for advice that repeats them; empty if no command line was. */
+  readonly words: readonly string[];
 }
 
 /** The settings of a command line without operands and options. */
@@ -86,6 +89,8 @@ export const noSettings: Settings = {
   open: false,
   json: false,
   quiet: false,
+  verbose: false,
+  words: [],
 };
 
 /** Applies the changes. `request` and `options` are merged field by field. */

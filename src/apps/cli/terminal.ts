@@ -14,6 +14,10 @@ export interface Terminal {
   overwrite(text: string): void;
   readonly color: boolean; // of stdout
   readonly errorColor: boolean; // of stderr
+  /** Whether the locale or the terminal may lack Unicode. */
+  readonly ascii: boolean;
+  /** Clears the screen, if stdout is one. */
+  clear(): void;
   /** Does a person watch stderr? Then the progress is live. */
   readonly live: boolean;
   /** Columns that results are laid out for. */
@@ -55,6 +59,8 @@ export function processTerminal(): Terminal {
     overwrite: (text) => errors(`\r\u001b[K${terminalText(text, errorColor)}`),
     color,
     errorColor,
+    ascii: lacksUnicode(),
+    clear: () => out(process.stdout.isTTY === true && process.env.TERM !== "dumb" ? "\u001b[H\u001b[2J\u001b[3J" : ""),
     live: process.stderr.isTTY === true && process.env.TERM !== "dumb",
     failure: () => failure,
     width: Math.max(40, Math.min(process.stdout.columns ?? 100, 140)),
@@ -65,6 +71,12 @@ export function processTerminal(): Terminal {
 
 function columnsOf({ columns }: NodeJS.WriteStream): number {
   return columns > 0 ? columns : Infinity; // undefined where it is not a terminal
+}
+
+function lacksUnicode(): boolean {
+  const { LC_ALL, LC_CTYPE, LANG, TERM } = process.env;
+  const locale = LC_ALL || LC_CTYPE || LANG || "UTF-8";
+  return !/utf-?8/i.test(locale) || TERM === "linux" || TERM === "dumb";
 }
 
 function wantsColor(stream: NodeJS.WriteStream): boolean {

@@ -8,6 +8,7 @@ import {
 import { mainEngines, onlyFindsViolations } from "../../commands/api/engines.ts";
 import { commandLine, optionsOfRequest } from "../../commands/report/index.ts";
 import { takesOption } from "./options.ts";
+import { repeatedWith } from "./repeated-with.ts";
 import type { Options } from "../../commands/api/options.ts";
 
 export const memoryAdvice = "To fit in memory: raise --memory, or use smaller constants";
@@ -16,12 +17,12 @@ export const memoryAdvice = "To fit in memory: raise --memory, or use smaller co
 const singleEngine: readonly CommandName[] = ["prove", "explore", "simulate", "dfs"];
 
 /** Returns the remedy for the cause of an `unknown` verdict, or "" if no option or command is known to help. */
-export function unknownAdvice(answer: Checked, verdict: Unknown, options: Options): string {
+export function unknownAdvice(answer: Checked, verdict: Unknown, options: Options, words?: readonly string[]): string {
   const { command, model, problem, details } = answer;
   if (verdict.reason === "interrupted" || !takesOption(command, "timeout")) return "";
   const unsupported = unsupportedAdvice(answer);
   if (unsupported !== null) return unsupported;
-  const moreTime = `To run longer: use --timeout ${longerTimeout(answer)}`;
+  const moreTime = `To run longer: ${repeatedWith(words, "timeout", longerTimeout(answer))}`;
   if (verdict.reason === "timeout") return moreTime;
   if (verdict.reason === "memory") return memoryAdvice;
   if (verdict.cause === "disk") return "To continue: free disk space, raise --disk, or use another directory";

@@ -3,6 +3,7 @@ import { resolve } from "node:path";
 import { paintFor } from "../../core/diagnostic/index.ts";
 import { fileStamp } from "../../base/file-stamp.node.ts";
 import type { Terminal } from "./terminal.ts";
+import { nextKey, type WatchKey } from "./watch-keys.ts";
 import { callAfter } from "../../runtime/timers.node.ts";
 
 const pollMilliseconds = 300;
@@ -40,23 +41,31 @@ export class WatchedFiles {
   }
 }
 
-/** Calls `run`, and calls it again after each change of its files; for `list`, see `WatchedFiles`. Returns the last exit
- *  code once `signal` is aborted. */
+/** Calls `run`, and calls it again after each change of its files, or on a key; for `list`, see `WatchedFiles`. Returns
+ *  the last exit code once `signal` is aborted, or the user quits. */
 export async function watchFiles(
   list: () => readonly string[],
   terminal: Terminal,
   signal: AbortSignal,
-  run: (files: WatchedFiles) => Promise<number>,
+  run: (files: WatchedFiles, explain: boolean) => Promise<number>,
 ): Promise<number> {
   const tell = (text: string): void => terminal.tell(`${paintFor(terminal.errorColor).faint(text)}\n`);
+  const hasKeys = terminal.live && process.stdin.isTTY === true;
+  const prompt = hasKeys ? "r to run again, e to explain, q to quit" : "Ctrl-C to stop";
+  let key: WatchKey | null = null;
   for (;;) {
     const files = new WatchedFiles(list);
-    const polling = files.poll(signal);
-    const code = await run(files);
+    const pressed = new AbortController();
+    const polling = files.poll(AbortSignal.any([signal, pressed.signal]));
+    const code = await run(files, key === "explain");
     process.exitCode = code;
-    if (!signal.aborted && !files.stale.aborted) tell("Watching for changes; press Ctrl-C to stop.");
+    const isIdle = !signal.aborted && !files.stale.aborted;
+    if (isIdle) tell(`Watching for changes; press ${prompt}.`);
+    key = isIdle && hasKeys ? await nextKey(process.stdin, polling) : null;
+    if (key !== null) pressed.abort();
     await polling;
-    if (signal.aborted) return code;
-    tell("\nA file has changed; running again.");
+    if (signal.aborted || key === "quit") return code;
+    terminal.clear();
+    tell(key === null ? `${terminal.live ? "" : "\n"}A file has changed; running again.` : "Running again.");
   }
 }

@@ -14,7 +14,7 @@ import { type Operand, type Tool, tools } from "./tools.ts";
 import { defaultMegabytes } from "../../runtime/memory.node.ts";
 import { epochMilliseconds } from "../../runtime/clock.ts";
 import type { Reporter } from "../../commands/api/options.ts";
-import { essential, obligationsText, plain, textOf, withLead } from "../../commands/report/index.ts";
+import { essential, plain, textOf, withLead } from "../../commands/report/index.ts";
 import type { DataAccess } from "../../frontend/model/data-access.ts";
 import { UsageError } from "../cli/usage-error.ts";
 import { testOutcome } from "./test-outcome.ts";
@@ -64,7 +64,7 @@ export async function callTool(
   const specPrefix = spec === "" ? "" : `${basename(spec, ".tla")}-`;
   const folder = `${results}/${specPrefix}${name}-${callId}`;
   const settings = withServerSettings(settingsOfCall(tool, input, folder), server, tool);
-  const job = { command, settings, color: false, width: 100, startedAt: epochMilliseconds() };
+  const job = { command, settings, color: false, width: 100, listsChecks: true, startedAt: epochMilliseconds() };
   // the spec may read data files only below these folders
   const accessFor = (path: string): DataAccess => ({
     folders: [...withoutDiskRoots([".", dirname(path)]), ...server.allowRead, ...roots],
@@ -165,9 +165,7 @@ function answerOf(
   // after an error the text only counts the errors, unless it lists the enabled steps
   const hasErrors = json.verdict === "error" && messages !== "" && json["enabled"] === undefined;
   const separator = textOf(sections) === "" ? "" : "\n";
-  const all = hasErrors
-    ? withLead(messages)
-    : [...sections, essential(obligationsText(obligations ?? [])), plain(`${separator}${messages}`)];
+  const all = hasErrors ? withLead(messages) : [...sections, plain(`${separator}${messages}`)];
   const parts = all.map((section) => ({ ...section, text: terminalText(section.text, false) }));
   const whole = textOf(parts).trim();
   const isLong = whole.length > maxAnswerLength;

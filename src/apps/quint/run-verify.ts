@@ -232,7 +232,7 @@ function reportFailure(verdict: Verdict, violated: readonly string[], model: Mod
   }
   run.announce(`[failure] ${verdict.kind === "unknown" ? "The result is unknown" : "Found an error in the spec"}`);
   const errors = rendered("diagnostic" in verdict ? [verdict.diagnostic] : [], model.sources);
-  return { status: "failure", message: headline(verdict, { brief: true }), errors, trace };
+  return { status: "failure", message: headline(verdict, { brief: true, numbersSteps: true }), errors, trace };
 }
 
 /** Prints a trace, writes it to `--out-itf`, and returns its states. */

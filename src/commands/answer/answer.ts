@@ -267,6 +267,8 @@ export interface Induction {
   readonly missing: readonly string[];
   /** The name under which `missing` was added to `candidate`; absent if it was not. */
   readonly addedTypes?: string | undefined;
+  /** The configured invariants that were added to `candidate`, and proved with it, because it lacked types. */
+  readonly addedInvariants?: readonly string[];
   /** For a proof, the conjuncts of the candidate that can be removed together. */
   readonly unneeded?: readonly string[];
   /** The names of the assumptions that could not be decided. The induction does not use them. */

@@ -18,6 +18,18 @@ export function diagnosisLines({ growing, sample }: Diagnosis, sources: Sources)
   return [`Variables with the most values in ${formatCount(sample.states)} sampled states: ${counts.join(", ")}.`];
 }
 
+/** Returns the note of a run whose model keeps growing, with its remedies; null if nothing grows. */
+export function growthNote(diagnosis: Diagnosis, sources: Sources, mayFit: boolean): string | null {
+  const growing = mainGrowths(diagnosis.growing);
+  if (growing.length === 0) return null;
+  const constraint = constraintOn(growing);
+  const bound = constraint === null ? `a --constraint on ${growing[0].variable}` : `--constraint '${constraint}'`;
+  return [
+    ...diagnosisLines(diagnosis, sources),
+    `The model may be infinite. To finish, press Ctrl-C and add ${mayFit ? "--fit or " : ""}${bound}`,
+  ].join("\n");
+}
+
 function growthLines(
   { expression, variable, kind, max, action, isUnread }: Growth,
   sources: Sources,

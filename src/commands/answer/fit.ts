@@ -7,6 +7,9 @@ export interface FitInstance {
   /** Its differences from the configured model, as values of `--const` and `--constraint`. */
   readonly constants: readonly string[];
   readonly constraint: string | null;
+  /** The size of each constant that can be lowered, changed or not, and each bound of the constraint. A set has the size
+   *  of its cardinality. All instances of a model have the same labels. */
+  readonly sizes: readonly { readonly label: string; readonly size: number; readonly isBound: boolean }[];
   readonly request: ModelRequest;
   /** The engines that have checked it. Default: all. */
   readonly engines?: readonly EngineName[] | undefined;
@@ -35,3 +38,7 @@ export function largestComplete<T extends Pick<FitInstance, "status" | "lost" | 
 /** Lists the differences of an instance from the configured model. */
 export const instanceText = ({ constants, constraint }: FitInstance): string =>
   [...constants, ...(constraint === null ? [] : [constraint])].join(", ");
+
+/** Lists the sizes of an instance, which is shorter than its values and its constraint. */
+export const sizesText = ({ sizes }: FitInstance): string =>
+  sizes.map(({ label, size, isBound }) => `${label} ${isBound ? "<= " : ""}${size}`).join(", ");

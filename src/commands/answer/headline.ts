@@ -4,20 +4,28 @@ import type { Restriction, Unknown, Verdict } from "../../semantics/verdict/verd
 import { asOperand } from "../../semantics/problem/as-operand.ts";
 import type { Hypothesis, Trace } from "../../core/trace/trace.ts";
 
-/** The sentence that says what was found, and how far it reaches. `brief`: the diagnostic stands below, so its message
- *  is left out. `isTitled`: a title above says that it is a counterexample to induction. `hasBound`: the run was to
- *  stop at a depth, and not at a limit. */
-export function headline(
-  verdict: Verdict,
-  {
-    brief = false,
-    isTitled = false,
-    hasBound = true,
-  }: Readonly<Partial<Record<"brief" | "isTitled" | "hasBound", boolean>>> = {},
-): string {
-  const hypothesis = "trace" in verdict && !isTitled ? verdict.trace.hypothesis : undefined;
-  if (hypothesis === undefined) return finding(verdict, brief, hasBound);
-  return `Counterexample to induction: ${finding(verdict, brief, hasBound).replace(/\.?$/, ".")} ${assumedSentence(hypothesis)}`;
+/** Selects the wording of a headline. */
+export interface Wording {
+  /** The diagnostic stands below, so its message is left out. */
+  readonly brief?: boolean | undefined;
+  /** A title above says that it is a counterexample to induction. */
+  readonly isTitled?: boolean | undefined;
+  /** The run was to stop at a depth, and not at a limit. Default: true. */
+  readonly hasBound?: boolean | undefined;
+  /** Each check has a row with its result, so the sentence does not repeat those. */
+  readonly isListed?: boolean | undefined;
+  /** The size of a complete search, such as `9,177 states`. */
+  readonly extent?: string | undefined;
+  /** Gives a step the number of the state that it leads to, as the output of the drop-in commands does. */
+  readonly numbersSteps?: boolean | undefined;
+}
+
+/** The sentence that says what was found, and how far it reaches. */
+export function headline(verdict: Verdict, wording: Wording = {}): string {
+  const hypothesis = "trace" in verdict && wording.isTitled !== true ? verdict.trace.hypothesis : undefined;
+  const sentence = finding(verdict, wording);
+  if (hypothesis === undefined) return sentence;
+  return `Counterexample to induction: ${sentence.replace(/\.?$/, ".")} ${assumedSentence(hypothesis)}`;
 }
 
 /** Returns the sentence that states the induction hypothesis of a counterexample to induction. */
@@ -25,22 +33,21 @@ export function assumedSentence({ candidate }: Hypothesis): string {
   return `The first state satisfies ${candidate.map(asOperand).join(" /\\ ")}; it need not be reachable.`;
 }
 
-function finding(verdict: Verdict, brief: boolean, hasBound: boolean): string {
+function finding(verdict: Verdict, wording: Wording): string {
+  const { brief = false, isListed = false } = wording;
   switch (verdict.kind) {
     case "holds":
-      if (verdict.isProved === true) return proof(verdict);
+      if (verdict.isProved === true) return proof(verdict, isListed);
       if (verdict.isExit === true)
         return `The postcondition holds; the spec ended ${verdict.isDepthFirst === true ? "a depth-first" : "the"} search with TLCSet("exit", TRUE).`;
       if (verdict.sampled !== undefined)
         return `No error in the visited states${within(verdict)}.${exception(verdict)}`;
       if (verdict.depth < 0) return "Nothing was checked: no state satisfies the initial predicate.";
-      return verdict.complete
-        ? `No error in any reachable state${within(verdict)}: each is reached within ${steps(verdict.depth)}.${temporal(verdict)}${exception(verdict)}`
-        : boundedSentence(verdict, hasBound ? "bound reached" : "the run ended there");
+      return `${searchedSentence(verdict, wording)}${isListed ? "" : temporal(verdict)}${exception(verdict)}`;
     case "proved":
-      return proof(verdict);
+      return proof(verdict, isListed);
     case "violated":
-      return violation(verdict);
+      return violation(verdict, wording);
     case "deadlock":
       return `Deadlock ${reached(verdict.trace)}: the last state has no successor.`;
     case "assumption":
@@ -64,10 +71,12 @@ function finding(verdict: Verdict, brief: boolean, hasBound: boolean): string {
   }
 }
 
-/** Returns the sentence for a success up to a depth. `cause` says why the search went no further. */
-function boundedSentence(verdict: Extract<Verdict, { kind: "holds" }>, cause: string): string {
-  const claim = `No error up to ${steps(verdict.depth)}${within(verdict)}`;
-  return `${claim} (${cause}: longer behaviours were not checked).${temporal(verdict)}${exception(verdict)}`;
+/** Says how far a search without an error went: through all states, or up to a depth. */
+function searchedSentence(verdict: Extract<Verdict, { kind: "holds" }>, { hasBound, extent }: Wording): string {
+  if (verdict.complete)
+    return `No error in any reachable state${within(verdict)}${extent === undefined ? "" : ` (${extent})`}.`;
+  const cause = hasBound === false ? "the run ended there" : "bound reached";
+  return `No error up to ${steps(verdict.depth)}${within(verdict)} (${cause}: longer behaviours were not checked).`;
 }
 
 /** ` within CONSTRAINT Bound`, where constraints kept the run from some states. */
@@ -89,10 +98,10 @@ function holdsOnGraph(names: readonly string[], verdict: Extract<Verdict, { kind
   return holdsFairly(names, verdict, ", checked on the complete state graph");
 }
 
-function proof(verdict: Extract<Verdict, { kind: "proved" | "holds" }>): string {
+function proof(verdict: Extract<Verdict, { kind: "proved" | "holds" }>, isListed: boolean): string {
   const onGraph = verdict.kind === "proved" ? holdsOnGraph(verdict.byStateGraph ?? [], verdict) : "";
   const proved = holdsFairly(verdict.temporal ?? [], verdict, "");
-  return `No error in any reachable state${within(verdict)} (proved without a bound).${proved}${onGraph}`;
+  return `No error in any reachable state${within(verdict)} (proved without a bound).${isListed ? "" : proved + onGraph}`;
 }
 
 /** `basis` ends the sentence of the properties that were not checked on a decision diagram. */
@@ -111,7 +120,7 @@ function holdsFairly(
 }
 
 /** What a search that found nothing has left out. */
-function exception({
+export function exception({
   except,
   sampled,
   within: restrictions = [],
@@ -152,13 +161,13 @@ function assumption(verdict: Extract<Verdict, { kind: "assumption" }>, brief: bo
   }
 }
 
-function violation(verdict: Extract<Verdict, { kind: "violated" }>): string {
+function violation(verdict: Extract<Verdict, { kind: "violated" }>, wording: Wording): string {
   switch (verdict.of) {
     case "invariant":
       if (verdict.trace.hypothesis !== undefined) return `${verdict.property} is false ${reached(verdict.trace)}.`;
       return `Invariant ${verdict.property} is violated ${reached(verdict.trace)}.`;
     case "action-property":
-      return `Property ${verdict.property} is violated by ${lastStep(verdict.trace)}.`;
+      return `Property ${verdict.property} is violated by ${lastStep(verdict.trace, wording)}.`;
     case "initial-property":
       return `Property ${verdict.property} is violated in the initial state.`;
     case "liveness":
@@ -166,9 +175,10 @@ function violation(verdict: Extract<Verdict, { kind: "violated" }>): string {
   }
 }
 
-/** A step has the number of the state that it leads to. */
-function lastStep({ states: { length } }: Trace): string {
-  return length < 2 ? "a stuttering step" : `step ${length} (from state ${length - 1} to state ${length})`;
+function lastStep({ states: { length } }: Trace, { numbersSteps }: Wording): string {
+  if (length < 2) return "a stuttering step";
+  const states = `from state ${length - 1} to state ${length}`;
+  return numbersSteps === true ? `step ${length} (${states})` : `the step ${states}`;
 }
 
 function livenessViolation({ property, trace, queue }: Extract<Verdict, { kind: "violated" }>): string {

@@ -1,6 +1,6 @@
-import type { Obligation } from "../../semantics/verdict/obligation.ts";
+import { isAboutBehaviours, type Obligation } from "../../semantics/verdict/obligation.ts";
 import type { Checked } from "./answer.ts";
-import { headline, steps, whyUnknown } from "./headline.ts";
+import { exception, headline, steps, whyUnknown, type Wording } from "./headline.ts";
 import { groupBy } from "../../base/group-by.ts";
 
 /** More checks with one result are counted instead of named. */
@@ -8,10 +8,10 @@ const maxNames = 3;
 
 /**
  * Returns the sentence with which an answer begins. For `unknown` it has every reason and the result of every required
- * obligation, unless the verdict's own headline is true of them all. `brief` is as for `headline`.
+ * obligation, unless the verdict's own headline is true of them all, or the checks are listed below it.
  */
-export function leadSentence({ verdict, others, details, obligations = [] }: Checked, brief = false): string {
-  if (verdict.kind !== "unknown") return headline(verdict, { brief, hasBound: details.completion === undefined });
+export function leadSentence({ verdict, others, details, obligations = [] }: Checked, wording: Wording = {}): string {
+  if (verdict.kind !== "unknown") return headline(verdict, { ...wording, hasBound: details.completion === undefined });
   const unknowns = [verdict, ...others.filter((other) => other.kind === "unknown")];
   const required = obligations.filter((one) => one.required);
   // a depth implies that the assumptions hold
@@ -19,6 +19,7 @@ export function leadSentence({ verdict, others, details, obligations = [] }: Che
   const decided = checks.filter(({ result }) => result.status !== "unchecked");
   const isAtDepth = ({ result }: Obligation): boolean => result.status === "holds" && result.depth === verdict.depth;
   const reasons = [...new Set(unknowns.map(whyUnknown))].join("; ");
+  if (wording.isListed === true && decided.some(isAboutBehaviours)) return `Unknown: ${reasons}.${exception(verdict)}`;
   if (decided.length === 0 || checks.every(isAtDepth))
     return headline({ ...verdict, reason: "incomplete", detail: reasons });
   const open = checks.filter((one) => !decided.includes(one) && !reasons.split(/[\s,;:]+/).includes(one.name));

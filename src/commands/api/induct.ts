@@ -11,6 +11,7 @@ import type { Problem } from "../../core/ir/ir.ts";
 import type { Model } from "../../frontend/model/index.ts";
 import { runDiagnostic, unusableSolver } from "../task/catalogue.ts";
 import { checked } from "../runner/answer/checked.ts";
+import { requestedChecks } from "../task/list-obligations.ts";
 import { begin, type Run } from "../task/run.ts";
 import { refused } from "../runner/answer/refused.ts";
 import { workersFor } from "../task/workers.ts";
@@ -62,12 +63,14 @@ export async function induct(given: Model, options: InductOptions): Promise<Chec
 
 /** Implements `induct` within a run that has already begun. A proof never rests on the cache of earlier runs
  *  (`keptResults`): if all obligations hold with its help, they are decided again without it. If the candidate
- *  leaves variables open, it is tried with inferred `types`. */
+ *  leaves variables open, it is tried with the configured invariants, and then with inferred `types`. A trial
+ *  with those invariants (`isTrial`) counts only if it is a proof, so it needs no advice. */
 async function inductIn(
   run: Run,
   given: Model,
   options: InductOptions,
   types: readonly string[] = [],
+  isTrial = false,
 ): Promise<Checked> {
   const { model, task, diagnostics: taskDiagnostics } = posedInduction(given, { ...options, types });
   if (task === null) return refused("induct", model, taskDiagnostics, run);
@@ -84,9 +87,11 @@ async function inductIn(
     const report = { ...evidenceOf([assumptionFailure]), depth: -1, engine: "induction", solver: "none" };
     return checked("induct", model, problem, report, diagnostics, run);
   }
-  const mayInfer = types.length === 0 && options.share === undefined;
-  const needed =
-    mayInfer && needsTypes(problem.program, candidate) ? await missingTypes(model, task, run, cache) : null;
+  const mayInfer = types.length === 0 && options.share === undefined && !isTrial;
+  const lacksTypes = mayInfer && needsTypes(problem.program, candidate);
+  const proof = lacksTypes ? await proofWithInvariants(run, model, options) : null;
+  if (proof !== null) return proof;
+  const needed = lacksTypes ? await missingTypes(model, task, run, cache) : null;
   if (needed !== null && canAdd(needed, model, options, run)) return inductIn(run, model, options, needed);
   const explained = withFiniteRanges(task);
   const onDecided = draftListener(model, explained.problem, stated, options, run);
@@ -94,29 +99,46 @@ async function inductIn(
   if ("code" in decided) return refused("induct", model, [...diagnostics, decided], run);
   if (kept !== undefined && cache.isTrusted && decided.obligations.every((o) => o.answer === "holds")) {
     run.reporter.note("All obligations hold. Checking them again without the cache.");
-    return inductIn(run, model, { ...options, keptResults: { ...kept, entries: new Map() } }, types);
+    return inductIn(run, model, { ...options, keptResults: { ...kept, entries: new Map() } }, types, isTrial);
   }
   const mayLackTypes = mayInfer && decided.obligations.some((o) => o.answer === "unknown");
+  const isUnencoded = mayLackTypes && decided.obligations.some((o) => o.isPlaceholder);
+  const lateProof = isUnencoded && !lacksTypes ? await proofWithInvariants(run, model, options) : null;
+  if (lateProof !== null) return lateProof;
   const missing = mayLackTypes ? (needed ?? (await missingTypes(model, task, run, cache))) : types;
-  if (mayLackTypes && decided.obligations.some((o) => o.isPlaceholder) && canAdd(missing, model, options, run))
-    return inductIn(run, model, options, missing);
+  if (isUnencoded && canAdd(missing, model, options, run)) return inductIn(run, model, options, missing);
   const obligations = withHypothesis(decided.obligations, stated);
-  const tester: LemmaTester = {
-    budget: run.budget,
-    workSoFar: run.measured({}).workSeconds,
-    test: async (lemmas, search) =>
-      (await import("../runner/lemma-portfolio.ts")).testLemmas(
-        { model, problem: explained.problem, run },
-        lemmas,
-        search,
-      ),
-  };
-  const advice = options.share === undefined ? await adviceFor(model, explained, obligations, run, cache, tester) : {};
+  const tester = lemmaTester(model, explained.problem, run);
+  const advice =
+    options.share === undefined && !isTrial ? await adviceFor(model, explained, obligations, run, cache, tester) : {};
   const unneeded = unneededIn(task, length, obligations);
   const induction: Induction = { ...stated, obligations, empty: decided.empty, missing, ...advice, unneeded };
   const { report, theorem } = await concludeInduction(model, task, induction, decided, run);
   const shown = obligations.some((o) => o.answer === "fails") ? explained.problem : problem;
   return checked("induct", model, shown, report, diagnostics, run, { induction, ...(theorem && { theorem }) });
+}
+
+function lemmaTester(model: Model, problem: Problem, run: Run): LemmaTester {
+  return {
+    budget: run.budget,
+    workSoFar: run.measured({}).workSeconds,
+    test: async (lemmas, search) =>
+      (await import("../runner/lemma-portfolio.ts")).testLemmas({ model, problem, run }, lemmas, search),
+  };
+}
+
+/** Tries the conjunction of the configured invariants and the candidate, in half of the time that is left. They are
+ *  proved like any other conjunct. Returns null unless they give each variable a type, and the result is a proof. */
+async function proofWithInvariants(run: Run, model: Model, options: InductOptions): Promise<Checked | null> {
+  const addedInvariants = requestedChecks(model).invariants.filter((name) => !options.candidate.includes(name));
+  if (addedInvariants.length === 0 || options.decided !== undefined || model.quint !== undefined) return null;
+  const extended = { ...options, candidate: [...addedInvariants, ...options.candidate], onDraft: undefined };
+  const { task } = posedInduction(model, extended);
+  if (task === null || needsTypes(task.problem.program, task.candidate)) return null;
+  const answer = await inductIn({ ...run, budget: run.budget.child({ timeShare: 0.5 }) }, model, extended, [], true);
+  const { induction } = answer.details;
+  if (answer.verdict.kind !== "proved" || induction === undefined) return null;
+  return { ...answer, details: { ...answer.details, induction: { ...induction, addedInvariants } } };
 }
 
 /** Whether the induction can still be run, and these conjuncts give each variable a type. */

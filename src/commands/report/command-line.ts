@@ -33,7 +33,12 @@ export function optionsOfRequest(request: ModelRequest): readonly GivenOption[] 
 /** Returns a command line such as `talus explain Spec.tla --length 12`, quoted for a shell. */
 export function commandLine(command: CommandName, files: readonly string[], options: readonly GivenOption[]): string {
   const words = options.flatMap(([name, value]) => (value === null ? [`--${name}`] : [`--${name}`, value]));
-  return ["talus", command, ...files, ...words].map(isWindows() ? quoteForWindows : quote).join(" ");
+  return talusLine([command, ...files, ...words]);
+}
+
+/** Returns the command line with these arguments, quoted for a shell. */
+export function talusLine(words: readonly string[]): string {
+  return ["talus", ...words].map(isWindows() ? quoteForWindows : quote).join(" ");
 }
 
 /** Returns the command line that checks an instance. Without a time limit, a portfolio may settle for a bounded answer. */

@@ -284,7 +284,7 @@ function reasonJson(reason: Reason, sources: Sources, print: Print): ReasonJson 
   }
   const bound = reason.bound.map((b) => ({ name: b.name, value: print(b.value) }));
   return {
-    named: reason.named,
+    named: reason.named && { text: reason.named.text, truth: reason.named.truth },
     bound,
     others: reason.others,
     parts: reason.parts.map((p) => reasonJson(p, sources, print)),

@@ -5,7 +5,8 @@ import type { Obligation, ObligationResult } from "../../semantics/verdict/oblig
 import { type Counterexample, isCounterexample } from "../../semantics/verdict/verdict.ts";
 import type { OutFile } from "./out-file.ts";
 import { fillPage, pagesOf, witnessPages } from "./page-files.ts";
-import { resultText, worstFirst } from "./text/obligations-text.ts";
+import { checkName, resultText, worstFirst } from "./text/obligations-text.ts";
+import { constantsOf } from "./constants-of.ts";
 import { toText } from "./text/to-text.ts";
 import type { TracePage } from "./trace-page.ts";
 import { version } from "./version.ts";
@@ -70,7 +71,7 @@ export function resultPage(answer: Answer): ResultPage {
     finding: text.split("\n")[0],
     text,
     warnings: renderDiagnostics(answer.warnings, model.sources, { color: false }),
-    constants: constantsOf(answer),
+    constants: constantsOf(model, answer.kind === "checked" ? answer.details.sweep : undefined),
     checks: [...otherTraces, ...checks],
     traces,
     files: Object.fromEntries(shown.map((path) => [path, model.sources.get(path) ?? ""])),
@@ -117,7 +118,7 @@ function checkRows(answer: Checked, proofs: readonly Proof[]): readonly CheckRow
     const { kind, name, result } = check;
     const definition = kind === "deadlock" ? null : model.lowered?.find(name);
     return {
-      name,
+      name: checkName(check),
       kind,
       status: result.status,
       result: resultText(check),
@@ -131,27 +132,4 @@ function checkRows(answer: Checked, proofs: readonly Proof[]): readonly CheckRow
 function refutes(error: Counterexample, { kind, name }: Obligation): boolean {
   if (kind === "deadlock" || kind === "inductive") return kind === "inductive" || error.kind === "deadlock";
   return error.kind === "violated" && error.property === name && (error.of === "liveness") === (kind === "temporal");
-}
-
-/** Lists the constants. Those that are model values share a line, and a swept one has all its values. */
-function constantsOf(answer: Answer): readonly string[] {
-  const { config, request } = answer.model;
-  const sweep = (answer.kind === "checked" && answer.details.sweep) || [];
-  const swept = [...new Set(sweep.flatMap(({ constants }) => constants))];
-  const nameIn = (entry: string): string => /^[\w!]*/.exec(entry)?.[0] ?? "";
-  const entries = [
-    ...(config?.constants ?? []).map(({ name, arguments: given, value }) => {
-      const applied = given === null ? "" : `(${given.map(printValue).join(", ")})`;
-      return `${name.text}${applied} = ${printValue(value)}`;
-    }),
-    ...(config?.replacements ?? []).map(({ name, target }) => `${name.text} <- ${target.text}`),
-  ].filter((entry) => !swept.some((other) => nameIn(other) === nameIn(entry)));
-  const isModelValue = (entry: string): boolean => entry === `${nameIn(entry)} = ${nameIn(entry)}`;
-  const modelValues = entries.filter(isModelValue).map(nameIn);
-  return [
-    ...[...new Set(swept.map(nameIn))].map((name) => swept.filter((entry) => nameIn(entry) === name).join(" or ")),
-    ...entries.filter((entry) => !isModelValue(entry)),
-    ...(modelValues.length === 0 ? [] : [`model values: ${modelValues.join(", ")}`]),
-    ...(request.constantInit === undefined ? [] : [`others: any that satisfy ${request.constantInit}`]),
-  ];
 }

@@ -14,7 +14,7 @@ export function sizeOfModelFields(details: Checked["details"], sources: Sources)
     ...(values && { valueCounts: values }),
     ...(diagnosis && { diagnosis: { growing, sample: diagnosis.sample } }),
     ...(fit && {
-      fit: fit.map(({ request, engines, ...instance }) => ({
+      fit: fit.map(({ request, engines, sizes: _, ...instance }) => ({
         ...instance,
         command: instanceCommand({ request, engines }),
       })),

@@ -141,10 +141,10 @@ export function tlcMessage(verdict: Verdict): { readonly code: number; readonly 
     case "evaluation-error":
       return {
         code: verdict.in === "invariant" ? 2111 : verdict.in === "property" ? 2113 : 1000,
-        text: headline(verdict),
+        text: headline(verdict, { numbersSteps: true }),
       };
     default:
-      return { code: 1000, text: headline(verdict) };
+      return { code: 1000, text: headline(verdict, { numbersSteps: true }) };
   }
 }
 

@@ -5,6 +5,7 @@ import type { Problem } from "../../core/ir/ir.ts";
 import type { Model, ModelRequest } from "../../frontend/model/index.ts";
 import { byProcess, type PackedTrace, packTrace, readableValue, type Trace } from "../../core/trace/index.ts";
 import { printValue } from "../../core/value/index.ts";
+import { constantsOf } from "./constants-of.ts";
 import { faultJson, raceJson, whyJson, type WhyJson } from "./explain-json.ts";
 import type { MessageFaultJson, RaceJson } from "./step-events.ts";
 import { headline } from "../answer/headline.ts";
@@ -15,6 +16,8 @@ export interface TracePage {
   readonly version: string;
   /** Name of the root module. */
   readonly spec: string;
+  /** The constants of the model, such as `N = 3`. */
+  readonly constants?: readonly string[];
   /** The headline: one sentence that says what the trace shows. */
   readonly finding: string;
   readonly trace: PackedTrace;
@@ -98,6 +101,7 @@ function pageOf(model: Model, trace: Trace, finding: string, shown: (trace: Trac
   return {
     version,
     spec: model.name,
+    constants: constantsOf(model),
     finding,
     locals: byProcess(trace, model.algorithms)
       .slice(1) // the first group has the global variables

@@ -1,5 +1,5 @@
 import type { Diagnosis } from "../../analysis/growth/index.ts";
-import { diagnosisLines } from "../answer/diagnosis.ts";
+import { growthNote } from "../answer/diagnosis.ts";
 import type { Checked } from "../answer/index.ts";
 import { isComplete, isError } from "../../semantics/verdict/verdict.ts";
 import { pose } from "../../frontend/model/index.ts";
@@ -11,7 +11,7 @@ import { advisory } from "../runner/advisory.ts";
 import type { Work } from "../runner/stage.ts";
 
 /** Says why a search of all states does not finish: in a note while it runs, and again if its answer is undecided. */
-export const diagnosis = advisory("diagnosis", (query) => {
+export const diagnosis = advisory("diagnosis", (query, command) => {
   const { model, options } = query;
   if (options.diagnoses === false || !seeksGoals(query)) return null;
   if (!asksForAll(options) || options.looksBeyond === false || options.depth !== undefined) return null;
@@ -32,7 +32,9 @@ export const diagnosis = advisory("diagnosis", (query) => {
   return {
     during: async (turn) => {
       if (!isDecided) await diagnose(turn);
-      for (const line of found ? diagnosisLines(found, model.sources) : []) options.onNote?.(line);
+      const note = found && growthNote(found, model.sources, command.name === "check");
+      // `fit` is the remedy, and its answer names the growth
+      if (note && options.fit !== true) options.onNote?.(note);
     },
     after: (main) => (found === undefined && isUnfinished(main) && !isOutOfTime(main) ? diagnose : null),
     advise: (main) => {

@@ -1,4 +1,4 @@
-import { type FitInstance, instanceText } from "../answer/fit.ts";
+import { type FitInstance, instanceText, sizesText } from "../answer/fit.ts";
 import type { Checked } from "../answer/index.ts";
 import { noSpan } from "../../base/span.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
@@ -38,7 +38,7 @@ export const fit: Stage = (query) => {
       instances.push(instance);
       if (answer !== null && instance.status === "error")
         failed.set(isCounterexample(answer.verdict) ? subjectOf(answer.verdict) : answer.verdict.kind, instance);
-      options.onNote?.(`With ${instanceText(instance)}: ${instance.result}.`);
+      options.onNote?.(`With ${sizesText(instance)}: ${instance.result}.`);
       decided = answer && replayError(main, answer, options);
       turn.report();
       if (decided !== null) return;

@@ -2,14 +2,17 @@ import { displayWidth } from "./display-width.ts";
 
 /**
  * Wraps lines longer than `width` columns at spaces. Continuation lines keep the indentation of their line, or align
- * with the text after its bullet. A word longer than a line is not split.
+ * with the text after its bullet. A word longer than a line is not split, and neither is a line that ends in a command.
  */
 export function wrapWords(text: string, width: number): string {
   return text
     .split("\n")
-    .flatMap((line) => (columns(line) <= width ? [line] : wrapLine(line, width)))
+    .flatMap((line) => (columns(line) <= width || endsInCommand.test(line) ? [line] : wrapLine(line, width)))
     .join("\n");
 }
+
+/** Matches a line such as `To see why: talus explain Spec.tla`, which a line break would spoil for pasting. */
+const endsInCommand = /: talus [a-z]/;
 
 /** Matches the spaces and symbols before the first word of a line, up to the last space among them. */
 const indentationAndBullet = /^[^\p{L}\p{N}"'(]*(?<=^|\s)/u;

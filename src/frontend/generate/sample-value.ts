@@ -72,7 +72,7 @@ class Sampler {
     const literals = atomsOf(elementType);
     const shared = this.#elementsOf(elementType, name);
     // two sets with the same element type are seldom meant to be equal
-    const own = literals !== null ? this.#modelValuesOf(name) : shared;
+    const own = literals !== null ? this.#modelValuesOf(name) : (shared ?? this.#fallbackFor(name, elementType));
     if (own === null) return [];
     const sharedSet = shared === null ? [] : [makeSet(shared)];
     const smallerSets = [2, 1].map((size) => makeSet(own.slice(0, size)));
@@ -101,6 +101,13 @@ class Sampler {
       default:
         return null;
     }
+  }
+
+  /** A constant such as None, which stands for "no element" and also for "no record", gives both the same type. The
+   *  elements may then well be atoms. */
+  #fallbackFor(name: string, elementType: Unknown): Samples | null {
+    const isMerged = [...this.#types].some(([other, type]) => noValueName.test(other) && type.is(elementType));
+    return isMerged ? this.#modelValuesOf(name) : null;
   }
 
   /** Returns the name of the first constant that is a set of this type, or null. */

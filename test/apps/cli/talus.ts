@@ -76,7 +76,7 @@ function needsProcess(args: readonly string[], { directory: _, environment, ...o
 
 function environmentOf({ environment }: Settings): NodeJS.ProcessEnv {
   const { NO_COLOR: _, FORCE_COLOR: __, ...inherited } = process.env;
-  return { ...inherited, ...environment };
+  return { ...inherited, LC_ALL: "C.UTF-8", TERM: "xterm", ...environment };
 }
 
 /** Runs a command and compares all that it prints with a golden file; times and sizes are left out. No run may show a

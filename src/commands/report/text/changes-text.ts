@@ -3,7 +3,7 @@ import type { Checked } from "../../answer/index.ts";
 import { checksOf } from "../../../core/ir/checks-of.ts";
 import { type Layout, layoutOf } from "./explain-layout.ts";
 import { disabledLines } from "./explain-text.ts";
-import { resultText } from "./obligations-text.ts";
+import { checkName, resultText } from "./obligations-text.ts";
 import { essential, plain, type Section } from "./section.ts";
 import type { Style } from "./style.ts";
 
@@ -29,7 +29,7 @@ const earlierResults = { violated: "was violated", holds: "held up to a bound", 
 
 function checkLine({ before, beforeWithin, now }: Changes["checks"][number]): string {
   const scope = beforeWithin.length === 0 ? "" : ` within ${beforeWithin.join(" and ")}`;
-  return `${now.name}: ${resultText(now)} (${earlierResults[before]}${scope}).`;
+  return `${checkName(now)}: ${resultText(now)} (${earlierResults[before]}${scope}).`;
 }
 
 function lostLine({ kind, name, text }: GoalName, isConstrained: boolean): string {
@@ -39,10 +39,12 @@ function lostLine({ kind, name, text }: GoalName, isConstrained: boolean): strin
 
 function blockedSections({ check, step, action, guard, constraint }: BlockedTrace, layout: Layout): readonly Section[] {
   const trace = check === null ? "error trace" : check === "no deadlock" ? "deadlock" : `counterexample of ${check}`;
-  const place = step === 0 ? "its initial state" : `step ${step}`;
-  const lead = `The old ${trace} is blocked at ${place}`;
+  const place = step === 0 ? "its initial state" : `the step to state ${step + 1}`;
+  const lead = layout.paint.good(`The old ${trace} is blocked at ${place}`);
+  // here a failing guard is good news
+  const calm = { ...layout, paint: { ...layout.paint, error: layout.paint.strong } };
   if (guard !== undefined)
-    return [essential(indented([`${lead}:`])), plain(indented(disabledLines(guard, layout, new Set())))];
+    return [essential(indented([`${lead}:`])), plain(indented(disabledLines(guard, calm, new Set())))];
   const gone = step === 0 ? "no longer allows it" : "is no longer a step with the same choices";
   const cause = constraint === undefined ? gone : `leaves the constraint ${constraint}`;
   return [essential(indented([`${lead}: ${action} ${cause}.`]))];

@@ -1,48 +1,72 @@
 import type { Checked, Induction } from "../../answer/answer.ts";
 import { type Hypothesis, withoutVariables } from "../../../core/trace/index.ts";
 import { assumedSentence, headline } from "../../answer/headline.ts";
-import { falseLemmas, type LemmaTest } from "../../answer/lemma-test.ts";
+import { plural } from "../../../base/format-count.ts";
+import { falseLemmas } from "../../answer/lemma-test.ts";
 import { describe, type Obligation } from "../../../proofs/induction/obligation.ts";
 import { paintFor, type Sources } from "../../../core/diagnostic/index.ts";
 import type { NamedExpr } from "../../../core/ir/ir.ts";
 import { type Counterexample, isCounterexample } from "../../../semantics/verdict/verdict.ts";
-import { explainObligation, lemmaSentence } from "../failing-lemmas.ts";
-import { layoutOf } from "./explain-layout.ts";
+import { explainObligation } from "../failing-lemmas.ts";
+import { layoutOf, placeNote } from "./explain-layout.ts";
 import { whyLines } from "./explain-text.ts";
 import type { Style } from "./style.ts";
 import { displayedTrace, traceText } from "./trace-text.ts";
-import { essential, plain, type Section, traceSections } from "./section.ts";
+import { essential, plain, type Section, titled, traceSections } from "./section.ts";
 
 /** The maximum length of a conjunct whose text is quoted. */
 const maxConjunctLength = 300;
 
-/** Returns the part of `induct`'s output that follows the obligations. It says whether each failing lemma is false or
- *  weak, and shows a behaviour for each false one and the counterexamples to induction of the others. Those of a false
- *  lemma are shown only on request, since no strengthening removes them all. */
+/** The number of further failures that get a line each. */
+const maxOtherFailures = 8;
+
+/** Returns the counterexamples of a failed induction: a behaviour for a false lemma, or else a counterexample to
+ *  induction, and a line for each other failure. `verbose` shows one for every failure. Those to the induction of a
+ *  false lemma are shown only on request, since no strengthening removes them all. */
 export function counterexampleSections(answer: Checked, induction: Induction, style: Style): readonly Section[] {
   const { obligations, candidate, lemmaTests = [] } = induction;
   const paint = paintFor(style.color);
   const refuted = falseLemmas(lemmaTests);
-  const isRequested = (obligation: Obligation): boolean =>
-    style.full === true ||
-    (answer.details.explanation !== undefined && obligation.counterexamples.includes(answer.verdict));
-  const isShown = (obligation: Obligation): boolean =>
-    !refuted.some(({ lemma }) => lemma.name === obligation.conjunct.name) ||
-    (isRequested(obligation) && obligation.kind !== "initiation");
-  const sentence = (test: LemmaTest): string =>
-    (test.status === "false" ? paint.error : paint.warning)(lemmaSentence(test));
+  const showsAll = style.verbose === true || style.full === true;
+  const isExplained = (obligation: Obligation): boolean =>
+    answer.details.explanation !== undefined && obligation.counterexamples.includes(answer.verdict);
+  const isOfFalseLemma = ({ conjunct }: Obligation): boolean =>
+    refuted.some(({ lemma }) => lemma.name === conjunct.name);
+  const failed = obligations.filter(({ counterexamples }) => counterexamples.length > 0);
+  const isShown = (obligation: Obligation): boolean => {
+    if (isOfFalseLemma(obligation))
+      return (style.full === true || isExplained(obligation)) && obligation.kind !== "initiation";
+    return showsAll || isExplained(obligation) || (refuted.length === 0 && obligation === failed[0]);
+  };
+  const behaviours = showsAll ? refuted : refuted.slice(0, 1);
+  const others = showsAll ? [] : failed.filter((obligation) => !isShown(obligation));
   return [
-    ...(lemmaTests.length === 0 ? [] : [plain(`\n${lemmaTests.map(sentence).join("\n")}\n`)]),
-    ...refuted.flatMap(({ lemma, counterexample }) =>
+    ...behaviours.flatMap(({ lemma, counterexample }) =>
       underTitle(
         paint.strong(`Behaviour that violates ${lemma.name}`),
         bodyLines(answer, lemma, counterexample, style),
       ),
     ),
-    ...obligations
-      .filter(isShown)
-      .flatMap((obligation) => obligationSections(answer, obligation, candidate.name, style)),
+    ...failed.filter(isShown).flatMap((obligation) => obligationSections(answer, obligation, candidate.name, style)),
+    ...otherFailureSections(others, answer, style),
   ];
+}
+
+function otherFailureSections(others: readonly Obligation[], { model }: Checked, style: Style): readonly Section[] {
+  if (others.length === 0) return [];
+  const layout = layoutOf(style.color, style.width, model.sources);
+  const lines = others
+    .slice(0, maxOtherFailures)
+    .map((obligation) => `  ${failureText(obligation)}${placeNote(obligation.conjunct.expr.span, layout)}`);
+  const more = others.length > lines.length ? [`  and ${others.length - lines.length} more`] : [];
+  const title = `${layout.paint.strong("Also failing")}${layout.paint.faint(" (--verbose shows their counterexamples)")}`;
+  return [plain("\n"), titled(`${[title, ...lines, ...more].join("\n")}\n`)];
+}
+
+function failureText({ kind, conjunct: { name }, action, steps }: Obligation): string {
+  if (kind === "safety") return `The candidate does not imply ${name}`;
+  if (kind === "consecution") return `${action ?? "Next"} does not preserve ${name}`;
+  return steps === 0 ? `Init does not imply ${name}` : `${name} fails ${plural(steps, "step")} after Init`;
 }
 
 const underTitle = (title: string, lines: readonly string[]): readonly Section[] => [

@@ -3,7 +3,7 @@ import type { Checked, EngineSummary, Details } from "../../answer/answer.ts";
 import type { EngineName } from "../../answer/engine-names.ts";
 import { steps } from "../../answer/headline.ts";
 import type { Style } from "./style.ts";
-import { formatCount, formatLargeCount } from "../../../base/format-count.ts";
+import { formatCount, formatLargeCount, plural } from "../../../base/format-count.ts";
 import { isComplete } from "../../../semantics/verdict/verdict.ts";
 import type { WalkCoverage } from "../../../semantics/verdict/walk-coverage.ts";
 
@@ -79,16 +79,28 @@ function reductionsText({ problem, warnings }: Checked): string {
   return used.length === 0 ? "" : `, up to ${used.join(" and ")}`;
 }
 
+/** Returns the number of states of a complete search by `check`, with its reductions; undefined if none is known. */
+export function extentOf(answer: Checked): string | undefined {
+  const { engines = [] } = answer.details;
+  const { diagramStates } = answer.stats;
+  const { engine, states } = engines.find(({ verdict }) => verdict?.kind === "holds" && isComplete(verdict)) ?? {};
+  if (engine === "diagrams" && diagramStates !== undefined) return `${formatLargeCount(diagramStates)} states`;
+  if (engine !== "explore" || states == null) return undefined;
+  const reductions = states.detectedPermutations === undefined ? reductionsText(answer) : ", up to symmetry";
+  return plural(states.distinct, "state") + reductions;
+}
+
 const upTo = (depth: number): string => (depth < 0 ? "no depth completed" : `no error up to ${steps(depth)}`);
 
 const failureTexts = { memory: "out of memory", nesting: "the spec is nested too deeply", bug: "internal error" };
 
-/** Returns the lines below the verdict of `check`, one with the result of each engine. A complete answer lists only the
- *  engine that gave it. For a counterexample, the text only says whether a shorter one may exist. */
+/** Returns the lines below the verdict of `check`, one for each engine that has failed, or if `verbose` for each engine.
+ *  A complete answer lists only the engine that gave it.
+ *  For a counterexample, the text only says whether a shorter one may exist. */
 export function enginesText(
   all: readonly EngineSummary[],
   answer: Checked,
-  { color, brief = false }: Style & { readonly brief?: boolean },
+  { color, brief = false, verbose = false }: Style,
 ): string {
   const { verdict, others, details } = answer;
   const { isShortest } = details;
@@ -114,7 +126,10 @@ export function enginesText(
     const failure = summary.failure === null ? "" : `; ${failureTexts[summary.failure]}`;
     return `${faint(`  ${name.padEnd(width)}  ${result(summary, answer)}${failure}`)}\n`;
   };
-  return engines.map(lineOf).join("");
+  return engines
+    .filter(({ failure }) => verbose || failure !== null)
+    .map(lineOf)
+    .join("");
 }
 
 const isShown = (summary: EngineSummary, all: readonly EngineSummary[]): boolean =>

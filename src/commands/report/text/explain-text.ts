@@ -129,10 +129,8 @@ function idleLines(fair: WhyFair, layout: Layout, told: Set<string>): readonly s
 }
 
 /** The abstract state with what the step changes in it, then the nearest abstract action. */
-function refinementLines(
-  { module, variables, action, reasons, others }: Refinement,
-  layout: Layout,
-): readonly string[] {
+function refinementLines(refinement: Refinement, layout: Layout): readonly string[] {
+  const { module, variables, others } = refinement;
   const { paint, width } = layout;
   const state = variables.flatMap(({ name, before, after }) => {
     const line = (value: Value | null, note: string): string =>
@@ -149,13 +147,20 @@ function refinementLines(
     );
     return [line(before, "before"), line(after, "after"), ...details.map((text) => `${inset}  ${text}`)];
   });
-  const told = new Set<string>();
   return [
     `  The step is not a step of ${module}. The abstract state:`,
     ...state,
-    `  Nearest action: ${paint.strong(cut(action, layout))}`,
-    ...reasons.flatMap((reason) => reasonLines(reason, 2, layout, told)),
+    ...nearestActionLines(refinement, layout),
     ...(others.length === 0 ? [] : [paint.faint(cut(`  Further off: ${others.join(", ")}`, layout))]),
+  ];
+}
+
+/** Names the abstract action that comes nearest to allowing a step, and says why it does not. */
+export function nearestActionLines({ action, reasons }: Refinement, layout: Layout): readonly string[] {
+  const told = new Set<string>();
+  return [
+    `  Nearest action: ${layout.paint.strong(cut(action, layout))}`,
+    ...reasons.flatMap((reason) => reasonLines(reason, 2, layout, told)),
   ];
 }
 
@@ -183,7 +188,9 @@ function reasonLines(reason: Reason, depth: number, layout: Layout, told: Set<st
   if (reason.kind === "because") {
     const bound = reason.bound.map((b) => `${b.name} = ${readableValue(b.value)}`).join(", ");
     const others = reason.others === 0 ? "" : paint.faint(` (and for ${reason.others} more)`);
-    const name = reason.named === null ? [] : [`${indent}${word(reason.named.truth, layout)}  ${reason.named.text}`];
+    const { named } = reason;
+    const place = named?.truth === false && named.span !== undefined ? placeNote(named.span, layout) : "";
+    const name = named === null ? [] : [`${indent}${word(named.truth, layout)}  ${named.text}${place}`];
     const heads = [...name, ...(bound === "" ? [] : [`${indent}for ${paint.strong(cut(bound, layout))}${others}`])];
     const deeper = (reason.named === null ? 0 : 3) + (bound === "" ? 0 : 1);
     return [...heads, ...reason.parts.flatMap((p) => reasonLines(p, depth + deeper, layout, told))];
@@ -326,16 +333,4 @@ export function explanationSections(
     const text = `${[titleOf(section), ...section.lines].join("\n")}\n`;
     return [plain("\n"), { ...(section.isFailure === true ? essential : titled)(text), isLate: section.isLate }];
   });
-}
-
-/** Returns the section "Failure" alone, as `explanationSections` would begin. */
-export function failureSections(
-  verdict: Explained["verdict"],
-  why: Why,
-  { color, width }: Style,
-  sources: Sources,
-): readonly TextSection[] {
-  const layout = layoutOf(color, width, sources);
-  const title = layout.paint.strong(`Failure ${whereOf({ verdict })}`);
-  return [plain("\n"), essential(`${[title, ...whyLines(why, layout)].join("\n")}\n`)];
 }

@@ -51,10 +51,10 @@ function enablingLines({ state, writes, inputs }: EnablingStep, trace: Trace, la
   ];
 }
 
-/** `handles [type |-> "open"], sent in step 2, already handled in step 4`. */
+/** `handles [type |-> "open"], sent in state 2, already handled in state 4`. */
 function deliveryLines({ verb, message, sent, handledBefore }: Delivery, layout: Layout): readonly string[] {
-  const origin = sent === 0 ? "present from the start" : `sent in ${stepsText([sent])}`;
-  const history = `, ${origin}${handledBefore.length === 0 ? "" : `, already handled in ${stepsText(handledBefore)}`}`;
+  const origin = sent === 0 ? "present from the start" : `sent in ${statesText([sent])}`;
+  const history = `, ${origin}${handledBefore.length === 0 ? "" : `, already handled in ${statesText(handledBefore)}`}`;
   const head = `${inset}${verb} `;
   // A handler's effect may depend on any field, so its message is shown whole.
   const whole = layoutValue(
@@ -73,8 +73,8 @@ function deliveryLines({ verb, message, sent, handledBefore }: Delivery, layout:
 /** A write, with the later steps that depend on it. */
 function writeLines(write: Write, trace: Trace, state: number, layout: Layout): readonly string[] {
   const { change, readBy, neededBy, variable, path } = write;
-  const readers = readBy === null ? "read by the failure" : `read by ${stepsText([readBy])}`;
-  const note = `  (${neededBy.length === 0 ? readers : `needed by ${stepsText(neededBy)}`})`;
+  const readers = readBy === null ? "read by the failure" : `read for ${statesText([readBy])}`;
+  const note = `  (${neededBy.length === 0 ? readers : `needed for ${statesText(neededBy)}`})`;
   if (change !== undefined) {
     const head = `${readablePlace(trace.variables[variable], path)}: ${change.kind} `;
     return [inset + head + fitted(change.element, head.length + note.length, layout) + layout.paint.faint(note)];
@@ -94,12 +94,12 @@ function fitted(value: Value, used: number, { width }: Layout): string {
   return shorten(inReadingOrder(value), Math.max(minMessageWidth, width - inset.length - used));
 }
 
-/** `step 4`, `steps 4 and 7`, for the indices of the states that they lead to. */
-function stepsText(states: readonly number[]): string {
+/** `state 4`, `states 4 and 7`. Only states have numbers; a step goes by the state that it leads to. */
+function statesText(states: readonly number[]): string {
   const numbers = states.map((state) => String(state + 1));
-  if (numbers.length === 1) return `step ${numbers[0]}`;
+  if (numbers.length === 1) return `state ${numbers[0]}`;
   const listed = numbers.length > maxListed ? [...numbers.slice(0, 2), `${numbers.length - 2} more`] : numbers;
-  return `steps ${listed.slice(0, -1).join(", ")} and ${listed.at(-1)}`;
+  return `states ${listed.slice(0, -1).join(", ")} and ${listed.at(-1)}`;
 }
 
 function equationLines(head: string, places: readonly TracePlace[], trace: Trace, layout: Layout): readonly string[] {

@@ -4,13 +4,15 @@ import type { Checked, Induction, Suggestions } from "../../answer/answer.ts";
 import { within } from "../../answer/headline.ts";
 import { trustedProgram, trustLines, sizesLines } from "../qualifications.ts";
 import { counterexampleSections } from "./counterexamples-text.ts";
+import { lemmaSentence } from "../failing-lemmas.ts";
+import { markedRow } from "./marks.ts";
 import { proofLines } from "./proof-table-text.ts";
 import type { Style } from "./style.ts";
-import { essential, plain, type Section } from "./section.ts";
+import { opening, plain, type Section } from "./section.ts";
 import { formatCount } from "../../../base/format-count.ts";
 
-/** Returns the output of `induct`: whether the candidate is inductive, its obligations, a counterexample for each that
- *  fails, and suggestions. */
+/** Returns the output of `induct`: whether the candidate is inductive, its obligations or a counterexample,
+ *  and suggestions. */
 export function inductionSections(answer: Checked, induction: Induction, style: Style): readonly Section[] {
   const paint = paintFor(style.color);
   const linesOf = (lines: readonly string[]): string => lines.map((line) => `${line}\n`).join("");
@@ -19,14 +21,27 @@ export function inductionSections(answer: Checked, induction: Induction, style: 
     ...(answer.verdict.kind === "proved" ? sizesLines(answer.verdict, answer) : []),
     ...trustLines(trustedProgram(answer.verdict, answer.solver)),
   ];
+  const table = proofLines(induction, style);
   return [
-    essential(linesOf(head)),
-    plain(
-      linesOf(["", ...proofLines(induction, style), ...obstacleLines(answer, induction), ...missingLines(induction)]),
-    ),
+    opening(head.join("\n")),
+    plain(linesOf(addedLines(induction))),
+    plain(linesOf([...(table.length === 0 ? [] : ["", ...table]), ...obstacleLines(answer, induction)])),
+    plain(linesOf(missingLines(induction))),
     ...counterexampleSections(answer, induction, style),
     plain(linesOf(suggestionLines(induction.suggestions))),
   ];
+}
+
+/** Returns the closing rows of a failed induction: whether each failing conjunct is false, or only not inductive. */
+export function lemmaRows({ lemmaTests = [] }: Induction, style: Style): readonly string[] {
+  const marks = { false: "failed", true: "weak", unrefuted: "weak", untested: "open" } as const;
+  return lemmaTests.map((test) => markedRow(marks[test.status], lemmaSentence(test), style));
+}
+
+function addedLines({ addedInvariants: names }: Induction): readonly string[] {
+  if (names === undefined) return [];
+  const pronoun = names.length === 1 ? "it" : "them";
+  return [`The candidate lacked types, so Talus added the configured ${names.join(", ")}, and proved ${pronoun} too.`];
 }
 
 /** Quotes the expressions that have limited the search for counterexamples. Missing types are reported as such. */

@@ -9,6 +9,9 @@ import type { Style } from "./style.ts";
 /** A proof with more obligations shows only the open part of its table. */
 const maxListed = 20;
 
+/** The number of undecided obligations that are listed beside a counterexample. */
+const maxUndecided = 3;
+
 /** The word and the colour for each status, the worst first. */
 const marks = {
   failed: { word: "FAILS", color: "error" },
@@ -20,7 +23,7 @@ const marks = {
 const markWidth = "unknown".length;
 
 /** Lists the obligations of an induction and the unneeded lemmas. `full` lists every obligation with the lemmas that
- *  its proof uses. */
+ *  its proof uses. A failed induction lists only its undecided obligations, unless `verbose`. */
 export function proofLines(induction: Induction, style: Style): readonly string[] {
   const { candidate, unneeded = [] } = induction;
   const obligations = induction.obligations.filter((obligation) => obligation.reason !== unfinished);
@@ -28,6 +31,11 @@ export function proofLines(induction: Induction, style: Style): readonly string[
   const headlineReason = hasFailed ? null : firstOpen(induction.obligations)?.reason;
   const lineOf = (obligation: Obligation): string => obligationLine(obligation, candidate.name, headlineReason, style);
   const unneededLines = unneeded.length === 0 ? [] : ["", `The proof does not need ${unneeded.join(", ")}.`];
+  if (hasFailed && style.verbose !== true && style.full !== true) {
+    const undecided = obligations.filter((obligation) => statusOf(obligation) === "undecided");
+    const more = undecided.length - maxUndecided;
+    return [...undecided.slice(0, maxUndecided).map(lineOf), ...(more > 0 ? [`  ${more} more are undecided.`] : [])];
+  }
   if (obligations.length <= maxListed || style.full === true) return [...obligations.map(lineOf), ...unneededLines];
   // After a failure, larger sizes are not tried, so an obligation that holds up to some size does not count as open.
   const isOpen = (obligation: Obligation): boolean =>

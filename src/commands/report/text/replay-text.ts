@@ -144,6 +144,6 @@ export function violationLines(
 function whereText(violations: readonly Violation[]): string {
   const [{ of: kind }] = violations;
   if (kind === "liveness") return "by the behaviour as a whole";
-  if (kind === "action-property") return `by step ${violations.map(({ state }) => state + 1).join(", ")}`;
+  if (kind === "action-property") return `by the step to state ${violations.map(({ state }) => state + 1).join(", ")}`;
   return `in state ${violations.map(({ state }) => state + 1).join(", ")}`;
 }

@@ -7,4 +7,10 @@ export interface Style {
   /** Whether to show every variable in every state of a trace. Default: the first state, then what each step
    *  changes. */
   readonly full?: boolean;
+  /** Show only the essentials. */
+  readonly brief?: boolean;
+  /** Also show the engines, each check in a row of its own, and every counterexample to induction. */
+  readonly verbose?: boolean;
+  /** Use only ASCII for marks. */
+  readonly ascii?: boolean;
 }

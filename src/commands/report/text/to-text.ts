@@ -26,19 +26,20 @@ import type { Style } from "./style.ts";
 import { sweepText, verdictSections } from "./verdict-text.ts";
 import { summaryText } from "./summary-text.ts";
 import { traceText } from "./trace-text.ts";
-import { obligationsTable, obligationsText } from "./obligations-text.ts";
+import { checkRows, withClosing } from "./closing-text.ts";
+import { condenseDiagnostics } from "./condense-diagnostics.ts";
 import { witnessSections } from "./witnesses-text.ts";
 import { learnedText } from "./learned-text.ts";
 import { mutationText } from "./mutation-text.ts";
-import { essential, plain, type Section, textOf, titled, withLead } from "./section.ts";
+import { essential, opening, plain, type Section, textOf, titled, withLead } from "./section.ts";
 import { sizeSections } from "./size-text.ts";
 import { goalsText } from "./goals-text.ts";
 import { changesSections } from "./changes-text.ts";
 
 /** Selects the parts of an answer that are shown. */
 export interface TextOptions extends Style {
-  /** Show only the essentials. */
-  readonly brief?: boolean;
+  /** End with a row for each check. Default: unless `brief`. */
+  readonly listsChecks?: boolean | undefined;
   /** Show how often `explore` took each action; for other commands, list `details.goals`. */
   readonly coverage?: boolean;
   /** Print an explanation as a Markdown record with this date. */
@@ -58,16 +59,21 @@ export function sectionsOf(answer: Answer, options: TextOptions): readonly Secti
 }
 
 function answerSections(answer: Answer, options: TextOptions): readonly Section[] {
-  const errors = countErrors(answer.warnings);
+  const errors = countErrors(condenseDiagnostics(answer.warnings, answer.model.sources));
   const hasNoResult =
     answer.kind === "parsed"
       ? errors > 0
       : answer.kind === "checked" && answer.problem === null && answer.verdict.kind === "error";
   if (hasNoResult) return [essential(refusalText(answer, errors, options))];
-  if (answer.kind === "checked") return [...checkedSections(answer, options), ...changesSections(answer, options)];
+  if (answer.kind === "checked") return checkedSections(answer, options);
   if (answer.kind === "stepped") return stepSections(answer, options);
   const isListing = answer.kind === "evaluated" || answer.kind === "written" || answer.kind === "parsed";
-  return isListing ? [plain(otherText(answer, options))] : withLead(otherText(answer, options));
+  const text = otherText(answer, options);
+  if (isListing) return [plain(text)];
+  const [lead, ...rest] = withLead(text);
+  // the first line of `replay` is not all of its verdict, and that of `gen-tests` is not a verdict
+  if (answer.kind !== "compared" && answer.kind !== "followed") return [lead, ...rest];
+  return withClosing([{ ...lead, verdict: text.slice(0, text.indexOf("\n")) }, ...rest], [], options);
 }
 
 function otherText(answer: Exclude<Answer, Checked | Stepped>, options: TextOptions): string {
@@ -110,17 +116,16 @@ function checkedSections(answer: Checked, options: TextOptions): readonly Sectio
   const { details, model } = answer;
   if (details.mutation !== undefined) return withLead(mutationText(answer, details.mutation, options));
   const profile = details.profile === undefined ? "" : `\n${profileText(details.profile, model, options)}`;
-  const isListed = options.brief !== true && options.markdown === undefined;
-  const checks = isListed ? obligationsText(answer.obligations ?? []) : "";
   const main = [
     ...mainSections(answer, options),
     ...trialSections(answer, options),
     ...witnessSections(answer, options),
   ];
   const goals = options.coverage === true && answer.command !== "explore" ? goalsText(answer, options) : "";
-  const extras = [plain(goals + profile), ...sizeSections(answer)];
-  if (details.hasKeptGoing !== true) return [...main, plain(checks), ...extras];
-  return [essential(`${obligationsTable(answer.obligations ?? [])}\n`), ...main, ...extras];
+  const body = [...main, plain(goals + profile), ...sizeSections(answer, options), ...changesSections(answer, options)];
+  if (options.markdown !== undefined) return body;
+  const { listsChecks = options.brief !== true || details.hasKeptGoing === true } = options;
+  return withClosing(body, checkRows(answer, options, listsChecks), options);
 }
 
 /** The trial ends last, so it follows the text that a terminal shows early. */
@@ -180,7 +185,7 @@ function explainCommandSections(answer: Checked, explanation: Explanation, optio
     options.full === true
       ? traceText(explained.verdict.trace, options, model).trimEnd()
       : pathText(explained, options, model.sources);
-  return [essential(`${head}\n\n`), titled(`${path}\n`), ...explanationSections(explanation, options, model.sources)];
+  return [opening(head, "\n\n"), titled(`${path}\n`), ...explanationSections(explanation, options, model.sources)];
 }
 
 /** Returns the text below the verdict: the results of the engines, the counts of a search, or the proof. */
@@ -217,8 +222,9 @@ function proofText(
     return options.files === true ? [] : [`${what} has ${lines.length} lines: --out DIR writes it.`];
   };
   const graph = proof.byDiagram === undefined ? "the complete state graph" : "a decision diagram";
+  const proved = `Proved: ${[...new Set([...proof.properties, ...(proof.temporal ?? [])])].join(", ")}.`;
   return [
-    `Proved: ${[...new Set([...proof.properties, ...(proof.temporal ?? [])])].join(", ")}.`,
+    ...(options.brief === true || options.verbose === true ? [proved] : []), // otherwise the rows say so
     liveness.length === 0
       ? "The certificate was validated: it was parsed again and is inductive."
       : "All certificates were validated: they were parsed again and are inductive.",

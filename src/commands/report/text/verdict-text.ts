@@ -9,19 +9,21 @@ import {
 } from "../../../core/diagnostic/index.ts";
 import { type Verdict, isSuccess, isCounterexample } from "../../../semantics/verdict/verdict.ts";
 import type { Checked, Details } from "../../answer/answer.ts";
-import { fairnessSentences, starvationSentences } from "../fairness.ts";
+import { plural } from "../../../base/format-count.ts";
 import { headline, steps, whyUnknown } from "../../answer/headline.ts";
 import { traceOf } from "../to-json.ts";
 import { trustedProgram, trustLines, sizesLines } from "../qualifications.ts";
 import type { Style } from "./style.ts";
 import { displayedTrace, lastStepText, traceText } from "./trace-text.ts";
 import { leadSentence } from "../../answer/lead-sentence.ts";
-import { essential, plain, type Section, textOf, traceSections } from "./section.ts";
-import { leavesOf, type SearchEnd, whyViolated } from "../../../analysis/explain/index.ts";
-import { shorten } from "../../../core/trace/index.ts";
+import { essential, opening, plain, type Section, textOf, traceSections } from "./section.ts";
+import type { SearchEnd } from "../../../analysis/explain/index.ts";
+import { shorten, type Trace } from "../../../core/trace/index.ts";
 import { lastStateSections } from "./last-state-text.ts";
 import { layoutOf } from "./explain-layout.ts";
-import { disabledLines, failureSections } from "./explain-text.ts";
+import { disabledLines } from "./explain-text.ts";
+import { causeOf } from "./cause-text.ts";
+import { extentOf } from "./engines-text.ts";
 
 /** Formats the verdicts of an answer, each with its reason and counterexample. One sentence stands for an `unknown` and
  *  the verdicts after it, where a second headline would read as a success. A `holds` is omitted next to a proof or an error. */
@@ -51,57 +53,49 @@ function sectionsOf(verdict: Verdict, index: number, answer: Checked, style: Sty
   const isFirst = index === 0; // the details of an answer are about its first verdict
   const title = !isFirst && trace !== null ? `Counterexample ${index + 1}: ` : "";
   const color = answer.details.completion === undefined ? colorOf(verdict, paint) : paint.warning;
-  const lines = [
-    `${title}${color(sentence(verdict, answer))}`,
-    ...(isFirst ? beyondLines(answer, paint) : []),
+  const { end } = answer.details;
+  const head = [
+    `${title}${color(sentence(verdict, answer, style))}`,
+    ...(isFirst ? [...beyondLines(answer, paint), ...trustLines(trustedProgram(verdict, answer.solver))] : []),
+    ...(verdict.kind === "proved" ? sizesLines(verdict, answer) : []),
+  ].join("\n");
+  const below = [
     ...reasonLines(verdict, answer, style),
-    ...(isFirst ? detailLines(answer, style) : []),
-    ...(isFirst ? trustLines(trustedProgram(verdict, answer.solver)) : []),
+    ...(isFirst && end !== undefined ? searchEndLines(end, style, answer.model.sources) : []),
   ];
-  if (trace === null) return [essential(`${lines.join("\n")}\n`)];
+  const rest = `${below.map((line) => `\n${line}`).join("")}\n${trace === null ? "" : "\n"}`;
+  const lead = isFirst ? opening(head, rest) : essential(head + rest);
+  return trace === null ? [lead] : [lead, ...evidenceSections(verdict, trace, isFirst, answer, style)];
+}
+
+/** Shows the trace of a verdict, its last state, and its cause unless an explanation follows. */
+function evidenceSections(
+  verdict: Verdict,
+  trace: Trace,
+  isFirst: boolean,
+  answer: Checked,
+  style: Style,
+): readonly Section[] {
   const { length } = trace.states;
-  const size = `${length} ${length === 1 ? "state" : "states"}, ${steps(length - 1)}`;
+  const { end, explanation } = answer.details;
   // The trace of a trace-validation spec is as long as its log, and only its end is of interest.
-  const showsOnlyEnd = isFirst && answer.details.end !== undefined && length > 1 && style.full !== true;
-  const format = showsOnlyEnd ? lastStepText : traceText;
+  const showsOnlyEnd = isFirst && end !== undefined && length > 1 && style.full !== true;
   const displayed = displayedTrace(answer, trace, style);
-  const shown = format(displayed, style, answer.model);
-  const footer = `${size}; replayed by the explicit evaluator.${showsOnlyEnd ? " --full shows all of them." : ""}`;
-  const states = traceSections(shown, trace.loop !== undefined);
-  const isExplainedLater = isFirst && answer.details.explanation !== undefined;
-  const cause = causeSections(verdict, answer, style);
-  const showsValues = showsOnlyEnd || cause.length > 0;
-  return [
-    essential(`${lines.join("\n")}\n\n`),
-    ...states,
-    ...(showsValues || !isCounterexample(verdict) ? [] : lastStateSections(answer, displayed, verdict, style)),
-    plain(`\n${paint.faint(footer)}\n`),
-    ...(isExplainedLater ? [] : cause),
-  ];
-}
-
-/** Shows the failing part of a violated property that has several conjuncts, or that tests membership in a set. */
-function causeSections(verdict: Verdict, { problem, model }: Checked, style: Style): readonly Section[] {
-  if (problem === null || verdict.kind !== "violated") return [];
-  const why = whyViolated(problem, verdict, model.sources);
-  if (why?.kind !== "property" || why.refinement !== undefined) return [];
-  const failing = leavesOf(why.reason).filter(({ truth }) => truth === false);
-  const isNeeded = failing.some(({ mismatch }) => verdict.conjunct !== null || mismatch !== undefined);
-  return isNeeded ? failureSections(verdict, why, style, model.sources) : [];
-}
-
-/** Explains a violated temporal property: the process that starves, why fairness allows it, or where a log ends. */
-function detailLines({ details, model }: Checked, style: Style): readonly string[] {
-  const { starvation, fair, end, explanation } = details;
-  const isExplainedLater =
-    explanation !== undefined && "explained" in explanation && explanation.explained.why.kind === "fair";
-  const sentences = [
-    ...(starvation?.process != null ? starvationSentences(starvation) : []),
-    ...(fair === undefined ? [] : fairnessSentences(fair)),
+  const shown = (showsOnlyEnd ? lastStepText : traceText)(displayed, style, answer.model);
+  const error = isCounterexample(verdict) && !showsOnlyEnd ? verdict : null;
+  const cause = error && causeOf(error, answer, style);
+  const isExplainedLater = isFirst && explanation !== undefined && "explained" in explanation;
+  const notes = [
+    ...(style.verbose === true
+      ? [`${plural(length, "state")}, ${steps(length - 1)}; replayed by the explicit evaluator.`]
+      : []),
+    ...(showsOnlyEnd ? [`--full shows all ${length} states.`] : []),
   ];
   return [
-    ...(isExplainedLater ? [] : sentences).map((line) => `  ${line}`),
-    ...(end === undefined ? [] : searchEndLines(end, style, model.sources)),
+    ...traceSections(shown, trace.loop !== undefined),
+    ...(cause?.replacesLastState === false ? lastStateSections(answer, displayed, error, style) : []),
+    plain(notes.length === 0 ? "" : `\n${paintFor(style.color).faint(notes.join(" "))}\n`),
+    ...(isExplainedLater ? [] : (cause?.sections ?? [])),
   ];
 }
 
@@ -110,12 +104,15 @@ function beyondLines({ details: { beyond } }: Checked, paint: Paint): readonly s
   return beyond === undefined ? [] : [paint.warning(`Warning, beyond the bound: ${headline(beyond)}`)];
 }
 
-function sentence(verdict: Verdict, answer: Checked): string {
+function sentence(verdict: Verdict, answer: Checked, style: Style): string {
   const { problem, details } = answer;
+  const isListed = style.brief !== true && style.verbose !== true;
   if (verdict.kind === "unknown")
-    return verdict === answer.verdict ? leadSentence(answer) : `Unknown: ${whyUnknown(verdict)}.`;
-  if (verdict.kind === "holds" && details.completion !== undefined) return `Incomplete. ${leadSentence(answer)}`;
-  if (verdict.kind !== "holds" || problem?.init !== null) return headline(verdict, { brief: true });
+    return verdict === answer.verdict ? leadSentence(answer, { isListed }) : `Unknown: ${whyUnknown(verdict)}.`;
+  if (verdict.kind === "holds" && details.completion !== undefined)
+    return `Incomplete. ${leadSentence(answer, { isListed })}`;
+  if (verdict.kind !== "holds" || problem?.init !== null)
+    return headline(verdict, { brief: true, isListed, extent: extentOf(answer) });
   return problem.program.assumptions.length === 0
     ? "Nothing was checked."
     : "The assumptions hold; there is no INIT and NEXT, so no behaviour was checked.";
@@ -125,8 +122,6 @@ function sentence(verdict: Verdict, answer: Checked): string {
 function reasonLines(verdict: Verdict, answer: Checked, style: Style): readonly string[] {
   const { sources } = answer.model;
   switch (verdict.kind) {
-    case "proved":
-      return sizesLines(verdict, answer);
     case "violated":
       return verdict.conjunct === null ? [] : [`  Violated conjunct: ${verdict.conjunct.replaceAll(/\s*\n\s*/g, " ")}`];
     case "assumption":

@@ -1,4 +1,4 @@
-import { diagnoseSize, type Growth, lowerableConstants } from "../../../analysis/growth/index.ts";
+import { type Diagnosis, diagnoseSize, type Growth, lowerableConstants } from "../../../analysis/growth/index.ts";
 import { constraintOn, mainGrowths, tlaConstraintOn } from "../../answer/diagnosis.ts";
 import type { FitInstance } from "../../answer/fit.ts";
 import type { Checked } from "../../answer/index.ts";
@@ -13,7 +13,7 @@ import { type Budget, tuning } from "../../../runtime/index.ts";
 import { checkAbilities } from "../../runner/answer/merge-attempts.ts";
 import type { SizeSpace, Sizes } from "./size-space.ts";
 
-export type Instance = Pick<FitInstance, "constants" | "constraint" | "request">;
+export type Instance = Pick<FitInstance, "constants" | "constraint" | "sizes" | "request">;
 
 /** The instances of a model. The last dimension is the room that the constraint leaves to whatever grows. */
 export interface Instances extends SizeSpace {
@@ -29,18 +29,24 @@ export function instancesOf(
 ): Instances {
   const constants = lowerableConstants(problem, lowered);
   const bounded: Growth[] = [];
-  const at = (sizes: Sizes): Instance => {
+  const at = (sizes: Sizes, growths: readonly Growth[] = bounded): Instance => {
     const entries = constants.entriesFor(sizes);
     const room = sizes[sizes.length - 1];
-    const [constraint, tla] = [constraintOn(bounded, room), tlaConstraintOn(bounded, room)];
+    const [constraint, tla] = [constraintOn(growths, room), tlaConstraintOn(growths, room)];
     const request = withConstants(model.request, entries);
     const constrained = constraint === null || tla === null ? request : withConstraint(request, constraint, tla);
-    return { constants: entries, constraint, request: constrained };
+    const labelled = [
+      ...constants.names.map((label, i) => ({ label, size: sizes[i], isBound: false })),
+      ...growths.map((one) => ({ label: labelOf(one), size: Math.max(0, one.start) + room, isBound: true })),
+    ];
+    return { constants: entries, constraint, sizes: labelled, request: constrained };
   };
+  const diagnosisUnder = (growths: readonly Growth[]): Diagnosis | null =>
+    withProblemOf(model, at([...constants.sizes, 3], growths), (own) => diagnoseSize(own, budget, model));
   // one bound often stops the growth of other variables, but a fast growth may also hide a slow one
   for (let round = 0; round < tuning.fit.maxDiagnoses && budget.spent() === null; round++) {
     const known = round === 0 ? details.diagnosis : undefined;
-    const found = known ?? withProblemOf(model, at([...constants.sizes, 3]), (own) => diagnoseSize(own, budget, model));
+    const found = known ?? diagnosisUnder(bounded);
     const growing = found?.growing.filter(({ boundPrefix }) => boundPrefix !== null) ?? [];
     if (growing.length === 0) break;
     const main = mainGrowths(growing);
@@ -48,12 +54,20 @@ export function instancesOf(
       ...growing.filter((one) => main.some(({ variable, kind }) => variable === one.variable && kind === one.kind)),
     );
   }
+  // a bound is left out if nothing grows under the others
+  for (const one of bounded.toReversed().slice(0, tuning.fit.maxDiagnoses)) {
+    if (bounded.length === 1 || budget.spent() !== null) break;
+    const isImplied = diagnosisUnder(bounded.filter((other) => other !== one))?.growing.length === 0;
+    if (isImplied && budget.spent() === null) bounded.splice(bounded.indexOf(one), 1);
+  }
   return {
     largest: [...constants.sizes, bounded.length === 0 ? 1 : tuning.fit.maxRoom],
     allows: (sizes) => budget.spent() === null && constants.allows(sizes),
-    at,
+    at: (sizes) => at(sizes),
   };
 }
+
+const labelOf = ({ expression, kind }: Growth): string => (kind === "negative" ? `-${expression}` : expression);
 
 /** Reads an instance of the model, and calls `use` with its problem. Returns null if it has errors. */
 export function withProblemOf<T>(

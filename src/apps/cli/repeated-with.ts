@@ -1,0 +1,15 @@
+import { talusLine } from "../../commands/report/index.ts";
+
+/** Returns the command line `words` with one more option, which replaces an earlier value. Without a command line, as
+ *  in an editor, it only names the option. */
+export function repeatedWith(words: readonly string[] | undefined, name: string, value?: string): string {
+  const flag = `--${name}`;
+  if (words === undefined || words.length === 0) return value === undefined ? `add ${flag}` : `use ${flag} ${value}`;
+  const isReplaced = (word: string, i: number): boolean =>
+    word === flag || word.startsWith(`${flag}=`) || (value !== undefined && words[i - 1] === flag);
+  const [command, ...rest] = words.filter((word, i) => !isReplaced(word, i));
+  const added = value === undefined ? [flag] : [flag, value];
+  // all words after `--` are operands
+  const end = rest.includes("--") ? rest.indexOf("--") : rest.length;
+  return talusLine([command, ...rest.toSpliced(end, 0, ...added)]);
+}
