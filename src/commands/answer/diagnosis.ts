@@ -15,7 +15,10 @@ export function mainGrowths(growing: readonly Growth[]): readonly Growth[] {
 export function diagnosisLines({ growing, sample }: Diagnosis, sources: Sources): readonly string[] {
   if (growing.length > 0) return mainGrowths(growing).flatMap((growth) => growthLines(growth, sources));
   const counts = sample.variables.slice(0, maxNamed).map(({ name, values }) => `${name} (${formatCount(values)})`);
-  return [`Variables with the most values in ${formatCount(sample.states)} sampled states: ${counts.join(", ")}.`];
+  return [
+    `Variables with the most values in ${formatCount(sample.states)} sampled states: ${counts.join(", ")}.`,
+    "Limit these first to make the model smaller.",
+  ];
 }
 
 /** Returns the note of a run whose model keeps growing, with its remedies; null if nothing grows. */

@@ -2,7 +2,7 @@ import { printValue } from "../../core/value/index.ts";
 import type { Model } from "../../frontend/model/index.ts";
 import type { Details } from "../answer/index.ts";
 
-/** Lists the values of the constants for a page, with the alternatives of a sweep. */
+/** Lists the constants. Those that are model values share a line, and a swept one has all its values. */
 export function constantsOf({ config, request }: Model, sweep: Details["sweep"] = []): readonly string[] {
   const swept = [...new Set(sweep.flatMap(({ constants }) => constants))];
   const nameIn = (entry: string): string => /^[\w!]*/.exec(entry)?.[0] ?? "";

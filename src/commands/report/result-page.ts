@@ -1,6 +1,5 @@
 import type { Answer, Checked } from "../answer/answer.ts";
 import { describePlace, hasErrors, renderDiagnostics } from "../../core/diagnostic/index.ts";
-import { printValue } from "../../core/value/index.ts";
 import type { Obligation, ObligationResult } from "../../semantics/verdict/obligation.ts";
 import { type Counterexample, isCounterexample } from "../../semantics/verdict/verdict.ts";
 import type { OutFile } from "./out-file.ts";

@@ -38,6 +38,7 @@ export function toJavaScript(value: Value): PlainValue {
 }
 
 function withSize<Collection extends { readonly size: number }>(collection: Collection, size: number): Collection {
-  if (collection.size < size) throw new RangeError("a string and a model value have the same name in one set or domain");
+  if (collection.size < size)
+    throw new RangeError("a string and a model value have the same name in one set or domain");
   return collection;
 }

@@ -19,11 +19,13 @@ export function fitTable(instances: readonly FitInstance[], style: Style): reado
   const cells = rows.map(({ sizes }) => sizes.map(({ size, isBound }) => (isBound ? `<= ${size}` : String(size))));
   const labels = rows[0].sizes.map(({ label }) => label);
   const headings = [...labels];
-  const widthOf = (column: number): number => Math.max(headings[column].length, ...cells.map((row) => row[column].length));
+  const widthOf = (column: number): number =>
+    Math.max(headings[column].length, ...cells.map((row) => row[column].length));
   const line = (texts: readonly string[]): string => texts.map((text, i) => `${text.padEnd(widthOf(i))}  `).join("");
   for (const column of [...labels.keys()].sort((a, b) => labels[b].length - labels[a].length)) {
     const note = `(${column + 1})`;
-    if (line(headings).length + resultWidth > style.width && labels[column].length > note.length + 2) headings[column] = note;
+    if (line(headings).length + resultWidth > style.width && labels[column].length > note.length + 2)
+      headings[column] = note;
   }
   return [
     paint.strong(`    ${line(headings)}`.trimEnd()),

@@ -44,7 +44,9 @@ function fitSections(instances: readonly FitInstance[], style: Style): readonly 
     ...(failed ? [`Largest instance with an error: ${instanceCommand(failed)}`] : []),
   ];
   return [
-    plain(paragraph(["Smaller instances, which do not count for the configured model:", ...fitTable(instances, style)])),
+    plain(
+      paragraph(["Smaller instances, which do not count for the configured model:", ...fitTable(instances, style)]),
+    ),
     essential(summary.length === 0 ? "" : paragraph(summary)),
   ];
 }
