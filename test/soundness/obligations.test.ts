@@ -11,6 +11,7 @@ import { counterModel, splitAndMerge } from "./counter-model.ts";
 import { Disagreement } from "../../src/engines/shared/cross-check/disagreement.ts";
 import { answerToText } from "../../src/commands/jobs/answer-text.ts";
 import { unanswered } from "../../src/commands/jobs/index.ts";
+import { groupBy } from "../../src/base/group-by.ts";
 import { scopeOf } from "../../src/commands/api/scope.ts";
 
 const definitions = `CONSTANT N
@@ -30,56 +31,75 @@ Wrong == TLCGet("distinct") = 9`;
 const model = (config: string, request: Partial<ModelRequest> = {}): Model =>
   counterModel(definitions, `SPECIFICATION Spec CONSTANT N = 3 ${config}`, request);
 
-/** Returns the exit code, followed by the line that lists the obligations. The codes are 0 for success, 10 for a false
+/** Returns the exit code, followed by the listed obligations. The codes are 0 for success, 10 for a false
  *  postcondition, 12 for a violated invariant, and 20 for unknown. */
 const summarize = (answer: Checked): string =>
-  `${exitCodeOf(answer)} ${/^Checks: (.*)\.$/m.exec(toText(answer, { color: false, width: 100 }))?.[1]}`;
+  `${exitCodeOf(answer)} ${rowsOf(toText(answer, { color: false, width: 100, verbose: true }))}`;
+
+/** Joins the rows of the checks into a line, in which those with the same result are grouped. */
+function rowsOf(text: string): string {
+  const rows = [...text.matchAll(/^ {2}[✓≤✗?-] (.+?) {2,}(.+)$/gm)];
+  const groups = groupBy(rows, ([, , result]) => result);
+  return [...groups].map(([result, group]) => `${group.map(([, name]) => name).join(", ")}: ${result}`).join("; ");
+}
 
 const both = "INVARIANTS Type Low";
 const needsSearch = "not checked (it needs a finished explicit search)";
-const stopped = "not checked (the run stopped at an error)";
+const stopped = "not checked; use talus check --keep-going";
 
 // Columns: the configuration, the command, and the expected summary.
 test.each<[string, (model: Model) => Promise<Checked>, string]>([
-  ["INVARIANT Low PROPERTY Live POSTCONDITION Right", check, "0 Low, Live, no deadlock, Right: proved"],
-  ["POSTCONDITION Right", prove, `20 Right: ${needsSearch}; no deadlock: proved`],
+  [
+    "INVARIANT Low PROPERTY Live POSTCONDITION Right",
+    check,
+    "0 Low, deadlock freedom, Right: proved; Live: proved for every fair behaviour",
+  ],
+  ["POSTCONDITION Right", prove, `20 Right: ${needsSearch}; deadlock freedom: proved`],
   [
     "POSTCONDITION Wrong",
     (m) => check(m, { engines: ["proof", "bounded"] }),
-    `20 Wrong: ${needsSearch}; no deadlock: proved`,
+    `20 Wrong: ${needsSearch}; deadlock freedom: proved`,
   ],
-  ["POSTCONDITION Wrong", explore, "10 Wrong: violated; no deadlock: proved"],
-  ["POSTCONDITION Right", (m) => explore(m, { depth: 1 }), `20 Right: ${needsSearch}; no deadlock: holds to depth 1`],
+  ["POSTCONDITION Wrong", explore, "10 Wrong: violated; deadlock freedom: proved"],
+  [
+    "POSTCONDITION Right",
+    (m) => explore(m, { depth: 1 }),
+    `20 Right: ${needsSearch}; deadlock freedom: holds up to 1 step`,
+  ],
   [
     "PROPERTIES Live Trivial",
     (m) => check(m, { engines: ["bounded"], length: 4 }),
-    "0 Live, Trivial, no deadlock: holds to depth 4",
+    "0 Live, Trivial: no violating loop of up to 4 steps; deadlock freedom: holds up to 4 steps",
   ],
-  ["INVARIANTS Low Nine", explore, `12 Nine: violated; Low, no deadlock: ${stopped}`],
+  ["INVARIANTS Low Nine", explore, `12 Nine: violated; Low, deadlock freedom: ${stopped}`],
   [
     "INVARIANT Low",
     (m) => induct(m, { candidate: ["Type"] }),
-    "0 inductiveness of Type, Low: proved; no deadlock: not checked (not part of the induction)",
+    "0 inductiveness of Type, Low: proved; deadlock freedom: not checked (not part of the induction)",
   ],
-  [both, (m) => sweep(m, [["N=3"], ["N=4"]], {}, explore), `12 Low: violated; Type, no deadlock: ${stopped}`],
+  [both, (m) => sweep(m, [["N=3"], ["N=4"]], {}, explore), `12 Low: violated; Type, deadlock freedom: ${stopped}`],
   [
     `${both} POSTCONDITION Wrong`,
     (m) => splitAndMerge(m, { engines: ["proof"] }),
-    `20 Wrong: ${needsSearch}; Type, Low, no deadlock: proved`,
+    `20 Wrong: ${needsSearch}; Type, Low, deadlock freedom: proved`,
   ],
   [
     `${both} POSTCONDITION Right`,
     (m) => splitAndMerge(m, { engines: ["proof", "explore"] }),
-    "0 Type, Low, no deadlock, Right: proved",
+    "0 Type, Low, deadlock freedom, Right: proved",
   ],
-  [`${both} PROPERTY Live`, (m) => splitAndMerge(m, { engines: ["proof"] }), "0 Type, Low, Live, no deadlock: proved"],
+  [
+    `${both} PROPERTY Live`,
+    (m) => splitAndMerge(m, { engines: ["proof"] }),
+    "0 Type, Low, deadlock freedom: proved; Live: proved for every fair behaviour",
+  ],
 ])("the obligations of %s are listed (row %#)", async (config, run, expected) => {
   expect(summarize(await run(model(config)))).toBe(expected);
 });
 
 test("prove --inv lists the liveness that it skips", async () => {
   const answer = await prove(model("PROPERTY Live", { invariants: ["Low"] }));
-  expect(summarize(answer)).toBe("0 Low, no deadlock: proved; Live: not checked (only --inv was requested)");
+  expect(summarize(answer)).toBe("0 Low, deadlock freedom: proved; Live: not checked (only --inv was requested)");
 });
 
 test.each([{ candidate: ["Type"], safety: ["Up"] }, { candidate: ["Type", "Up"] }, { candidate: ["Up"] }])(
@@ -109,7 +129,9 @@ test.each<[string, (text: string) => string]>([
   const answer = await splitAndMerge(model(both), { engines: ["bounded"], length: 2 }, (files) =>
     files.set(name, damage(files.get(name) ?? "")),
   );
-  expect(summarize(answer)).toBe("20 Low: not checked (a job has no result); Type, no deadlock: holds to depth 2");
+  expect(summarize(answer)).toBe(
+    "20 Low: not checked (a job has no result); Type, deadlock freedom: holds up to 2 steps",
+  );
 });
 
 test("a list of jobs that lacks a check is not a success", async () => {
@@ -117,7 +139,9 @@ test("a list of jobs that lacks a check is not a success", async () => {
     const run = JSON.parse(files.get("run.json") ?? "");
     files.set("run.json", JSON.stringify({ ...run, jobs: run.jobs.slice(0, 1) }));
   });
-  expect(summarize(answer)).toBe("20 Low, no deadlock: not checked (no engine decided it); Type: holds to depth 2");
+  expect(summarize(answer)).toBe(
+    "20 Low, deadlock freedom: not checked (no engine decided it); Type: holds up to 2 steps",
+  );
 });
 
 test("a job that the cross-check refutes fails the merge", async () => {
@@ -158,7 +182,7 @@ test("a run that is cut short keeps its list and its constraints", () => {
     { depth: 4, terms: 0, states: null, solver: null, profile: null, scope },
     order,
   );
-  expect(text).toContain(
-    "Live: not checked (memory ran out); Type, no deadlock: holds to depth 4 within CONSTRAINT Low",
+  expect(rowsOf(text)).toBe(
+    "Live: not checked (memory ran out); Type, deadlock freedom: holds up to 4 steps within CONSTRAINT Low",
   );
 });

@@ -28,7 +28,7 @@ interface Note {
 async function firstNote(command: Command, env = process.env): Promise<Note> {
   const isOver: RunOptions["isOver"] = ({ seconds }, _stdout, _pid, stderr = "") =>
     seconds > maxSeconds || notePattern.test(stderr);
-  const { stdout, stderr, seconds, exit } = await runProcess(command, { isOver, env });
+  const { stdout, stderr, seconds, exit } = await runProcess([...command, "--verbose"], { isOver, env });
   const [text, growing] = notePattern.exec(stderr + stdout) ?? [];
   return { text, growing, seconds, exit };
 }

@@ -1,4 +1,4 @@
-// The part `claims`: explains a counterexample of each model, and checks each "needed by step n" by evaluation.
+// The part `claims`: explains a counterexample of each model, and checks each "needed for state n" by evaluation.
 import { explainCounterexample, verdictOfTrace } from "../../../src/analysis/explain/index.ts";
 import { openTrace } from "../../../src/commands/api/replay.ts";
 import { diskHost } from "../../../src/frontend/model/disk-host.ts";

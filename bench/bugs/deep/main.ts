@@ -15,7 +15,7 @@ const usage = `usage: node bench/run.js deep --checkouts DIR [--only REGEX] [--s
   tlc      the same with TLC's -simulate, on one seed
   check    check without options, for 60 s on the clock
   chained  the same with --engine chained; for its models, add --only 'data|raft-no-fsync|autobahn-da23'
-  claims   explain one counterexample of each model outside the hard sets, and check each "needed by step n" by evaluation
+  claims   explain one counterexample of each model outside the hard sets, and check each "needed for state n" by evaluation
   memory   ten minutes of guided search on the first model, without its invariants`;
 
 const searches = ["guided", "uniform", "tlc", "check", "chained"];

@@ -27,7 +27,7 @@ export async function measureSaves(talus: Command, directory: string, saves: num
   save();
   const { isStopped, stderr } = await runProcess([...talus, "check", spec, "--inv=Safe", "--no-deadlock", "--watch"], {
     isOver: (_, stdout, pid) => {
-      const answers = stdout.match(/^Checks: /gm)?.length ?? 0;
+      const answers = stdout.match(/^ {2}\S Safe\b/gm)?.length ?? 0;
       if (answers === megabytes.length) return false;
       megabytes.push(Number(/VmRSS:\s*(\d+)/.exec(readFileSync(`/proc/${pid}/status`, "utf8"))?.[1]) / 1024);
       save();

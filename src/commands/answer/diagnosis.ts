@@ -21,16 +21,18 @@ export function diagnosisLines({ growing, sample }: Diagnosis, sources: Sources)
   ];
 }
 
-/** Returns the note of a run whose model keeps growing, with its remedies; null if nothing grows. */
-export function growthNote(diagnosis: Diagnosis, sources: Sources, mayFit: boolean): string | null {
+/** Returns a diagnosis as the note of a run in progress, with the remedies for growth. */
+export function noteLines(diagnosis: Diagnosis, sources: Sources, mayFit: boolean): readonly string[] {
   const growing = mainGrowths(diagnosis.growing);
-  if (growing.length === 0) return null;
+  const lines = diagnosisLines(diagnosis, sources);
+  if (growing.length === 0) return lines;
   const constraint = constraintOn(growing);
   const bound = constraint === null ? `a --constraint on ${growing[0].variable}` : `--constraint '${constraint}'`;
   return [
-    ...diagnosisLines(diagnosis, sources),
-    `The model may be infinite. To finish, press Ctrl-C and add ${mayFit ? "--fit or " : ""}${bound}`,
-  ].join("\n");
+    ...lines,
+    "The model may be infinite, so waiting may not help.",
+    `Press Ctrl-C, and add ${mayFit ? "--fit or " : ""}${bound}`,
+  ];
 }
 
 function growthLines(

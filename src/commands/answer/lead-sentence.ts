@@ -1,4 +1,4 @@
-import { isAboutBehaviours, type Obligation } from "../../semantics/verdict/obligation.ts";
+import type { Obligation } from "../../semantics/verdict/obligation.ts";
 import type { Checked } from "./answer.ts";
 import { exception, headline, steps, whyUnknown, type Wording } from "./headline.ts";
 import { groupBy } from "../../base/group-by.ts";
@@ -8,7 +8,7 @@ const maxNames = 3;
 
 /**
  * Returns the sentence with which an answer begins. For `unknown` it has every reason and the result of every required
- * obligation, unless the verdict's own headline is true of them all, or the checks are listed below it.
+ * obligation, unless the verdict's own headline is true of them all. Rows that list them (`isListed`) replace these results.
  */
 export function leadSentence({ verdict, others, details, obligations = [] }: Checked, wording: Wording = {}): string {
   if (verdict.kind !== "unknown") return headline(verdict, { ...wording, hasBound: details.completion === undefined });
@@ -19,9 +19,9 @@ export function leadSentence({ verdict, others, details, obligations = [] }: Che
   const decided = checks.filter(({ result }) => result.status !== "unchecked");
   const isAtDepth = ({ result }: Obligation): boolean => result.status === "holds" && result.depth === verdict.depth;
   const reasons = [...new Set(unknowns.map(whyUnknown))].join("; ");
-  if (wording.isListed === true && decided.some(isAboutBehaviours)) return `Unknown: ${reasons}.${exception(verdict)}`;
   if (decided.length === 0 || checks.every(isAtDepth))
     return headline({ ...verdict, reason: "incomplete", detail: reasons });
+  if (wording.isListed === true) return `Unknown: ${reasons}.${exception(verdict)}`;
   const open = checks.filter((one) => !decided.includes(one) && !reasons.split(/[\s,;:]+/).includes(one.name));
   const groups = groupBy([...decided, ...open], (one) => predicate(one, 1));
   const clauses = [...groups.values()].map(

@@ -27,6 +27,7 @@ export type CheckOptions = OptionsOf<
   | "beyondLength"
   | "looksBeyond"
   | "countsValues"
+  | "notesSize"
   | "workers"
   | "eagerThreads"
   | "memoryMegabytes"

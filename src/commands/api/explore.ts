@@ -13,6 +13,7 @@ export type ExploreOptions = OptionsOf<
   | "depthFirst"
   | "length"
   | "countsValues"
+  | "notesSize"
   | "workers"
   | "eagerThreads"
   | "seed"

@@ -18,6 +18,7 @@ export type ProveOptions = OptionsOf<
   | "encoding"
   | "seed"
   | "countsValues"
+  | "notesSize"
   | "workers"
   | "besideOthers"
   | "profile"

@@ -1,5 +1,5 @@
 import type { Diagnosis } from "../../analysis/growth/index.ts";
-import { growthNote } from "../answer/diagnosis.ts";
+import { noteLines } from "../answer/diagnosis.ts";
 import type { Checked } from "../answer/index.ts";
 import { isComplete, isError } from "../../semantics/verdict/verdict.ts";
 import { pose } from "../../frontend/model/index.ts";
@@ -32,9 +32,9 @@ export const diagnosis = advisory("diagnosis", (query, command) => {
   return {
     during: async (turn) => {
       if (!isDecided) await diagnose(turn);
-      const note = found && growthNote(found, model.sources, command.name === "check");
-      // `fit` is the remedy, and its answer names the growth
-      if (note && options.fit !== true) options.onNote?.(note);
+      if (!found || options.fit === true) return; // `fit` is the remedy, and its answer names the growth
+      if (found.growing.length === 0 && options.notesSize !== true) return;
+      for (const line of noteLines(found, model.sources, command.name === "check")) options.onNote?.(line);
     },
     after: (main) => (found === undefined && isUnfinished(main) && !isOutOfTime(main) ? diagnose : null),
     advise: (main) => {

@@ -102,6 +102,8 @@ export interface PlainOptions extends Omit<StorageOptions, "onCheckpoint"> {
   readonly fit?: boolean;
   /** Count the distinct values of each variable, in `details.values`. Default false. */
   readonly countsValues?: boolean;
+  /** A long run in which nothing keeps growing has a note on the variables with the most values. */
+  readonly notesSize?: boolean;
   /** One of `solverNames`. Default "auto": the embedded solvers. */
   readonly solver?: string;
   /** The integer encoding: "auto", "mixed", "bits" or "integers". Default "auto". */

@@ -87,6 +87,8 @@ test("checkers that agree on a violation: exit code 0, a table, no files", async
     apart from Small            holds            holds            holds            agree
 
     TLC was not run: pass --tlc tla2tools.jar, or set TLA2TOOLS_JAR.
+
+    The checkers agree on Spec up to 4 steps.
     "
   `);
   expect(readdirSync(run.directory).sort()).toEqual(Object.keys(files).sort());

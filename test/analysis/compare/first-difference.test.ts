@@ -171,6 +171,8 @@ test("a path leads to the missing state", async () => {
 
     State 3: <Next>  Spec.tla:5
       x: 3 -> 5
+
+    The checkers disagree on Spec in 1 point: one of them is wrong.
     "
   `);
 });

@@ -1,4 +1,4 @@
-// Checks the claims "needed by step n" of an explanation, by other means than those that made them: it edits the state
+// Checks the claims "needed for state n" of an explanation, by other means than those that made them: it edits the state
 // before step n, enumerates the successors of all of Next, and looks for the same action with the same effect.
 // A choice from a large set takes only the step's arguments, or the values of its states, if they reproduce it.
 import type { Explained, Write } from "../../../src/analysis/explain/index.ts";

@@ -35,8 +35,8 @@ describe("an old order that is delivered again", () => {
 
   test("is linked to its sender, and the heartbeat to no step", () => {
     const lines = check(valve(), "Data flow");
-    expect(lines).toContain('msgs: gains [type |-> "open"] (needed by steps 4 and 7)');
-    expect(lines).toContain('handles [type |-> "open"], sent in step 2, already handled in step 4');
+    expect(lines).toContain('msgs: gains [type |-> "open"] (needed for states 4 and 7)');
+    expect(lines).toContain('handles [type |-> "open"], sent in state 2, already handled in state 4');
     expect(lines.join()).not.toMatch(/"beat"|msgs =/);
   });
 
@@ -100,8 +100,8 @@ test.each(["bag", "bag with zeros", "queue"] as const)("a duplicate in a %s", (k
   const behaviour = behaviourOf(protocol(networks[kind], "count <= n"), "Put Copy Apply Apply");
   expect(check(behaviour, "Messages")[0]).toBe(`Handled twice: ${put(1)}`);
   const lines = check(behaviour, "Data flow");
-  expect(lines).toContain(`duplicates ${put(1)}, sent in step 2`);
-  expect(lines).toContain(`handles ${put(1)}, sent in step 2, already handled in step 4`);
+  expect(lines).toContain(`duplicates ${put(1)}, sent in state 2`);
+  expect(lines).toContain(`handles ${put(1)}, sent in state 2, already handled in state 4`);
 });
 
 test.each(Object.entries(networks))("a gap after a loss in a %s", (_, network) => {
@@ -117,7 +117,7 @@ test.each(Object.entries(networks))("a gap after a loss in a %s", (_, network) =
 test.each(Object.entries(networks))("delivery in order has no fault, in a %s", (_, network) => {
   const behaviour = behaviourOf(protocol(network, "count < 2"), "Put Put Apply Apply");
   expect(check(behaviour, "Messages")).toEqual([]);
-  expect(check(behaviour, "Data flow")).toContain(`handles ${put(2)}, sent in step 3`);
+  expect(check(behaviour, "Data flow")).toContain(`handles ${put(2)}, sent in state 3`);
 });
 
 describe("a lost request", () => {
@@ -158,7 +158,7 @@ Inv == ${inv}`;
     expect(check(behaviour, "Messages")).toEqual([]);
     const lines = check(behaviour, "Data flow");
     expect(steps(lines)).toEqual(["2 Call", "3 Vote(1)", "4 Vote(2)", "6 Decide"]);
-    expect(lines).toContain('msgs: gains [type |-> "vote", by |-> 1] (read by step 6)');
+    expect(lines).toContain('msgs: gains [type |-> "vote", by |-> 1] (read for state 6)');
   });
 
   test.each([
@@ -180,8 +180,8 @@ Take == \\E m \\in net : net' = net \\ {m} /\\ oldMsgs' = {m} /\\ got' = TRUE /\
 Next == Send \\/ Flush \\/ Take
 Inv == ~got`;
   expect(check(behaviourOf(body, "Send Flush Take"), "Data flow").filter((line) => line.includes("sent in"))).toEqual([
-    'forwards [type |-> "a"], sent in step 2',
-    'handles [type |-> "a"], sent in step 2',
+    'forwards [type |-> "a"], sent in state 2',
+    'handles [type |-> "a"], sent in state 2',
   ]);
 });
 
@@ -190,7 +190,7 @@ describe("other idioms", () => {
   const toSet = tla`Init == msgs = {} /\ x = <<>> Send(v) == msgs' = msgs \cup {[id |-> v]} /\ x' = x`;
   const toQueue = tla`Init == msgs = <<>> /\ x = <<>> Send(v) == msgs' = Append(msgs, [id |-> v]) /\ x' = x`;
   const take = tla`Do == \E m \in msgs : x' = Append(x, m.id) /\ msgs' = msgs \ {m}`;
-  const use = (verb: string, id: number, step: number) => `${verb} [id |-> ${id}], sent in step ${step}`;
+  const use = (verb: string, id: number, step: number) => `${verb} [id |-> ${id}], sent in state ${step}`;
 
   test.each<[name: string, body: string, script: string, lines: readonly string[]]>([
     [
@@ -247,7 +247,7 @@ describe("other idioms", () => {
       tla`Init == msgs = EmptyBag /\ x = <<>> Send(v) == msgs' = msgs (+) SetToBag({"t"}) /\ x' = x
       Do == \E m \in DOMAIN msgs : x' = Append(x, m) /\ msgs' = msgs (-) SetToBag({m})`,
       "Send Send Do Do",
-      ['handles "t", sent in step 2', 'handles "t", sent in step 3'],
+      ['handles "t", sent in state 2', 'handles "t", sent in state 3'],
     ],
   ])("%s", (_, body, script, lines) => {
     const behaviour = behaviourOf(
@@ -273,14 +273,14 @@ Inv == votes < 2`;
     expect(explained(behaviour()).guards.enabling.at(-1)).toMatchObject({ state: 3, decides: true }));
 
   test("has the long request whole", () =>
-    expect(check(behaviour(), "Data flow").join()).toContain("term |-> 7], sent in step 2"));
+    expect(check(behaviour(), "Data flow").join()).toContain("term |-> 7], sent in state 2"));
 });
 
 test.each([
-  ["a value that travels in a message is shown where it is written", "view = 3 (needed by step 3)"],
+  ["a value that travels in a message is shown where it is written", "view = 3 (needed for state 3)"],
   [
     "a receiver that stores a message does not forward it",
-    'handles [type |-> "v", view |-> 3], sent in step 3\nvotes: gains',
+    'handles [type |-> "v", view |-> 3], sent in state 3\nvotes: gains',
   ],
 ])("%s", (_, line) => {
   const body = `VARIABLES msgs, votes, view, n
@@ -301,7 +301,7 @@ Up == x' = x + 1 /\\ UNCHANGED y
 Go == x > 0 /\\ y' = 1 /\\ UNCHANGED x
 Next == Up \\/ Go
 Inv == y = 0`;
-  expect(check(behaviourOf(body, "Up Go"), "Data flow")).toContain("x = 2 (read by step 3)");
+  expect(check(behaviourOf(body, "Up Go"), "Data flow")).toContain("x = 2 (read for state 3)");
 });
 
 test("the check of the claims finds a false one", () => {

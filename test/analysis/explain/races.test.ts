@@ -14,7 +14,7 @@ test("the stale reads of a double charge are in the data flow, with the write be
     { step: 8, worker: "w2", use: 10 },
   ])
     expect(flow).toContain(
-      `${step} Check(${worker}) Payments.tla:68\nworker[${worker}].pc = "charge" (needed by step ${use})\n` +
+      `${step} Check(${worker}) Payments.tla:68\nworker[${worker}].pc = "charge" (needed for state ${use})\n` +
         `computed from: worker[${worker}].key = k1, charges[k1] = 0`,
     );
   expect(section(behaviour, "Races")).toEqual([

@@ -70,7 +70,9 @@ test("an invariant stays proved while liveness is open, and the answer says that
   );
   const { stdout, code } = await talus.run(["check", "Spec.tla", "--engine", "bounded,proof"], turns);
   expect(stdout).toMatch(/^Incomplete\. No error up to 10 steps/);
-  expect(stdout).toContain("Checks: Served: holds to depth 10; Low, no deadlock: proved.");
+  expect(stdout).toMatch(
+    /≤ Served +no violating loop of up to 10 steps\n +✓ Low +proved\n +✓ deadlock freedom +proved/,
+  );
   expect(code).toBe(0);
 });
 

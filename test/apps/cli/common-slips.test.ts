@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
-import { nextCommand } from "../../../src/apps/cli/next-command.ts";
+import { toText } from "../../../src/commands/report/index.ts";
 import { explore } from "../../commands/portfolio/alone.ts";
 import { module, talus } from "./talus.ts";
 
@@ -31,7 +31,7 @@ describe("advice", () => {
   ])("%s", async (next, hint) => {
     const answer = await exploreText([...head, `Next == ${next}`]);
     expect(answer.verdict).toMatchObject({ diagnostic: { hint: expect.stringContaining(hint) } });
-    expect(nextCommand(answer, { out: null, options: {} })).not.toContain("--undefined skip");
+    expect(toText(answer, { color: false, width: 100 })).not.toContain("--undefined skip");
   });
 
   test.each([
@@ -131,10 +131,10 @@ test("the headline, the list and the failure give a step one number", async () =
     "Meter.tla": meter,
   });
   expect(stdout).toMatch(
-    /violated by step 4 \(from state 3 to state 4\)\.\n[^]*\n {3}4 Reset [^]*from state 3 to state 4\n/,
+    /violated by the step from state 3 to state 4\.\n[^]*\n {3}4 Reset [^]*from state 3 to state 4\n/,
   );
   const replay = await talus.run(["replay", ...args, "out/Meter_Trace1.itf.json"], {}, { directory });
-  expect(replay.stdout).toContain("violated by step 4.");
+  expect(replay.stdout).toContain("violated by the step to state 4.");
 });
 
 test("an explanation prints fields in one order, and JSON keeps them sorted", async () => {

@@ -27,15 +27,15 @@ const spec = "'my specs/Spec.tla'";
 
 /** Each row has a run, the suggestion that it prints, and the exit code of the suggested command. */
 test.each<{ readonly run: string; readonly next: string; readonly code: number }>([
-  { run: `check ${spec} --inv Few`, next: "To see why: add --explain", code: 12 },
+  { run: `check ${spec} --inv Few`, next: `To see why: talus check ${spec} --inv Few --explain`, code: 12 },
   {
     run: `check ${spec} --engine bounded --inv Few`,
-    next: "To see why: add --explain",
+    next: `To see why: talus check ${spec} --engine bounded --inv Few --explain`,
     code: 12,
   },
   {
     run: `explore ${spec} --inv Fine,Many --no-deadlock`,
-    next: "To see why: add --explain",
+    next: `To see why: talus explore ${spec} --inv Fine,Many --no-deadlock --explain`,
     code: 12,
   },
   {
@@ -45,7 +45,7 @@ test.each<{ readonly run: string; readonly next: string; readonly code: number }
   },
   {
     run: `check ${spec} --engine bounded --config alias.cfg --out traces`,
-    next: "To see why: add --explain",
+    next: `To see why: talus check ${spec} --engine bounded --config alias.cfg --out traces --explain`,
     code: 12,
   },
   {
@@ -66,8 +66,7 @@ test.each<{ readonly run: string; readonly next: string; readonly code: number }
 ])("$run", async ({ run, next, code }) => {
   const first = await talus.run(words(run), files);
   expect(first.stderr.trimEnd().split("\n").at(-1)).toBe(next);
-  // "Purpose: add OPTIONS" extends the first command line, and "Purpose: talus ARGS" replaces it
-  const line = next.replace(/^[^:]*: add/, run).replace(/^[^:]*: talus /, "");
+  const line = next.replace(/^[^:]*: talus /, "");
   const second = await talus.run(words(line), {}, { directory: first.directory });
   expect(second.code, second.stderr).toBe(code);
 });

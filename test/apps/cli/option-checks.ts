@@ -63,6 +63,12 @@ const ofOutputAndLimits = (bench: Bench): Checks => ({
     const { stdout } = await runLine(bench, command, "");
     expect(stdout).not.toMatch(/^\{"/);
   },
+  "--verbose": async (command) => {
+    const statistics = /^[\d.]+ s\b.*(?:MB|per second)$/m;
+    const line = (more: string) => runLine(bench, command, more);
+    expect((await line("--verbose")).stderr).toMatch(statistics);
+    expect((await line("")).stderr).not.toMatch(statistics);
+  },
   // no progress, statistics or advice
   "--quiet": async (command) => expect((await runLine(bench, command, "--quiet")).stderr).toBe(""),
   "run-job --quiet": async () => {

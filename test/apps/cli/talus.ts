@@ -87,10 +87,7 @@ export async function check(name: string, args: readonly string[], files: Files,
   expect(shown).not.toMatch(/^\s+at .*\.(js|ts):\d+/m);
   expect(run.code, shown).toBe(code);
   const timeless = shown
-    .replace(/^[\d.]+ s \([^)]*\), .*$/gm, "(statistics)")
-    .replace(/^[\d.]+ s, \d+ MB$/gm, "(statistics)")
     .replace(/ · [\d.]+ s · [\d,]+ terms? · .*$/gm, " · (statistics)")
-    .replace(/^[\d.]+ s, [\d,]+ distinct states .*$/gm, "(statistics)")
     .replace(/\([\d,]+\/s\) (.*) · [\d.]+ s$/gm, "(rate) $1 · (time)")
     .replace(/^(## Record #\d+ - )[\d-]+$/gm, "$1(date)")
     .replace(/"stats":\{[^}]*\}/, '"stats":{}')

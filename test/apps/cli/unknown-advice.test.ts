@@ -46,9 +46,9 @@ test("check reports that all states were seen, and does not suggest more time fo
 test.each([
   ["explore", explore],
   ["prove", prove],
-])("the Checks line of %s gives the cause without repeating the property", async (_, run) => {
+])("the row of %s gives the cause without repeating the property", async (_, run) => {
   const text = toText(await run(await model("PROPERTY Visits"), oneWorker), { color: false, width: 100 });
-  expect(text).toContain("Visits: not checked (a temporal formula of this form cannot be checked)");
+  expect(text).toMatch(/Visits +not checked \(a temporal formula of this form cannot be checked\)/);
 });
 
 test("the advice after a limit names the option that raises it", async () => {

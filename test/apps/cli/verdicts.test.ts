@@ -43,12 +43,7 @@ const rows: readonly (readonly [Verdict, number, string, string])[] = [
     "holds",
     "No error up to 1 step (bound reached: longer behaviours were not checked).",
   ],
-  [
-    earned({ kind: "holds", depth: 4, complete: true }),
-    0,
-    "holds",
-    "No error in any reachable state: each is reached within 4 steps.",
-  ],
+  [earned({ kind: "holds", depth: 4, complete: true }), 0, "holds", "No error in any reachable state."],
   [
     earned({ kind: "proved", invariant: "TRUE", properties: [] }),
     0,
@@ -65,13 +60,13 @@ const rows: readonly (readonly [Verdict, number, string, string])[] = [
     earned({ kind: "holds", depth: 4, complete: true, temporal: ["Done"], within: [bound, few] }),
     0,
     "holds",
-    "No error in any reachable state within CONSTRAINT Bound, ACTION_CONSTRAINT Few: each is reached within 4 steps. Done holds for every fair behaviour within CONSTRAINT Bound, ACTION_CONSTRAINT Few, checked on the complete state graph.",
+    "No error in any reachable state within CONSTRAINT Bound, ACTION_CONSTRAINT Few. Done holds for every fair behaviour within CONSTRAINT Bound, ACTION_CONSTRAINT Few, checked on the complete state graph.",
   ],
   [
     earned({ kind: "holds", depth: 4, complete: true, within: [view] }),
     0,
     "holds",
-    "No error in any reachable state: each is reached within 4 steps. States were deduplicated by VIEW Small.",
+    "No error in any reachable state. States were deduplicated by VIEW Small.",
   ],
   [
     earned({ kind: "proved", invariant: "TRUE", properties: [], within: [bound] }),
@@ -83,7 +78,7 @@ const rows: readonly (readonly [Verdict, number, string, string])[] = [
   [{ kind: "deadlock", trace: trace(3) }, 11, "deadlock", "Deadlock after 3 steps: the last state has no successor."],
   [violated("invariant", 7), 12, "violated", "Invariant P is violated after 7 steps."],
   [violated("invariant", 0), 12, "violated", "Invariant P is violated in the initial state."],
-  [violated("action-property", 1), 13, "violated", "Property P is violated by step 2 (from state 1 to state 2)."],
+  [violated("action-property", 1), 13, "violated", "Property P is violated by the step from state 1 to state 2."],
   [violated("initial-property", 0), 13, "violated", "Property P is violated in the initial state."],
   [
     { kind: "assert", diagnostic: wrong("E500", "too big"), trace: trace(2) },

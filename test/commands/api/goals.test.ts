@@ -2,7 +2,6 @@
 import { expect, test } from "vitest";
 import { type Checked, exitCodeOf } from "../../../src/commands/answer/index.ts";
 import { check, dfs, explore, prove, tests } from "../../../src/commands/api/index.ts";
-import { nextCommand } from "../../../src/apps/cli/next-command.ts";
 import { toJson, toText } from "../../../src/commands/report/index.ts";
 import { modelOfLines } from "../../soundness/model-of-lines.ts";
 
@@ -145,7 +144,7 @@ test.each([
   ["Low", false],
 ])("an error among the invariants %s names --keep-going: %s", async (names, isNamed) => {
   const answer = await check(counter(["C == x < 9"], `INVARIANTS ${names}`), { engines: ["explore"], workers: 1 });
-  expect(nextCommand(answer, { out: null, options: {} }).includes("--keep-going")).toBe(isNamed);
+  expect(toText(answer, { color: false, width: 100 }).includes("--keep-going")).toBe(isNamed);
 });
 
 test("test generation covers an action beyond its limit of states", async () => {

@@ -44,7 +44,7 @@ function split(): readonly number[] {
   return jobs.map((_, i) => i + 1);
 }
 
-const proved = /^No error in any reachable state: each is reached within \d+ steps\./;
+const proved = /^No error in any reachable state(?: \(.*\))?\./;
 const hasParallel = installed(
   spawnSync("parallel", ["--version"]).status === 0,
   "parallel (Debian: apt-get install parallel)",

@@ -27,9 +27,9 @@ async function interrupted(step: string) {
     stop.abort();
   };
   const answer = await withTuning({ "stages.during.delay": 0, "diagnosis.seconds": 0.05 }, async () =>
-    explore(await read(step), { workers: 1, signal: stop.signal, onNote }),
+    explore(await read(step), { workers: 1, signal: stop.signal, onNote, notesSize: true }),
   );
-  expect(toText(answer, { color: false, width: 120, brief: true })).toContain(notes.join("\n"));
+  expect(toText(answer, { color: false, width: 120, brief: true })).toContain(notes.slice(0, 2).join("\n"));
   return { notes, answer };
 }
 
@@ -38,6 +38,8 @@ test("a long run names what grows, and so does its answer", async () => {
   expect(notes).toEqual([
     expect.stringMatching(/^n keeps growing: Next \(\S*M.tla:5:\d+\)/),
     expect.stringMatching(/^No guard.* depends on n/),
+    expect.stringContaining("may be infinite"),
+    "Press Ctrl-C, and add --constraint 'n <= 3'",
   ]);
   expect(toJson(answer)).toMatchObject({ diagnosis: { growing: [{ variable: "n", constraint: "n <= 3" }] } });
   expect(nextCommand(answer, { out: null, options: {} })).toMatch(/not tried.* --constraint .n <= 3.$/);
@@ -45,21 +47,24 @@ test("a long run names what grows, and so does its answer", async () => {
 
 test("otherwise it names what is large", async () => {
   const { notes } = await interrupted("(n + 1) % 10^9");
-  expect(notes).toEqual([expect.stringMatching(/most values .*: n \(.*\), lamp \(2\)/)]);
+  expect(notes).toEqual([
+    expect.stringMatching(/most values .*: n \(.*\), lamp \(2\)/),
+    expect.stringContaining("Limit these"),
+  ]);
 });
 
 test("a diagnosis in the thread of a search changes neither its states nor its work", async () => {
   const notes: string[] = [];
   const searched = async (delay: number) => {
     const { verdict, stats } = await withTuning({ "stages.during.delay": delay, "diagnosis.seconds": 0.05 }, async () =>
-      explore(await read("(n + 1) % 20000"), { workers: 1, onNote: (text) => void notes.push(text) }),
+      explore(await read("(n + 1) % 20000"), { workers: 1, notesSize: true, onNote: (text) => void notes.push(text) }),
     );
     return { verdict, distinct: stats.distinct, work: stats.workSeconds };
   };
   const undisturbed = await searched(1000);
   expect(undisturbed).toMatchObject({ distinct: 40_000, work: expect.any(Number) });
   expect(await searched(0)).toEqual(undisturbed);
-  expect(notes).toEqual([expect.stringContaining("most values")]);
+  expect(notes).toEqual([expect.stringContaining("most values"), expect.stringContaining("Limit these")]);
 });
 
 test("a decided run has no diagnosis, and counts values on request", async () => {

@@ -144,17 +144,19 @@ describe("changes", () => {
     "name the repaired check and the guard",
     async (layout) => {
       const answer = await last(layout(seats), layout(guarded("free # 0")));
-      expect(changesText(answer)).toMatch(/Safe: proved \(was violated\).*blocked at step 4:.*Sell\(.\).*free # 0/s);
+      expect(changesText(answer)).toMatch(
+        /Safe: proved \(was violated\).*blocked at the step to state 5:.*Sell\(.\).*free # 0/s,
+      );
       expect(answer.details.changes?.lost).toEqual([]);
     },
   );
 
   test.each<[Version, RegExp]>([
-    [{ config: `${safe} CONSTRAINT Few` }, /blocked at step 2: Quote\(.\) leaves the constraint Few/],
-    [{ spec: seats.replace(" \\/ Sell(c)", "") }, /blocked at step 3: Sell\(.\) is no longer a step/],
+    [{ config: `${safe} CONSTRAINT Few` }, /blocked at the step to state 3: Quote\(.\) leaves the constraint Few/],
+    [{ spec: seats.replace(" \\/ Sell(c)", "") }, /blocked at the step to state 4: Sell\(.\) is no longer a step/],
     [
       { spec: `${seats} Shut(c) == sold > 5 /\\ UNCHANGED vars`, config: `${safe} CONSTANT Sell <- Shut` },
-      /blocked at step 3/,
+      /blocked at the step to state 4/,
     ],
   ])("name other obstacles: %#", async (edited, text) => {
     expect(changesText(await last({}, edited))).toMatch(text);
@@ -167,7 +169,9 @@ describe("changes", () => {
   });
 
   test("name a guard that blocks only the old choices", async () => {
-    expect(changesText(await last(moves("TRUE"), moves("a <= b")))).toMatch(/blocked at step 1:.*fails +2 <= 1/s);
+    expect(changesText(await last(moves("TRUE"), moves("a <= b")))).toMatch(
+      /blocked at the step to state 2:.*fails +2 <= 1/s,
+    );
   });
 
   test("call no step blocked whose guard has another witness", async () => {
@@ -195,8 +199,8 @@ describe("changes", () => {
   });
 
   test.each<[string, (set: string) => Version, string]>([
-    ["a quantifier", (set) => counter(`\\E a \\in ${set} : x' = a`, 2), "blocked at step 1"],
-    ["an assignment", (set) => counter(`x' \\in ${set}`, 2), "blocked at step 1"],
+    ["a quantifier", (set) => counter(`\\E a \\in ${set} : x' = a`, 2), "blocked at the step to state 2"],
+    ["an assignment", (set) => counter(`x' \\in ${set}`, 2), "blocked at the step to state 2"],
     ["Init", (set) => counter("x' = -x", -2, `x \\in ${set}`), "its initial state: Init no longer allows it"],
   ])("name a choice that has left the set of %s", async (_, version, text) => {
     expect(changesText(await last(version("{1, 2}"), version("{1, 3}")))).toContain(text);
@@ -265,7 +269,9 @@ describe("a Toolbox model, whose formulas get new names at each launch,", () => 
 
   test("has its changes reported", async () => {
     const answer = await last(launched(1, seats, "sold < 2"), launched(2, guarded("free # 0"), "sold < 2"));
-    expect(changesText(answer)).toMatch(/inv_\d+2000: proved \(was violated\).*inv_\d+2000 is blocked at step 4/s);
+    expect(changesText(answer)).toMatch(
+      /inv_\d+2000: proved \(was violated\).*inv_\d+2000 is blocked at the step to state 5/s,
+    );
   });
 
   test("keeps its lasso", async () => {

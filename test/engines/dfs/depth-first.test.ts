@@ -17,7 +17,7 @@ test.each<readonly [what: string, text: string, config: string, length: number, 
     spec(...counter, "Up == [][x < 5]_x"),
     "PROPERTY Up",
     100,
-    "Property Up is violated by step 7 (from state 6 to state 7).",
+    "Property Up is violated by the step from state 6 to state 7.",
   ],
   ["a deadlock", spec(...counter), "", 100, "Deadlock after 9 steps: the last state has no successor."],
   [
@@ -33,7 +33,7 @@ test.each<readonly [what: string, text: string, config: string, length: number, 
     spec("Init == x = 0", "Next == x' = (x + 1) % 5"),
     "",
     100,
-    "No error in any reachable state: each is reached within 4 steps.",
+    "No error in any reachable state. (depth 4)",
   ],
   ["a bound", spec(...counter), "", 4, "No error up to 4 steps (bound reached: longer behaviours were not checked)."],
   [
@@ -41,28 +41,28 @@ test.each<readonly [what: string, text: string, config: string, length: number, 
     spec("Init == x = 0", "Next == x' = x + 1", "Near == x < 3", "Inv == x < 9"),
     "INVARIANT Inv\nCONSTRAINT Near",
     100,
-    "No error in any reachable state within CONSTRAINT Near: each is reached within 2 steps.",
+    "No error in any reachable state within CONSTRAINT Near. (depth 2)",
   ],
   [
     "the level in an action property, which is that of the step's first state",
     spec(...counter, 'Early == [][TLCGet("level") < 3]_x'),
     "PROPERTY Early",
     100,
-    "Property Early is violated by step 4 (from state 3 to state 4).",
+    "Property Early is violated by the step from state 3 to state 4.",
   ],
   [
     "the level in an action constraint",
     spec(...counter, 'Early == TLCGet("level") < 3', "Inv == x < 4"),
     "INVARIANT Inv\nACTION_CONSTRAINT Early",
     100,
-    "No error in any reachable state within ACTION_CONSTRAINT Early: each is reached within 2 steps.",
+    "No error in any reachable state within ACTION_CONSTRAINT Early. (depth 2)",
   ],
   [
     "a view",
     spec("Init == x = 0", "Next == x' = x + 1", "Third == x % 3"),
     "VIEW Third",
     100,
-    "No error in any reachable state: each is reached within 2 steps. States were deduplicated by VIEW Third.",
+    "No error in any reachable state. States were deduplicated by VIEW Third. (depth 2)",
   ],
   // the longer path to 3 is found first; the bound that cuts it must not hide what the shorter one reaches
   [
@@ -79,7 +79,9 @@ test.each<readonly [what: string, text: string, config: string, length: number, 
 ])("depth-first search handles %s", async (_, text, config, length, expected) => {
   const host = memoryHost({ "Spec.tla": text, "Spec.cfg": `INIT Init\nNEXT Next\n${config}\n` });
   const model = readModel({ spec: "Spec.tla" }, host);
-  expect(headline((await dfs(model, { length })).verdict)).toBe(expected);
+  const { verdict } = await dfs(model, { length });
+  const depth = verdict.kind === "holds" && verdict.complete ? ` (depth ${verdict.depth})` : "";
+  expect(headline(verdict) + depth).toBe(expected);
   const boundedResult = await bounded(model, { length: Math.min(length, 10) });
   expect(boundedResult.verdict.kind).toBe((await dfs(model, { length })).verdict.kind);
 });

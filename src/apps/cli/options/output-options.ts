@@ -152,7 +152,7 @@ export const outputOptions = {
       "trace",
       "merge",
     ],
-    read: () => ({ verbose: true }),
+    read: () => ({ verbose: true, options: { notesSize: true } }),
   },
   debug: {
     value: null,
