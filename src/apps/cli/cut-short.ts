@@ -77,8 +77,15 @@ function withoutEarlySuccess(reason: CutReason, partial: Outcome, { settings }: 
   const { json } = partial;
   const isPlanned = reason === "timeout" || (reason === "interrupted" && settings.watch);
   if (isPlanned || json.verdict !== "holds" || json.complete) return partial;
+  const unknown = `Unknown: ${causeOf(reason)}.`;
+  // a long answer ends with its verdict, which no longer stands
+  const isRepeated = partial.sections.filter(({ verdict }) => verdict !== undefined).length > 1;
   return {
-    ...withSections(partial, [essential(`Unknown: ${causeOf(reason)}. Partial result:\n`)], []),
+    ...withSections(
+      partial,
+      [essential(`${unknown} Partial result:\n`)],
+      isRepeated ? [essential(`${unknown}\n`)] : [],
+    ),
     exitCode: exitCodes.unknown.code,
     json: { ...json, verdict: "unknown" },
   };

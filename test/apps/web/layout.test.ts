@@ -196,6 +196,15 @@ describe.runIf(hasBrowser)("explanations at 1366 x 768", () => {
     expect(await texts("[aria-current] .number")).toEqual(["8"]);
   });
 
+  test("the page names its model, and the explanation takes the room that the state leaves", async () => {
+    const small = { "Up.tla": "---- MODULE Up ----\nCONSTANT Top VARIABLE x\nInit == x = 0\nNext == x' = Top\n====" };
+    await show("Up", "--const Top=3 --inv x#3", small);
+    expect(await texts(".model")).toEqual(["Up Top = 3"]);
+    const [[why], [state]] = await Promise.all([".why", "main"].map(boxes));
+    expect(why.height).toBeGreaterThan(2 * state.height);
+    expect(await visible(".state .name")).toBe(1);
+  });
+
   test("a PlusCal lasso starts with the starving process, has pc with the locals, and marks its loop", async () => {
     await show("MSQueue", "--config MSQueue_Live.cfg");
     expect((await texts(".why p"))[0]).toMatch(/^Process c1 starves/);

@@ -45,6 +45,6 @@ test("the generated tests of the guide fail on its implementation, and pass afte
   // Node loads the library itself, as it does from node_modules
   const config = "export default { test: { server: { deps: { external: [/index\\.js$/] } } } }";
   writeFileSync(join(folder, "vitest.config.mjs"), config);
-  await expect(runWith("<")).rejects.toThrow("credit after Charge");
+  await expect(runWith("<")).rejects.toThrow("account after Charge");
   expect((await runWith("<=")).stdout).toContain("passed");
 });

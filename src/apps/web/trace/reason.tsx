@@ -177,7 +177,7 @@ function Reason({ reason, onPlace }: { readonly reason: ReasonJson; readonly onP
   );
   if (named === null) return inside;
   return (
-    <details open={!named.truth}>
+    <details open>
       <summary>
         <Truth truth={named.truth} /> <code>{named.text}</code>
       </summary>

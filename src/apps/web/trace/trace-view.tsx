@@ -17,6 +17,7 @@ import { stepTitle } from "./step-title.ts";
 import { Steps } from "./steps.tsx";
 import { Stories } from "./stories.tsx";
 import { Tabs } from "./tabs.tsx";
+import { useSpareRoom } from "./use-spare-room.ts";
 import { complete } from "./what-if.tsx";
 
 interface Props {
@@ -47,10 +48,15 @@ export function TraceView({ page, ask }: Props) {
   // a counterexample to induction starts from an assumed state, so no search can reproduce it
   const goal = page.fails && original.trace.hypothesis === undefined ? original.trace : null;
   const selection = { shown: closed, ends, steps, at, onStep: setAt };
+  const column = useSpareRoom();
+  const constants = page.constants?.join("; ") ?? "";
   return (
     <div class="trace-view">
       <header>
         <h1>{shown.finding}</h1>
+        <p class="model" title={constants}>
+          <strong>{page.spec}</strong> {constants}
+        </p>
         {shown !== original && (
           <ModifiedTraceControls ask={ask} shown={shown} goal={goal} onShow={show} onBack={() => show(original)} />
         )}
@@ -59,7 +65,7 @@ export function TraceView({ page, ask }: Props) {
       <div class="split-row">
         <Steps {...selection} />
         <Splitter label="Resize the steps" dimension="width" resizes="previous" />
-        <div class="split-column">
+        <div class="split-column" ref={column}>
           <Tabs
             {...{ ...selection, unclosed: shown, ask, messages, processes, filter, onFilter, onEnds }}
             onPath={(path) => show({ ...modifiedTrace(path), locals: original.locals ?? [] })}
