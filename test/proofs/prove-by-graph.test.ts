@@ -27,13 +27,13 @@ test("a property without a certificate is reported as checked on the state graph
   expect(answer.details.liveness).toBeUndefined();
   expect(answer.obligations?.find(({ name }) => name === "Zero")?.result.status).toBe("proved");
   expect(toJson(answer).byStateGraph).toEqual(["Zero"]);
-  const text = toText(answer, { color: false, width: 100 });
+  const text = toText(answer, { color: false, width: 100, verbose: true });
   expect(text).toContain("Proved: no deadlock, no evaluation error.\n");
   expect(text).toContain("Checked on the complete state graph, without a certificate: Zero.");
 });
 
 test("a property with a safety part and a liveness part is listed once", async () => {
-  const text = toText(await proofOf("PROPERTY Spec"), { color: false, width: 100 });
+  const text = toText(await proofOf("PROPERTY Spec"), { color: false, width: 100, verbose: true });
   expect(text).toContain("Proved: Spec, no deadlock, no evaluation error.\n");
 });
 

@@ -104,5 +104,5 @@ test("a conjunct without a name is quoted with its line", async () => {
     "v = 2",
     "0..1 = {0, 1}",
   ]);
-  expect(await failure("2", "v < 0")).toEqual([]);
+  expect(await failure("2", "v < 0")).toEqual(["fails  v < 0  M.tla:11", "v = 2"]);
 });

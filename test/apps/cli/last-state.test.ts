@@ -26,6 +26,6 @@ test.for<[string, string | undefined]>([
   ["Bag.tla --inv Few --full", undefined],
 ])("explore %s", async ([line, expected]) => {
   const { stdout } = await talus.run(["explore", ...line.split(" ")], files);
-  expect(stdout).toContain("3 states, 2 steps");
+  expect(stdout).toContain("after 2 steps");
   expect(stdout.split("\n\n").find((paragraph) => paragraph.startsWith("Last state"))).toBe(expected);
 });

@@ -47,7 +47,9 @@ test.each(commands)("%s keeps going, and answers each check", async (_, command)
   });
   expect(exitCodeOf(answer)).toBe(13);
   expect(toJson(answer).counterexamples).toHaveLength(6);
-  expect(toText(answer, style)).toMatch(/^Medium +violated\n.*^InRange +proved\n\nProperty Slow is violated/ms);
+  expect(toText(answer, style)).toMatch(
+    /^Property Slow is violated.*✗ Medium, [^\n]* violated\n.*✓ InRange +proved\nProperty Slow/s,
+  );
 });
 
 test("an error in Next keeps the other checks from being proved", async () => {
@@ -141,7 +143,7 @@ test.each([
   const options = { witnesses: ["Small", "x = 11"], keepGoing: true, ...only("explore") };
   const answer = await check(counter(`${config} CHECK_DEADLOCK FALSE`), options);
   expect([exitCodeOf(answer), outcomes(answer)]).toEqual([exitCode, [0, "unreachable"]]);
-  expect(toText(answer, style)).toMatch(/^x = 11 +unreachable$/m);
+  expect(toText(answer, style)).toMatch(/✗ x = 11 +unreachable$/m);
 });
 
 test("a later round reports a POSTCONDITION that cannot be evaluated", async () => {
@@ -282,7 +284,7 @@ test.each([2, 8])("with %i workers, a proof drops the invariant that only walks 
 test("a check that exceeds a limit of the evaluator affects only itself", async () => {
   const answer = await check(tower("Endless High InRange"), { keepGoing: true, ...only("explore") });
   expect(statuses(answer)).toEqual({ Endless: "unchecked", High: "violated", InRange: "proved" });
-  expect(toText(answer, style)).toMatch(/^Endless +not checked \(the elements of Nat/m);
+  expect(toText(answer, style)).toMatch(/\? Endless +not checked \(the elements of Nat/m);
   const alone = await check(tower("Endless InRange"), { keepGoing: true, ...only("explore") });
   expect([exitCodeOf(alone), statuses(alone)]).toEqual([20, { Endless: "unchecked", InRange: "proved" }]);
 });

@@ -48,7 +48,11 @@ test.each<[run: (model: Model) => Promise<Checked>, config: string, more: string
   ],
 ])("an unknown answer has one headline (%#)", async (run, config, more, sentence) => {
   const model = counterModel(`${definitions}\n${more}`, `SPECIFICATION Spec INVARIANT Small ${config}`);
-  const [first, ...rest] = toText(await run(model), { color: false, width: 120 }).split("\n");
-  expect(first).toBe(`Unknown: ${sentence}.`);
+  const answer = await run(model);
+  expect(toText(answer, { color: false, width: 120, brief: true }).split("\n")[0]).toBe(`Unknown: ${sentence}.`);
+  // with a row for each check, the headline gives only the reasons
+  const [first, ...rest] = toText(answer, { color: false, width: 120 }).split("\n");
+  expect(`Unknown: ${sentence}.`.slice(0, first.length - 1)).toBe(first.slice(0, -1));
+  expect(rest.join("\n")).toMatch(/[✓≤?] .*Small/);
   expect(rest.filter((line) => /^(Unknown|No error)|No depth/.test(line))).toEqual([]);
 });

@@ -17,9 +17,9 @@ const lamps = [
 ];
 
 test.each([
-  ["Next SYMMETRY Alike", "all 4 reachable states, up to SYMMETRY Alike\n"],
-  ["Next VIEW Count", "all 4 reachable states, up to VIEW Count\n"],
-  ["Biased SYMMETRY Alike", "all 8 reachable states\n"],
+  ["Next SYMMETRY Alike", "(4 states, up to SYMMETRY Alike).\n"],
+  ["Next VIEW Count", "(4 states). States were deduplicated by VIEW Count.\n"],
+  ["Biased SYMMETRY Alike", "(8 states).\n"],
 ])("the count of NEXT %s", async (entries, line) => {
   const model = await modelOf({ "M.tla": lamps, "M.cfg": `CONSTANT Lamp = {a, b, c} INIT Init NEXT ${entries}` });
   expect(toText(await check(model, { workers: 1, engines: ["explore", "walks"] }), style)).toContain(line);

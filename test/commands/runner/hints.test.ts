@@ -50,7 +50,7 @@ const outcome = ({ engine, verdict }: Checked) => [
 ];
 const statuses = ({ obligations = [] }: Checked) => obligations.map(({ name, result }) => `${name} ${result.status}`);
 const changesText = (answer: Checked) =>
-  toText(answer, { color: false, width: 100 }).split("Changes since the last run")[1];
+  toText(answer, { color: false, width: 100, brief: true }).split("Changes since the last run")[1];
 
 const behindInstance = (spec: string): Version => ({
   spec: "CONSTANT Clerk VARIABLES f, quoted, sold, open S == INSTANCE Seats WITH free <- f Init == S!Init Next == S!Next Safe == S!Safe",

@@ -162,7 +162,7 @@ const dials = (count: number, property: string, view?: string) =>
     `SPECIFICATION Spec INVARIANT Inv PROPERTY P ${view === undefined ? "" : "VIEW V"}`,
   );
 
-const text = (answer: Checked) => toText(answer, { color: false, width: 120 });
+const text = (answer: Checked) => toText(answer, { color: false, width: 120, verbose: true });
 
 test("plain check decides liveness on a model that cannot be enumerated", async () => {
   const answer = await check(dials(12, "d[1] = 3 ~> d[2] = 7"), { workers: 2 });

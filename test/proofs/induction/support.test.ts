@@ -74,9 +74,9 @@ test.each([
   expect([verdict.kind, details.induction?.unneeded]).toEqual(["proved", ["Inv.4"]]);
 });
 
-test("the text report lists only the obligations that do not hold, unless it is full", async () => {
+test("the verbose report lists only the obligations that do not hold, unless it is full", async () => {
   const textOf = async (candidate: readonly string[], full = false): Promise<string> =>
-    toText(await check(finite, { candidate }), { color: false, width: 100, full });
+    toText(await check(finite, { candidate }), { color: false, width: 100, full, verbose: true });
   expect(await textOf(["TypeOK", "Idle", "Queued", "Safe"])).toMatch(
     /\n {8}Get\n {2}Safe {2}FAILS\n\n {2}The other \d+ hold\. --full lists/,
   );
@@ -87,7 +87,9 @@ test("the text report lists only the obligations that do not hold, unless it is 
 test("if an obligation over Nat fails, the others report the size up to which they hold", async () => {
   const answer = await check(specWith("Nat", "Seq(Nat)"), { candidate: ["TypeOK", "Queued", "Safe"] });
   expect(rows(answer).filter(([, status]) => status === "undecided")).toEqual([]);
-  expect(toText(answer, { color: false, width: 100 })).toMatch(/The other \d+ hold, \d+ of them up to size [23]\./);
+  expect(toText(answer, { color: false, width: 100, verbose: true })).toMatch(
+    /The other \d+ hold, \d+ of them up to size [23]\./,
+  );
 });
 
 test("no step of an action is proved unless the action can be evaluated", async () => {

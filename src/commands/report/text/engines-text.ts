@@ -72,9 +72,12 @@ const wordings: Readonly<Record<EngineName, Wording>> = {
 };
 
 /** Names the entries of the configuration by which the explicit search has counted several states as one. */
-function reductionsText({ problem, warnings }: Checked): string {
+function reductionsText({ problem, warnings }: Checked, namesView = true): string {
   const symmetry = warnings.some(({ code }) => code === "W607") ? null : problem?.symmetry;
-  const reductions = [symmetry && `SYMMETRY ${symmetry.name}`, problem?.view && `VIEW ${problem.view.name}`];
+  const reductions = [
+    symmetry && `SYMMETRY ${symmetry.name}`,
+    namesView ? problem?.view && `VIEW ${problem.view.name}` : null,
+  ];
   const used = reductions.filter((reduction) => reduction != null);
   return used.length === 0 ? "" : `, up to ${used.join(" and ")}`;
 }
@@ -86,7 +89,8 @@ export function extentOf(answer: Checked): string | undefined {
   const { engine, states } = engines.find(({ verdict }) => verdict?.kind === "holds" && isComplete(verdict)) ?? {};
   if (engine === "diagrams" && diagramStates !== undefined) return `${formatLargeCount(diagramStates)} states`;
   if (engine !== "explore" || states == null) return undefined;
-  const reductions = states.detectedPermutations === undefined ? reductionsText(answer) : ", up to symmetry";
+  // the verdict names the VIEW anyway
+  const reductions = states.detectedPermutations === undefined ? reductionsText(answer, false) : ", up to symmetry";
   return plural(states.distinct, "state") + reductions;
 }
 
