@@ -74,6 +74,7 @@ export function outcomeOf(answer: Answer, order: RunOrder, now: number, printed:
   const sections = sectionsOf(answer, {
     ...styleOf(order),
     listsChecks: order.listsChecks,
+    hasNextCommand: !settings.quiet && settings.words.length > 0,
     coverage: settings.coverage,
     files: settings.out !== null,
     ...(settings.markdown ? { markdown: { date: new Date(startedAt) } } : {}),

@@ -49,7 +49,7 @@ test.each([
   ["~\\E i \\in 1..2 : i = n", /fails {2}~\\E i .*M.tla:6\n +for i = 1\n +holds {2}1 = n/],
 ])("the guard %s is shown as failing", async (guard, expected) => {
   const spec = ["VARIABLES jammed, n", "Init == jammed = TRUE /\\ n = 1", "Stuck == jammed"];
-  const { stdout } = await run("step M.tla", [...spec, `Next == ${guard} /\\ UNCHANGED <<jammed, n>>`], behaviours);
+  const { stdout } = await run("step M.tla", [...spec, `Next == (${guard}) /\\ UNCHANGED <<jammed, n>>`], behaviours);
   expect(stdout).toMatch(expected);
 });
 

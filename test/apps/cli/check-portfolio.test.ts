@@ -40,7 +40,8 @@ test.each([[[]], [["--engine", "bounded,explore"]]])(
   "--max-error with %j gives as many counterexamples as the bounded search",
   async (more) => {
     const { stdout } = await talus.run(["check", "Spec.tla", "--max-error", "3", ...more], fan);
-    expect(stdout.match(/Invariant Low is violated/g)).toHaveLength(3);
+    expect(stdout.match(/^State 1: /gm)).toHaveLength(3);
+    expect(stdout.match(/Invariant Low is violated/g)).toHaveLength(4); // the first is repeated at the end
   },
 );
 

@@ -35,7 +35,8 @@ test("check --watch cancels a run, survives an error, and follows every file of 
     ],
   });
   const headlines = stdout.match(/^(?:1 error|No error|Invariant Low|Unknown)/gm);
-  expect(headlines).toEqual(["1 error", "No error", "Invariant Low", "No error"]);
+  // a long answer repeats its verdict
+  expect(headlines).toEqual(["1 error", "No error", "Invariant Low", "Invariant Low", "No error"]);
   expect(stdout).toContain("Low: proved (was violated).");
   expect(code).toBe(0);
 });
@@ -62,9 +63,9 @@ test("check --watch follows a Toolbox model, and compares its invariants by thei
     ],
   });
   expect(stdout.match(/^Invariant|^No error|^Found with hints|\w+ \(was \w+\)/gm)).toEqual([
-    "Invariant",
+    ...["Invariant", "Invariant"],
     "No error",
-    ...["Invariant", "Found with hints"],
+    ...["Invariant", "Found with hints", "Invariant"],
     ...["No error", "proved (was violated)"],
   ]);
 });

@@ -181,7 +181,7 @@ test("an answer has the status of each check, also if it is shortened", async ()
   const input = { spec: "Tank.tla", inv: ["BelowRim", "waterLevel >= 0"] };
   const { structuredContent } = await client.callTool({ name: "explain", arguments: input });
   expect(structuredContent).toMatchObject({
-    answer: expect.stringMatching(/lines omitted[^]*\nChecks: BelowRim: violated; waterLevel >= 0/),
+    answer: expect.stringMatching(/lines omitted[^]*\n {2}✗ BelowRim +violated\n {2}\? waterLevel >= 0/),
     checks: expect.arrayContaining([expect.objectContaining({ name: "BelowRim", status: "violated" })]),
   });
 });
@@ -212,7 +212,7 @@ test("induct reuses the obligations of earlier calls, but not for a proof", asyn
     call("induct", { spec: "Count.tla", inv: ["n \\in 0..9", ...lemmas], safety: ["n < 7"] });
   const first = await induct("n # 7");
   expect(first.text).toMatch(/^Verdict: violated\n.* does not imply n < 7[^]*Counterexample/);
-  expect(first.text).toMatch(/strengthen the candidate[^]*Conjectures/);
+  expect(first.text).toMatch(/Conjectures[^]*strengthen the candidate/);
   expect(first.text).not.toContain("cached");
   expect((await induct("n # 7", "n # 8")).text).toMatch(/holds .* => \(n # 7\)' +\(cached\)/);
   const last = await induct("n # 7", "Fine");

@@ -54,5 +54,5 @@ test.each<[run: (model: Model) => Promise<Checked>, config: string, more: string
   const [first, ...rest] = toText(answer, { color: false, width: 120 }).split("\n");
   expect(`Unknown: ${sentence}.`.slice(0, first.length - 1)).toBe(first.slice(0, -1));
   expect(rest.join("\n")).toMatch(/[✓≤?] .*Small/);
-  expect(rest.filter((line) => /^(Unknown|No error)|No depth/.test(line))).toEqual([]);
+  expect(rest.filter((line) => line !== first && /^(Unknown|No error)|No depth/.test(line))).toEqual([]);
 });

@@ -33,8 +33,7 @@ function fitSections(instances: readonly FitInstance[], style: Style): readonly 
   const failed = instances.findLast(({ status }) => status === "error");
   const summary = [
     ...(best ? [] : ["No valid instance finished without an error."]),
-    // otherwise a client prints it last, as the next command
-    ...(best && style.brief === true ? [`Largest complete instance: ${instanceCommand(best)}`] : []),
+    ...(best && style.hasNextCommand !== true ? [`Largest complete instance: ${instanceCommand(best)}`] : []),
     ...(best?.lost.length
       ? [`Reached in the configured model, but not in this instance: ${best.lost.join(", ")}.`]
       : []),

@@ -11,6 +11,8 @@ export interface Style {
   readonly brief?: boolean;
   /** Also show the engines, each check in a row of its own, and every counterexample to induction. */
   readonly verbose?: boolean;
+  /** The client prints the next command after the text, which therefore leaves it out. */
+  readonly hasNextCommand?: boolean;
   /** Use only ASCII for marks. */
   readonly ascii?: boolean;
 }
