@@ -44,6 +44,8 @@ export type FailureKind =
   | "random"
   /** In an element that was picked from a set which is not listed: the whole set is undefined, whatever is picked. */
   | "element"
+  /** Only a warning; see `Machine.mayWarn`. */
+  | "except"
   /** Not an error of the spec: `Limits.unfoldings` are not enough there. */
   | "endless"
   /** Nor are these: `Limits.unwinding` is not enough there. */
@@ -119,6 +121,8 @@ export interface Machine {
   skolems: Skolems | null;
   /** Null: a choice from STRING is unsupported. Otherwise see NOTE(fresh strings). */
   strings: FreshStrings | null;
+  /** Whether an EXCEPT at this span fails for a key outside the domain, where the explicit evaluator warns. */
+  mayWarn: (except: Span) => boolean;
   /** Is told each predicate that is encoded. */
   onPredicate: (encoded: EncodedPredicate) => void;
   /** What measures the cost of expressions; null: nothing does. */

@@ -346,11 +346,15 @@ function evaluateExcept(cx: Context, e: Extract<Expr, { kind: "except" }>): Sym 
   let result = evaluate(cx, e.base);
   for (const update of e.updates) {
     const path = update.path.map((p) => evaluate(cx, p));
+    const hits: Term[] = [];
     result = except(cx, result, path, update.span, {
       usesOld: freeLocals(update.value).has(update.at),
-      value: (inside, old) =>
-        evaluate({ ...inside, env: bind(cx.env, update.at, { kind: "value", value: old }) }, update.value),
+      value: (inside, old) => {
+        hits.push(inside.path.term);
+        return evaluate({ ...inside, env: bind(cx.env, update.at, { kind: "value", value: old }) }, update.value);
+      },
     });
+    if (cx.machine.mayWarn(update.span)) fail(cx, not(cx.m.terms.any(hits)), "except", update.span);
   }
   return result;
 }

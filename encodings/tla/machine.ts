@@ -41,6 +41,7 @@ export function createMachine(
     freeChoices: null,
     skolems: null,
     strings: null,
+    mayWarn: () => false,
     onPredicate: () => {},
     profiler,
     active: [],

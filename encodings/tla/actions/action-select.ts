@@ -49,7 +49,7 @@ export function appliedBody(
 }
 
 /** The function constructor that `e` denotes, through definitions; null for all else. */
-function functionBehind(
+export function functionBehind(
   cx: Context,
   e: Expr,
 ): { readonly expr: FunctionExpr; readonly env: Environment | null } | null {

@@ -45,7 +45,13 @@ export interface ActionContext {
   /** Absent where all ways are tried, so that their order does not matter. */
   readonly order?: ElementOrder;
   readonly wideChoices?: ReturnType<typeof wideChoices>;
+  readonly around?: Around;
 }
+
+type Walk = (ax: ActionContext, e: Expr, start: Outcome) => readonly Outcome[];
+
+/** Takes the place of the walk through each part of an action, and answers for the outcomes that it leaves out. */
+export type Around = (ax: ActionContext, e: Expr, start: Outcome, walk: Walk) => readonly Outcome[];
 
 /** What fails on the way that `turns` tells. */
 export interface FailureScope {
@@ -65,7 +71,7 @@ interface Label {
 export function explore(ax: ActionContext, e: Expr, start: Outcome): readonly Outcome[] {
   const { profiler, program } = ax.cx.machine;
   const through = program.skipsUndefined === true ? skippingWalk : walk;
-  const run = (): readonly Outcome[] => through(ax, e, start);
+  const run = (): readonly Outcome[] => ax.around?.(ax, e, start, through) ?? through(ax, e, start);
   return whileEncoding(ax.cx.machine, e, profiler === null ? run : () => profiler.measure(e, run));
 }
 
@@ -157,7 +163,7 @@ function stretch(trail: FailureScope[], turns: readonly number[]): Failure[] {
 }
 
 /** Could walking `e` assign a variable? */
-const mayAssign = (ax: ActionContext, e: Expr): boolean =>
+export const mayAssign = (ax: ActionContext, e: Expr): boolean =>
   leadsTo(ax.cx, e, ax.init ? mentionsVariable : mentionsPrime);
 
 /** Does it matter for ENABLED which way makes a test true? It does where something may fail: TLC goes on from the first
@@ -170,7 +176,7 @@ function branchOrderMatters(ax: ActionContext, e: Expr, start: Outcome): boolean
 }
 
 /** Do all variables have values? What is left of the action is asked for its truth only then, as in TLC. */
-const isComplete = (o: Outcome): boolean => o.values.length > 0 && o.values.every((v) => v !== null);
+export const isComplete = (o: Outcome): boolean => o.values.length > 0 && o.values.every((v) => v !== null);
 
 /** `e` as a test, which assigns nothing. */
 export function guard(ax: ActionContext, e: Expr, start: Outcome): readonly Outcome[] {

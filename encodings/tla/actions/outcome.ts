@@ -33,6 +33,8 @@ export interface Outcome {
   readonly chosen?: Chosen | undefined;
   /** How many shared inputs it has taken; see NOTE(shared inputs). */
   readonly inputs?: number;
+  /** The bits of the number of ways in which its guards are true, if these are counted and may be several. */
+  readonly ways?: readonly Term[];
 }
 
 /** The outcome on the `i`-th way of a branch. */

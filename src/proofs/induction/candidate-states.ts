@@ -116,6 +116,7 @@ const losesStates: Readonly<Record<FailureKind, boolean>> = {
   record: false,
   divide: false,
   endless: false,
+  except: false,
   exponent: false,
   interval: true,
   field: false,
