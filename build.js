@@ -8,17 +8,19 @@ import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, renameSync, r
 import { basename, dirname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
+import { buildKernel } from "./build-kernel.js";
 import { licenseComment, licensesOf } from "./licenses.js";
 
 const root = fileURLToPath(new URL(".", import.meta.url));
 const z3 = "node_modules/z3-solver/build";
 
 /** These start faster from a file of their own than from the common bundle. */
-const smallWorkers = /\/(?:watchdog|z3)-worker\.ts$/;
+const smallWorkers = /\/(?:kernel|watchdog|z3)-worker\.ts$/;
 
 /** Writes main.js, index.js (the library), browser.js, a file for each worker thread, and what they share into `outdir`,
  *  which has to be somewhere in the project. */
 export async function bundle(outdir) {
+  await buildKernel();
   const nodeInputs = await bundleForNode(resolve(root, outdir));
   const engine = await build({
     absWorkingDir: root,
@@ -151,6 +153,7 @@ async function writeTracePage(outdir, engineInputs) {
 
 /** Writes the playground, a static page with its engine and the specs of this project as examples, into `outdir`. */
 export async function writePlayground(outdir) {
+  await buildKernel();
   const folder = join(root, "src/apps/web/playground");
   const parts = { "playground.js": "main.tsx", "playground.css": "style.css", "engine.js": "engine.ts" };
   mkdirSync(outdir, { recursive: true });

@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { TestProject } from "vitest/node";
 import { bundle } from "../build.js";
+import { buildKernel } from "../build-kernel.js";
 import { sourceFiles } from "./tidy/sources.ts";
 
 declare module "vitest" {
@@ -20,7 +21,15 @@ const cache = fileURLToPath(new URL("../node_modules/.cache", import.meta.url));
 
 /** Bundling takes longer than most test files, so the last bundle is kept while its inputs stay the same. */
 async function bundleOrCopy(dist: string): Promise<void> {
-  const places = ["src", "encodings", "build.js", "licenses.js", "package.json", "package-lock.json"];
+  const places = [
+    "src",
+    "encodings",
+    "build.js",
+    "build-kernel.js",
+    "licenses.js",
+    "package.json",
+    "package-lock.json",
+  ];
   const inputs = sourceFiles(places, [".ts", ".tsx", ".js", ".json", ".tla", ".css", ".html"]);
   const folder = join(cache, "last-bundle");
   const kept = join(folder, createHash("sha256").update(JSON.stringify(inputs)).digest("hex"));
@@ -34,6 +43,7 @@ async function bundleOrCopy(dist: string): Promise<void> {
 
 /** Bundles the command and the library once for all tests. Where that fails, only the tests that need them fail. */
 export default async function buildTalus(project: TestProject): Promise<() => Promise<void>> {
+  await buildKernel();
   mkdirSync(cache, { recursive: true });
   const dist = mkdtempSync(join(cache, "talus-"));
   const build = (): Promise<void> =>

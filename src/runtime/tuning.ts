@@ -34,6 +34,11 @@ export const ticks = {
   /** The evaluation of one instance of an action or a check, apart from its formula, and one reported read. */
   instance: 60,
   trackedRead: 6,
+  /** The kernel of the compiled search: a state or a candidate, a candidate's hash under one permutation, and a gate in
+   *  all lanes. */
+  kernelState: 7,
+  kernelHash: 0.1,
+  kernelGate: 0.15,
   /** One level of a breadth-first search, apart from its states. */
   level: 200,
   /** One lookup in the file of spilled fingerprints, from the page cache. */
@@ -342,6 +347,40 @@ export const tuning = {
       /** State predicates may take this much on average: for each one, and as a multiple of the expansion's work. */
       optional: { ticksPerAtom: 2000, perExpansion: 4 },
     },
+  },
+
+  /** The compiled search. */
+  compiled: {
+    /** The interpreter lends it `share` of the work that it expects to need, and at most `maxFactor` times its work so far.
+     *  It lends nothing before `delay`, which is a few seconds while the code is cold. */
+    loan: { delay: 1.2, share: 0.2, maxFactor: 4 },
+    /** A state of the kernel earns this share of the interpreter's work for one, so it has to be twice as fast. */
+    earnedShare: 0.5,
+    /** The least work of a turn. With less than `first`, hardly any spec gets a circuit. */
+    minTurn: { first: 0.6, later: 0.1 },
+    /** A slot with more labels is probably a counter or a hash, and each of its values costs gates. */
+    maxLabels: 1024,
+    /** Each feature has a key for each permutation, and each candidate a hash. */
+    maxPermutations: 1000,
+    /** A batch has a few runs of the kernel, and takes about a millisecond. */
+    batchStates: 2048,
+    /** The batches that a thread is given in advance, so that it never waits for a message. */
+    batchesAhead: 3,
+    /** Its rounds are this much longer than the interpreter's, since all threads wait at the end of one. */
+    roundFactor: 8,
+    /** Next is encoded again once traps have cost this share of the last encoding. */
+    trapDelay: 0.5,
+    /** The walks before an encoding take `share` of the last one, or `min`; `idleShare` of that if they find nothing. They
+     *  go as deep as the search will be with `lookAhead` times its states. */
+    walks: { min: 0.15, share: 0.5, idleShare: 1 / 3, lookAhead: 1000, maxSteps: 200, maxStates: 4096 },
+    /** The states that select the branches to encode: trapped ones, and those of the compiled search's and the
+     *  interpreter's queue. Walks start from `starts` of the former two. */
+    sample: { maxTrapped: 1024, queued: 1024, deeper: 256, starts: 256 },
+    /** After an encoding of less work than `whole`, the next has all branches. The work of one action or of the checks is
+     *  limited by the allowance, within `minPart` and `maxPart`. A term takes `bytesPerTerm` of the memory budget. */
+    encoding: { whole: 0.1, minPart: 0.5, maxPart: 30, bytesPerTerm: 1000 },
+    /** The explicit evaluator compares states for this share of the kernel's work, and at least one state in `oneIn`. */
+    crossCheck: { share: 0.04, oneIn: 100_000 },
   },
 
   /** The forecast of a search's total size, from the sizes of its levels so far. */

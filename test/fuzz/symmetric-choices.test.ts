@@ -4,6 +4,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { searchWithAndWithout, searchWithDetection } from "../soundness/search-with-and-without.ts";
+import { compiledSearch, expectSameSearch } from "../engines/bfs/compiled/same-search.ts";
 import { problemOf } from "./problem-of.ts";
 import { isLong } from "../long-checks.ts";
 
@@ -139,6 +140,7 @@ test("SYMMETRY changes no verdict of specs with CHOOSE, and loses no orbit", asy
     fc.asyncProperty(part, part, group, async (one, other, symmetry) => {
       const { spec, config } = modelOf({ ...one, ...other }, symmetry);
       const { verdict, culprit } = await searchWithAndWithout(problemOf(spec, config), `${spec}\n${config}`);
+      await expectSameSearch(problemOf(spec, config), {}, `${spec}\n${config}`);
       seen.add(`${verdict === "holds" ? "holds" : "fails"}, ${culprit === null ? "kept" : "dropped"}`);
     }),
     { numRuns: runs },
@@ -173,7 +175,16 @@ test("a detected symmetry changes no verdict, and hides no evaluation error", as
   await fc.assert(
     fc.asyncProperty(fc.oneof(part, failing), async (parts) => {
       const { spec, config } = modelOf(parts, "{}");
-      seen.add(await searchWithDetection(problemOf(spec, config), `${spec}\n${config}`));
+      const outcome = await searchWithDetection(problemOf(spec, config), `${spec}\n${config}`);
+      seen.add(outcome);
+      // without the cross-check of every state, which would find the hidden errors for the circuit
+      const problem = { ...problemOf(spec, config), symmetry: null };
+      const { findings } = await compiledSearch(
+        problem,
+        { detectsSymmetry: "eager" },
+        { "compiled.crossCheck.oneIn": 1000 },
+      );
+      expect(findings.length === 0, `${spec}\n${config}`).toBe(outcome.startsWith("holds"));
     }),
     { numRuns: 2 * runs },
   );

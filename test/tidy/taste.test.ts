@@ -52,8 +52,7 @@ test("engines do not speak of the command line", () => {
   // but for the one that writes down how to check a certificate again
   const engines = code.filter(
     ({ path }) =>
-      /^src\/(eval|transforms|certificate|search|engines|analysis|proof(?!\/workbench))\//.test(path) &&
-      !path.endsWith("/certificate-head.ts"),
+      /^src\/(semantics|engines|analysis|proofs(?!\/catalogue))\//.test(path) && !path.endsWith("/certificate-head.ts"),
   );
   const found = engines.flatMap(({ path, raw }) =>
     raw.flatMap((line, i) =>

@@ -139,8 +139,13 @@ function statusLine(running: readonly StepProgress[], checked: number, options: 
 }
 
 /** Says what an engine of a portfolio is doing. */
-function activityOf({ engine, states, diagram, depth, unit }: StepProgress): string {
-  if (engine === "explore") return `exploring (${compact(states?.distinct ?? 0)} states)`;
+function activityOf({ engine, states, search, diagram, depth, unit }: StepProgress): string {
+  if (engine === "explore") {
+    const count = `${compact(states?.distinct ?? 0)} states`;
+    return search === "compiling"
+      ? `compiling the spec (${count})`
+      : `exploring (${count}${search ? ", compiled" : ""})`;
+  }
   if (engine === "walks") return `random walks (${compact(states?.generated ?? 0)} states)`;
   if (engine === "diagrams") return `decision diagram (${formatLargeCount(diagram?.states ?? 0)} states)`;
   if (engine === "bounded") return `bounded search at step ${depth}`;
@@ -178,18 +183,19 @@ const secondsWithoutForecast = 3;
 
 /** Progress of a search through states, which has no bound to come near to. */
 function describeStates(
-  { depth, seconds, phase, engine, forecast }: StepProgress,
+  { depth, seconds, phase, engine, forecast, search }: StepProgress,
   { generated, distinct, queue }: StateProgress,
 ): string {
   // of random walks
   if (phase !== undefined) return `${phase} · ${formatCount(generated)} states generated · ${seconds.toFixed(1)} s`;
+  const step = `step ${depth}${search === undefined ? "" : ` (${search})`}`;
   if (engine !== undefined && forecast?.trend === "converging" && seconds >= secondsWithoutForecast) {
     const rest = forecastText({ states: forecast.states, seconds: forecast.seconds / forecast.threads });
-    return `step ${depth} · ${formatCount(distinct)} distinct · forecast: ${rest} left · ${seconds.toFixed(1)} s`;
+    return `${step} · ${formatCount(distinct)} distinct · forecast: ${rest} left · ${seconds.toFixed(1)} s`;
   }
   const rate = seconds > 0 ? ` (${formatCount(Math.round(distinct / seconds))}/s)` : "";
   return [
-    `step ${depth}`,
+    step,
     `${formatCount(generated)} states generated`,
     `${formatCount(distinct)} distinct${rate}`,
     `${formatCount(queue)} queued`,

@@ -234,6 +234,8 @@ export interface EngineSummary {
     readonly distinct: number;
     /** The size of the detected symmetry group, if the counts are reduced by one. */
     readonly detectedPermutations?: number;
+    /** The explicit search has compiled the spec. */
+    readonly compiled?: true;
   } | null;
   readonly walks: number | null;
   /** Why it ended without an answer. */

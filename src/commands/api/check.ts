@@ -21,6 +21,7 @@ export type CheckOptions = OptionsOf<
   | "engines"
   | "fit"
   | "keepGoing"
+  | "compile"
   | "witnesses"
   | "hints"
   | "coverage"

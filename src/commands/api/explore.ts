@@ -11,6 +11,7 @@ import type { Search } from "../runner/stage.ts";
 export type ExploreOptions = OptionsOf<
   | "depth"
   | "depthFirst"
+  | "compile"
   | "length"
   | "countsValues"
   | "notesSize"

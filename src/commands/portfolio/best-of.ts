@@ -90,7 +90,12 @@ function summaryOf(engine: EngineName, attempt: Attempt, cut: Cut): EngineSummar
   // walks do not count distinct states
   const { generated, distinct } = { generated: 0, distinct: 0, ...(search ?? walks ?? progress?.states) };
   const { detectedPermutations } = search ?? progress?.states ?? {};
-  const states = generated > 0 ? { generated, distinct, ...(detectedPermutations && { detectedPermutations }) } : null;
+  const isCompiled = search === undefined ? progress?.search === "compiled" : search.compiled !== undefined;
+  const method = {
+    ...(detectedPermutations && { detectedPermutations }),
+    ...(isCompiled && { compiled: true as const }),
+  };
+  const states = generated > 0 ? { generated, distinct, ...method } : null;
   const verdict = ownVerdict(attempt) ?? null;
   return { engine, verdict, depth, seconds, states, walks: walks?.walks ?? null, failure: failure?.failure ?? null };
 }

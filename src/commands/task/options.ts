@@ -204,6 +204,9 @@ export interface PlainOptions extends Omit<StorageOptions, "onCheckpoint"> {
   /** Set by a portfolio: other engines run in parallel, so this one may leave checks such as the POSTCONDITION to them.
    *  Default false. */
   readonly besideOthers?: boolean;
+  /** Whether the explicit search compiles the spec to a circuit: in a long search, from the first state on, or never. Some
+   *  specs and options rule that out. Default "auto". */
+  readonly compile?: "auto" | "always" | "never";
   /** `explore` expands the newest state first, in one thread, as TLC does with the queue StateDeque. Traces are then not
    *  the shortest. It has no effect with `depth`, `onBound` or checkpoints. Default false. */
   readonly depthFirst?: boolean;

@@ -7,13 +7,16 @@ import type { Verdict } from "../../semantics/verdict/verdict.ts";
 import { addCounts, type Counts, type SearchStatistics } from "../shared/states/counters.ts";
 import { type Checkpoint, type Checkpoints, restoreStore, saveStore } from "./disk/checkpoint.ts";
 import type { BreadthFirstSettings } from "./explore-options.ts";
+import type { State } from "../shared/states/expander.ts";
 import { exitVerdict, isExitRequested } from "../shared/states/exit-request.ts";
 import type { Finding } from "../shared/states/finding.ts";
 import { periodicCheck } from "../shared/states/periodic-check.ts";
 import { rebuildTrace } from "../shared/states/rebuild-trace.ts";
 import { LevelSizes } from "./level-sizes.ts";
 import { type AtomPlan, planAtoms } from "./liveness/atom-plan.ts";
+import type { Expansion, SearchHooks } from "./expansion.ts";
 import { SearchThreads } from "./search-threads.ts";
+import { BatchReader } from "./state-batches.ts";
 import { type Edges, StateGraph } from "./state-graph.ts";
 import { StateStack } from "./state-stack.ts";
 import { StateStore } from "./state-store.ts";
@@ -32,6 +35,9 @@ class Ended {
   }
 }
 
+/** Called after each level; a verdict ends the search. */
+export type Observe = (search: BreadthFirstSearch) => Promise<Verdict | null>;
+
 /** One run of breadth-first search, level by level: all threads expand the states of a level, and the next begins when
  *  the last is done. So the depth is exact, and a violation is a shortest one, however many threads there are.
  *  With `depthFirst`, a stack replaces the levels, and no depth is complete before the end. */
@@ -44,12 +50,13 @@ export class BreadthFirstSearch {
   readonly violations: Verdict[] = [];
   /** Whether it has ended because no state is left, or none within the depth. */
   isDone = false;
-  readonly #tools: SearchTools;
   readonly #settings: BreadthFirstSettings;
   readonly #reporter: Reporter;
   readonly #store: StateStore;
   readonly #stack: StateStack;
-  readonly #threads: SearchThreads;
+  readonly #expansion: Expansion;
+  /** The names of the violated checks that are no longer evaluated. */
+  readonly #dropped: string[];
   readonly #saved: Checkpoint | null;
   readonly #reported: Violation[] = [];
   readonly #isReported: (check: number) => boolean;
@@ -62,9 +69,15 @@ export class BreadthFirstSearch {
   /** Unlike `every`, it follows the flat rate of a parallel search. */
   #sinceLevelReport = workwatch();
 
-  constructor(tools: SearchTools, settings: BreadthFirstSettings, reporter: Reporter) {
+  /** Without `expansionOf`, the explicit evaluator expands the states. */
+  constructor(
+    tools: SearchTools,
+    settings: BreadthFirstSettings,
+    reporter: Reporter,
+    expansionOf?: (store: StateStore, hooks: SearchHooks) => Expansion,
+  ) {
     const note = (text: string): void => reporter.note(text);
-    this.#tools = tools;
+    this.#dropped = settings.dropped ?? [];
     this.#settings = settings;
     this.#reporter = reporter;
     this.#saved = settings.checkpoints?.saved ?? null;
@@ -83,8 +96,8 @@ export class BreadthFirstSearch {
       this.atoms ?? {},
     );
     const checkPeriodic = settings.periodic && periodicCheck(settings.periodic, tools);
-    this.#threads = new SearchThreads(tools, this.#store, settings, this.atoms, {
-      bytes: () => this.#bytes,
+    const hooks: SearchHooks = {
+      bytes: () => this.bytes,
       progress: () => this.#tell(false),
       betweenStates: () => {
         const failure = checkPeriodic?.() ?? null;
@@ -92,12 +105,22 @@ export class BreadthFirstSearch {
       },
       note,
       violations: (found) => (settings.goesOn === undefined ? this.#record(found) : this.#dropViolated(found)),
-    });
+      dropped: this.#dropped,
+      growth: () => this.growth,
+      isTurnOver: () => this.#isRivalDue(false),
+    };
+    this.#expansion =
+      expansionOf?.(this.#store, hooks) ?? new SearchThreads(tools, this.#store, settings, this.atoms, hooks);
+  }
+
+  /** Its tools, whose facts have its totals. */
+  get tools(): SearchTools {
+    return this.#expansion.tools;
   }
 
   /** What ended the search early; null when every state (within the depth) is known. `observe` is called after each
    *  level, and ends the search with a verdict. */
-  async run(observe: () => Promise<Verdict | null>): Promise<Verdict | null> {
+  async run(observe: Observe): Promise<Verdict | null> {
     try {
       return await this.#search(observe);
     } catch (error) {
@@ -106,20 +129,20 @@ export class BreadthFirstSearch {
       if (isOutOfMemory(error)) return new LimitReached("memory").verdict(this.#steps);
       throw error;
     } finally {
-      await this.#threads.end();
+      await this.#expansion.end();
       this.#store.set.close();
     }
   }
 
   /** Runs work on the finished graph, whose order depends on timing if there were several threads. */
   onGraph<T>(work: () => Promise<T>): Promise<T> {
-    return this.#threads.rate?.pass(work) ?? work();
+    return this.#expansion.rate?.pass(work) ?? work();
   }
 
   /** The states that a finished search has checked. */
   get reach(): Reach {
-    const depth = this.#counts.generated === 0 ? -1 : this.#diameter - 1;
-    const within = restrictionsOf(this.#tools.problem, this.isCut);
+    const depth = this.#counts.generated === 0 ? -1 : this.#expansion.diameter - 1;
+    const within = restrictionsOf(this.tools.problem, this.isCut);
     return { extent: this.#store.queued + this.#stack.size === 0 ? "all" : "bound", depth, within };
   }
 
@@ -144,26 +167,77 @@ export class BreadthFirstSearch {
     return this.#counts.cut;
   }
 
+  get expanded(): number {
+    return this.tools.facts.shared.expanded;
+  }
+
+  /** The states that a circuit has expanded. */
+  get compiledStates(): number {
+    return this.#expansion.compiled?.states ?? 0;
+  }
+
+  get secondsPerState(): number {
+    return this.#expansion.secondsPerState;
+  }
+
+  /** The factor by which its levels have lately grown. */
+  get growth(): number {
+    return this.#levels.growth;
+  }
+
+  /** A forecast of the work that is left within the depth. */
+  get secondsLeft(): number {
+    const levelsLeft = (this.#settings.depth ?? Infinity) - this.#steps;
+    const { current } = this.#store;
+    // as if the levels went on growing as they do
+    const within =
+      levelsLeft === 1 ? current.size : levelsLeft * this.#store.queued * Math.max(1, this.growth) ** (levelsLeft - 1);
+    const forecast = (this.#levels.forecast()?.states ?? 0) - this.expanded;
+    return Math.max(current.size, Math.min(forecast, within)) * this.secondsPerState;
+  }
+
+  /** Returns up to so many states from the front of the interpreter's queue, evenly spread. */
+  someQueued(count: number): readonly State[] {
+    const batches = this.#store.peek(tuning.disk.roundBytes);
+    const stride = Math.ceil(batches.reduce((sum, batch) => sum + batch.count, 0) / count);
+    const states: State[] = [];
+    const reader = new BatchReader();
+    let index = 0;
+    for (const batch of batches)
+      for (reader.open(batch); reader.left > 0; ) {
+        reader.next();
+        if (index++ % stride !== 0) continue;
+        const state = this.tools.problem.program.variables.map((): State[number] => false);
+        this.#store.codec.readState(reader.bytes, reader.at, state);
+        states.push(state);
+      }
+    return states;
+  }
+
+  /** Removes the spilled states of a search that is abandoned. */
+  removeFiles(): void {
+    this.#store.removeFiles();
+  }
+
   statistics(): SearchStatistics {
     const { generated, distinct, degrees, actions, possible, violations } = this.#counts;
-    const { helpers, explorer } = this.#threads;
-    const { shared } = this.#tools.facts;
-    const { predecessors, set, spilledStates } = this.#store;
+    const { discovered, isShared, compiled } = this.#expansion;
+    const { shared } = this.tools.facts;
+    const { set, spilledStates } = this.#store;
     const resumedStates = this.#saved?.counts.distinct ?? 0;
-    const mayHelpersQueue = helpers.started && this.#tools.problem.view === null;
-    const queued = mayHelpersQueue ? shared.distinct : Math.max(resumedStates, predecessors.size + explorer.waiting);
     const diskBytes = this.#settings.disk?.peakBytes ?? 0;
     return {
       generated,
       distinct,
-      queue: queued - shared.expanded,
-      depth: distinct === 0 ? 0 : this.#diameter,
+      queue: Math.max(resumedStates, discovered) - shared.expanded,
+      depth: distinct === 0 ? 0 : this.#expansion.diameter,
       degrees,
-      isShared: helpers.counts.length > 0 || this.#saved?.isShared === true,
+      isShared: isShared || this.#saved?.isShared === true,
       actions,
       possible,
-      bytes: this.#bytes,
+      bytes: this.bytes,
       ...this.#reduction,
+      ...(compiled && { compiled }),
       ...(this.#settings.maxViolations === undefined ? {} : { violations }),
       ...(diskBytes === 0 ? {} : { diskBytes, spilledStates, spilledFingerprints: set.spilled, resumedStates }),
     };
@@ -175,44 +249,39 @@ export class BreadthFirstSearch {
   }
 
   get #counts(): Counts {
-    const { explorer, helpers, ordered } = this.#threads;
     const saved = this.#saved === null ? [] : [this.#saved.counts];
-    return addCounts([...saved, explorer.counts, ...helpers.counts, ...(ordered?.counts ?? [])]);
+    return addCounts([...saved, ...this.#expansion.counts]);
   }
 
-  get #diameter(): number {
-    return Math.max(this.#tools.facts.diameter, this.#threads.helpers.diameter);
-  }
-
-  get #bytes(): number {
-    const { explorer, helpers, ordered } = this.#threads;
+  get bytes(): number {
     const stored = this.#store.bytes + this.#stack.bytes + this.graph.bytes;
-    return stored + explorer.bytes + helpers.bytes + (ordered?.bytes ?? 0);
+    return stored + this.#expansion.bytes;
   }
 
-  async #search(observe: () => Promise<Verdict | null>): Promise<Verdict | null> {
+  async #search(observe: Observe): Promise<Verdict | null> {
     const { checkpoints, depth } = this.#settings;
     if (checkpoints !== undefined && this.#saved !== null) await this.#restore(this.#saved, checkpoints);
     else {
-      const wrong = this.#threads.start();
+      const wrong = this.#expansion.start();
       if (wrong !== null) return this.#conclude(wrong);
       this.#beginLevel([]);
       this.#settings.onInitialStates?.(this.#store.queued);
     }
     if (this.isDepthFirst) return this.#searchStack();
     while (this.#store.queued > 0 && this.#steps !== depth) {
-      this.#levelEnd = this.#tools.facts.shared.expanded + this.#store.current.size;
+      this.#levelEnd = this.tools.facts.shared.expanded + this.#store.current.size;
       const found = await this.#expandLevel();
-      this.#threads.rate?.chargeUpTo(this.#levelEnd); // the whole level, wherever a violation has ended it
+      this.#expansion.rate?.chargeUpTo(this.#levelEnd); // the whole level, wherever a violation has ended it
       if (found !== null) return found;
-      this.#threads.rate?.settle(this.#tools.facts.shared);
+      this.#expansion.rate?.settle(this.tools.facts.shared);
       const isLast = this.#store.queued === 0 || this.#steps === depth;
       if (this.#steps <= tuning.bfs.reportedLevels || isLast || this.#sinceLevelReport() >= tuning.progress) {
         this.#sinceLevelReport = workwatch();
         this.#tell(true);
       }
-      const seen = await this.#threads.betweenLevels(observe);
+      const seen = await this.#expansion.betweenLevels(() => observe(this));
       if (seen !== null) return seen;
+      if (!isLast) await this.#lendTurn(true);
     }
     if (this.#store.queued > 0) this.#save();
     this.isDone = true;
@@ -224,13 +293,13 @@ export class BreadthFirstSearch {
     const [store, stack, { disk }] = [this.#store, this.#stack, this.#settings];
     this.#steps = -1;
     stack.push(store.current.take(Infinity, disk), 0);
-    while (!isExitRequested(this.#tools.evaluator)) {
+    while (!isExitRequested(this.tools.evaluator)) {
       const state = stack.pop();
       if (state === undefined) break;
       const edges: Edges[] = [];
       store.trim();
       store.current.push(state);
-      const findings = await this.#threads.expandRound(state.steps, edges);
+      const findings = await this.#expansion.expandRound(state.steps, edges);
       if (findings.length > 0) return this.#conclude(findings[0]);
       stack.push(store.next.take(Infinity, disk), state.steps + 1);
       stack.connect(state, edges[0]);
@@ -254,62 +323,74 @@ export class BreadthFirstSearch {
   async #expandLevel(): Promise<Verdict | null> {
     const edges: Edges[] = [];
     while (this.#store.current.size > 0) {
-      if (isExitRequested(this.#tools.evaluator)) return exitVerdict(this.#steps);
+      if (isExitRequested(this.tools.evaluator)) return exitVerdict(this.#steps);
       this.#store.trim();
-      const findings = await this.#threads.expandRound(this.#steps, edges);
+      const findings = await this.#expansion.expandRound(this.#steps, edges);
       if (findings.length > 0) return this.#conclude(shortest(findings));
       this.#yieldMemory();
-      const { limit } = this.#threads;
+      const { limit } = this.#expansion;
       if (limit !== null || this.#settings.checkpoints?.isDue() === true) this.#save();
       if (limit !== null) throw limit;
+      if (this.#store.current.size > 0) await this.#lendTurn(false);
     }
     this.#beginLevel(edges);
     return null;
   }
 
+  /** Within a shared level, the point would depend on timing, and the counted work in a portfolio must not. */
+  #isRivalDue(isLevelDone: boolean): boolean {
+    const { rival, grant } = this.#settings;
+    return (isLevelDone || grant === undefined || this.#expansion.rate === null) && rival?.isDue() === true;
+  }
+
+  async #lendTurn(isLevelDone: boolean): Promise<void> {
+    const { rival } = this.#settings;
+    if (rival !== undefined && this.#isRivalDue(isLevelDone)) await this.#expansion.aside(rival.takeTurn);
+  }
+
   /** In a portfolio, only a search that is likely to end may take the memory of the others, and fill the disk. */
   #yieldMemory(): void {
     const { bytesWhileGrowing = Infinity, disk } = this.#settings;
-    if (this.#store.queued === 0 || this.#bytes + (disk?.peakBytes ?? 0) <= bytesWhileGrowing) return;
+    if (this.#store.queued === 0 || this.bytes + (disk?.peakBytes ?? 0) <= bytesWhileGrowing) return;
     if ((this.#levels.forecast()?.trend ?? "growing") === "growing") throw new LimitReached("memory");
   }
 
   /** The forecast after a level. Within one it would depend on timing, except while one thread expands the initial
    *  states, which may be most of all. Undefined: there is nothing new, or a checkpoint has lost the earlier levels. */
   #forecast(isLevelDone: boolean): Forecast | null | undefined {
-    const { distinct, expanded } = this.#tools.facts.shared;
-    const isFirst = this.#steps === 0 && expanded > 0 && this.#threads.rate === null;
+    const { distinct, expanded } = this.tools.facts.shared;
+    const isFirst = this.#steps === 0 && expanded > 0 && this.#expansion.rate === null;
     if (this.#saved !== null || !(isLevelDone || isFirst)) return undefined;
     const size = isLevelDone ? this.#store.queued : this.#levels.total;
     const found = this.#levels.forecast(isLevelDone ? undefined : ((distinct - size) * size) / expanded);
     if (found === null) return null;
-    const seconds = (found.states - expanded) * this.#threads.secondsPerState;
-    return { ...found, seconds, threads: this.#threads.threadsFor(size) };
+    const seconds = (found.states - expanded) * this.#expansion.secondsPerState;
+    return { ...found, seconds, threads: this.#expansion.threadsFor(size) };
   }
 
   #save(): void {
     const { checkpoints, aspect, warnings = [] } = this.#settings;
     checkpoints?.save({
       aspect,
-      fingerprints: this.#tools.identity.fingerprints,
+      fingerprints: this.tools.identity.fingerprints,
       steps: this.#steps,
-      diameter: this.#diameter,
+      diameter: this.#expansion.diameter,
       queue: this.#store.queued,
       counts: this.#counts,
       isShared: this.statistics().isShared,
       violations: this.#reported,
       warnings,
-      files: saveStore(this.#store, this.#tools.evaluator.registers, checkpoints.disk),
+      files: saveStore(this.#store, this.tools.evaluator.registers, checkpoints.disk),
     });
   }
 
   async #restore(saved: Checkpoint, checkpoints: Checkpoints): Promise<void> {
-    const { facts } = this.#tools;
+    const { facts } = this.tools;
     const { generated, distinct } = saved.counts;
     facts.shared.restore(generated, distinct, distinct - saved.queue);
     facts.diameter = saved.diameter;
-    for (const _ of restoreStore(this.#store, saved.files, this.#tools, checkpoints.disk))
-      await this.#settings.budget.pause(this.#bytes);
+    for (const _ of restoreStore(this.#store, saved.files, this.tools, checkpoints.disk))
+      await this.#settings.budget.pause(this.bytes);
     this.#record(saved.violations);
     this.#steps = saved.steps;
     checkpoints.resumed(saved);
@@ -325,9 +406,9 @@ export class BreadthFirstSearch {
 
   /** Reports the first violation of each check. Throws `Ended` if the search may not go on after one. */
   #dropViolated(found: readonly Violation[]): void {
-    const { dropped, rate } = this.#threads;
+    const [dropped, { rate }] = [this.#dropped, this.#expansion];
     for (const violation of found) {
-      const { name } = this.#tools.problem.checks[violation.claim.check];
+      const { name } = this.tools.problem.checks[violation.claim.check];
       if (dropped.includes(name)) continue;
       rate?.chargeUpTo(this.#levelEnd); // its place within a shared level depends on timing
       const verdict = this.#conclude(violation);
@@ -341,7 +422,7 @@ export class BreadthFirstSearch {
     if (claim.kind === "asymmetry") throw new Asymmetry(claim.construct, claim.span);
     const path = this.#store.pathTo(parent);
     return (
-      rebuildTrace(path, claim, this.#tools, hash) ?? {
+      rebuildTrace(path, claim, this.tools, hash) ?? {
         kind: "unknown",
         depth: path.length - 1,
         reason: "incomplete",
@@ -353,14 +434,15 @@ export class BreadthFirstSearch {
   /** Reports progress, at the end of a level and at counted points within it. */
   #tell(done: boolean): void {
     if (!done && !this.#isReportDue()) return;
-    const { generated, distinct, expanded } = this.#tools.facts.shared;
-    const steps = this.isDepthFirst ? this.#diameter - 1 : this.#steps;
+    const { generated, distinct, expanded } = this.tools.facts.shared;
+    const steps = this.isDepthFirst ? this.#expansion.diameter - 1 : this.#steps;
     this.#reporter.step({
       depth: done ? steps - 1 : steps,
-      seconds: this.#tools.facts.duration(),
+      seconds: this.tools.facts.duration(),
       terms: 0,
       done,
       states: { generated, distinct, queue: distinct - expanded, ...this.#reduction },
+      ...(this.#expansion.compiled && { search: "compiled" }),
       forecast: this.#forecast(done),
     });
   }

@@ -5,6 +5,7 @@ import type { Profiler } from "../../core/profile/index.ts";
 import type { Value } from "../../core/value/value.ts";
 import type { SearchStatistics } from "../shared/states/counters.ts";
 import type { Checkpoints } from "./disk/checkpoint.ts";
+import type { KernelThread } from "./compiled/kernel-threads.ts";
 import type { Disk } from "./disk/disk.ts";
 import type { StartHelper } from "./helpers.ts";
 import type { EngineDetails, Evidence } from "../../semantics/verdict/evidence.ts";
@@ -28,6 +29,11 @@ export interface ExploreOptions {
   readonly eagerThreads?: boolean;
   /** For tests of NOTE(learning): evaluate every step, or learn from the start and whether it pays or not. */
   readonly learning?: "off" | "eager";
+  /** When the spec is compiled to a circuit: if that is likely to pay, or from the first state on. Default: never, so that
+   *  an oracle trusts only the explicit evaluator. */
+  readonly compile?: "auto" | "always" | "never";
+  /** Like `startHelper`, for the compiled search. */
+  readonly startKernelThread?: () => KernelThread;
   /** In a portfolio: how many of the `workers` may work. The work of all of them is then counted. */
   readonly grant?: ThreadGrant;
   /** In a portfolio: the limit of memory and disk together, unless the levels are slowing or converging. */
@@ -99,4 +105,8 @@ export interface BreadthFirstSettings extends ExploreOptions {
   readonly warnings?: readonly Diagnostic[];
   /** Called after each addition to `violations`. */
   readonly onViolation?: () => void;
+  /** The names of the checks that `goesOn` has dropped, if another search shares them. */
+  readonly dropped?: string[];
+  /** Another search of the same states, which gets turns between two rounds. */
+  readonly rival?: { readonly isDue: () => boolean; readonly takeTurn: () => Promise<void> };
 }

@@ -14,14 +14,15 @@ import { type Reporter, silentReporter } from "../../semantics/verdict/report.ts
 import type { Untaken } from "../../semantics/verdict/untaken.ts";
 import { isExitVerdict, type Unknown, type Verdict } from "../../semantics/verdict/verdict.ts";
 import type { SearchStatistics } from "../shared/states/counters.ts";
-import type { ExploreOptions, ExploreResult } from "./explore-options.ts";
+import type { BreadthFirstSettings, ExploreOptions, ExploreResult } from "./explore-options.ts";
 import { type Aspect, aspectOf } from "../shared/states/aspect.ts";
-import { asksForQueue } from "../shared/states/facts.ts";
+import { asksForQueue, type Facts } from "../shared/states/facts.ts";
 import { needsOneThread } from "../shared/states/needs-one-thread.ts";
 import { asymmetricConstant } from "../shared/symmetry/asymmetric-constant.ts";
 import { afterViolations } from "./violations.ts";
 import { afterSearch, asksOnlyPostcondition } from "../shared/states/after-search.ts";
-import { BreadthFirstSearch } from "./breadth-first-search.ts";
+import { BreadthFirstSearch, type Observe } from "./breadth-first-search.ts";
+import { obstacleToCompiling, Race } from "./compiled/index.ts";
 import { type SearchTools, searchTools } from "../shared/states/search-tools.ts";
 import { SharedSearch } from "../shared/states/shared-search.ts";
 import type { PermutationGroup } from "../shared/symmetry/generate-group.ts";
@@ -158,25 +159,45 @@ async function searchStates(
         options.onViolations?.(report([...search.violations], warnings, search.statistics()));
     };
     const settings = { ...options, aspect, wantsGraph, warnings, onViolation };
-    const search = new BreadthFirstSearch(tools, settings, reporter);
-    violations = search.violations;
-    const observe = (): Promise<null> => {
-      if (search.steps === options.bound?.steps && decidesBound(problem, search))
-        options.bound.tell(reportOfBound(problem, search, warnings));
+    const observe: Observe = (leader) => {
+      if (leader.steps === options.bound?.steps && decidesBound(problem, leader))
+        options.bound.tell(reportOfBound(problem, leader, warnings));
       return Promise.resolve(null);
     };
+    const raced = mayCompile(problem, settings, reporter)
+      ? await new Race(tools, settings, reporter, observe).run()
+      : null;
+    const search = raced?.search ?? new BreadthFirstSearch(tools, settings, reporter);
+    violations = search.violations;
     let ended = wantsGraph
       ? await searchBehaviours(problem, search, options.budget, seed, warn)
-      : evidenceOf([await search.run(observe)].filter((finding) => finding !== null));
+      : evidenceOf([raced === null ? await search.run(observe) : raced.verdict].filter((finding) => finding !== null));
     if (search.isDone && problem.liveness.length > 0) {
       if (!isWhole) ended = await searchWholeStates(problem, search, options, warn);
       ended = openBeyondDepth(ended);
     }
-    return finalReport(tools, search, ended, warnings);
+    return finalReport({ ...search.tools, facts: withTotals(tools, search) }, search, ended, warnings);
   } catch (error) {
     if (!(error instanceof EvaluationError)) throw error;
     return report([...violations, limitOrError(error.diagnostic, -1)], warnings, nothing);
   }
+}
+
+function mayCompile(problem: Problem, settings: BreadthFirstSettings, reporter: Reporter): boolean {
+  const { compile = "never" } = settings;
+  if (compile === "never") return false;
+  const obstacle = obstacleToCompiling(problem, settings);
+  if (obstacle !== null && compile === "always") reporter.note(`The spec is not compiled: ${obstacle}.`);
+  return obstacle === null;
+}
+
+/** Gives the facts that the evaluator reads for a POSTCONDITION the totals of the search that has ended. */
+function withTotals({ facts }: SearchTools, { tools }: BreadthFirstSearch): Facts {
+  if (tools.facts === facts) return facts;
+  const { generated, distinct, expanded } = tools.facts.shared;
+  facts.shared.restore(generated, distinct, expanded);
+  facts.diameter = tools.facts.diameter;
+  return facts;
 }
 
 /** Returns a function that adds a warning once for each location: a checkpoint may have it already. */
@@ -379,6 +400,12 @@ function report(
       distinct: search.distinct,
       queue: search.queue,
       searchDepth: search.depth,
+      ...(search.compiled && {
+        compiledStates: search.compiled.states,
+        trappedStates: search.compiled.trapped,
+        comparedStates: search.compiled.crossChecked,
+        circuits: search.compiled.circuits,
+      }),
       ...Object.fromEntries(
         optionalCounts.flatMap((name) => (search[name] === undefined ? [] : [[name, search[name]]])),
       ),

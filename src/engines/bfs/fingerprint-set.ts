@@ -28,6 +28,8 @@ export class FingerprintSet {
   readonly isNumbered: boolean;
   /** Whether this thread has filled a shard, so that the set must grow or spill. */
   isFull = false;
+  /** It only keeps the compiler from dropping the loads of `prefetch`. */
+  prefetched = 0;
   readonly #open: Disk["open"] | undefined;
   #shards: readonly Int32Array[] = [];
   #shift = 0;
@@ -85,7 +87,32 @@ export class FingerprintSet {
     }
   }
 
-  /** Whether the table has a fingerprint. Precondition: no thread inserts meanwhile. */
+  /** Like `insert`, without its atomic operations; returns whether the fingerprint is new. Precondition: no other thread
+   *  inserts, and numbers are not kept. */
+  insertAlone(first: number, second: number): boolean {
+    const low = first === 0 ? 1 : first;
+    const high = second === 0 ? 1 : second;
+    const slots = this.#shardOf(high);
+    const mask = this.#mask;
+    let i = (low << 1) & mask;
+    for (; slots[i] !== 0; i = (i + 2) & mask) if (slots[i] === low && slots[i + 1] === high) return false;
+    slots[i] = low;
+    slots[i + 1] = high;
+    if (++slots[slots.length - 1] >= this.#capacity) this.isFull = true;
+    return !this.isSpilled(low, high);
+  }
+
+  /** Loads the slots of some fingerprints into the processor's cache. They start at every `stride`-th word from `from` to
+   *  `to`. These loads do not wait for each other, as lookups do. */
+  prefetch(words: Int32Array, from: number, to: number, stride: number): void {
+    const mask = this.#mask;
+    let sum = 0;
+    for (let at = from, end = Math.min(to, words.length); at < end; at += stride)
+      sum ^= this.#shardOf(words[at + 1])[(words[at] << 1) & mask];
+    this.prefetched = sum;
+  }
+
+  /** Whether the table has a fingerprint. It may miss one while another thread changes the table. */
   isInTable(first: number, second: number): boolean {
     const low = first === 0 ? 1 : first;
     const high = second === 0 ? 1 : second;

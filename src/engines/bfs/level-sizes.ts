@@ -57,6 +57,11 @@ export class LevelSizes {
     };
   }
 
+  /** The factor by which the levels have lately grown; 1 if there are too few. */
+  get growth(): number {
+    return this.#levelCount < 2 ? 1 : Math.exp(this.#growthRate(this.#levelCount));
+  }
+
   get #levelCount(): number {
     return this.#totals.length - 1;
   }

@@ -1,7 +1,7 @@
 import { ByteReader, type ByteWriter } from "./byte-writer.ts";
 import type { Disk, StoredFile } from "./disk/disk.ts";
 
-const linkBytes = 14;
+export const linkBytes = 14;
 const pageBytes = linkBytes << 12;
 const pagesPerFile = 64;
 
@@ -10,6 +10,15 @@ export function writeLink(writer: ByteWriter, low: number, high: number, parent:
   writer.word(low);
   writer.word(high);
   writer.position(parent + 1);
+}
+
+/** Like `writeLink`, for the link with this index in a buffer that has room. */
+export function setLink(links: DataView, index: number, low: number, high: number, parent: number): void {
+  const at = index * linkBytes;
+  links.setInt32(at, low, true);
+  links.setInt32(at + 4, high, true);
+  links.setInt32(at + 8, parent + 1, true);
+  links.setUint16(at + 12, (parent + 1) / 2 ** 32, true);
 }
 
 /** Calls `visit` with the fingerprint of each link. */

@@ -9,11 +9,13 @@ import { evaluationSecondsLeft, LimitReached, muteWork, tuning, workwatch } from
 import { markPhase } from "../../runtime/mark-phase.ts";
 import { nextTurn } from "../../runtime/next-turn.ts";
 import { threadsAtOnce } from "../../runtime/threads-at-once.node.ts";
+import type { Counts } from "../shared/states/counters.ts";
 import { isExitRequested } from "../shared/states/exit-request.ts";
 import type { Finding } from "../shared/states/finding.ts";
 import type { SearchTools } from "../shared/states/search-tools.ts";
 import type { SharedSearch } from "../shared/states/shared-search.ts";
 import { DiskFailure } from "./disk/disk.ts";
+import type { Expansion, SearchHooks } from "./expansion.ts";
 import { Explorer } from "./explorer.ts";
 import { FlatRate, type Totals } from "./flat-rate.ts";
 import { Helpers } from "./helpers.ts";
@@ -23,32 +25,18 @@ import type { SpeculativeRound } from "./speculation/speculation.ts";
 import { type QueuedBatch, smallBatch } from "./state-batches.ts";
 import type { Edges } from "./state-graph.ts";
 import type { StateStore } from "./state-store.ts";
-import type { Violation } from "./violations.ts";
 import { type BreadthFirstSettings, learningOf } from "./explore-options.ts";
 
 /** A level is worth sharing with other threads if it has this many states, or takes this many work seconds. */
 const minSharedLevel = 1_000;
 const minSharedSeconds = 0.04;
 
-/** Callbacks from the threads to their search. */
-export interface SearchHooks {
-  /** Returns the memory of the whole search. */
-  readonly bytes: () => number;
-  readonly progress: () => void;
-  /** Called now and then while this thread evaluates nothing. It may throw to end the search. */
-  readonly betweenStates: () => void;
-  readonly note: (text: string) => void;
-  /** Called with new violations, after the coordinator has finished a state. */
-  readonly violations: (found: readonly Violation[]) => void;
-}
-
 /** The threads of a search. They expand the queue in rounds; between two rounds the helpers are idle, and the store holds
  *  all states, so it can be saved. */
-export class SearchThreads {
+export class SearchThreads implements Expansion {
+  readonly tools: SearchTools;
   readonly explorer: Explorer;
   readonly helpers: Helpers;
-  /** The names of the violated checks that no thread needs to evaluate any more. */
-  readonly dropped: string[] = [];
   /** Null until a round is shared under a VIEW. */
   ordered: OrderedCommit | null = null;
   /** The flat rate that replaces work counting once the helpers start. */
@@ -56,12 +44,12 @@ export class SearchThreads {
   /** The limit that ended the last round between two states. A limit that leaves a state half expanded is thrown
    *  instead. */
   limit: LimitReached | null = null;
-  readonly #tools: SearchTools;
   readonly #shared: SharedSearch;
   readonly #store: StateStore;
   readonly #settings: BreadthFirstSettings;
   readonly #hooks: SearchHooks;
-  readonly #worked = workwatch();
+  readonly #workOfAll = workwatch();
+  #workAside = 0;
   /** The first error of any thread, which is thrown at the end of the round. */
   #failure: unknown = null;
   #initialStates = 0;
@@ -85,7 +73,7 @@ export class SearchThreads {
     atoms: AtomPlan | null,
     hooks: SearchHooks,
   ) {
-    this.#tools = tools;
+    this.tools = tools;
     this.#shared = tools.facts.shared;
     this.#store = store;
     this.#settings = settings;
@@ -112,6 +100,42 @@ export class SearchThreads {
       warning: tools.warn,
       news: (thread, news) => store.codec.learn(thread, news),
     });
+  }
+
+  get counts(): readonly Counts[] {
+    return [this.explorer.counts, ...this.helpers.counts, ...(this.ordered?.counts ?? [])];
+  }
+
+  get discovered(): number {
+    const mayHelpersQueue = this.helpers.started && this.tools.problem.view === null;
+    return mayHelpersQueue ? this.#shared.distinct : this.#store.predecessors.size + this.explorer.waiting;
+  }
+
+  get diameter(): number {
+    return Math.max(this.tools.facts.diameter, this.helpers.diameter);
+  }
+
+  get bytes(): number {
+    return this.explorer.bytes + this.helpers.bytes + (this.ordered?.bytes ?? 0);
+  }
+
+  get isShared(): boolean {
+    return this.helpers.counts.length > 0;
+  }
+
+  #worked(): number {
+    return this.#workOfAll() - this.#workAside;
+  }
+
+  async aside(work: () => Promise<void>): Promise<void> {
+    this.#unmute();
+    const worked = workwatch();
+    try {
+      await work();
+    } finally {
+      this.#workAside += worked();
+      if (this.rate !== null) this.#unmute = muteWork();
+    }
   }
 
   /** Queues the initial states. */
@@ -175,12 +199,12 @@ export class SearchThreads {
     this.#activeHelpers = isLarge && serialBatches === 0 ? helpers.ready : null;
     const isShared = (this.#activeHelpers ?? 0) > 0;
     explorer.isShared = isShared;
-    explorer.dropChecks(this.dropped);
+    explorer.dropChecks(this.#hooks.dropped);
     shared.beginLevel(this.#activeHelpers ?? 0);
     const speculation = isShared ? this.#beginSpeculation() : null;
     const fail = (error: unknown): readonly never[] => this.#fail(error);
     markPhase?.("round");
-    const others = isShared ? helpers.expand(steps, batches, speculation, this.dropped).catch(fail) : [];
+    const others = isShared ? helpers.expand(steps, batches, speculation, this.#hooks.dropped).catch(fail) : [];
     // this thread would finish a small level before any helper wakes up
     while (eagerThreads && isShared && shared.claim(0) === 0 && !shared.stopped) await nextTurn();
     const firstEdges = edges.length;
@@ -211,10 +235,10 @@ export class SearchThreads {
 
   /** Under a VIEW, begins a shared round by NOTE(speculation); returns null otherwise. */
   #beginSpeculation(): SpeculativeRound | null {
-    if (this.#tools.problem.view === null) return null;
+    if (this.tools.problem.view === null) return null;
     const { wantsGraph, eagerThreads = false } = this.#settings;
     invariant(!wantsGraph, "only one thread builds a graph under a VIEW");
-    this.ordered ??= new OrderedCommit(this.#tools, this.#store, () => this.#requireRoom(), eagerThreads);
+    this.ordered ??= new OrderedCommit(this.tools, this.#store, () => this.#requireRoom(), eagerThreads);
     const round = this.ordered.beginRound();
     this.explorer.beginSpeculation(round);
     return round;
@@ -247,7 +271,7 @@ export class SearchThreads {
       explorer.open(batches[i], i);
       while (explorer.left > 0) {
         if (shared.roomWanted) await this.#makeRoom();
-        if (shared.isRoundOver || isExitRequested(this.#tools.evaluator)) return [];
+        if (shared.isRoundOver || isExitRequested(this.tools.evaluator)) return [];
         const finding = explorer.next(steps + 1);
         if (finding !== null) return [finding];
         if (this.#warm === null) this.#recordEndOfWarmUp();
@@ -273,7 +297,8 @@ export class SearchThreads {
       this.limit = error;
     }
     if (this.rate !== null) this.#startHelpers();
-    if (this.limit !== null || checkpoints?.isDue() === true || this.#mayGainThreads) this.#shared.endRound();
+    const isInterrupted = this.limit !== null || checkpoints?.isDue() === true || this.#hooks.isTurnOver();
+    if (isInterrupted || this.#mayGainThreads) this.#shared.endRound();
     this.#hooks.progress();
     this.#hooks.betweenStates();
   }

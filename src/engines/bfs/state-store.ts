@@ -84,9 +84,17 @@ export class StateStore {
     [this.current, this.next] = [this.next, this.current];
   }
 
-  /** Removes the batches for one round from the current level. */
-  takeRound(maxBatches: number): readonly QueuedBatch[] {
-    const batches = this.current.take(this.#roundBytes, this.#disk);
+  /** Returns the first batches of the current level, of about so many bytes. */
+  peek(bytes: number): readonly QueuedBatch[] {
+    const batches = this.current.take(bytes, this.#disk);
+    this.current.putBack(batches);
+    return batches;
+  }
+
+  /** Removes the batches for one round from the current level. `factor` lengthens the round, if the memory allows. */
+  takeRound(maxBatches: number, factor = 1): readonly QueuedBatch[] {
+    const bytes = Math.min(factor * this.#roundBytes, this.#budget * tuning.disk.shares.round);
+    const batches = this.current.take(bytes, this.#disk);
     this.current.putBack(batches.slice(maxBatches));
     return batches.slice(0, maxBatches);
   }
@@ -120,6 +128,12 @@ export class StateStore {
     const old = this.#fingerprints;
     this.#fingerprints = set.spill(this.#disk, this.#indexBytes);
     if (old !== null) this.#disk.remove(old);
+  }
+
+  /** Removes the files of a search that is abandoned. */
+  removeFiles(): void {
+    const files = [...this.predecessors.files, ...this.current.files, ...this.next.files];
+    for (const file of this.#fingerprints === null ? files : [...files, this.#fingerprints]) this.#disk?.remove(file);
   }
 
   get #queueBytes(): number {

@@ -30,6 +30,10 @@ export const engineCatalogue = {
       `${p.within === null ? "no behaviour is fair" : `no fair behaviour stays within ${p.within}`}: ${p.names.join(", ")} could not be violated`,
     hint: "fairness requires steps that Next or a constraint forbids; make each fair action a subaction of Next, and bound the spec with guards",
   },
+  W630: {
+    text: (p: { problem: string }) => `a bug in Talus: the compiled search was discarded, because ${p.problem}`,
+    hint: "the verdict comes from the interpreter; please report this with the spec",
+  },
   W607: {
     text: (p: { symmetry: string; construct: string }) =>
       `SYMMETRY ${p.symmetry} is not used: it permutes values that ${p.construct} distinguishes`,

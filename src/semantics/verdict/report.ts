@@ -74,6 +74,8 @@ export interface StepProgress {
   readonly solver?: string;
   /** Of a search through states: how many so far. */
   readonly states?: StateProgress;
+  /** Of an explicit search that is not interpreting. Its counts stand still while the spec is "compiling". */
+  readonly search?: "compiling" | "compiled";
   /** Of an explicit search, at points that do not depend on timing. Null: it has none now. */
   readonly forecast?: Forecast | null;
   /** The size of the decision diagram so far. */

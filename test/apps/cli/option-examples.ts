@@ -132,6 +132,8 @@ export const examples: Readonly<Record<string, string>> = {
   "--fit": "| @/M.tla --engine bounded --length 0",
   "--hints": "@/scratch/hints.json",
   "--keep-going": "| --inv Few,Type",
+  "--compile": "always | @/M.tla --engine explore",
+  "explore --compile": "always",
   "--witness": "Few | @/M.tla --no-deadlock",
   "--mutant": "1 | @/M.tla",
   "--threshold": "100 | @/M.tla --next Jump --no-deadlock",

@@ -7,6 +7,7 @@ const coverGoals = ["actions", "pairs", "branches", "all"] as const;
 
 /** The values of `--solver`. */
 export const solvers = ["auto", "z3", "sat", "portfolio", "z3-native", "cvc5", "cadical", "kissat", "minisat"];
+const compileModes = ["auto", "always", "never"] as const;
 const undefinedModes = ["error", "skip"] as const;
 const encodings = ["auto", "mixed", "bits", "integers"];
 
@@ -123,6 +124,14 @@ export const searchOptions = {
     default: "3",
     commands: ["induct"],
     read: (value) => ({ options: { maxSize: value.count(1) } }),
+  },
+  compile: {
+    value: "WHEN",
+    text: "compile the spec for the explicit search: in a long search, from the first state on, or never",
+    default: "auto",
+    choices: compileModes,
+    commands: ["check", "explore"],
+    read: (value) => ({ options: { compile: value.choice(compileModes) } }),
   },
   undefined: {
     value: "MODE",

@@ -13,7 +13,7 @@ import type { Problem } from "../../../core/ir/ir.ts";
 import { type Model, type Posed, pose, resolve } from "../../../frontend/model/index.ts";
 import { noSpan } from "../../../base/span.ts";
 import { runDiagnostic } from "../../task/catalogue.ts";
-import { defaultMegabytes, startExploreHelper } from "../../task/machine.node.ts";
+import { defaultMegabytes, startExploreHelper, startKernelThread } from "../../task/machine.node.ts";
 import type { Run } from "../../task/run.ts";
 import { maxSearchThreads, workersFor } from "../../task/workers.ts";
 import { defaultLength, type Options, plainOptions } from "../../task/options.ts";
@@ -103,6 +103,8 @@ async function searchWithStorage(
       ...common,
       ...settings,
       ...resources,
+      compile: options.compile ?? "auto",
+      startKernelThread,
       periodic: problem.periodic === null ? periodicOf(model, options) : undefined,
       workers: common.profiler === undefined && startHelper !== undefined ? workers : 1,
       budget: run.budget.child({ memoryBytes: bytes(grant === undefined ? 1 : converging) }),

@@ -41,6 +41,8 @@ export interface SearchStatistics {
   readonly bytes: number;
   /** The size of the detected symmetry group, if the counts are reduced by one. */
   readonly detectedPermutations?: number;
+  /** Present if the compiled search has answered. */
+  readonly compiled?: CompiledCounts;
   /** Of a search that continues after violations: their number, including those without a trace. */
   readonly violations?: number;
   /** The peak of its files. This and the next three are present if the search has used the disk. */
@@ -52,6 +54,15 @@ export interface SearchStatistics {
   readonly resumedStates?: number;
   /** The folder of the checkpoint that it has left. */
   readonly checkpoint?: string;
+}
+
+/** The states that a circuit has expanded, those that it has left to the explicit evaluator, and those that both have
+ *  expanded for a comparison; and how often the spec was compiled. */
+export interface CompiledCounts {
+  readonly states: number;
+  readonly trapped: number;
+  readonly crossChecked: number;
+  readonly circuits: number;
 }
 
 /** The sums of two lists of counts. */

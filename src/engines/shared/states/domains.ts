@@ -1,5 +1,5 @@
 // Splits states into slots, and collects the values of each from concrete states. The slots are the variables of the
-// decision diagrams, and the provers derive their state bits from them.
+// decision diagrams; the provers derive their state bits from them, and the compiled search its features.
 import { domainList, isFunction, makeFunction, makeSet, rangeList, type Value } from "../../../core/value/index.ts";
 import type { Variable, VariableId } from "../../../core/ir/ir.ts";
 import { StateMap } from "../../../core/value/state-map.ts";
@@ -18,6 +18,8 @@ export type Label = Value | symbol;
 export interface Slot {
   readonly id: number;
   readonly variable: Variable;
+  /** The slot of the function or set; null for a variable. */
+  readonly parent: Slot | null;
   /** The keys from the variable down to the slot. An element is its own key. */
   readonly path: readonly Value[];
   /** New labels are appended, and a slot that earlier states lack starts with `absent`. So label 0 is right for every
@@ -70,7 +72,7 @@ export class Domains {
 
   constructor(variables: readonly Variable[], limits: DomainLimits) {
     this.#limits = limits;
-    this.roots = variables.map((variable) => this.#newSlot(variable, []));
+    this.roots = variables.map((variable) => this.#newSlot(variable, null, []));
   }
 
   /** The slots that need a level. */
@@ -168,15 +170,15 @@ export class Domains {
   #newMember(parent: Slot, { members, byKey }: Composite, key: Value): Slot {
     const { maxSlots, maxNesting = Infinity } = this.#limits;
     if (parent.path.length >= maxNesting || roomAfter(key, maxSlots) < 0) throw new DomainsTooLarge(parent.variable);
-    const slot = this.#newSlot(parent.variable, [...parent.path, key]);
+    const slot = this.#newSlot(parent.variable, parent, [...parent.path, key]);
     members.push(slot);
     byKey.set([key], slot);
     return slot;
   }
 
-  #newSlot(variable: Variable, path: readonly Value[]): Slot {
+  #newSlot(variable: Variable, parent: Slot | null, path: readonly Value[]): Slot {
     const labels = this.#hasStates ? [absent] : [];
-    const slot = { id: this.slots.length, variable, path, labels, composites: new Map() };
+    const slot = { id: this.slots.length, variable, parent, path, labels, composites: new Map() };
     if (this.slots.push(slot) > this.#limits.maxSlots) throw new DomainsTooLarge(variable);
     return slot;
   }

@@ -18,6 +18,8 @@ export interface SearchTools {
   ) => Evaluator;
   /** Computes the fingerprint of a state, under VIEW and SYMMETRY. */
   readonly identity: StateIdentity;
+  /** The symmetry group, without the identity. */
+  readonly symmetry: readonly Permutation[];
   /** Whether the symmetry is a detected one, so that evaluations follow NOTE(hidden-errors). */
   readonly isDetected: boolean;
   /** The statistics that the spec can read with TLCGet. */
@@ -81,6 +83,7 @@ export function searchTools(problem: Problem, settings: ToolSettings): SearchToo
     evaluator,
     evaluatorFor,
     facts,
+    symmetry,
     isDetected,
     warn: (warning) => settings.warn?.(warning),
     muted,

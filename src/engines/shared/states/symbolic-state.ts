@@ -1,16 +1,16 @@
 // Converts between slots and the guarded values of the symbolic evaluator.
-import { atMostOne } from "../../../encodings/cardinality/index.ts";
-import { remember } from "../../base/remember.ts";
-import { noSpan } from "../../base/span.ts";
-import { equalValues, isInteger, type Value } from "../../core/value/index.ts";
-import { type Machine, Unsupported } from "../../../encodings/tla/index.ts";
-import { cellsOfFunction, cellsOfSet } from "../../../encodings/tla/values/cells.ts";
-import { mergeAll, scalarsOf } from "../../../encodings/tla/values/merge.ts";
-import { isScalar, isSequence, isSet, partsOf } from "../../../encodings/tla/values/parts.ts";
-import type { FunctionCell, Guarded, PlainSym, Sym } from "../../../encodings/tla/values/sym.ts";
-import type { SymTable } from "../../../encodings/tla/values/sym-table.ts";
-import { spend, ticks } from "../../runtime/index.ts";
-import { FALSE, not, type Term, TRUE } from "../../solver/term/term-table.ts";
+import { atMostOne } from "../../../../encodings/cardinality/index.ts";
+import { remember } from "../../../base/remember.ts";
+import { noSpan } from "../../../base/span.ts";
+import { equalValues, isInteger, type Value } from "../../../core/value/index.ts";
+import { type Machine, Unsupported } from "../../../../encodings/tla/index.ts";
+import { cellsOfFunction, cellsOfSet } from "../../../../encodings/tla/values/cells.ts";
+import { mergeAll, scalarsOf } from "../../../../encodings/tla/values/merge.ts";
+import { isScalar, isSequence, isSet, partsOf } from "../../../../encodings/tla/values/parts.ts";
+import type { FunctionCell, Guarded, PlainSym, Sym } from "../../../../encodings/tla/values/sym.ts";
+import type { SymTable } from "../../../../encodings/tla/values/sym-table.ts";
+import { spend, ticks } from "../../../runtime/index.ts";
+import { FALSE, not, type Term, TRUE } from "../../../solver/term/term-table.ts";
 import {
   absent,
   aFunction,
@@ -21,7 +21,7 @@ import {
   type Label,
   type Slot,
   split,
-} from "../shared/states/domains.ts";
+} from "./domains.ts";
 
 /** A state in terms of the current one. */
 export interface Update {

@@ -1,0 +1,136 @@
+// The compiler's passes in order: encode the checks and Next, arrange the statements, and write the kernel's data.
+import { proofMachine } from "../../../../../encodings/finite-domains/proof-machine.ts";
+import { type Exchange, type Machine, Unsupported } from "../../../../../encodings/tla/index.ts";
+import { mostComposites } from "../../../../../encodings/unrolling/create-machine.ts";
+import { noSpan, type Span } from "../../../../base/span.ts";
+import { checksOf } from "../../../../core/ir/checks-of.ts";
+import type { Expr, Problem } from "../../../../core/ir/ir.ts";
+import type { Term } from "../../../../solver/term/term-table.ts";
+import { SymbolicState } from "../../../shared/states/symbolic-state.ts";
+import { exactDifference, type FeatureHash, wordsOf } from "../feature-hash.ts";
+import type { Features, Row } from "../features.ts";
+import * as format from "../format.ts";
+import { encodeChecks } from "./encode-checks.ts";
+import { StepEncoder } from "./encode-steps.ts";
+import { type Gates, gatesOf } from "./gates.ts";
+import type { ActionName } from "./list-steps.ts";
+import { type Statement, statementsOf } from "./statements.ts";
+import { Witnesses } from "./witnesses.ts";
+import { type Program, writeProgram } from "./write-program.ts";
+
+export interface CircuitRequest {
+  /** With the checks that are still evaluated. */
+  readonly problem: Problem & { readonly next: Expr };
+  readonly features: Features;
+  readonly hash: FeatureHash;
+  /** The values that the search's symmetry reduction permutes. */
+  readonly exchanges: readonly Exchange[];
+  /** Whether an EXCEPT has yet to warn of a key outside the domain. */
+  readonly mayWarn: (except: Span) => boolean;
+  /** Only the branches that one of these states takes are encoded. Null: all are. */
+  readonly sample: readonly Row[] | null;
+  readonly maxTerms: number;
+}
+
+export interface Circuit {
+  /** See `format.ts`. */
+  readonly words: Int32Array;
+  /** By their numbers in the circuit. */
+  readonly actions: readonly ActionName[];
+  /** The part of the sample that takes all its branches. */
+  readonly witnesses: readonly Row[];
+}
+
+export const keyOfAction = ({ name, span }: ActionName): string => `${name} ${span.file} ${span.start}`;
+
+/**
+ * Compiles a problem for the states of the current domains. It yields where the caller may pause. Precondition: the
+ * domains do not grow meanwhile. Throws `Unsupported` or `OrderMatters` if a check has no encoding.
+ */
+export function* buildCircuit(request: CircuitRequest): Generator<void, Circuit> {
+  const { problem, features, sample } = request;
+  const numbers = new Map<string, number>();
+  const actions: ActionName[] = [];
+  const numberOf = (action: ActionName): number => {
+    const number = numbers.get(keyOfAction(action)) ?? actions.push(action) - 1;
+    numbers.set(keyOfAction(action), number);
+    return number;
+  };
+  const programOf = ({ machine, state }: Encoder, statements: readonly Statement[]): Program => {
+    requireUsable(machine, request.maxTerms);
+    const lower = (roots: readonly Term[]): Gates => gatesOf(machine.m.terms, state, features, roots);
+    return writeProgram(statements, lower, numberOf);
+  };
+
+  // The checks run on other states than Next does, so they share no memoized value, whose doubts only one would get.
+  const ofChecks = newEncoder(request);
+  const [invariants, constraints] = [checksOf(problem, "required", "state"), checksOf(problem, "restriction", "state")];
+  const { isWrong, isExcluded } = encodeChecks(ofChecks.machine, invariants, constraints, ofChecks.state.values, null);
+  const checks = programOf(ofChecks, [
+    { kind: "trap", term: isWrong },
+    { kind: "exclude", term: isExcluded },
+  ]);
+  yield;
+
+  const ofNext = newEncoder(request);
+  const { terms } = ofNext.machine.m;
+  const witnesses = sample && new Witnesses(terms, ofNext.state, features, sample);
+  const isWanted = ({ term }: { readonly term: Term }): boolean => witnesses?.isPossible(term) ?? true;
+  const encoder = new StepEncoder(problem, ofNext.machine, ofNext.state, features, isWanted);
+  for (const instance of encoder.instances) {
+    yield;
+    encoder.add(instance);
+    requireUsable(ofNext.machine, request.maxTerms);
+  }
+  const steps = programOf(ofNext, statementsOf(terms, encoder.steps, encoder.traps));
+  return { words: assemble(request, actions.length, steps, checks), actions, witnesses: witnesses?.needed ?? [] };
+}
+
+/** A symbolic evaluator with an arbitrary state. */
+interface Encoder {
+  readonly machine: Machine;
+  readonly state: SymbolicState;
+}
+
+function newEncoder({ problem, features, exchanges, mayWarn }: CircuitRequest): Encoder {
+  const machine = proofMachine(problem.program, { composites: mostComposites, outcomes: Infinity });
+  machine.exchanges = exchanges;
+  machine.mayWarn = mayWarn;
+  return { machine, state: new SymbolicState(machine, features.domains) };
+}
+
+function requireUsable({ m, omitsErrors, omissions }: Machine, maxTerms: number): void {
+  if (omitsErrors || omissions.length > 0) throw new Unsupported("its encoding may omit a value or an error", noSpan);
+  if (m.terms.size > maxTerms) throw new Unsupported("its circuit is too large", noSpan);
+}
+
+function assemble(
+  { problem, features, hash }: CircuitRequest,
+  actions: number,
+  steps: Program,
+  checks: Program,
+): Int32Array {
+  const count = features.all.length;
+  const keyWords = hash.origin.length;
+  const exactKeysAt = format.headerWords + (count + 1) * keyWords;
+  const stepsAt = exactKeysAt + 2 * count;
+  const checksAt = stepsAt + steps.words.length;
+  const words = new Int32Array(checksAt + checks.words.length);
+  words[format.featuresField] = count;
+  words[format.registersField] = Math.max(steps.registers, checks.registers);
+  words[format.actionsField] = actions;
+  words[format.checksDeadlockField] = Number(problem.checkDeadlock);
+  words[format.keyBytesField] = 4 * keyWords;
+  words[format.keysAtField] = format.headerWords;
+  words[format.exactKeysAtField] = exactKeysAt;
+  words[format.stepsAtField] = stepsAt;
+  words[format.checksAtField] = checksAt;
+  words.set(hash.origin, format.headerWords);
+  for (let feature = 0; feature < count; feature++) {
+    words.set(hash.keyOf(feature), format.headerWords + (feature + 1) * keyWords);
+    words.set(wordsOf(exactDifference([feature])), exactKeysAt + 2 * feature);
+  }
+  words.set(steps.words, stepsAt);
+  words.set(checks.words, checksAt);
+  return words;
+}

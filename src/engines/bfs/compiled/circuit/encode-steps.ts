@@ -1,0 +1,146 @@
+// Encodes Next, the action properties and the action constraints as guarded updates of features.
+import type { Outcome } from "../../../../../encodings/tla/actions/outcome.ts";
+import { listSets, type Machine, rootContext, type Sym, Unsupported } from "../../../../../encodings/tla/index.ts";
+import { listedInside } from "../../../../../encodings/tla/operators/pointwise.ts";
+import { decided, emptyPath, type Path } from "../../../../../encodings/tla/path.ts";
+import { noSpan } from "../../../../base/span.ts";
+import { checksOf } from "../../../../core/ir/checks-of.ts";
+import type { Expr, Problem } from "../../../../core/ir/ir.ts";
+import { FALSE, not, type Term, TRUE } from "../../../../solver/term/term-table.ts";
+import { absent, type Slot } from "../../../shared/states/domains.ts";
+import { SymbolicState, type Update } from "../../../shared/states/symbolic-state.ts";
+import type { Features } from "../features.ts";
+import { type Count, maxBits } from "./counts.ts";
+import { encodeChecks } from "./encode-checks.ts";
+import { type ActionName, type Instance, isRefusal, StepLister, type Trap } from "./list-steps.ts";
+import { substitution } from "./substitution.ts";
+
+/** One way through Next. Every choice is listed, so it has no inputs besides the state. */
+export interface GuardedStep {
+  readonly path: Path;
+  readonly action: ActionName;
+  /** The features that always flip, and the next values of the others that may change. */
+  readonly flips: readonly number[];
+  readonly writes: readonly { readonly feature: number; readonly term: Term }[];
+  /** Empty for one way. */
+  readonly ways: Count;
+  /** An action constraint is false. */
+  readonly isExcluded: Term;
+}
+
+/** Returns when a step to the successor is excluded, and when it traps. */
+type StepChecks = (successor: Update["writes"]) => readonly Term[];
+
+/** Collects the steps of Next, one instance of an action at a time. */
+export class StepEncoder {
+  /** In the order of the explicit evaluator. */
+  readonly steps: GuardedStep[] = [];
+  readonly instances: readonly Instance[];
+  readonly #machine: Machine;
+  readonly #state: SymbolicState;
+  readonly #features: Features;
+  readonly #lister: StepLister;
+  readonly #checks: StepChecks;
+  readonly #traps: Trap[];
+
+  constructor(
+    problem: Problem & { readonly next: Expr },
+    machine: Machine,
+    state: SymbolicState,
+    features: Features,
+    isWanted: (path: Path) => boolean,
+  ) {
+    this.#machine = machine;
+    this.#state = state;
+    this.#features = features;
+    this.#checks = this.#encodeStepChecks(problem);
+    this.#traps = this.#misshapen().map((term) => ({ path: emptyPath, term }));
+    this.#lister = new StepLister(machine, state.values, isWanted);
+    this.instances = this.#lister.instancesOf(problem.next);
+  }
+
+  /** A doubt says that a result may depend on the order of symmetric values; see NOTE(orders). A memoized value raises it
+   *  only at its first use, so it holds on every path. */
+  get traps(): readonly Trap[] {
+    const doubts = this.#machine.doubts.map(({ when }) => ({ path: emptyPath, term: when }));
+    return [...this.#traps, ...this.#lister.traps, ...doubts];
+  }
+
+  add(instance: Instance): void {
+    for (const outcome of instance()) {
+      try {
+        this.#addStep(outcome);
+      } catch (error) {
+        if (!isRefusal(error)) throw error;
+        this.#traps.push({ path: outcome.path, term: TRUE });
+      }
+    }
+  }
+
+  #addStep({ path, values, labels, ways = [] }: Outcome): void {
+    const machine = this.#machine;
+    const current = this.#state.values;
+    const cx = { ...rootContext(machine, current, null), path };
+    const action = labels[0].value;
+    if (action === null || values.includes(null)) throw new Unsupported("a variable is not assigned", noSpan);
+    const changed = values.map((value, i) => (value === null || value === current[i] ? null : value));
+    const listed = listSets(
+      machine,
+      changed.map((value) => value && listedInside(cx, value, noSpan)),
+    );
+    const { writes, overflows } = this.#state.updateTo(listed.map((value, i): Sym => value ?? current[i]));
+    const [isExcluded, isWrong] = this.#checks(writes);
+    const failures = cx.failures.map(({ guard }) => guard);
+    const term = machine.m.terms.any([...overflows, ...failures, isWrong, ways[maxBits] ?? FALSE]);
+    this.#traps.push({ path, term });
+    if (term !== TRUE)
+      this.steps.push({ path, action, isExcluded, ways: ways.slice(0, maxBits), ...this.#changes(path, writes) });
+  }
+
+  /** A guard such as `pc = "a"` often settles which features `pc' = "b"` flips. */
+  #changes(path: Path, written: Update["writes"]): Pick<GuardedStep, "flips" | "writes"> {
+    const flips: number[] = [];
+    const writes: GuardedStep["writes"][number][] = [];
+    for (const [slot, after] of written) {
+      const before = this.#state.guardsOf(slot);
+      if (after.every((term, label) => label === 0 || term === before[label])) continue;
+      const known = before.findIndex((term) => decided(path, term) === true);
+      for (let label = 1; label < after.length; label++) {
+        const [term, feature] = [after[label], this.#features.numberOf(slot, label)];
+        if (term === before[label]) continue;
+        if (known < 0 || (term !== TRUE && term !== FALSE)) writes.push({ feature, term });
+        else if ((term === TRUE) !== (label === known)) flips.push(feature);
+      }
+    }
+    return { flips, writes };
+  }
+
+  /** Encodes the checks once, for a step between two arbitrary states. Each step then substitutes its successor. */
+  #encodeStepChecks(problem: Problem): StepChecks {
+    const [properties, constraints] = [checksOf(problem, "required", "step"), checksOf(problem, "restriction", "step")];
+    if (properties.length + constraints.length === 0) return () => [FALSE, FALSE];
+    const [machine, state] = [this.#machine, this.#state];
+    const next = new SymbolicState(machine, this.#features.domains);
+    const { isExcluded, isWrong } = encodeChecks(machine, properties, constraints, state.values, next.values);
+    const substitute = substitution(machine.m.terms, [isExcluded, isWrong], next.atoms);
+    // Next may reuse a memoized value of the current state, whose doubt must stay
+    const ofCurrent = machine.doubts.filter(({ when }) => !substitute.dependsOnAtoms(when));
+    machine.doubts.splice(0, Infinity, ...ofCurrent);
+    return (writes) => substitute.with(({ slot, value }) => (writes.get(slot) ?? state.guardsOf(slot))[value]);
+  }
+
+  /** The encoding assumes that records have the fields that all had so far, and that sequences have no gaps. A later
+   *  state can break that without a new feature. */
+  #misshapen(): readonly Term[] {
+    const { terms } = this.#machine.m;
+    const has = (slot: Slot, label: symbol): Term => this.#state.guardsOf(slot)[slot.labels.indexOf(label)] ?? FALSE;
+    return this.#features.domains.slots.flatMap((slot) =>
+      [...slot.composites].flatMap(([label, { members, sure, isSequence }]) => [
+        ...[...sure].map((member) => terms.and(has(slot, label), has(member, absent))),
+        ...(isSequence ? members.slice(1) : []).map((member, i) =>
+          terms.and(has(members[i], absent), not(has(member, absent))),
+        ),
+      ]),
+    );
+  }
+}

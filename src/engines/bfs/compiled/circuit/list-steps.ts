@@ -1,0 +1,146 @@
+// Lists the steps of Next from an arbitrary state. The symbolic evaluator walks the action; this file makes that walk
+// enumerate as the explicit evaluator does: in its order, under its names of actions, and with its repetitions.
+import {
+  type ActionContext,
+  type Around,
+  at,
+  explore,
+  guard,
+  isComplete,
+  mayAssign,
+} from "../../../../../encodings/tla/actions/action.ts";
+import { branches } from "../../../../../encodings/tla/actions/action-test.ts";
+import type { Outcome } from "../../../../../encodings/tla/actions/outcome.ts";
+import {
+  isUnsupported,
+  type Machine,
+  OrderMatters,
+  rootContext,
+  type StateSym,
+  Unsupported,
+} from "../../../../../encodings/tla/index.ts";
+import { emptyPath, type Path } from "../../../../../encodings/tla/path.ts";
+import { noSpan, type Span } from "../../../../base/span.ts";
+import type { Expr } from "../../../../core/ir/ir.ts";
+import { type Term, TRUE } from "../../../../solver/term/term-table.ts";
+import { countWays } from "./count-ways.ts";
+import { one, times } from "./counts.ts";
+
+/** The definition that a step is counted for. */
+export interface ActionName {
+  readonly name: string;
+  readonly span: Span;
+}
+
+/** The explicit evaluator has to expand the states in which both the path and the term hold. */
+export interface Trap {
+  readonly path: Path;
+  readonly term: Term;
+}
+
+/** Returns the outcomes of one instance of an action. Each has that action as its only label. */
+export type Instance = () => readonly Outcome[];
+
+/** Whether the symbolic evaluator has given up on an expression, which leaves it to the explicit one. */
+export const isRefusal = (error: unknown): boolean => isUnsupported(error) || error instanceof OrderMatters;
+
+export class StepLister {
+  /** Evaluation errors, and branches that are unsupported or left out. It grows as instances are encoded. */
+  readonly traps: Trap[] = [];
+  readonly #context: ActionContext;
+  readonly #isWanted: (path: Path) => boolean;
+  /** The outcomes that stand for instances which are not encoded yet. */
+  readonly #postponed = new Map<Outcome, Instance>();
+  /** The path at the start of the expression that is being walked, and the number of failures that have a trap. */
+  #path: Path = emptyPath;
+  #trappedFailures = 0;
+
+  /** A branch whose path is not wanted becomes a trap. */
+  constructor(machine: Machine, state: StateSym, isWanted: (path: Path) => boolean) {
+    const cx = rootContext(machine, state, unassigned(state));
+    this.#context = { cx, inputs: null, init: false, order: { sorts: true, isArbitrary: false } };
+    this.#isWanted = isWanted;
+  }
+
+  /** Splits Next at its disjunctions, quantifiers and definitions, so that the caller can pause between instances. */
+  instancesOf(next: Expr): readonly Instance[] {
+    const start: Outcome = { path: emptyPath, values: unassigned(this.#context.cx.state ?? []), labels: [] };
+    const outcomes = explore(
+      { ...this.#context, around: this.#naming({ name: "Next", span: next.span }) },
+      next,
+      start,
+    );
+    return outcomes.map((outcome) => this.#postponed.get(outcome) ?? (() => [outcome]));
+  }
+
+  /** The walk down to the actions, in which each definition gives the step its name. */
+  #naming(outer: ActionName): Around {
+    return (ax, e, start, walk) => {
+      const definition = e.kind === "apply" ? ax.cx.machine.program.definitions[e.definition] : null;
+      const { name, span } = definition ?? outer;
+      const labels = [{ guard: TRUE, value: { name, span, arguments: [] } }];
+      if (definition?.recursive === true || !keepsNameOpen(e)) {
+        const placeholder = { ...start, labels };
+        this.#postponed.set(placeholder, () => explore({ ...ax, around: this.#inside }, e, placeholder));
+        return [placeholder];
+      }
+      const around = this.#naming({ name, span });
+      const outcomes = this.#orTrap(start, () => walk({ ...ax, around }, inExplicitOrder(e), start));
+      return outcomes.map((outcome) => (outcome.labels.length > 0 ? outcome : { ...outcome, labels }));
+    };
+  }
+
+  /** The walk through one action. */
+  readonly #inside: Around = (ax, e, start, walk) =>
+    this.#orTrap(start, () => {
+      if (isComplete(start)) return guard(ax, e, start);
+      if (!mayAssign(ax, e)) return guard(ax, e, start).map((passed) => withWays(ax, e, start, passed));
+      const outcomes = walk(ax, inExplicitOrder(e), start);
+      // which element comes first depends on the state
+      if (e.kind === "forall" && outcomes.some(({ values }) => values !== start.values))
+        throw new Unsupported("a \\A assigns variables", e.span);
+      return outcomes;
+    });
+
+  /** Runs the walk through one expression, and turns its failures into traps. */
+  #orTrap({ path }: Outcome, walk: () => readonly Outcome[]): readonly Outcome[] {
+    const outer = this.#path;
+    this.#trapFailures();
+    this.#path = path;
+    try {
+      if (this.#isWanted(path)) return walk();
+    } catch (error) {
+      if (!isRefusal(error)) throw error;
+    } finally {
+      this.#trapFailures();
+      this.#path = outer;
+    }
+    this.traps.push({ path, term: TRUE });
+    return [];
+  }
+
+  #trapFailures(): void {
+    const { failures } = this.#context.cx;
+    for (const { guard: term } of failures.slice(this.#trappedFailures)) this.traps.push({ path: this.#path, term });
+    this.#trappedFailures = failures.length;
+  }
+}
+
+const unassigned = (state: StateSym): StateSym => state.map(() => null);
+
+/** Whether a definition inside the expression may still name the step. An IF without a span was not written: it chooses
+ *  among the actions of Next. */
+const keepsNameOpen = (e: Expr): boolean =>
+  ["or", "exists", "let", "apply", "local", "apply-local", "box-action"].includes(e.kind) ||
+  (e.kind === "if" && e.span === noSpan);
+
+/** The explicit evaluator changes the first variable of an \E fastest, and the symbolic one the last. */
+const inExplicitOrder = (e: Expr): Expr =>
+  e.kind === "exists" && e.bindings.length > 1 ? { ...e, bindings: e.bindings.toReversed() } : e;
+
+/** Multiplies the ways of an outcome by those of the guard `e`, which it has just passed. */
+function withWays(ax: ActionContext, e: Expr, start: Outcome, passed: Outcome): Outcome {
+  if (!branches(ax.cx.machine.program, e)) return passed;
+  const ways = countWays({ ...at(ax, start), failures: [] }, e);
+  return ways.length <= 1 ? passed : { ...passed, ways: times(ax.cx.m.terms, passed.ways ?? one, ways) };
+}

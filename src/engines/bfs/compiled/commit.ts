@@ -1,0 +1,197 @@
+// Inserts successors into the table and the queue, state by state in the order of the queue; see NOTE(one order). Those
+// of a trapped state come from the explicit evaluator, through the same `Expander` as in the interpreter.
+import { Asymmetry } from "../../../semantics/evaluator/index.ts";
+import { addCounts, type Counts } from "../../shared/states/counters.ts";
+import { Expander, type State, type Visitor } from "../../shared/states/expander.ts";
+import type { Claim, Finding } from "../../shared/states/finding.ts";
+import type { SearchTools } from "../../shared/states/search-tools.ts";
+import { countsOf, emptyTally, type Tally } from "../../shared/states/tally.ts";
+import type { QueuedBatch } from "../state-batches.ts";
+import type { StateStore } from "../state-store.ts";
+import type { Violation } from "../violations.ts";
+import type { Circuit } from "./circuit/build-circuit.ts";
+import { type FeatureHash, fingerprintOf, type Hashes } from "./feature-hash.ts";
+import type { Features, Row } from "./features.ts";
+import * as format from "./format.ts";
+import { prefetchWords } from "./hand-over.ts";
+import type { Expanded } from "./kernel.ts";
+import { RowWriter } from "./row-batches.ts";
+
+export interface CommitParts {
+  readonly tools: SearchTools;
+  readonly store: StateStore;
+  readonly features: Features;
+  readonly hash: FeatureHash;
+  /** Whether a violated check is collected in `violations` and dropped. */
+  readonly dropsChecks: boolean;
+  /** Makes room in the table. */
+  readonly room: () => void;
+  /** Called now and then while states are enumerated; may throw, to end that. */
+  readonly look: () => void;
+}
+
+/** A cursor over the states of a batch, which queues their new successors. */
+export class Commit {
+  /** The violations that it has continued after; the caller removes them. */
+  readonly violations: Violation[] = [];
+  /** The index of the current state in the batch, and the word at which its candidates start. */
+  index = 0;
+  firstCandidate = 0;
+  readonly #parts: CommitParts;
+  readonly #writer: RowWriter;
+  readonly #expander: Expander;
+  /** The counts of the kernel: by the actions of the current circuit, and for all earlier circuits. */
+  #tally: Tally = emptyTally(0);
+  #circuit: Circuit | null = null;
+  #earlier: readonly Counts[] = [];
+  #batch: QueuedBatch = { first: -1, count: 0, bytes: new Uint8Array(0) };
+  /** The state that the explicit evaluator expands, and the successor that it has entered last. */
+  #source: { readonly state: State; readonly hashes: Hashes };
+  #entered: { readonly flips: Row; readonly low: number; readonly high: number } = { flips: [], low: 0, high: 0 };
+
+  constructor(parts: CommitParts) {
+    const { tools, store, features, hash, look } = parts;
+    this.#parts = parts;
+    this.#writer = new RowWriter(
+      () => features.all.length,
+      (states) => store.add(states),
+    );
+    this.#expander = new Expander(tools, this.#visitor(), look);
+    this.#source = { state: features.origin, hashes: hash.origin };
+  }
+
+  get counts(): readonly Counts[] {
+    return [this.#expander.counts, ...this.#earlier, countsOf(this.#tally, this.#circuit?.actions ?? [])];
+  }
+
+  /** The sums of `counts`, which are cheaper. */
+  get totals(): Pick<Counts, "generated" | "distinct"> {
+    const parts = [this.#expander.tally, ...this.#earlier, this.#tally];
+    return {
+      generated: parts.reduce((sum, { generated }) => sum + generated, 0),
+      distinct: parts.reduce((sum, { distinct }) => sum + distinct, 0),
+    };
+  }
+
+  /** The row of the current state. */
+  get row(): Row {
+    return this.#writer.predecessor;
+  }
+
+  /** Queues the initial states. */
+  start(): Finding | null {
+    return this.#finding(() => this.#expander.start());
+  }
+
+  /** Makes the first state of a batch the current one. */
+  open(batch: QueuedBatch, circuit: Circuit): void {
+    if (circuit !== this.#circuit) {
+      this.#earlier = [addCounts(this.counts.slice(1))];
+      this.#tally = emptyTally(0);
+      this.#tally.taken.push(...circuit.actions.map(() => 0));
+      this.#tally.found.push(...circuit.actions.map(() => 0));
+      this.#circuit = circuit;
+    }
+    this.#batch = batch;
+    this.index = this.firstCandidate = 0;
+    this.#writer.open(batch);
+    this.#writer.advance();
+  }
+
+  /** Takes the kernel's successors of the states before the index `end`, up to the first that is trapped. */
+  accept({ generated, candidates, flips }: Expanded, end: number): void {
+    const { set } = this.#parts.store;
+    const [writer, tally, { first, count }] = [this.#writer, this.#tally, this.#batch];
+    let at = this.firstCandidate;
+    let index = this.index;
+    for (; index < end && generated[index] !== format.trapped; index++) {
+      let degree = 0;
+      for (; at < candidates.length && candidates[at + format.candidateParent] === index; at += format.candidateWords) {
+        if (at % prefetchWords === 0)
+          set.prefetch(candidates, at + format.candidateLow, at + prefetchWords, format.candidateWords);
+        if (candidates[at + format.candidateAction] === format.dropped) continue;
+        const low = candidates[at + format.candidateLow];
+        const high = candidates[at + format.candidateHigh];
+        const isNew = set.insertAlone(low, high);
+        if (set.isFull) this.#parts.room();
+        if (!isNew) continue;
+        const from = candidates[at + format.candidateFrom];
+        writer.write(flips, from, candidates[at + format.candidateTo], low, high, first + index);
+        tally.found[candidates[at + format.candidateAction]]++;
+        degree++;
+      }
+      tally.generated += generated[index];
+      tally.distinct += degree;
+      while (tally.degrees.length <= degree) tally.degrees.push(0);
+      tally.degrees[degree]++;
+      if (index + 1 < count) writer.advance();
+    }
+    this.index = index;
+    this.firstCandidate = at;
+  }
+
+  /** Expands the current state with the explicit evaluator, and moves on. `level` counts from 1. */
+  interpret({ candidates }: Expanded, row: Row, level: number): Finding | null {
+    const { features, hash } = this.#parts;
+    const state = features.decode(row);
+    this.#source = { state, hashes: hash.after(hash.origin, row) };
+    const finding = this.#finding(() => this.#expander.expand(state, level));
+    while (candidates[this.firstCandidate + format.candidateParent] === this.index)
+      this.firstCandidate += format.candidateWords;
+    if (++this.index < this.#batch.count) this.#writer.advance();
+    return finding;
+  }
+
+  /** Adds the counts that the kernel has only for a whole batch. */
+  count({ taken, isCut }: Expanded): void {
+    for (const [action, count] of taken.entries()) this.#tally.taken[action] += count;
+    this.#tally.cut ||= isCut;
+  }
+
+  dropChecks(names: readonly string[]): void {
+    for (const name of names) this.#expander.dropCheck(name);
+  }
+
+  /** Gives the store all states so far. */
+  flush(): void {
+    this.#writer.flush();
+  }
+
+  get #position(): number {
+    return this.#batch.first + this.index;
+  }
+
+  #finding(search: () => Claim | null): Finding | null {
+    const parent = this.#position;
+    try {
+      const claim = search();
+      return claim === null ? null : { parent, claim };
+    } catch (thrown) {
+      if (!(thrown instanceof Asymmetry)) throw thrown;
+      return { parent, claim: { kind: "asymmetry", construct: thrown.construct, span: thrown.span } };
+    }
+  }
+
+  #visitor(): Visitor {
+    const { store, features, hash, room, dropsChecks } = this.#parts;
+    return {
+      enter: (state) => {
+        const flips = features.difference(this.#source.state, state);
+        const [low, high] = fingerprintOf(hash.after(this.#source.hashes, flips));
+        this.#entered = { flips, low, high };
+        const isNew = store.set.insertAlone(low, high);
+        if (store.set.isFull) room();
+        return isNew;
+      },
+      keep: () => {
+        const { flips, low, high } = this.#entered;
+        this.#writer.write(Uint16Array.from(flips), 0, flips.length, low, high, this.#position);
+      },
+      dropsCheck: (check) => {
+        if (dropsChecks) this.violations.push({ parent: this.#position, claim: { kind: "violated", check } });
+        return dropsChecks;
+      },
+      way: () => [], // only an effect reads it
+    };
+  }
+}

@@ -1,0 +1,188 @@
+// Decides when to compile, and for which states. Traps are the price of a stale circuit, so Next is encoded again once
+// they have cost a share of the last encoding.
+import type { Exchange } from "../../../../encodings/tla/index.ts";
+import type { Span } from "../../../base/span.ts";
+import type { Expr, Problem } from "../../../core/ir/ir.ts";
+import { equalValues } from "../../../core/value/compare.ts";
+import { abandonAfter, LimitReached, observeWork, tuning } from "../../../runtime/index.ts";
+import { randomFrom } from "../../../semantics/evaluator/runtime/random.ts";
+import { interchangeOf } from "../../shared/symmetry/group-interchange.ts";
+import { type Permutation, permute } from "../../shared/symmetry/symmetry.ts";
+import type { BreadthFirstSearch } from "../breadth-first-search.ts";
+import { buildCircuit, type Circuit, type CircuitRequest } from "./circuit/build-circuit.ts";
+import { isRefusal } from "./circuit/list-steps.ts";
+import { Disagreement, NoCircuit } from "./failures.ts";
+import type { FeatureHash } from "./feature-hash.ts";
+import type { Features, Row } from "./features.ts";
+import { LookAhead, type Start } from "./look-ahead.ts";
+
+/** The compiled search's side of the race with the interpreter. */
+export interface Turn {
+  /** Its work so far, and the work that it may have done by now. */
+  readonly worked: () => number;
+  readonly allowance: () => number;
+  /** Waits for its next turn. */
+  readonly pass: () => Promise<void>;
+  /** The interpreter, whose queue has deeper states at first. */
+  readonly ahead: () => BreadthFirstSearch;
+}
+
+export interface CompilerParts {
+  readonly problem: Problem & { readonly next: Expr };
+  readonly features: Features;
+  readonly hash: FeatureHash;
+  readonly symmetry: readonly Permutation[];
+  readonly seed: number;
+  readonly turn: Turn;
+  /** The names of the checks that the search has dropped. */
+  readonly dropped: readonly string[];
+  readonly mayWarn: (except: Span) => boolean;
+  readonly maxTerms: number;
+  /** Called between two pieces of work, and within one; both throw at a limit. */
+  readonly pause: () => Promise<void>;
+  readonly look: () => void;
+}
+
+/** The latest circuit of a search. */
+export class Compiler {
+  circuit: Circuit | null = null;
+  /** The number of circuits so far, and the work of compiling. */
+  circuits = 0;
+  seconds = 0;
+  readonly #parts: CompilerParts;
+  readonly #random: () => number;
+  readonly #lookAhead: LookAhead;
+  /** A random sample of the states that have trapped since the last encoding, their number, and their work. */
+  #trapped: Row[] = [];
+  #trapCount = 0;
+  #trapSeconds = 0;
+  #lastEncoding = 0;
+  /** The encodings in a row that have gained nothing. */
+  #futile = 0;
+
+  constructor(parts: CompilerParts) {
+    this.#parts = parts;
+    this.#random = randomFrom(parts.seed);
+    this.#lookAhead = new LookAhead(parts.problem, parts.problem.next, parts.features, this.#random);
+  }
+
+  get isDue(): boolean {
+    const credit = tuning.compiled.trapDelay * this.#lastEncoding * 2 ** this.#futile;
+    return this.circuit === null || this.#trapSeconds > credit;
+  }
+
+  /** Records a state that the explicit evaluator had to expand, and the work of that. */
+  noteTrap(row: Row, seconds: number): void {
+    const { maxTrapped } = tuning.compiled.sample;
+    const index = this.#trapCount < maxTrapped ? this.#trapCount : Math.floor(this.#random() * (this.#trapCount + 1));
+    if (index < maxTrapped) this.#trapped[index] = row;
+    this.#trapCount++;
+    this.#trapSeconds += seconds;
+  }
+
+  /** Tries to replace the circuit by one for the next `steps` levels after `queued`, which is a sample of the queue.
+   *  Throws `NoCircuit` if there is none, and will be none. */
+  async compile(queued: readonly Row[], steps: number, deeper: readonly Start[]): Promise<void> {
+    const { features, turn } = this.#parts;
+    const started = turn.worked();
+    const known = [...this.#trapped, ...queued];
+    const drawn = Array.from({ length: tuning.compiled.sample.starts }, () => this.#draw(known));
+    const starts = [...deeper, ...[...new Set(drawn)].map((row): Start => ({ state: features.decode(row), steps }))];
+    const walked = await this.#walk(starts);
+    const sample = [...(this.circuit?.witnesses ?? []), ...known, ...deeper.map(({ state }) => features.rowOf(state))];
+    const encodingStarted = turn.worked();
+    const circuit = await this.#encode([...sample, ...walked]);
+    this.#lastEncoding = turn.worked() - encodingStarted;
+    this.#futile = circuit === null || circuit.words.length === this.circuit?.words.length ? this.#futile + 1 : 0;
+    this.#trapped = [];
+    this.#trapCount = this.#trapSeconds = 0;
+    this.seconds += turn.worked() - started;
+    if (circuit === null) return;
+    this.circuit = circuit;
+    this.circuits++;
+  }
+
+  #draw(rows: readonly Row[]): Row {
+    return rows[Math.floor(this.#random() * rows.length)];
+  }
+
+  /** Walks while that finds new features, and returns the states on the way. */
+  async #walk(starts: readonly Start[]): Promise<readonly Row[]> {
+    const { features, turn, pause } = this.#parts;
+    const { min, share, idleShare, maxStates } = tuning.compiled.walks;
+    const seconds = Math.max(min, share * this.#lastEncoding);
+    const started = turn.worked();
+    const rows: Row[] = [];
+    let [count, lastGain] = [features.all.length, 0];
+    for (const row of this.#lookAhead.walk(starts)) {
+      if (rows.length < maxStates) rows.push(row);
+      const spent = turn.worked() - started;
+      if (features.all.length > count) [count, lastGain] = [features.all.length, spent];
+      if (spent >= Math.min(seconds, idleShare * seconds + 2 * lastGain)) break;
+      await pause();
+    }
+    return rows;
+  }
+
+  /** Returns null if a part of the encoding needs more work than the search may risk now. */
+  async #encode(sample: readonly Row[]): Promise<Circuit | null> {
+    const { turn, pause, look } = this.#parts;
+    const { minPart, maxPart } = tuning.compiled.encoding;
+    const parts = buildCircuit(this.#request(sample));
+    for (;;) {
+      // a part cannot pause, so it may overdraw the allowance
+      const limit = Math.min(maxPart, Math.max(minPart, turn.allowance()));
+      const stopLooking = observeWork(look);
+      try {
+        const part = abandonAfter(limit, () => parts.next());
+        if (part?.done === true) return part.value;
+        if (part === undefined && limit === maxPart) throw new NoCircuit("encoding the spec takes too long");
+        if (part === undefined) return null;
+      } catch (error) {
+        const failure = asFailure(error);
+        if (this.circuit === null || !(failure instanceof NoCircuit) || failure instanceof Disagreement) throw failure;
+        return null;
+      } finally {
+        stopLooking();
+      }
+      await pause();
+    }
+  }
+
+  #request(sample: readonly Row[]): CircuitRequest {
+    const { problem, features, hash, symmetry, dropped, mayWarn, maxTerms } = this.#parts;
+    const checks = problem.checks.filter(({ role, name }) => role !== "required" || !dropped.includes(name));
+    const isCheap = this.circuit !== null && this.#lastEncoding < tuning.compiled.encoding.whole;
+    const exchanges = exchangesOf(symmetry);
+    return {
+      problem: { ...problem, checks },
+      features,
+      hash,
+      exchanges,
+      mayWarn,
+      maxTerms,
+      sample: isCheap ? null : sample,
+    };
+  }
+}
+
+/** Returns a group of permutations in the form in which the symbolic evaluator watches for asymmetries. It breaks no
+ *  symmetry here, so one exchange can stand for all orbits. */
+function exchangesOf(symmetry: readonly Permutation[]): readonly Exchange[] {
+  const interchange = interchangeOf(symmetry);
+  if (interchange === undefined) return [];
+  return [
+    {
+      values: [...new Set(symmetry.flatMap((permutation) => [...permutation.keys()]))],
+      moves: (value) => interchange.moves(value),
+      changes: (value) => symmetry.some((permutation) => !equalValues(permute(value, permutation), value)),
+    },
+  ];
+}
+
+/** Only a limit of the run ends the whole search. After any other error of the encoder, the interpreter can answer. */
+function asFailure(error: unknown): unknown {
+  if (!(error instanceof Error) || error instanceof LimitReached || error instanceof NoCircuit) return error;
+  if (isRefusal(error) || error instanceof RangeError) return new NoCircuit(error.message);
+  return new Disagreement(`the compiler failed: ${error.message}`);
+}

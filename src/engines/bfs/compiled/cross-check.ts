@@ -1,0 +1,148 @@
+// "No error" from the compiled search rests on the symbolic evaluator and the kernel. So the explicit evaluator expands
+// a sample of the states too, and must find the same steps, the same results of the checks, and the same new states.
+import type { Expr } from "../../../core/ir/ir.ts";
+import { tuning } from "../../../runtime/index.ts";
+import { EvaluationError, Judge, type Tell } from "../../../semantics/evaluator/index.ts";
+import { randomFrom } from "../../../semantics/evaluator/runtime/random.ts";
+import type { State } from "../../shared/states/expander.ts";
+import type { SearchTools } from "../../shared/states/search-tools.ts";
+import { type Permutation, permute } from "../../shared/symmetry/symmetry.ts";
+import type { FingerprintSet } from "../fingerprint-set.ts";
+import { type Circuit, keyOfAction } from "./circuit/build-circuit.ts";
+import { Disagreement } from "./failures.ts";
+import { exactDifference, type FeatureHash, fingerprintOf, type Hashes } from "./feature-hash.ts";
+import type { Features, Row } from "./features.ts";
+import * as format from "./format.ts";
+import type { Expanded } from "./kernel.ts";
+
+export interface CrossCheckParts {
+  readonly tools: SearchTools;
+  readonly next: Expr;
+  readonly features: Features;
+  readonly hash: FeatureHash;
+  readonly set: FingerprintSet;
+  readonly dropped: readonly string[];
+  readonly seed: number;
+}
+
+/** A successor within the constraints. */
+interface Kept {
+  readonly action: number;
+  readonly flips: Row;
+  readonly fingerprint: readonly [low: number, high: number];
+}
+
+const disagree = (subject: string): never => {
+  throw new Disagreement(`the circuit and the explicit evaluator disagree about ${subject}`);
+};
+
+const failed: Tell = ({ name }) => disagree(name);
+
+export class CrossCheck {
+  /** The number of states that were compared. */
+  states = 0;
+  readonly #parts: CrossCheckParts;
+  readonly #judge: Judge;
+  readonly #random: () => number;
+  #circuit: Circuit | null = null;
+  /** The numbers of that circuit's actions, by `keyOfAction`, and those that no compared state has taken. */
+  #numbers = new Map<string, number>();
+  #unchecked = new Set<number>();
+  /** The states that the share of the work would have paid for by now, less those that were compared. */
+  #owed = 0;
+
+  constructor(parts: CrossCheckParts) {
+    this.#parts = parts;
+    this.#judge = new Judge(parts.tools.problem, parts.tools.evaluator);
+    this.#random = randomFrom(parts.seed);
+  }
+
+  /** Chooses states of a batch: one for each action that a circuit takes for the first time, and random ones. `speedUp`
+   *  is the work of a state in the explicit evaluator, as a multiple of that in the kernel. */
+  choose(circuit: Circuit, { generated, taken, witnesses }: Expanded, speedUp: number): ReadonlySet<number> {
+    const { share, oneIn } = tuning.compiled.crossCheck;
+    if (circuit !== this.#circuit) {
+      this.#circuit = circuit;
+      this.#numbers = new Map(circuit.actions.map((action, number) => [keyOfAction(action), number]));
+      this.#unchecked = new Set(circuit.actions.keys());
+      this.#owed = Math.max(this.#owed, 1);
+    }
+    if (oneIn <= 1) return new Set(generated.keys());
+    const chosen = new Set<number>();
+    for (const action of this.#unchecked) if (taken[action] > 0) chosen.add(witnesses[action]);
+    this.#owed += generated.length * Math.max(1 / oneIn, share / speedUp);
+    for (; this.#owed >= 1; this.#owed--) chosen.add(Math.floor(this.#random() * generated.length));
+    return chosen;
+  }
+
+  /** Compares the state at `index` of a batch, whose candidates start at the word `first`. Throws `Disagreement`.
+   *  Precondition: it is not trapped, and the table has the successors of all earlier states, but not yet its own. */
+  compare(row: Row, expanded: Expanded, index: number, first: number): void {
+    const { tools, features, hash, dropped, next } = this.#parts;
+    const { evaluator } = tools;
+    for (const name of dropped) this.#judge.drop(name);
+    const state = features.decode(row);
+    const hashes = hash.after(hash.origin, row);
+    if (!this.#isKnown(fingerprintOf(hashes))) disagree("a state in the queue");
+    this.#compareImage(state, hashes);
+    const steps: { readonly successor: State; readonly label: number }[] = [];
+    try {
+      evaluator.visitSuccessors(next, state, (successor, label) => steps.push({ successor: successor.slice(), label }));
+    } catch (error) {
+      if (error instanceof EvaluationError) disagree(`an evaluation error (${error.diagnostic.message})`);
+      throw error;
+    }
+    if (steps.length !== expanded.generated[index]) disagree("the number of successors");
+    if (steps.length === 0 && tools.problem.checkDeadlock) disagree("a deadlock");
+    let checksum = 0n;
+    const kept = steps.flatMap(({ successor, label }): readonly Kept[] => {
+      const { name, defined: span } = evaluator.labels[label];
+      const action = this.#numbers.get(keyOfAction({ name, span })) ?? disagree(`the action ${name}`);
+      const flips = features.difference(state, successor);
+      const fingerprint = fingerprintOf(hash.after(hashes, flips));
+      this.#unchecked.delete(action);
+      checksum += exactDifference(flips) * BigInt(2 * action + 1);
+      const isKept = this.#judge.allowsState(successor, failed) && this.#judge.allowsStep(state, successor, failed);
+      if (!isKept && !expanded.isCut) disagree("a constraint");
+      if (!isKept || !this.#isKnown(fingerprint)) this.#judge.state(successor, failed);
+      this.#judge.step(state, successor, failed);
+      return isKept ? [{ action, flips, fingerprint }] : [];
+    });
+    if (BigInt.asUintN(64, checksum) !== expanded.checksums[index]) disagree("the successors");
+    if (this.#textOfNew(kept) !== this.#textOfNew(candidatesOf(expanded, index, first))) disagree("the new states");
+    this.states++;
+  }
+
+  /** The keys must give a state, under a permutation, the hash that its image has without one. */
+  #compareImage(state: State, hashes: Hashes): void {
+    const { permutations } = this.#parts.hash;
+    const index = Math.floor(this.#random() * permutations.length);
+    const permutation: Permutation = permutations[index];
+    const [low, high] = this.#parts.hash.ofValues(state.map((value) => permute(value, permutation)));
+    if (low !== hashes[2 * index] || high !== hashes[2 * index + 1]) disagree("a fingerprint");
+  }
+
+  /** Describes the successors that the search would queue, in their order. */
+  #textOfNew(successors: readonly Kept[]): string {
+    const texts = new Map<string, string>();
+    for (const { action, flips, fingerprint } of successors)
+      if (!this.#isKnown(fingerprint) && !texts.has(fingerprint.join()))
+        texts.set(fingerprint.join(), `${action}: ${flips.toSorted((a, b) => a - b)}`);
+    return [...texts].join(";");
+  }
+
+  #isKnown([low, high]: Kept["fingerprint"]): boolean {
+    return this.#parts.set.isInTable(low, high) || this.#parts.set.isSpilled(low, high);
+  }
+}
+
+function candidatesOf({ candidates, flips }: Expanded, parent: number, first: number): readonly Kept[] {
+  const found: Kept[] = [];
+  for (let at = first; candidates[at + format.candidateParent] === parent; at += format.candidateWords)
+    found.push({
+      action: candidates[at + format.candidateAction],
+      flips: [...flips.subarray(candidates[at + format.candidateFrom], candidates[at + format.candidateTo])],
+      fingerprint: [candidates[at + format.candidateLow], candidates[at + format.candidateHigh]],
+    });
+  return found.filter(({ action }) => action !== format.dropped);
+}

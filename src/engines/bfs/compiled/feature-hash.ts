@@ -1,0 +1,143 @@
+// NOTE(feature hash): the hash of a state is the exclusive or of a random key for each slot and its label (Zobrist,
+// 1970), so a step updates it by one key for each feature that flips. The variables that a VIEW hides have no keys.
+//
+// Under symmetry reduction, a state has one hash for each permutation: that of its image. Symmetric states have the same
+// set of hashes. The least of them would be a fingerprint, but among n hashes it has about log n bits too few. So the
+// fingerprint mixes four words: the least and the greatest low word, and the same of the high words.
+import type { VariableId } from "../../../core/ir/ir.ts";
+import { hashEntry, hashValue, secondWord } from "../../../core/value/hash.ts";
+import type { Value } from "../../../core/value/value.ts";
+import { spend, ticks } from "../../../runtime/index.ts";
+import { absent, keyOf, type Label, type Slot, split } from "../../shared/states/domains.ts";
+import type { State } from "../../shared/states/expander.ts";
+import { type Permutation, permute } from "../../shared/symmetry/symmetry.ts";
+import type { Features, Row } from "./features.ts";
+
+/** Two words for each permutation. */
+export type Hashes = Int32Array;
+
+/** The keys of features, and the fingerprints that the kernel computes from them. */
+export class FeatureHash {
+  /** The group, from the identity on. An odd one repeats that, since the kernel takes two hashes at a time. */
+  readonly permutations: readonly Permutation[];
+  /** The hashes of the state without features. */
+  readonly origin: Hashes;
+  readonly #features: Features;
+  readonly #hidden: ReadonlySet<VariableId>;
+  readonly #keys: Hashes[] = [];
+  /** The hashes of each slot's path. */
+  readonly #paths = new Map<Slot, Hashes>();
+
+  /** `symmetry` is the group without the identity. */
+  constructor(features: Features, symmetry: readonly Permutation[], hidden: ReadonlySet<VariableId>) {
+    const identity: Permutation = new Map();
+    this.permutations = [identity, ...symmetry, ...(symmetry.length % 2 === 0 ? [identity] : [])];
+    this.#features = features;
+    this.#hidden = hidden;
+    this.origin = new Int32Array(2 * this.permutations.length);
+    // the first label of a later slot is `absent`, which has no key
+    for (const slot of features.domains.slots) this.#addKey(this.origin, slot, slot.labels[0]);
+  }
+
+  /** Returns the difference that a feature makes to the hashes. */
+  keyOf(feature: number): Hashes {
+    while (this.#keys.length <= feature) {
+      const { slot, label } = this.#features.all[this.#keys.length];
+      const key = new Int32Array(this.origin.length);
+      this.#addKey(key, slot, slot.labels[0]);
+      this.#addKey(key, slot, slot.labels[label]);
+      this.#keys.push(key);
+    }
+    return this.#keys[feature];
+  }
+
+  /** Returns the hashes after these features have flipped. */
+  after(hashes: Hashes, flips: Row): Hashes {
+    spend(flips.length * this.permutations.length);
+    const result = hashes.slice();
+    for (const feature of flips) {
+      const key = this.keyOf(feature);
+      for (let i = 0; i < result.length; i++) result[i] ^= key[i];
+    }
+    return result;
+  }
+
+  /** Returns the hash of a state under the identity, from its values and without any features. */
+  ofValues(state: State): readonly [low: number, high: number] {
+    let [low, high] = [0, 0];
+    const add = (key: Value, value: Value, parentFirst: number, parentSecond: number): void => {
+      const first = hashEntry(hashValue(key), secondWord(), parentFirst, parentSecond);
+      const second = secondWord();
+      const { label, keys, values } = split(value);
+      low ^= labelKey(first, second, label, this.permutations[0]);
+      high ^= secondWord();
+      for (const [i, member] of keys.entries()) add(member, values[i], first, second);
+    };
+    for (const { variable } of this.#features.domains.roots)
+      if (!this.#hidden.has(variable.id)) add(variable.id, state[variable.id], 0, 0);
+    return [low, high];
+  }
+
+  #addKey(into: Hashes, slot: Slot, label: Label): void {
+    if (label === absent || this.#hidden.has(slot.variable.id)) return;
+    const path = this.#pathOf(slot);
+    spend(this.permutations.length * ticks.slot);
+    for (const [i, permutation] of this.permutations.entries()) {
+      into[2 * i] ^= labelKey(path[2 * i], path[2 * i + 1], label, permutation);
+      into[2 * i + 1] ^= secondWord();
+    }
+  }
+
+  #pathOf(slot: Slot): Hashes {
+    let path = this.#paths.get(slot);
+    if (path !== undefined) return path;
+    const parent = slot.parent && this.#pathOf(slot.parent);
+    path = new Int32Array(this.origin.length);
+    for (const [i, permutation] of this.permutations.entries()) {
+      const key = hashValue(parent === null ? slot.variable.id : permute(keyOf(slot), permutation));
+      path[2 * i] = hashEntry(key, secondWord(), parent?.[2 * i] ?? 0, parent?.[2 * i + 1] ?? 0);
+      path[2 * i + 1] = secondWord();
+    }
+    this.#paths.set(slot, path);
+    return path;
+  }
+}
+
+/** Returns the first word of a label's key. Hashing the label's hash again keeps it apart from the keys in a path. */
+function labelKey(pathFirst: number, pathSecond: number, label: Label, permutation: Permutation): number {
+  const isSymbol = typeof label === "symbol";
+  const first = hashValue(isSymbol ? String(label.description) : permute(label, permutation));
+  const tagged = hashEntry(isSymbol ? 1 : 2, 0, first, secondWord());
+  return hashEntry(tagged, secondWord(), pathFirst, pathSecond);
+}
+
+/** Returns the two words of the fingerprint of a state with these hashes. */
+export function fingerprintOf(hashes: Hashes): readonly [low: number, high: number] {
+  const least = [0xffffffff, 0xffffffff];
+  const greatest = [0, 0];
+  for (let i = 0; i < hashes.length; i++) {
+    least[i & 1] = Math.min(least[i & 1], hashes[i] >>> 0);
+    greatest[i & 1] = Math.max(greatest[i & 1], hashes[i] >>> 0);
+  }
+  const [low, high] = [joined(least[0], least[1]), joined(greatest[0], greatest[1])];
+  return wordsOf(mix(BigInt.asUintN(64, low + mix(low ^ high))));
+}
+
+/** Returns the exclusive or of the features' keys in the exact hash, which tells all states apart. */
+export function exactDifference(flips: Row): bigint {
+  return flips.reduce((sum, feature) => sum ^ joined(hashValue(feature), secondWord()), 0n);
+}
+
+export const wordsOf = (value: bigint): readonly [low: number, high: number] => [
+  Number(BigInt.asIntN(32, value)),
+  Number(BigInt.asIntN(32, value >> 32n)),
+];
+
+const joined = (low: number, high: number): bigint => (BigInt(high >>> 0) << 32n) | BigInt(low >>> 0);
+
+/** A bijection of 64 bits, with the multipliers of SplitMix64. */
+function mix(value: bigint): bigint {
+  const a = BigInt.asUintN(64, (value ^ (value >> 32n)) * 0xbf58476d1ce4e5b9n);
+  const b = BigInt.asUintN(64, (a ^ (a >> 29n)) * 0x94d049bb133111ebn);
+  return b ^ (b >> 32n);
+}

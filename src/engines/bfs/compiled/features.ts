@@ -1,0 +1,192 @@
+// States as sets of Boolean features, which are the inputs of a circuit.
+import type { Variable } from "../../../core/ir/ir.ts";
+import { functionOfSorted, setOfSorted } from "../../../core/value/construct.ts";
+import { compareValues, isFunction, type Value } from "../../../core/value/index.ts";
+import { spend, ticks, tuning } from "../../../runtime/index.ts";
+import {
+  absent,
+  aFunction,
+  aSet,
+  type Composite,
+  Domains,
+  DomainsTooLarge,
+  keyOf,
+  type Label,
+  type Slot,
+  split,
+} from "../../shared/states/domains.ts";
+import type { State } from "../../shared/states/expander.ts";
+import { NoCircuit } from "./failures.ts";
+import { endOfState } from "./format.ts";
+
+/** A feature says that a slot has one of its labels, other than the first: `pc[p1] = "wait"`, or `m \in msgs`. */
+export interface Feature {
+  readonly slot: Slot;
+  readonly label: number;
+}
+
+/** The numbers of the features that a state has. */
+export type Row = readonly number[];
+
+const labelOf = (value: Value | undefined): Label => {
+  if (value === undefined) return absent;
+  if (typeof value !== "object" || value.kind === "model") return value;
+  return isFunction(value) ? aFunction : aSet;
+};
+
+const tooManyValues = ({ variable }: Slot): NoCircuit => new NoCircuit(`${variable.name} has too many values`);
+
+const noMembers: ReturnType<typeof split> = { label: absent, keys: [], values: [] };
+
+/**
+ * Numbers the features of the states that it is shown. A new value only appends features, and earlier states lack them,
+ * so widening the domains changes no row, no fingerprint and nothing in the queue.
+ */
+export class Features {
+  readonly domains: Domains;
+  readonly all: Feature[] = [];
+  /** The state without features. */
+  readonly origin: State;
+  /** For each slot, the feature of each label; -1 for the first. */
+  readonly #numbers: number[][] = [];
+  /** The row that was decoded last: the label of each slot, and its value unless that must be built again. */
+  #decodedRow: Row = [];
+  readonly #decodedLabels: number[] = [];
+  readonly #decodedValues: (Value | undefined | null)[] = [];
+  readonly #sortedMembers = new Map<Composite, readonly Slot[]>();
+
+  constructor(variables: readonly Variable[], origin: State) {
+    this.domains = new Domains(variables, { maxLabels: tuning.compiled.maxLabels, maxSlots: endOfState });
+    this.origin = origin;
+    this.#widen(origin);
+  }
+
+  /** Precondition: the label is not the first. */
+  numberOf(slot: Slot, label: number): number {
+    return this.#numbers[slot.id][label];
+  }
+
+  /** Returns the features that exactly one of two states has. It widens the domains if they do not cover `to`, and may
+   *  throw `NoCircuit`. Precondition: they cover `from`. */
+  difference(from: State, to: State): number[] {
+    const flips: number[] = [];
+    if (this.domains.roots.every((root, i) => this.#compare(root, from[i], to[i], flips))) return flips;
+    this.#widen(to);
+    flips.length = 0;
+    for (const [i, root] of this.domains.roots.entries()) this.#compare(root, from[i], to[i], flips);
+    return flips;
+  }
+
+  rowOf(state: State): Row {
+    return this.difference(this.origin, state);
+  }
+
+  /** Returns the state of a row. It shares its unchanged parts with the one before, which keeps their hashes and memos. */
+  decode(row: Row): State {
+    spend(ticks.slot * row.length);
+    const kept = new Set(row);
+    for (const feature of this.#decodedRow) if (!kept.has(feature)) this.#relabel(this.all[feature].slot, 0);
+    for (const feature of row) this.#relabel(this.all[feature].slot, this.all[feature].label);
+    this.#decodedRow = row;
+    return this.domains.roots.map((root) => this.#valueOf(root) ?? false); // a variable is never absent
+  }
+
+  #widen(state: State): void {
+    try {
+      this.domains.add(state);
+    } catch (error) {
+      throw error instanceof DomainsTooLarge ? tooManyValues(this.domains.roots[error.variable]) : error;
+    }
+    for (const slot of this.domains.slots) {
+      if (slot.id === this.#numbers.length) {
+        this.#numbers.push([-1]);
+        this.#decodedLabels.push(0);
+        this.#decodedValues.push(null);
+      }
+      const numbers = this.#numbers[slot.id];
+      while (numbers.length < slot.labels.length) numbers.push(this.all.push({ slot, label: numbers.length }) - 1);
+      if (this.all.length >= endOfState) throw tooManyValues(slot);
+    }
+  }
+
+  /** Appends the features in which two values of a slot differ. Returns false if the domains do not cover `to`. */
+  #compare(slot: Slot, from: Value | undefined, to: Value | undefined, flips: number[]): boolean {
+    if (from === to) return true;
+    spend(ticks.slot);
+    const [before, after] = [labelOf(from), labelOf(to)];
+    if (before === after) return this.#compareMembers(slot, after, from, to, flips);
+    const [left, entered] = [slot.labels.indexOf(before), slot.labels.indexOf(after)];
+    if (entered < 0) return false;
+    if (left > 0) flips.push(this.numberOf(slot, left));
+    if (entered > 0) flips.push(this.numberOf(slot, entered));
+    return (
+      this.#compareMembers(slot, before, from, undefined, flips) &&
+      this.#compareMembers(slot, after, undefined, to, flips)
+    );
+  }
+
+  /** Like `#compare`, for the members of two sets or two functions, of which one may be absent. */
+  #compareMembers(slot: Slot, label: Label, from: Value | undefined, to: Value | undefined, flips: number[]): boolean {
+    const composite = typeof label === "symbol" ? slot.composites.get(label) : undefined;
+    if (composite === undefined) return true;
+    if (composite.isSequence && typeof to === "object" && to.kind !== "tuple") return false;
+    const old = from === undefined ? noMembers : split(from);
+    const fresh = to === undefined ? noMembers : split(to);
+    spend(old.keys.length + fresh.keys.length);
+    let missingSure = from === undefined ? composite.sure.size : 0;
+    for (let i = 0, j = 0; i < old.keys.length || j < fresh.keys.length; ) {
+      const order = orderOf(old.keys[i], fresh.keys[j]);
+      const key = order < 0 ? old.keys[i] : fresh.keys[j];
+      const before = order <= 0 ? old.values[i++] : undefined;
+      const after = order >= 0 ? fresh.values[j++] : undefined;
+      if (before === after) continue;
+      const member = composite.byKey.get([key]);
+      if (member === undefined || !this.#compare(member, before, after, flips)) return false;
+      if (composite.sure.has(member)) missingSure -= Math.sign(order);
+    }
+    return to === undefined || missingSure === 0;
+  }
+
+  #relabel(slot: Slot, label: number): void {
+    if (this.#decodedLabels[slot.id] === label) return;
+    this.#decodedLabels[slot.id] = label;
+    for (let at: Slot | null = slot; at !== null; at = at.parent) this.#decodedValues[at.id] = null;
+  }
+
+  #valueOf(slot: Slot): Value | undefined {
+    if (this.#decodedValues[slot.id] === null) this.#decodedValues[slot.id] = this.#build(slot);
+    return this.#decodedValues[slot.id] ?? undefined;
+  }
+
+  #build(slot: Slot): Value | undefined {
+    const label = slot.labels[this.#decodedLabels[slot.id]];
+    if (typeof label !== "symbol") return label;
+    const composite = slot.composites.get(label);
+    if (composite === undefined) return undefined;
+    const keys: Value[] = [];
+    const values: Value[] = [];
+    spend(composite.members.length);
+    for (const member of this.#inOrder(composite)) {
+      const value = this.#valueOf(member);
+      if (value === undefined) continue;
+      keys.push(keyOf(member));
+      values.push(value);
+    }
+    return label === aSet ? setOfSorted(keys) : functionOfSorted(keys, values);
+  }
+
+  #inOrder(composite: Composite): readonly Slot[] {
+    const known = this.#sortedMembers.get(composite) ?? [];
+    if (known.length === composite.members.length) return known;
+    const sorted = [...known, ...composite.members.slice(known.length)];
+    sorted.sort((a, b) => compareValues(keyOf(a), keyOf(b)));
+    this.#sortedMembers.set(composite, sorted);
+    return sorted;
+  }
+}
+
+/** Compares the next keys of two sorted lists, of which one may be at its end. */
+function orderOf(left: Value | undefined, right: Value | undefined): number {
+  if (left === right) return 0;
+  return left === undefined ? 1 : right === undefined ? -1 : compareValues(left, right);
+}

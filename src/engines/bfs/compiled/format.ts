@@ -1,0 +1,67 @@
+// The data that the kernel and its host exchange. This file is both TypeScript and AssemblyScript.
+
+/** The states that one run of a program handles. Each is a *lane*: one bit of every register. */
+export const lanes = 512;
+export const registerBytes = 64;
+
+/** A batch lists its states by the features in which each differs from the one before, in 16 bits each. This number
+ *  ends a state, and is not a feature. */
+export const endOfState = 0xffff;
+
+// A circuit is an array of 32-bit words. It begins with these fields; those that end in `At` are indices of words.
+export const featuresField = 0;
+export const registersField = 1;
+export const actionsField = 2;
+export const checksDeadlockField = 3;
+/** The bytes of one feature's fingerprint keys: 8 for each permutation, and a multiple of 16. */
+export const keyBytesField = 4;
+/** The fingerprint keys of the state without features, and then those of each feature. */
+export const keysAtField = 5;
+/** For each feature, a 64-bit key of the *exact hash*, which ignores VIEW and SYMMETRY. */
+export const exactKeysAtField = 6;
+/** The program that finds the steps of a state, and the one that checks a successor. */
+export const stepsAtField = 7;
+export const checksAtField = 8;
+export const headerWords = 9;
+
+// An instruction is an opcode and the words that its comment lists. An *operand* is the byte offset of a register, plus
+// 1 if it is negated. Register 0 is TRUE, and register f + 1 holds feature f.
+export const endOp = 0;
+/** count, and so many times: target, operand, operand. Each target becomes the conjunction of its operands. */
+export const gatesOp = 1;
+/** operand, words. Skips so many words if the operand is false in all lanes. */
+export const testOp = 2;
+/** operand. Leaves the lanes in which it is true to the explicit evaluator. */
+export const trapOp = 3;
+/** operand. In these lanes a constraint is false. */
+export const excludeOp = 4;
+/** The fields below, and then three lists: the features that always flip, pairs of a feature and the operand of its
+ *  next value, and the operands of the bits of the number of ways to take the step. No bits stand for one way. */
+export const stepOp = 5;
+export const stepGuard = 1;
+export const stepAction = 2;
+/** The operand that is true where an action constraint is false. */
+export const stepExcluded = 3;
+/** Two words: the exclusive or of the exact keys of the features that always flip. */
+export const stepKey = 4;
+export const stepFlips = 6;
+export const stepWrites = 7;
+export const stepWayBits = 8;
+export const stepWords = 9;
+
+// A *candidate* is a successor that may be new. These are its words.
+export const candidateLow = 0;
+export const candidateHigh = 1;
+/** The index of its predecessor in the batch. */
+export const candidateParent = 2;
+/** Its action, or `dropped`. */
+export const candidateAction = 3;
+/** The start and the end of its features in the list of flips: those in which it differs from its predecessor. */
+export const candidateFrom = 4;
+export const candidateTo = 5;
+export const candidateWords = 6;
+
+/** In place of an action: the candidate is outside the constraints, or known. */
+export const dropped = -1;
+/** In place of a state's number of successors: the explicit evaluator has to expand it. */
+export const trapped = -1;

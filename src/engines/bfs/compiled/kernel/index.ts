@@ -1,0 +1,14 @@
+// The kernel, in AssemblyScript: `build-kernel.js` compiles this folder to WebAssembly. It is a pure function from a
+// circuit and a batch of states to their successors, and knows nothing of TLA+. `../format.ts` describes its data.
+//
+// The technique is bit slicing (Biham, FSE 1997). A register holds one bit of 512 states, so four SIMD instructions
+// evaluate a gate for all of them. Start reading at `expand.ts`.
+export { openCircuit } from "./circuit.ts";
+export { candidatesAt, candidateCount, flipsAt, flipCount, isCut } from "./candidates.ts";
+export { checksumsAt, expand, generatedAt, reserveBatch, takenAt, witnessesAt } from "./expand.ts";
+export { gateCount } from "./run.ts";
+
+/** Returns the address of so many bytes, into which the host copies the circuit. */
+export function allocate(bytes: usize): usize {
+  return heap.alloc(bytes);
+}

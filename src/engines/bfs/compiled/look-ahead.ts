@@ -1,0 +1,82 @@
+// A value outside the domains traps its states until Next is encoded again, which is slow. So random walks first
+// collect the values that the search will meet in its next levels.
+import type { Expr, Problem } from "../../../core/ir/ir.ts";
+import { createEvaluator, EvaluationError, type Evaluator, Judge } from "../../../semantics/evaluator/index.ts";
+import { spend, ticks } from "../../../runtime/index.ts";
+import type { State } from "../../shared/states/expander.ts";
+import type { Features, Row } from "./features.ts";
+
+/** A state from which walks of so many steps start. */
+export interface Start {
+  readonly state: State;
+  readonly steps: number;
+}
+
+/** Widens the domains by random walks. They have an evaluator of their own, which warns of nothing: the search may never
+ *  reach their states. */
+export class LookAhead {
+  readonly #next: Expr;
+  readonly #evaluator: Evaluator;
+  readonly #judge: Judge;
+  readonly #features: Features;
+  readonly #random: () => number;
+
+  constructor(problem: Problem, next: Expr, features: Features, random: () => number) {
+    this.#next = next;
+    this.#evaluator = createEvaluator(problem.program);
+    this.#judge = new Judge(problem, this.#evaluator);
+    this.#features = features;
+    this.#random = random;
+  }
+
+  /** Yields each state that it has expanded, without an end. New values breed further ones, so a successor with a new
+   *  feature is expanded next, and becomes another start. */
+  *walk(from: readonly Start[]): Generator<Row, void> {
+    const starts = from.filter(({ steps }) => steps > 0);
+    const unexpanded: Start[] = [];
+    while (starts.length > 0) {
+      let at: Start | undefined = unexpanded.pop() ?? this.#draw(starts);
+      while (at !== undefined) {
+        const row = this.#features.rowOf(at.state);
+        const { moves, discoveries } = this.#expand(at);
+        unexpanded.push(...discoveries);
+        starts.push(...discoveries);
+        yield row;
+        at = this.#draw(moves);
+      }
+    }
+  }
+
+  /** Returns the successors from which a walk can go on, and those of them that have widened the domains. */
+  #expand({ state, steps }: Start): { readonly moves: readonly Start[]; readonly discoveries: readonly Start[] } {
+    const { domains } = this.#features;
+    const moves: Start[] = [];
+    const discoveries: Start[] = [];
+    const ignore = (): void => {};
+    for (const successor of this.#successors(state)) {
+      spend(ticks.state + successor.length * ticks.variable);
+      const { version } = domains;
+      if (this.#features.difference(state, successor).length === 0 || steps === 1) continue;
+      if (!this.#judge.allowsState(successor, ignore) || !this.#judge.allowsStep(state, successor, ignore)) continue;
+      const move = { state: successor, steps: steps - 1 };
+      moves.push(move);
+      if (domains.version !== version) discoveries.push(move);
+    }
+    return { moves, discoveries };
+  }
+
+  #successors(state: State): readonly State[] {
+    const found: State[] = [];
+    try {
+      this.#evaluator.visitSuccessors(this.#next, state, (successor) => found.push(successor.slice()));
+      return found;
+    } catch (error) {
+      if (error instanceof EvaluationError) return []; // the search reports it, if it gets there
+      throw error;
+    }
+  }
+
+  #draw(starts: readonly Start[]): Start | undefined {
+    return starts.at(Math.floor(this.#random() * starts.length));
+  }
+}

@@ -1,0 +1,156 @@
+// Small models, each aimed at one assumption of the compiled search.
+const r = String.raw;
+
+export interface SmallModel {
+  readonly spec: string;
+  readonly config: string;
+}
+
+/** The spec has the variables x, y and s, and the model values a, b and c in P. */
+const model = (definitions: string, config = "", init = r`x = 0 /\ y = 0 /\ s = {}`): SmallModel => ({
+  spec: `---- MODULE Spec ----
+EXTENDS Integers, Sequences, FiniteSets, FiniteSetsExt, TLC
+CONSTANT P
+VARIABLES x, y, s
+Init == ${init}
+Tick == x' = (x + 1) % 4 /\\ UNCHANGED <<y, s>>
+Tock == y' = (y + 1) % 3 /\\ UNCHANGED <<x, s>>
+Add(p) == s' = s \\union {p} /\\ UNCHANGED <<x, y>>
+Usual == Tick \\/ Tock \\/ \\E p \\in P : Add(p)
+Sym == Permutations(P)
+${definitions}
+====`,
+  config: `INIT Init NEXT Next CONSTANT P = {a, b, c}\n${config}`,
+});
+
+const guarded = (guard: string, before = ""): SmallModel =>
+  model(r`${before}
+Next == Usual \/ (${guard} /\ x' = 0 /\ UNCHANGED <<y, s>>)`);
+
+const checked = (formula: string, section: string): SmallModel =>
+  model(`Next == Usual\nF == ${formula}`, `${section} F`);
+
+const perNode = r`x = [p \in P |-> 0] /\ y = 0 /\ s = {}`;
+const raise = r`Raise(p) == x[p] < 2 /\ x' = [x EXCEPT ![p] = @ + 1] /\ UNCHANGED <<y, s>>`;
+const symmetric = (action: string, config = "SYMMETRY Sym"): SmallModel =>
+  model(
+    r`${raise}
+Next == Tock \/ (\E p \in P : Raise(p) \/ Add(p)) \/ (${action})`,
+    config,
+    perNode,
+  );
+
+/** On each of these, the kernel expands some states. */
+export const models: Readonly<Record<string, SmallModel>> = {
+  "plain steps": model("Next == Usual"),
+  "a program counter": model(r`Go(from, to) == x = from /\ x' = to /\ UNCHANGED <<y, s>>
+Next == Tock \/ Go(0, 1) \/ Go(1, 2) \/ Go(2, 0)`),
+  "several initial states": model("Next == Usual", "", r`x \in 0..2 /\ y \in {0, x} /\ s \in SUBSET P`),
+  "a guard with two true disjuncts": guarded(r`(x > 0 \/ y > 0)`),
+  "a guard with several witnesses": guarded(r`(\E p, q \in s : p # q)`),
+  "a product of ways": guarded(r`(\A p \in s : x > 1 \/ y > 0) /\ (\E i \in 0..x : i > y)`),
+  "ways behind IF, CASE and =>": guarded(
+    r`(IF x = 1 THEN y > 0 \/ y < 2 ELSE CASE y = 1 -> (x > 0 => \E p \in s : TRUE) [] OTHER -> TRUE)`,
+  ),
+  "ways behind parameters and LET": guarded(
+    r`(LET L == x > 1 \/ y > 1 IN Both(L, s # {} \/ x = 3))`,
+    r`Both(A, B) == A /\ B`,
+  ),
+  "ways in a recursion": guarded("Down(x)", r`RECURSIVE Down(_) Down(n) == n = y \/ (n > 0 /\ (Down(n - 1) \/ n = 2))`),
+  "ways in a function": guarded(r`[i \in 0..3 |-> i > y \/ i = 2][x]`),
+  "ways in a constant function": guarded("F[x]", r`F == [i \in 0..3 |-> i > 0 \/ i = 2]`),
+  "witnesses that turn out equal": guarded(r`(\E t \in {<<x, y, s>>, <<y, x, s>>, <<1, 1, s>>} : t[1] > 0)`),
+  "a disjunction after the last assignment": model(
+    r`Next == Usual \/ (x' = 0 /\ UNCHANGED <<y, s>> /\ (x > 0 \/ y > 0))`,
+  ),
+  "a disjunction over primed variables": model(
+    r`Next == Usual \/ (x' \in 0..3 /\ (x' > 0 \/ x' < y) /\ UNCHANGED <<y, s>>)`,
+  ),
+  "two bound variables": model(r`Next == Usual \/ \E i \in 0..1, j \in 2..3 : x' = j /\ y' = i /\ s' = s`),
+  "actions in a LET, under [] and in a recursion":
+    model(r`RECURSIVE Later(_) Later(n) == IF n = 0 THEN Tock ELSE Later(n - 1)
+Next == (LET Own(p) == Add(p) IN \E p \in P : Own(p)) \/ [Tick]_<<x, y, s>> \/ Later(y)`),
+  "a \\A that assigns": model(
+    r`Next == Usual \/ (x = 3 /\ s # {} /\ UNCHANGED <<y, s>> /\ \A p \in s : x' = 0 \/ x' = 1)`,
+  ),
+  ENABLED: guarded(r`~ENABLED (y < 2 /\ Tock)`),
+  "values of changing kinds": model(r`
+Next == Tock \/ (\E i \in 1..9 : x' = <<0, "a", <<>>, <<1, 2>>, {}, {{}}, [f |-> 1], [f |-> 2, g |-> {3}], 2 :> 0>>[i] /\ UNCHANGED <<y, s>>)`),
+  "a sequence that gets a gap, and a record that loses a field": model(
+    r`Next == \/ y < 4 /\ y' = y + 1 /\ UNCHANGED <<x, s>>
+        \/ y = 3 /\ x' = [i \in DOMAIN x \ {1} |-> x[i]] /\ s' = [g |-> 1] /\ y' = y
+        \/ y = 1 /\ x' \in {<<>>, <<1>>, <<1, 2>>} /\ s' \in {[f |-> 0, g |-> 1], [f |-> 0, g |-> 0]} /\ y' = y
+        \/ y = 4 /\ y' = Cardinality(DOMAIN x) + 10 * Cardinality(DOMAIN s) /\ UNCHANGED <<x, s>>`,
+    "CHECK_DEADLOCK FALSE",
+    r`x = <<1, 2>> /\ y = 0 /\ s = [f |-> 0, g |-> 1]`,
+  ),
+  "a bag of messages": model(
+    r`Send(m) == s' = IF m \in DOMAIN s THEN [s EXCEPT ![m] = 1 - @] ELSE s @@ (m :> 1)
+Next == \/ \E p \in P : Send([to |-> p, round |-> x]) /\ x < 2 /\ UNCHANGED <<x, y>>
+        \/ \E m \in DOMAIN s : s[m] = 1 /\ x' = m.round + 1 /\ Send(m) /\ y' = y`,
+    "CHECK_DEADLOCK FALSE",
+    r`x = 0 /\ y = 0 /\ s = <<>>`,
+  ),
+  "a violated invariant": checked(r`~(x = 3 /\ y = 1 /\ s = P)`, "INVARIANT"),
+  "a violated action property": checked(r`[][x' = 0 => x = 0 \/ Cardinality(s) < 2]_x`, "PROPERTY"),
+  "an action property that holds": checked(r`[][s \subseteq s']_s`, "PROPERTY"),
+  "an invariant without a value": checked(r`x + y = 0 \/ <<1, 2, 3, 4>>[x + y] > 0`, "INVARIANT"),
+  "a constraint": checked("x + y < 4", "CONSTRAINT"),
+  "a constraint without a value": checked(r`1 \div (5 - x - y) < 2`, "CONSTRAINT"),
+  "an action constraint": checked(r`x' > x => y # 1`, "ACTION_CONSTRAINT"),
+  "a violation outside the constraint": model(
+    "Next == Usual\nC == x + y < 4\nI == x + y < 4",
+    "CONSTRAINT C INVARIANT I",
+  ),
+  "a violation after an excluded step": model(
+    "Next == Usual\nC == x' # 2\nI == x # 2 \\/ y < 2",
+    "ACTION_CONSTRAINT C INVARIANT I",
+  ),
+  "a deadlock": model(r`Next == (x < 3 /\ Tick) \/ (y < 2 /\ Tock)`),
+  "an error in a disjunct that is not needed": guarded(r`(x = 2 \/ 1 \div (4 - x - y) > 0)`),
+  "a failed Assert": guarded(r`Assert(x + y < 5, "too large")`),
+  "an unassigned variable": model(r`Next == Usual \/ (x + y = 5 /\ x' = 0 /\ y' = 0)`),
+  "a function in a set of sequences": guarded(r`x + y = 5 /\ (IF x = 3 THEN [p \in s |-> 1] ELSE <<1>>) \in Seq({1})`),
+  "a sequence in a set of records": guarded(r`x + y = 5 /\ (IF s # {} THEN <<1>> ELSE [f |-> 1]) \in [f : {1}]`),
+  "a record in a product": guarded(r`x + y = 5 /\ (IF s # {} THEN [f |-> 1, g |-> 1] ELSE <<1, 1>>) \in {1} \X {1}`),
+  "a set of a tuple and a record": guarded(r`x + y = 5 /\ Cardinality({<<x, y, s>>, [f |-> x, g |-> y, h |-> s]}) = 2`),
+  "an EXCEPT outside the domain": guarded(r`x + y > 3 /\ [<<1, 2, 3, 4>> EXCEPT ![x + y] = 0][1] = 1`),
+  "a VIEW": model(
+    r`Next == Usual \/ (\E i, j \in 0..1 : x' = (x + 1) % 4 /\ y' = i + 2 * j /\ s' = s /\ i + j = 1) \/ (y = 2 /\ x' = 9 /\ UNCHANGED <<y, s>>)
+V == <<x, s>>`,
+    "VIEW V",
+  ),
+  "a VIEW that hides the variable of a constraint": model(
+    r`Next == \/ \E i \in {2, 0} : x' = (x + 1) % 4 /\ y' = 2 - i /\ s' = s
+        \/ \E p \in P : Add(p)
+V == <<x, s>>
+C == y # 2 \/ x = 2`,
+    "VIEW V CONSTRAINT C",
+  ),
+  "a VIEW that hides a violation among excluded states": model(
+    r`Next == Tick \/ (x = 3 /\ \E i \in 1..2 : y' = i /\ x' = 4 /\ s' = s)
+V == <<x, s>>
+C == x < 4
+I == y < 2`,
+    "VIEW V CONSTRAINT C INVARIANT I",
+  ),
+  SYMMETRY: symmetric("FALSE"),
+  "SYMMETRY with a unique CHOOSE": symmetric(r`Cardinality(s) = 1 /\ Raise(CHOOSE p \in s : TRUE)`),
+  "SYMMETRY with a CHOOSE whose order does not matter": symmetric(
+    r`y = 2 /\ s # {} /\ y' = x[CHOOSE p \in s : \A q \in s : x[p] >= x[q]] /\ UNCHANGED <<x, s>>`,
+  ),
+  "SYMMETRY with a CHOOSE whose order matters": symmetric(
+    r`y = 2 /\ Cardinality(s) = 2 /\ Raise(CHOOSE p \in s : TRUE)`,
+  ),
+  "SYMMETRY with a fold whose order matters": symmetric(
+    r`y = 2 /\ y' = FoldSet(LAMBDA p, n : x[p], 0, s) /\ UNCHANGED <<x, s>>`,
+  ),
+  "SYMMETRY and a VIEW": model(
+    r`${raise}
+Next == Tock \/ \E p \in P : Raise(p) \/ (y' = x[p] /\ x' = x /\ s' = s \union {p})
+V == <<x, s>>`,
+    "SYMMETRY Sym VIEW V",
+    perNode,
+  ),
+  "a POSTCONDITION": checked(r`TLCGet("stats").distinct = 96 /\ TLCGet("diameter") = 9`, "POSTCONDITION"),
+};

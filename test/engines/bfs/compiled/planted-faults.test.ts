@@ -1,0 +1,79 @@
+// Each row plants one fault in the kernel or the compiler. The cross-check must notice it, and the interpreter must then
+// give the right answer.
+import { readFileSync } from "node:fs";
+import { createRequire } from "node:module";
+import { join } from "node:path";
+import { build, type Plugin } from "esbuild";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { compileKernel, kernelSources } from "../../../../build-kernel.js";
+import { temporaryFolder } from "../../../temporary-folder.ts";
+import { root } from "../../../tidy/sources.ts";
+import { models } from "./models.ts";
+
+const folder = "src/engines/bfs/compiled";
+
+const entry = `
+  import { explore } from "./src/engines/bfs/explore.ts";
+  import { tuningTable } from "./src/runtime/tuning.ts";
+  import { silentReporter } from "./src/semantics/verdict/report.ts";
+  import { plainOptions } from "./test/engines/bfs/plain-options.ts";
+  import { problemOf } from "./test/fuzz/problem-of.ts";
+  tuningTable().override("compiled.crossCheck.oneIn=1,compiled.trapDelay=0,compiled.walks.min=0.01");
+  export const search = ({ spec, config }, compile) =>
+    explore(problemOf(spec, config), { ...plainOptions, compile }, silentReporter);`;
+
+/** Returns the explicit search of a copy of Talus in which one text of a file is replaced. */
+async function searchWithFault(file: string, right: string, wrong: string) {
+  const path = `${folder}/${file}`;
+  const source = readFileSync(join(root, path), "utf8");
+  expect(source).toContain(right);
+  const faulty = source.replace(right, wrong);
+  const kernel = async (): Promise<string> => {
+    const code = await compileKernel({ ...kernelSources(), [path]: faulty }, { optimizes: false });
+    return `export const kernelBase64 = "${Buffer.from(code).toString("base64")}";`;
+  };
+  const [replaced, contents] = file.startsWith("kernel/")
+    ? ["generated/kernel-code.ts", await kernel()]
+    : [path, faulty];
+  const plant: Plugin = {
+    name: "plant",
+    setup: ({ onLoad }) =>
+      onLoad({ filter: new RegExp(`${replaced.replaceAll("/", ".")}$`) }, () => ({ contents, loader: "ts" })),
+  };
+  const outfile = join(temporaryFolder({}), "faulty.cjs");
+  await build({
+    stdin: { contents: entry, resolveDir: root },
+    outfile,
+    bundle: true,
+    platform: "node",
+    external: ["z3-solver"],
+    loader: { ".tla": "text" },
+    define: { "import.meta.url": '"file:///"', TALUS_BUILD: '"faulty"' },
+    plugins: [plant],
+    logLevel: "error",
+  });
+  return createRequire(import.meta.url)(outfile).search;
+}
+
+test.each([
+  ["kernel/run.ts", "const rightSign = signOf(word(at, 2));", "const rightSign = signOf(0);", "a constraint"],
+  ["kernel/steps.ts", "weight *= 2", "weight += 2", "a product of ways"],
+  ["kernel/candidates.ts", "if (step.isExcluded) exclude(candidate);", "", "an action constraint"],
+  ["kernel/candidates.ts", "exactHash ^= exactKey(feature);", "", "plain steps"],
+  ["kernel/fingerprint.ts", "least = i32x4.min_u(least, pair);", "least = pair;", "SYMMETRY"],
+  ["kernel/expand.ts", "if (checksDeadlock)", "if (false)", "a deadlock"],
+  ["circuit/encode-checks.ts", "wrong.push(fails, not(holds));", "wrong.push(fails);", "a violated invariant"],
+  ["circuit/list-steps.ts", "{ ...e, bindings: e.bindings.toReversed() }", "e", "two bound variables"],
+  ["circuit/list-steps.ts", "this.traps.push({ path: this.#path, term });", "void term;", "a failed Assert"],
+  ["circuit/encode-steps.ts", "(term === TRUE) !== (label === known)", "term === TRUE", "a program counter"],
+  ["circuit/write-program.ts", "a.order <= b.order ? a : b", "a.order <= b.order ? b : a", "a bag of messages"],
+  ["feature-hash.ts", "permute(keyOf(slot), permutation)", "keyOf(slot)", "SYMMETRY"],
+  ["row-batches.ts", "written[feature] = current[feature];", "written[feature] = 0;", "plain steps"],
+])("a fault in %s is caught: %s", async (file, right, wrong, name) => {
+  const search = await searchWithFault(file, right, wrong);
+  vi.stubEnv("TALUS_FAIL_ON_CONTRADICTION", undefined);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const [faulty, interpreted] = [await search(models[name], "always"), await search(models[name], "never")];
+  expect(faulty.warnings.map(({ code }: { code: string }) => code)).toContain("W630");
+  expect([faulty.findings, faulty.stats]).toEqual([interpreted.findings, interpreted.stats]);
+});

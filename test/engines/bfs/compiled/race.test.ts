@@ -1,0 +1,144 @@
+import { expect, onTestFinished, test, vi } from "vitest";
+import type { Problem } from "../../../../src/core/ir/ir.ts";
+import { DiskFolder } from "../../../../src/engines/bfs/disk/disk-folder.node.ts";
+import { explore } from "../../../../src/engines/bfs/explore.ts";
+import type { ExploreOptions } from "../../../../src/engines/bfs/explore-options.ts";
+import { Budget, workwatch } from "../../../../src/runtime/index.ts";
+import { type GoesOn, type StepProgress, silentReporter } from "../../../../src/semantics/verdict/report.ts";
+import { problemOf } from "../../../fuzz/problem-of.ts";
+import { type Overrides, withTuning } from "../../../override-tuning.ts";
+import { temporaryFolder } from "../../../temporary-folder.ts";
+import { plainOptions } from "../plain-options.ts";
+import { visible } from "./same-search.ts";
+
+/** 46,656 states in 31 levels, of which `Deep` is violated near the end. */
+const counters = (definitions = "", config = "") =>
+  problemOf(
+    String.raw`---- MODULE Spec ----
+EXTENDS Integers, Sequences, TLC
+VARIABLES c, n
+Init == c = [i \in 1..6 |-> 0] /\ n = 0
+Raise == \E i \in 1..6 : c[i] < 5 /\ c' = [c EXCEPT ![i] = @ + 1]
+Plain == Raise /\ n' = n
+Shallow == c[1] < 2
+Deep == \E i \in 1..5 : c[i] < 5
+${definitions}
+====`,
+    `INIT Init CHECK_DEADLOCK FALSE ${config.includes("NEXT") ? "" : "NEXT Plain"} ${config}`,
+  );
+
+/** Scales the loan down to that model. */
+const early: Overrides = {
+  "compiled.loan.delay": 0.01,
+  "compiled.minTurn.first": 0.01,
+  "compiled.minTurn.later": 0.005,
+  "compiled.walks.min": 0.005,
+};
+
+async function search(problem: Problem, options: Partial<ExploreOptions> = {}, overrides = early) {
+  const progress: StepProgress[] = [];
+  const notes: string[] = [];
+  const reporter = {
+    ...silentReporter,
+    step: (one: StepProgress) => void progress.push(one),
+    note: (text: string) => void notes.push(text),
+  };
+  const worked = workwatch();
+  const all = { ...plainOptions, compile: "auto", learning: "off", ...options } as const;
+  const result = await withTuning(overrides, () => explore(problem, all, reporter));
+  return { result, progress, notes, work: worked(), byKernel: result.stats.compiledStates };
+}
+
+const interpreted = (problem: Problem, options = {}) => search(problem, { ...options, compile: "never" });
+
+test("the compiled search takes over, and nothing is reported twice", async () => {
+  const [onInitialStates, tell] = [vi.fn(), vi.fn()];
+  const raced = await search(counters(), { onInitialStates, bound: { steps: 3, tell } });
+  const alone = await interpreted(counters());
+  expect(visible(raced.result)).toEqual(visible(alone.result));
+  expect(raced.byKernel).toBeGreaterThan(40_000);
+  expect(raced.work).toBeLessThan(alone.work / 2);
+  expect([onInitialStates.mock.calls, tell.mock.calls.length]).toEqual([[[1]], 1]);
+  const levels = ({ progress }: typeof raced) =>
+    progress.filter(({ done }) => done).map(({ depth, states }) => [depth, states]);
+  expect(levels(raced)).toEqual(levels(alone));
+  const counts = raced.progress.map(({ states }) => states?.distinct ?? 0);
+  expect(counts).toEqual(counts.toSorted((a, b) => a - b));
+  expect([raced.progress[0].search, raced.progress.at(-1)?.search]).toEqual([undefined, "compiled"]);
+});
+
+test("a short search does not compile", async () => {
+  const [raced, alone] = [await search(counters(), { depth: 8 }, {}), await interpreted(counters(), { depth: 8 })];
+  expect([raced.byKernel, raced.work]).toEqual([undefined, expect.closeTo(alone.work, 3)]);
+});
+
+test("a search in which every state traps costs only its share", async () => {
+  const problem = counters(String.raw`Next == (\A i \in {1} : Raise \/ FALSE) /\ n' = n`, "NEXT Next");
+  const [raced, alone] = [await search(problem), await interpreted(problem)];
+  expect(visible(raced.result)).toEqual(visible(alone.result));
+  expect(raced.byKernel).toBeUndefined();
+  expect(raced.work / alone.work).toBeGreaterThan(1.02);
+  expect(raced.work / alone.work).toBeLessThan(1.5);
+});
+
+test("the interpreter goes on where a variable outgrows the circuit", async () => {
+  const problem = counters(
+    String.raw`Next == Raise /\ n' = IF c[1] + c[2] + c[3] + c[4] > 18 THEN 6 * c[5] + c[6] ELSE 0`,
+    "NEXT Next",
+  );
+  const raced = await search(problem, {}, { ...early, "compiled.maxLabels": 20, "compiled.walks.maxSteps": 1 });
+  expect(visible(raced.result)).toEqual(visible((await interpreted(problem)).result));
+  expect(raced.notes).toEqual(["The interpreter takes over from the compiled search: n has too many values."]);
+});
+
+test("each violated check is reported once, by the search that finds it", async () => {
+  const violationsOf = async (compile: ExploreOptions["compile"]) => {
+    const found: unknown[] = [];
+    const goesOn: GoesOn = ({ findings }) => found.push(...findings) > 0;
+    const { result, byKernel } = await search(counters("", "INVARIANTS Shallow Deep"), { goesOn, compile });
+    return { found, seen: visible(result), isCompiled: byKernel !== undefined };
+  };
+  const [raced, alone] = [await violationsOf("auto"), await violationsOf("never")];
+  expect(raced).toEqual({ ...alone, isCompiled: true });
+  expect(raced.found).toMatchObject([{ property: "Shallow" }, { property: "Deep" }]);
+});
+
+test("an interruption keeps the depth of the leader", async () => {
+  const interrupt = new AbortController();
+  const bound = { steps: 15, tell: () => interrupt.abort() };
+  const budget = new Budget({ signal: interrupt.signal });
+  const { result } = await search(counters(), { bound, budget }, { ...early, "scheduler.slice": 0.002 });
+  expect(result.findings).toMatchObject([{ kind: "unknown", reason: "interrupted" }]);
+  expect(result.stats.compiledStates).toBeGreaterThan(20_000);
+  expect(result.covered[0].depth).toBeGreaterThanOrEqual(15);
+});
+
+test("the compiled search spills, and rebuilds its trace from the disk", async () => {
+  const problem = counters("", "INVARIANT Deep");
+  const disk = new DiskFolder({ parent: temporaryFolder({}) }, undefined);
+  const options = { compile: "always", disk, budget: new Budget({ memoryBytes: 2 ** 23 }) } as const;
+  const { result } = await search(problem, options, { "disk.shares.table": 0.01, "disk.shares.queue": 0.005 });
+  expect(visible(result)).toEqual(visible((await interpreted(problem)).result));
+  for (const count of ["compiledStates", "spilledStates", "spilledFingerprints"])
+    expect(result.stats[count], count).toBeGreaterThan(1000);
+});
+
+test("without WebAssembly, the interpreter answers", async () => {
+  vi.stubGlobal("WebAssembly", undefined);
+  onTestFinished(() => void vi.unstubAllGlobals());
+  const { result, notes, byKernel } = await search(counters(), { compile: "always", depth: 3 });
+  expect([result.stats.distinct, byKernel]).toEqual([84, undefined]);
+  expect(notes).toEqual([expect.stringMatching(/^The spec is not compiled: WebAssembly failed/)]);
+});
+
+test.each([
+  ["I == PrintT(n)", "INVARIANT I", {}, "the spec has an effect"],
+  ['C == TLCGet("level") < 3', "CONSTRAINT C", {}, "the spec has an effect"],
+  ["V == c[1] + c[2]", "VIEW V", {}, "the VIEW is not a tuple of variables"],
+  [String.raw`Next == Plain \cdot Plain`, "NEXT Next", {}, "the spec composes actions"],
+  ["P == <>(n = 0)", "PROPERTY P", {}, "a temporal property needs the state graph"],
+  ["", "", { maxViolations: 2 }, "the search reports every violation"],
+])("%s %s %j is left to the interpreter", async (definitions, config, options, reason) => {
+  const { notes, byKernel } = await search(counters(definitions, config), { compile: "always", depth: 2, ...options });
+  expect([notes[0], byKernel]).toEqual([expect.stringContaining(`The spec is not compiled: ${reason}`), undefined]);
+});

@@ -1,0 +1,69 @@
+// On random models, the compiled search must give the interpreter's verdict, trace, warnings and counts. It is forced from
+// the first state, and every state is compared with the explicit evaluator.
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import type { Problem } from "../../src/core/ir/ir.ts";
+import { pose } from "../../src/frontend/model/index.ts";
+import { expectSameSearch } from "../engines/bfs/compiled/same-search.ts";
+import { actions, checks, failingActions, modelWith, setActions } from "../engines/bfs/learned/forms.ts";
+import { isLong } from "../long-checks.ts";
+import { messageSpecs, modelOf, specsWithChecks } from "./checked-spec-arbitrary.ts";
+import { indexSetArbitrary } from "./index-set-arbitrary.ts";
+import { lazySetSpecArbitrary } from "./lazy-set-spec-arbitrary.ts";
+import { problemOf } from "./problem-of.ts";
+import { combinations, filesOf, sharedViews } from "./search-features/combination.ts";
+import { expressionModels, models } from "./wide/spec.ts";
+
+const forms = [...Object.values(actions), ...Object.values(setActions), ...Object.values(failingActions)];
+
+/** Returns no problem for a model that is rejected. */
+function read({ spec, config }: { spec: string; config: string }): { problem?: Problem; text: string } {
+  try {
+    return { problem: problemOf(spec, config), text: `${spec}\n${config}` };
+  } catch (error) {
+    expect(String(error)).toMatch(/E(334|404)/);
+    return { text: spec };
+  }
+}
+
+const sources = {
+  "values and actions of all kinds": models().map(read),
+  expressions: expressionModels().map(read),
+  "specs with checks, and with messages": fc
+    .tuple(fc.oneof(specsWithChecks, messageSpecs), fc.boolean())
+    .map(([{ spec, config }, deadlock]) => ({
+      problem: pose(modelOf(spec, config, deadlock)).problem ?? undefined,
+      text: `${spec}\n${config}`,
+    })),
+  "lazy sets": lazySetSpecArbitrary().map((spec) => read({ spec, config: "INIT Init NEXT Next" })),
+  "index sets": indexSetArbitrary().map(read),
+  "actions and checks": fc
+    .tuple(fc.shuffledSubarray(forms, { minLength: 2, maxLength: 4 }), fc.subarray([...checks], { maxLength: 2 }))
+    .map(([chosenActions, chosenChecks]) => modelWith(chosenActions, chosenChecks)),
+  "views, symmetries and constraints": fc
+    .oneof(combinations, sharedViews)
+    .map((combination) => filesOf({ ...combination, counted: [] }, 0))
+    .map((files) => read({ spec: files["Spec.tla"], config: files["Spec.cfg"] })),
+};
+
+/** Threads are slow to start. */
+const workerCounts = fc.oneof({ arbitrary: fc.constant(1), weight: 18 }, fc.constant(2), fc.constant(8));
+
+test.each(Object.entries(sources))("the compiled search equals the interpreter on %s", async (_, source) => {
+  let byKernel = 0;
+  await fc.assert(
+    fc.asyncProperty(
+      source,
+      workerCounts,
+      fc.constantFrom(2, 2048),
+      async ({ problem, text }, workers, batchStates) => {
+        if (problem === undefined) return;
+        byKernel += await expectSameSearch(problem, { depth: 4, workers }, text, {
+          "compiled.batchStates": batchStates,
+        });
+      },
+    ),
+    { numRuns: isLong ? 1000 : 12 },
+  );
+  expect(byKernel).toBeGreaterThan(0);
+});
