@@ -1,4 +1,4 @@
-import { appendFileSync, readFileSync } from "node:fs";
+import { appendFileSync, readFileSync, statSync } from "node:fs";
 import { basename, dirname } from "node:path";
 import { type Diagnostic, hasErrors, renderDiagnostic, renderDiagnostics } from "../../core/diagnostic/index.ts";
 import { exitCodes } from "../../commands/answer/index.ts";
@@ -89,16 +89,15 @@ function reportInvalidSuite(suite: Suite, { json }: Settings, terminal: Terminal
 function writeReports(suite: Suite, { junit, json }: Settings, terminal: Terminal): readonly Diagnostic[] {
   const { GITHUB_ACTIONS, GITHUB_STEP_SUMMARY, GITHUB_WORKSPACE } = process.env;
   if (GITHUB_ACTIONS === "true" && !json) terminal.printCommands(githubAnnotations(suite, GITHUB_WORKSPACE));
-  if (GITHUB_STEP_SUMMARY !== undefined && GITHUB_STEP_SUMMARY !== "")
-    append(GITHUB_STEP_SUMMARY, markdownSummary(suite));
+  if (GITHUB_STEP_SUMMARY !== undefined && GITHUB_STEP_SUMMARY !== "") appendSummary(GITHUB_STEP_SUMMARY, suite);
   if (junit === null) return [];
   return writeTo(dirname(junit), basename(junit), junitXml(suite));
 }
 
-/** Appends to a file that the CI provides. A failure is ignored, since the results do not depend on it. */
-function append(path: string, text: string): void {
+/** Appends to the summary file that the CI provides. A failure is ignored, since the results do not depend on it. */
+function appendSummary(path: string, suite: Suite): void {
   try {
-    appendFileSync(path, text);
+    appendFileSync(path, markdownSummary(suite, statSync(path, { throwIfNoEntry: false })?.size));
   } catch {
     // a summary is only for people
   }
