@@ -9,17 +9,21 @@ import type { Counterexample, Success, Verdict } from "../../semantics/verdict/v
 import { failedCheck, isCounterexample, isSuccess, temporalOf } from "../../semantics/verdict/verdict.ts";
 import { type Attempt, droppedBy, isRefuted, ownVerdict } from "./attempt.ts";
 import { boundFor, reach, skipsStates, violatesLiveness } from "./rank.ts";
+import { isExplicitSearch, isSampler } from "./roles.ts";
+import { bugWarning } from "../task/bug-warning.ts";
 import { runDiagnostic } from "../task/catalogue.ts";
 
-/** Returns W712 for each strategy that crashed, and the `contradictions`. The results of the other strategies stand.
+/** Returns a `bugWarning` for each strategy that crashed, and the `contradictions`.
  *  If the cross-check has refuted a result, code that all strategies share may be wrong. Then this throws
  *  `InternalError`, unless the verdict has a replayed counterexample. */
 export function bugWarnings(attempts: readonly Attempt[], verdict: Verdict): readonly Diagnostic[] {
   const refutation = attempts.find((attempt) => attempt.failure?.failure === "bug" && isRefuted(attempt))?.failure;
   if (refutation !== undefined && !isCounterexample(verdict)) throw new InternalError(refutation.message);
-  const crashes = attempts.flatMap(({ engine, failure }) =>
-    failure?.failure === "bug" ? [runDiagnostic("W712", { engine, message: failure.message }, noSpan)] : [],
-  );
+  const crashes = attempts.flatMap((attempt) => {
+    const { engine, failure } = attempt;
+    const mayEncode = !isExplicitSearch(attempt) && !isSampler(attempt);
+    return failure?.failure === "bug" ? [bugWarning(engine, failure.message, mayEncode)] : [];
+  });
   return [...crashes, ...contradictions(attempts)];
 }
 

@@ -1,4 +1,5 @@
 import { type Checked, headline } from "../answer/index.ts";
+import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import { failedCheck } from "../../semantics/verdict/verdict.ts";
 import type { Model } from "../../frontend/model/index.ts";
 import { errorsOf } from "../portfolio/further-errors.ts";
@@ -7,6 +8,7 @@ import type { Options } from "../task/options.ts";
 import { begin } from "../task/run.ts";
 import { answerOf } from "./answer/answer-of.ts";
 import { refused } from "./answer/refused.ts";
+import { isRefutation } from "./answer/without-refuted.ts";
 import type { Command, Part, Query, Stage, Turn, Work } from "./stage.ts";
 import {
   limitsBefore,
@@ -42,7 +44,15 @@ async function runStages(plan: readonly Stage[], command: Command, query: Query,
 
 async function runPart(part: Part, query: Query, limits: TimeLimits, askLater: Answerer): Promise<Checked> {
   const { options } = query;
-  const concluded = (main: Checked): Checked => answerOf(part.join(main), options.besideOthers);
+  /** A refuted encoding concerns the whole answer, whichever query has met it, and whatever the stage keeps of that. */
+  const refutations: Diagnostic[] = [];
+  const concluded = (main: Checked): Checked => {
+    const joined = part.join(main);
+    const missing = [...main.warnings.filter(isRefutation), ...refutations].filter(
+      (one) => !joined.warnings.includes(one),
+    );
+    return answerOf({ ...joined, warnings: [...joined.warnings, ...missing] }, options.besideOthers);
+  };
   let latest: Checked | undefined;
   /** Returns a listener for partial results of the main query, which passes them on after the join. */
   const joining = (listener: Options["onDraft"]): Options["onFound"] =>
@@ -63,7 +73,11 @@ async function runPart(part: Part, query: Query, limits: TimeLimits, askLater: A
   /** Returns the seconds that the work has taken. */
   const perform = async (work: Work, itsLimits: TimeLimits, report: Turn["report"]): Promise<number> => {
     const elapsed = stopwatch();
-    const ask: Turn["ask"] = (own, onPartial) => askLater(withListener(own, onPartial, report), itsLimits);
+    const ask: Turn["ask"] = async (own, onPartial) => {
+      const answer = await askLater(withListener(own, onPartial, report), itsLimits);
+      refutations.push(...answer.warnings.filter(isRefutation));
+      return answer;
+    };
     report();
     await work({ budget: new Budget(options, itsLimits.deadline), ask, report });
     return elapsed();

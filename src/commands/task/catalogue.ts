@@ -168,6 +168,11 @@ export const runCatalogue = {
         : `this result was not cross-checked${p.isOff ? "" : ": the explicit evaluator could not evaluate any state"}`,
     hint: "it rests on the symbolic encoding alone",
   },
+  W717: {
+    text: (p: { engine: string; message: string }) =>
+      `a bug in Talus: the explicit evaluator refutes the symbolic encoding of '${p.engine}': ${p.message}`,
+    hint: "no symbolic engine can show that this spec has no error; try `talus explore`, and please report this with the spec",
+  },
   E780: {
     text: (p: { folder: string; reason: string }) => `cannot resume from ${p.folder}: ${p.reason}`,
     hint: "resume with the original model and options, or start a new search with an empty folder",

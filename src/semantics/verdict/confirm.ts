@@ -21,6 +21,12 @@ export class ReplayRefused extends InternalError {
   }
 }
 
+/** Whether a failure is a `ReplayRefused`. Workers and jobs send only the message. */
+export const isRefusedReplay = (message: string): boolean =>
+  /a counterexample of the symbolic engine does not replay: |a (?:trace|counterexample to .*) is wrong: /s.test(
+    message,
+  );
+
 /** Why deadlock stays unchecked. */
 export const undecidedDeadlock =
   "whether a state is a deadlock depends on a choice from an infinite or very large set (--no-deadlock skips this check)";
@@ -85,7 +91,7 @@ export function confirmSteps(problem: Problem, trace: Trace): Verdict | null {
   const { evaluator, atLevel } = evaluatorOf(problem.program);
   const replayed = replay(problem, evaluator, trace, null, atLevel);
   if (replayed.ok) return null;
-  if (!replayed.undecided) throw new ReplayRefused(`a lasso is wrong: ${replayed.reason}\n${statesText(trace)}`, trace);
+  if (!replayed.undecided) throw new ReplayRefused(`a trace is wrong: ${replayed.reason}\n${statesText(trace)}`, trace);
   return unconfirmed(trace, replayed.reason);
 }
 

@@ -16,6 +16,8 @@ export interface Coverage extends Reach {
   readonly hasGaps?: true;
   /** It comes from the depth-first turn of `check`. */
   readonly isDepthFirst?: true;
+  /** Its basis is a search of the symbolic evaluator's formulas. */
+  readonly isSymbolic?: true;
 }
 
 export interface Reach {

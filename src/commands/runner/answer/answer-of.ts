@@ -11,13 +11,15 @@ import { limitTexts } from "../../answer/headline.ts";
 import type { Result } from "../../task/strategy-events.ts";
 import { errorsOf } from "../../portfolio/further-errors.ts";
 import { failedCheck, isError } from "../../../semantics/verdict/verdict.ts";
+import { withoutRefuted } from "./without-refuted.ts";
 
 /** The evidence about a model, with the obligations that it is to meet. Every `Checked` is one. */
 export type Unconcluded = Omit<Checked, "verdict" | "others">;
 
 /** Returns the answer for this evidence; every command's verdict comes from here. It ignores an earlier verdict, and
  *  the earlier results of the obligations. `isPartial`: other engines work on the same problem. */
-export function answerOf(given: Unconcluded, isPartial = false): Checked {
+export function answerOf(evidence: Unconcluded, isPartial = false): Checked {
+  const given = withoutRefuted(evidence);
   const { model, problem, obligations: listed, bound } = given;
   const { omissions: untranslated, uncheckedAssumptions } = scopeOf({ model: listed ? model : {}, problem });
   const unseen = isPartial ? [] : uncheckedAssumptions;

@@ -1,9 +1,8 @@
-import { noSpan } from "../../../base/span.ts";
 import type { Diagnostic } from "../../../core/diagnostic/index.ts";
-import { runDiagnostic } from "../../task/catalogue.ts";
+import { bugWarning } from "../../task/bug-warning.ts";
 
 /** Runs a search for goals or advice, or along hints, which must not cost the main answer. A value that outgrows
- *  the runtime only ends the search. A bug becomes W712, except in tests. */
+ *  the runtime only ends the search. A bug becomes a `bugWarning`, except in tests. */
 export async function orBugReport(search: () => Promise<void>, engine = "goals"): Promise<readonly Diagnostic[]> {
   try {
     await search();
@@ -17,5 +16,5 @@ export async function orBugReport(search: () => Promise<void>, engine = "goals")
 export function bugReport(error: unknown, engine: string): readonly Diagnostic[] {
   if (error instanceof RangeError) return [];
   if (!(error instanceof Error) || globalThis.process?.env.TALUS_FAIL_ON_CONTRADICTION !== undefined) throw error;
-  return [runDiagnostic("W712", { engine, message: error.message }, noSpan)];
+  return [bugWarning(engine, error.message, engine !== "hints")];
 }

@@ -1,0 +1,76 @@
+// If the explicit evaluator refutes an encoding in any stage or strategy, no success of a symbolic engine stands.
+import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { type EngineName, exitCodeOf } from "../../src/commands/answer/index.ts";
+import { strategies } from "../../src/commands/portfolio/strategies.ts";
+import { advisory } from "../../src/commands/runner/advisory.ts";
+import { runRow } from "../../src/commands/runner/run-alone.ts";
+import { runPlan } from "../../src/commands/runner/run-plan.ts";
+import type { Search, Stage } from "../../src/commands/runner/stage.ts";
+import { Disagreement } from "../../src/engines/shared/cross-check/index.ts";
+import { pose } from "../../src/frontend/model/index.ts";
+import { check } from "../../src/index.ts";
+import { confirm } from "../../src/semantics/verdict/confirm.ts";
+import { modelOfLines } from "./model-of-lines.ts";
+
+beforeEach(() => void vi.stubEnv("TALUS_FAIL_ON_CONTRADICTION", undefined));
+afterEach(() => {
+  vi.unstubAllEnvs();
+  vi.restoreAllMocks();
+});
+
+const lines = ["VARIABLE x", "Init == x = 0", "Next == x' = (x + 1) % 3", "Low == x < 2", "Typed == x < 3"];
+const modelOf = (invariant: string) => modelOfLines(lines, `INIT Init NEXT Next INVARIANT ${invariant}`);
+const trace = { variables: ["x"], states: [0, 2].map((x) => ({ values: [x], action: null })) };
+
+function failReplay(): never {
+  confirm(pose(modelOf("Typed")).problem ?? expect.unreachable(), trace, { kind: "deadlock" });
+  return expect.unreachable();
+}
+
+function disagree(): never {
+  throw new Disagreement("a deadlock is reachable", trace);
+}
+
+function crash(): never {
+  throw new TypeError("broken");
+}
+
+const failing = (fail: () => never, name = "goals"): Stage =>
+  advisory(name, () => ({ advise: () => null, after: () => async () => fail() }));
+
+async function outcomeOf(plan: readonly Stage[], engine: EngineName, invariant = "Typed") {
+  const search: Search = (model, options) => runRow(strategies[engine], model, options);
+  const answer = await runPlan(plan, { name: "check", search }, modelOf(invariant), { workers: 1 });
+  return [exitCodeOf(answer), ...answer.warnings.map(({ code }) => code).filter((code) => code.startsWith("W71"))];
+}
+
+test.each(["bounded", "diagrams", "proof"] as const)("a refutation withdraws the success of %s", async (engine) => {
+  expect(await outcomeOf([failing(failReplay)], engine)).toEqual([20, "W717"]);
+  expect(await outcomeOf([failing(disagree)], engine)).toEqual([20, "W717"]);
+});
+
+test("a counterexample stands, and so does the success of the explicit search", async () => {
+  expect(await outcomeOf([failing(failReplay)], "bounded", "Low")).toEqual([12, "W717"]);
+  expect(await outcomeOf([failing(failReplay)], "explore")).toEqual([0, "W717"]);
+});
+
+test("a crash or a wrong hint withdraws nothing", async () => {
+  expect(await outcomeOf([failing(crash)], "bounded")).toEqual([0, "W712"]);
+  expect(await outcomeOf([failing(failReplay, "hints")], "bounded")).toEqual([0, "W712"]);
+});
+
+test("a refutation in a stage's own query withdraws the main answer", async () => {
+  const asking = advisory("goals", (query) => ({
+    advise: () => null,
+    after: () => async (turn) => void (await turn.ask({ ...query, model: modelOf("Low") })),
+  }));
+  let queries = 0;
+  const failingLater: Stage = (query, command) => (queries++ === 0 ? null : failing(failReplay)(query, command));
+  expect(await outcomeOf([asking, failingLater], "bounded")).toEqual([20, "W717"]);
+});
+
+test("a refuted strategy withdraws the success of another symbolic one", async () => {
+  vi.spyOn(await strategies.bounded.load(), "run").mockImplementation(failReplay);
+  const answer = await check(modelOf("Typed"), { engines: ["bounded", "diagrams"], workers: 1 });
+  expect([exitCodeOf(answer), answer.warnings.map(({ code }) => code)]).toEqual([20, expect.arrayContaining(["W717"])]);
+});
