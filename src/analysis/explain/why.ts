@@ -12,6 +12,7 @@ import type { Reason } from "./reason.ts";
 import { type Read, readsOf } from "./reads.ts";
 import { type Refinement, refinementOf } from "./refinement.ts";
 import { missedGoal, type Starvation } from "./starvation.ts";
+import { isBadPrefix } from "../../semantics/lasso/index.ts";
 import { makeScene, type Scene } from "./scene.ts";
 import { type WhyFair, whyFair } from "./why-fair.ts";
 
@@ -88,9 +89,18 @@ export function whyLasso(
   sources: Sources,
   withParts: boolean,
 ): { readonly fair: WhyFair; readonly starvation?: Starvation } {
+  if (hasBadPrefix(problem, trace, property)) return { fair: { kind: "unknown" } };
   const missed = missedGoal(problem, trace, property, sources);
   const fair = whyFair(problem, trace, property, sources, withParts, missed);
   return missed === null ? { fair } : { fair, starvation: missed.starvation };
+}
+
+/** Whether finitely many steps of the counterexample violate the property. Fairness could then only hide the fault. */
+export function hasBadPrefix(problem: Problem, trace: Trace, property: string): boolean {
+  const { loop, states } = trace;
+  // after two rounds, each state of the loop has followed each other one
+  const prefix = loop === undefined ? trace : { ...trace, states: [...states, ...states.slice(loop), states[loop]] };
+  return problem.liveness.some(({ name, expr }) => name === property && isBadPrefix(problem, prefix, expr) === true);
 }
 
 /** An Assert that fails may stand in an invariant or another property: its verdict does not say which. */

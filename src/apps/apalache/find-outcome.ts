@@ -85,7 +85,7 @@ async function search(model: Model, request: SearchRequest, options: Options): P
   const problem = pose(model, { traceInvariants: true }).problem;
   // without a SPECIFICATION, a lasso that violates a temporal property must be closed by a step of Next
   const stutters = model.config?.specification != null || (problem?.liveness.length ?? 0) === 0;
-  const apalacheSemantics: Options = { stutters, choosesUndefined: true };
+  const apalacheSemantics: Options = { stutters, choosesUndefined: true, needsLasso: true };
   const last = await check(model, {
     ...options,
     ...apalacheSemantics,

@@ -45,6 +45,7 @@ export async function searchGoals(
     witnesses: goals,
     length,
     looksBeyond: false,
+    needsLasso: true,
     findVacuous: false,
     signal,
     poll,

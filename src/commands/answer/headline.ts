@@ -184,8 +184,9 @@ function lastStep({ states: { length } }: Trace, { numbersSteps }: Wording): str
 function livenessViolation({ property, trace, queue }: Extract<Verdict, { kind: "violated" }>): string {
   if (queue !== undefined)
     return `Property ${property} is violated ${reached(trace)}: ${queue === 0 ? "the search ends there" : `${queue} ${queue === 1 ? "state is" : "states are"} still queued`}.`;
+  if (trace.loop === undefined) return `Property ${property} is violated ${reached(trace)}, whatever follows.`;
   const last = trace.states.length;
-  const loop = (trace.loop ?? last - 1) + 1;
+  const loop = trace.loop + 1;
   return `Property ${property} is violated by a behaviour that ${loop === last ? `stutters forever in state ${last}` : `loops from state ${last} back to state ${loop}`}.`;
 }
 

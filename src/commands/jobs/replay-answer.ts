@@ -143,7 +143,10 @@ function replayClaims(problem: Problem, verdict: Counterexample, claims: readonl
     // The replay cannot reproduce a hidden input, such as randomness, or the search queue that TLCGet reads.
     undecided: undecided || hiddenInput(problem, true) !== null || "queue" in verdict,
   });
-  if (verdict.kind === "violated" && trace.loop !== undefined) {
+  if (
+    verdict.kind === "violated" &&
+    (trace.loop !== undefined || (verdict.of === "liveness" && !("queue" in verdict)))
+  ) {
     const lasso = replayTrace(problem, trace);
     if (lasso.kind !== "accepted") return failure(lasso.reason, lasso.kind === "undecided");
     const isViolated = lasso.violations.some(({ property }) => property === verdict.property);

@@ -15,8 +15,8 @@ import { isBoundedSearch, isExplicitSearch, isSampler } from "./roles.ts";
 type Cut = "timeout" | "interrupted" | "budget";
 
 /** Warnings about the model itself, which hold whichever engine gives the answer: no initial state, no state within the
- *  constraints, a property that is always true, no fair behaviour. */
-export const modelWarningCodes: ReadonlySet<string> = new Set(["W601", "W602", "W605", "W606"]);
+ *  constraints, a property that is always true, no fair behaviour, a bad prefix without a fair continuation. */
+export const modelWarningCodes: ReadonlySet<string> = new Set(["W601", "W602", "W605", "W606", "W617"]);
 
 /** Returns the evidence of the strongest engine, with a summary of each in `details.engines`.
  *  Precondition: all engines checked the same model, which has these obligations. */

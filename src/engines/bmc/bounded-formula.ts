@@ -108,10 +108,17 @@ export function termWithStuttering(
   return new BoundedFormula(machine, states, closing, atoms, true).orOnStuttering(f)[0];
 }
 
+/** When the states show that the formula holds, whatever follows them. They never show that of `[]F`, nor of an action at
+ *  the last state. */
+export function prefixTerm(f: Formula, machine: Machine, states: readonly StateSym[], atoms: SymbolicAtoms): Term {
+  return new BoundedFormula(machine, states, null, atoms, false).terms(f)[0];
+}
+
 class BoundedFormula {
   readonly #machine: Machine;
   readonly #states: readonly StateSym[];
-  readonly #closing: Closing;
+  /** Null: the states are a prefix, and a term says that the formula holds for all its continuations. */
+  readonly #closing: Closing | null;
   readonly #atoms: SymbolicAtoms;
   readonly #insertsStuttering: boolean;
   readonly #known = new Map<Formula, readonly Term[]>();
@@ -119,7 +126,7 @@ class BoundedFormula {
   constructor(
     machine: Machine,
     states: readonly StateSym[],
-    closing: Closing,
+    closing: Closing | null,
     atoms: SymbolicAtoms,
     insertsStuttering: boolean,
   ) {
@@ -165,14 +172,17 @@ class BoundedFormula {
         return everywhere(TRUE);
       case "false":
         return everywhere(FALSE);
-      case "literal":
-        return f.negated ? negated(this.#atom(f.atom)) : this.#atom(f.atom);
+      case "literal": {
+        const places = f.negated ? negated(this.#atom(f.atom)) : this.#atom(f.atom);
+        return this.#closing === null && this.#atoms.isOfStep(f.atom) ? places.with(-1, FALSE) : places;
+      }
       case "and":
       case "or":
         return this.#junction(f.kind, f.items);
       case "eventually":
         return this.#eventually(this.#insertsStuttering ? this.orOnStuttering(f.body) : this.terms(f.body));
       case "always":
+        if (this.#closing === null) return everywhere(FALSE);
         return negated(this.#eventually(negated(this.terms(f.body))));
       case "strong":
         return this.terms(f.meaning);
@@ -201,7 +211,7 @@ class BoundedFormula {
 
   #eventually(body: readonly Term[]): readonly Term[] {
     const { terms } = this.#machine.m;
-    let later = terms.any(body.map((t, i) => terms.and(this.#closing.repeated[i], t)));
+    let later = terms.any(body.map((t, i) => terms.and(this.#closing?.repeated[i] ?? FALSE, t)));
     const found: Term[] = [];
     for (let i = body.length - 1; i >= 0; i--) {
       later = terms.or(later, body[i]);
@@ -218,7 +228,7 @@ class BoundedFormula {
     const found = this.#states.slice(0, last).map((_, i) => at(i, i + 1));
     // The step after the last state is that after the state which the last one is the same as, or none.
     const end = this.#atoms.isOfStep(atom)
-      ? this.#closing.loops.reduce((t, loop, l) => terms.ite(loop, found[l], t), at(last, last))
+      ? (this.#closing?.loops ?? []).reduce((t, loop, l) => terms.ite(loop, found[l], t), at(last, last))
       : at(last, last);
     return [...found, end];
   }

@@ -9,15 +9,23 @@ import { type Answer, budgetSpent } from "../../solver/solver.ts";
 import { exceededBy, type Machine, type StateSym, Unsupported, isUnsupported } from "../../../encodings/tla/index.ts";
 import { FALSE, type Term, not } from "../../solver/term/term-table.ts";
 import type { TraceState } from "../../core/trace/trace.ts";
-import { confirmLasso } from "../../semantics/lasso/index.ts";
+import { confirmLasso, confirmPrefix } from "../../semantics/lasso/index.ts";
 import { nothingFair } from "../../semantics/verdict/no-states.ts";
 import { type Verdict, type Unknown, unknownVerdict } from "../../semantics/verdict/verdict.ts";
-import { type Closing, closingOf, formulaTerm, SymbolicAtoms, termWithStuttering } from "./bounded-formula.ts";
+import {
+  type Closing,
+  closingOf,
+  formulaTerm,
+  prefixTerm,
+  SymbolicAtoms,
+  termWithStuttering,
+} from "./bounded-formula.ts";
 import { type Formula, isTail } from "../../semantics/temporal/formula.ts";
 import { mayNeedStuttering, stutteringReason } from "../../semantics/temporal/needs-stuttering.ts";
 import { stringsIn } from "../../semantics/problem/mentioned-strings.ts";
 import { NotCheckable } from "../../semantics/temporal/quantifier-scopes.ts";
 import { type Atom, Translator } from "../../semantics/temporal/translate.ts";
+import { BoundedPrefixes } from "./bounded-prefixes.ts";
 import { boundedReplay, unlessSpurious } from "./bounded-replay.ts";
 import type { CheckOptions } from "../../semantics/verdict/report.ts";
 import { confirmSteps } from "../../semantics/verdict/confirm.ts";
@@ -32,10 +40,13 @@ export interface Unrolled {
   readonly decode: (model: Assignment) => readonly TraceState[];
 }
 
+type Violation = Extract<Verdict, { kind: "violated" }>;
+
 /** A property and the formula that a counterexample satisfies: fairness, and the negation. */
 interface Open {
   readonly property: NamedExpr;
   readonly formula: Formula;
+  readonly negation: Formula;
   /** It must have a value even if the property is a tautology, whose `formula` is FALSE. */
   readonly fairness: Formula;
   /** The disjuncts of the negation, such as one for each instance of a quantified property; empty if it is not split. */
@@ -44,8 +55,8 @@ interface Open {
   readonly readsStuttering: boolean;
 }
 
-/** Looks, at each depth of a bounded search, for behaviours that repeat themselves (or stay) and violate a property
- *  about whole behaviours. */
+/** Looks, at each depth of a bounded search, for the lassos that violate a temporal property, and for its bad
+ *  prefixes, which need no state to repeat. */
 export class BoundedLiveness {
   readonly #problem: Problem;
   readonly #machine: Machine;
@@ -54,17 +65,20 @@ export class BoundedLiveness {
   /** Whether a query may have a budget of work, which an external solver does not count. */
   readonly #canPause: boolean;
   readonly #atoms: SymbolicAtoms;
+  readonly #prefixes: BoundedPrefixes;
+  readonly #violated: string[] = [];
   readonly #undecided = new Map<string, Unknown>();
   /** The fairness, until a behaviour within the constraints was found that has it; null where nobody needs to know. */
   #fairness: Formula | null = null;
   #open: readonly Open[] = [];
 
-  constructor(problem: Problem, machine: Machine, { seed, solver, stutters = true }: CheckOptions) {
+  constructor(problem: Problem, machine: Machine, { seed, solver, stutters = true, prefixes }: CheckOptions) {
     this.#problem = problem;
     this.#machine = machine;
     this.#seed = seed;
     this.#stutters = stutters;
     this.#canPause = !isProgram(solver);
+    this.#prefixes = new BoundedPrefixes(problem, prefixes);
     const translator = new Translator(problem.program, createEvaluator(problem.program, { seed }));
     this.#atoms = new SymbolicAtoms(machine, translator.atoms);
     this.#open = problem.liveness.flatMap((property) => this.#opened(property, translator));
@@ -84,7 +98,7 @@ export class BoundedLiveness {
     return [...this.#undecided].map(([name, verdict]) => ({ ...undecidedChecks([name], verdict), depth }));
   }
 
-  /** Looks at behaviours whose repetition ends with the last state. Violations come one at a time: each property is
+  /** Looks at the prefixes and lassos that end with the last state. Violations come one at a time: each property is
    *  given up after its first. Null: nothing (more) was found. */
   async look(unrolled: Unrolled): Promise<Verdict | Extract<Answer, { kind: "unknown" }> | null> {
     if (this.#open.length === 0 || unrolled.allowed === FALSE) return null;
@@ -97,9 +111,16 @@ export class BoundedLiveness {
       if (answer === null || answer.kind === "unsat") continue;
       if (answer.kind === "unknown") return answer;
       this.#open = this.#open.filter((o) => o !== open);
-      return this.#verdict(open.property, closing, unrolled, answer.model);
+      const verdict = answer.kind === "sat" ? this.#verdict(open.property, closing, unrolled, answer.model) : answer;
+      if (verdict.kind === "violated") this.#violated.push(verdict.property);
+      return verdict;
     }
     return null;
+  }
+
+  /** Returns the warnings for bad prefixes that no counterexample has followed. */
+  prefixWarnings(): readonly Diagnostic[] {
+    return this.#prefixes.warnings(this.#violated);
   }
 
   /** What is worth saying when no behaviour within the constraints is left to look at. */
@@ -149,7 +170,7 @@ export class BoundedLiveness {
       if (!this.#stutters && !isTail(negation) && mayNeedStuttering(negation, translator.atoms))
         this.#leaveUndecided(property, stutteringReason, property.span, "formula");
       const readsStuttering = this.#stutters && mayNeedStuttering(formula, translator.atoms);
-      return [{ property, formula, fairness, instances, readsStuttering }];
+      return [{ property, formula, negation, fairness, instances, readsStuttering }];
     } catch (error) {
       if (error instanceof NotCheckable)
         this.#giveUp(property, `${error.message} cannot be checked`, error.span, "formula");
@@ -160,7 +181,7 @@ export class BoundedLiveness {
     }
   }
 
-  async #ask(open: Open, closing: Closing, unrolled: Unrolled): Promise<Answer | null> {
+  async #ask(open: Open, closing: Closing, unrolled: Unrolled): Promise<Answer | Violation | null> {
     const { property, formula, fairness } = open;
     const { states, allowed, check } = unrolled;
     const { terms } = this.#machine.m;
@@ -181,6 +202,8 @@ export class BoundedLiveness {
           return null;
         }
       }
+      const prefix = await this.#askForPrefix(open, unrolled);
+      if (prefix !== null) return prefix;
       const answer = await this.#solve(violated, open, closing, unrolled);
       return answer.kind === "unsat" && open.readsStuttering
         ? await this.#askWithStuttering(open, closing, unrolled)
@@ -190,6 +213,23 @@ export class BoundedLiveness {
       this.#giveUp(property, error.message, error instanceof Unsupported ? error.span : property.span);
       return null;
     }
+  }
+
+  /** Returns the violation by a bad prefix, or the solver's `unknown`. Null: the lassos must decide. */
+  async #askForPrefix({ property, formula, negation }: Open, unrolled: Unrolled): Promise<Answer | Violation | null> {
+    if (formula.kind === "false" || !this.#prefixes.isWanted(property)) return null;
+    const isBad = prefixTerm(negation, this.#machine, unrolled.states, this.#atoms);
+    if (isBad === FALSE) return null;
+    const answer = await unrolled.check([
+      this.#machine.m.terms.all([unrolled.allowed, isBad, not(this.#atoms.failing)]),
+    ]);
+    if (answer.kind !== "sat") return answer.kind === "unknown" ? answer : null;
+    const variables = this.#machine.program.variables.map((v) => v.name);
+    const trace = { variables, states: unrolled.decode(answer.model) };
+    const verdict = this.#replayed(property, trace.states.length - 1, () =>
+      confirmPrefix(this.#problem, property, trace),
+    );
+    return verdict.kind === "violated" && this.#prefixes.accept(property, trace) ? verdict : null;
   }
 
   /** Looks for a lasso with `violated`, the term of the property's formula. If the SAT solver takes long, it continues with
@@ -253,9 +293,14 @@ export class BoundedLiveness {
     const confirm = (): Verdict =>
       (this.#stutters ? null : confirmSteps(this.#problem, { variables, states })) ??
       confirmLasso(this.#problem, property, trace, this.#seed);
-    const replay = (): Verdict => unlessSpurious(this.#machine, last - 1, confirm);
+    return this.#replayed(property, last, confirm);
+  }
+
+  /** Runs the replay of a counterexample of so many steps. If that cannot tell, the property is undecided. */
+  #replayed(property: NamedExpr, steps: number, confirm: () => Verdict): Verdict {
+    const replay = (): Verdict => unlessSpurious(this.#machine, steps - 1, confirm);
     const verdict =
-      this.#machine.m.terms.integers.variables === 0 ? replay() : boundedReplay(property.name, last - 1, replay);
+      this.#machine.m.terms.integers.variables === 0 ? replay() : boundedReplay(property.name, steps - 1, replay);
     if (verdict.kind === "unknown") this.#undecided.set(property.name, verdict);
     return verdict;
   }

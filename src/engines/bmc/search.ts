@@ -137,6 +137,7 @@ export class Search {
     } finally {
       watch.stop();
     }
+    this.warnings.push(...(this.#liveness?.prefixWarnings() ?? []));
     const [first] = this.verdicts;
     const bottleneck = first?.kind === "unknown" && first.reason !== "incomplete" ? watch.bottleneck() : null;
     if (first?.kind === "unknown" && bottleneck !== null)
@@ -253,7 +254,8 @@ export class Search {
     if (reach === null) return withOmissions(evidenceOf(this.verdicts, untilStopped(problem, this.verdicts)), missed);
     const temporal = (this.#liveness?.names ?? []).map((name) => ({ kind: "temporal", name }) as const);
     const witnessed = this.verdicts.length === 0 ? idsOf("possible", checksOf(problem, "possible")) : [];
-    const finished = evidenceOf(this.verdicts, [cover([...safetyOf(problem), ...temporal, ...witnessed], reach)]);
+    const covered = cover([...safetyOf(problem), ...temporal, ...witnessed], reach);
+    const finished = evidenceOf(this.verdicts, [{ ...covered, isSymbolic: true }]);
     return withOmissions(finished, missed.length > 0 ? missed : (this.#liveness?.omissions(reach.depth) ?? []));
   }
 
@@ -347,8 +349,7 @@ export class Search {
     return true;
   }
 
-  /** Finds behaviours that repeat themselves after the steps so far and violate a property about whole behaviours.
-   *  False if the search is over. */
+  /** Finds lassos and bad prefixes that end with the last step. False if the search is over. */
   async #repetitions(allowed: Term): Promise<boolean> {
     const liveness = this.#liveness;
     if (liveness === null) return true;

@@ -3,6 +3,7 @@ import type { Span } from "../../base/span.ts";
 import { boundTo, close, type Frame, type Part, unfold } from "../../frontend/config/part.ts";
 import { EvaluationError, evaluationDiagnostic, type Evaluator, witnessesIn } from "../evaluator/index.ts";
 import { Instances } from "../temporal/instances.ts";
+import { readsPosition } from "../temporal/translate.ts";
 import type { Binding, Expr, Program } from "../../core/ir/ir.ts";
 import { levelOf } from "../../frontend/lower/levels.ts";
 import { printValue } from "../../core/value/print.ts";
@@ -23,8 +24,45 @@ export class NoMeaning extends Error {
   }
 }
 
-/** The truth of a temporal formula at a place of the behaviour. */
-type TruthAt = (place: number) => boolean;
+/** The truth of a temporal formula at a place of the behaviour; null if it depends on the states after a prefix. */
+type TruthAt = (place: number) => Truth;
+type Truth = boolean | null;
+
+const negation = (truth: Truth): Truth => (truth === null ? null : !truth);
+
+/** Kleene's disjunction (`deciding` is true) or conjunction, from left to right. */
+function junction<T>(deciding: boolean, items: readonly T[], truthOf: (item: T) => Truth): Truth {
+  let result: Truth = !deciding;
+  for (const item of items) {
+    const truth = truthOf(item);
+    if (truth === deciding) return deciding;
+    if (truth === null) result = null;
+  }
+  return result;
+}
+
+const not =
+  (operand: TruthAt): TruthAt =>
+  (place) =>
+    negation(operand(place));
+const all =
+  (items: readonly TruthAt[]): TruthAt =>
+  (place) =>
+    junction(false, items, (item) => item(place));
+const any =
+  (items: readonly TruthAt[]): TruthAt =>
+  (place) =>
+    junction(true, items, (item) => item(place));
+const implies = (premise: TruthAt, conclusion: TruthAt): TruthAt => any([not(premise), conclusion]);
+
+/** IF THEN ELSE. Without a known condition, it has a value only if the branches agree. */
+const either =
+  (condition: TruthAt, then: TruthAt, otherwise: TruthAt): TruthAt =>
+  (place) => {
+    const holds = condition(place);
+    if (holds !== null) return (holds ? then : otherwise)(place);
+    return then(place) === otherwise(place) ? then(place) : null;
+  };
 
 /** Whether the behaviour satisfies a temporal formula, by the definitions of *Specifying Systems*, 8.1 to 8.4 and
  *  16.2.4: `[]F` is F at this place and all later ones, of which there are as many as there are states. The subformulas
@@ -38,6 +76,26 @@ export function satisfies(
   atLevel: (level: number) => void,
 ): boolean {
   return lassoEvaluator(program, evaluator, atLevel, witnessesIn)(lasso, formula);
+}
+
+/** The truth of a formula for all continuations of a finite behaviour; null if its states do not show it. The prefix is
+ *  evaluated as a lasso whose loop is one unknown state. Throws as `satisfies` does. */
+export function truthOverPrefix(
+  states: Lasso["states"],
+  formula: Expr,
+  program: Program,
+  evaluator: Evaluator,
+  atLevel: (level: number) => void,
+): boolean | null {
+  const semantics = new LassoSemantics(program, evaluator, atLevel, witnessesIn);
+  semantics.load({ states: [...states, null], loop: states.length });
+  return semantics.truth({ expr: formula, frames: [] })(0);
+}
+
+/** A lasso in which null stands for an unknown state. */
+interface PartialLasso {
+  readonly states: readonly (readonly Value[] | null)[];
+  readonly loop: number;
 }
 
 /** Candidates for an \E over an infinite set, from the values of a state or step. Without them it has no value. */
@@ -54,13 +112,13 @@ export function lassoEvaluator(
   const truthOf = remember((expr: Expr) => semantics.truth({ expr, frames: [] }));
   return (lasso, formula) => {
     semantics.load(lasso);
-    return truthOf(formula)(0);
+    return truthOf(formula)(0) === true;
   };
 }
 
 class LassoSemantics {
-  #lasso: Lasso = { states: [], loop: 0 };
-  readonly #known: Map<number, boolean>[] = [];
+  #lasso: PartialLasso = { states: [], loop: 0 };
+  readonly #known: Map<number, Truth>[] = [];
   readonly #instances: Instances;
   readonly #predicates = new Map<string, TruthAt>();
   readonly #program: Program;
@@ -76,7 +134,7 @@ class LassoSemantics {
     this.#atLevel = atLevel;
   }
 
-  load(lasso: Lasso): void {
+  load(lasso: PartialLasso): void {
     this.#lasso = lasso;
     for (const known of this.#known) known.clear();
   }
@@ -93,7 +151,7 @@ class LassoSemantics {
   }
 
   #remembered(truth: TruthAt): TruthAt {
-    const known = new Map<number, boolean>();
+    const known = new Map<number, Truth>();
     this.#known.push(known);
     return remember(truth, known);
   }
@@ -102,23 +160,19 @@ class LassoSemantics {
     const { expr, frames } = part;
     const at = (inner: Expr): TruthAt => this.truth({ expr: inner, frames });
     switch (expr.kind) {
-      case "and": {
-        const items = expr.items.map(at);
-        return (place) => items.every((item) => item(place));
-      }
-      case "or": {
-        const items = expr.items.map(at);
-        return (place) => items.some((item) => item(place));
-      }
+      case "and":
+        return all(expr.items.map(at));
+      case "or":
+        return any(expr.items.map(at));
       case "if": {
         const [condition, then, otherwise] = [expr.condition, expr.then, expr.else].map(at);
-        return (place) => (condition(place) ? then(place) : otherwise(place));
+        return either(condition, then, otherwise);
       }
       case "builtin": {
         const [left, right] = expr.arguments.map((a) => (a.kind === "lambda" ? at(expr) : at(a)));
-        if (expr.operator === "~") return (place) => !left(place);
-        if (expr.operator === "=>") return (place) => !left(place) || right(place);
-        if (expr.operator === "<=>") return (place) => left(place) === right(place);
+        if (expr.operator === "~") return not(left);
+        if (expr.operator === "=>") return implies(left, right);
+        if (expr.operator === "<=>") return either(left, right, not(right));
         throw new NoMeaning("a temporal formula of this form", expr.span);
       }
       case "forall":
@@ -126,9 +180,7 @@ class LassoSemantics {
         const instances = this.#scopes(expr.bindings, frames).map((scope) =>
           this.truth({ expr: expr.body, frames: scope }),
         );
-        return expr.kind === "forall"
-          ? (place) => instances.every((i) => i(place))
-          : (place) => instances.some((i) => i(place));
+        return expr.kind === "forall" ? all(instances) : any(instances);
       }
       case "temporal":
         return this.#temporal(expr, frames);
@@ -151,7 +203,7 @@ class LassoSemantics {
       case "leads-to": {
         const cause = at(first);
         const effect = this.#eventually(at(second));
-        return this.#always((place) => !cause(place) || effect(place));
+        return this.#always(implies(cause, effect));
       }
       case "weak-fairness":
       case "strong-fairness": {
@@ -162,7 +214,7 @@ class LassoSemantics {
           e.operator === "weak-fairness"
             ? this.#eventually(this.#always(enabled))
             : this.#always(this.#eventually(enabled));
-        return (place) => !able(place) || taken(place);
+        return implies(able, taken);
       }
       case "guarantees":
         throw new NoMeaning("a formula with -+->", e.span);
@@ -173,11 +225,11 @@ class LassoSemantics {
   }
 
   #always(body: TruthAt): TruthAt {
-    return (place) => this.#from(place).every(body);
+    return (place) => junction(false, this.#from(place), body);
   }
 
   #eventually(body: TruthAt): TruthAt {
-    return (place) => this.#from(place).some(body);
+    return (place) => junction(true, this.#from(place), body);
   }
 
   /** The places that are this one or later. */
@@ -190,6 +242,10 @@ class LassoSemantics {
   #ofState(expr: Expr): TruthAt {
     return (place) => {
       const values = this.#lasso.states[place];
+      if (values === null) {
+        const isConstant = this.#instances.levelOf(expr) === 0 && !readsPosition(this.#program, expr);
+        return isConstant ? this.#boolean(expr, this.#evaluator.constant(expr)) : null;
+      }
       this.#atLevel(place + 1);
       return this.#boolean(expr, this.#evaluator.state(expr, values, this.#witnesses(values)));
     };
@@ -199,6 +255,7 @@ class LassoSemantics {
     return (place) => {
       const values = this.#lasso.states[place];
       const next = this.#lasso.states[place + 1 < this.#lasso.states.length ? place + 1 : this.#lasso.loop];
+      if (values === null || next === null) return null;
       this.#atLevel(place + 1);
       return this.#boolean(expr, this.#evaluator.step(expr, values, next, this.#witnesses([...values, ...next])));
     };

@@ -4,7 +4,8 @@ import { checksOf } from "../../core/ir/checks-of.ts";
 import type { Check, Problem } from "../../core/ir/ir.ts";
 import { perProgram } from "../../core/ir/per-program.ts";
 import { type Trace, unrolled } from "../../core/trace/index.ts";
-import { judgeLasso, violatedOverLasso } from "../lasso/index.ts";
+import { isMachineClosed } from "../temporal/is-machine-closed.ts";
+import { isBadPrefix, judgeLasso, violatedOverLasso } from "../lasso/index.ts";
 import type { Verdict } from "../verdict/verdict.ts";
 import { kindOfProperty } from "../verdict/verdict-words.ts";
 import { type Explanation, type Situation, explain } from "./explain.ts";
@@ -15,7 +16,7 @@ export interface Violation {
   readonly of: Extract<Verdict, { readonly kind: "violated" }>["of"];
   readonly property: string;
   readonly check: Check | null; // null: a property of the whole behaviour
-  readonly state: number; // from 0; of a property of the whole behaviour the place where its loop begins
+  readonly state: number; // from 0; of a temporal property the place where the loop begins, or the last state
   /** The conjuncts that fail, as for a step. */
   readonly explanation: Explanation;
   /** Why the property has no value there, when it has none. */
@@ -53,7 +54,7 @@ export function replayTrace(problem: Problem, trace: Trace): TraceReplay {
   const summarized = trace.states.findIndex(({ values }) => values.some(hasSummary));
   if (summarized >= 0) return { kind: "undecided", state: summarized, reason: summaryReason, violations: [] };
   if (trace.loop !== undefined) return replayLasso(problem, levelled, trace, trace.loop);
-  const violations = violationsOf(problem, levelled, trace);
+  const violations = [...violationsOf(problem, levelled, trace), ...violatedByPrefix(problem, levelled, trace)];
   if (trace.states.length === 0)
     return { kind: "rejected", state: 0, reason: "the trace has no states", explanation: null, violations };
   const replayed = replay(problem, evaluator, trace, null, atLevel);
@@ -68,22 +69,26 @@ export function replayTrace(problem: Problem, trace: Trace): TraceReplay {
   return { kind: "rejected", state, reason, explanation: outside(problem, levelled, trace, state), violations };
 }
 
+/** Returns the violations of the temporal properties that no continuation of a finite trace can repair. */
+function violatedByPrefix(problem: Problem, levelled: Levelled, trace: Trace): readonly Violation[] {
+  if (trace.states.length === 0 || trace.hypothesis !== undefined) return [];
+  const violated = problem.liveness.filter(({ expr }) => isBadPrefix(problem, trace, expr, levelled) === true);
+  if (violated.length === 0 || !isMachineClosed(problem, levelled.evaluator)) return [];
+  return violated.map(({ name }) => temporalViolation(name, trace.states.length - 1));
+}
+
+function temporalViolation(property: string, state: number): Violation {
+  const explanation = { failing: [], passed: 0, cut: false };
+  return { of: "liveness", property, check: null, state, explanation, diagnostic: null };
+}
+
 function replayLasso(problem: Problem, levelled: Levelled, trace: Trace, loop: number): TraceReplay {
   const { evaluator, atLevel } = levelled;
   const judgement = judgeLasso(problem, evaluator, trace, atLevel);
   const walk = unrolled(trace);
   const violations: readonly Violation[] = [
     ...violationsOf(problem, levelled, walk).filter((v) => v.state < trace.states.length || v.of === "action-property"),
-    ...violatedOverLasso(problem, evaluator, trace, atLevel).map(
-      ({ name }): Violation => ({
-        of: "liveness",
-        property: name,
-        check: null,
-        state: loop,
-        explanation: { failing: [], passed: 0, cut: false },
-        diagnostic: null,
-      }),
-    ),
+    ...violatedOverLasso(problem, evaluator, trace, atLevel).map(({ name }) => temporalViolation(name, loop)),
   ];
   if (judgement.kind === "accepted") return { kind: "accepted", violations };
   const { state, reason } = judgement;

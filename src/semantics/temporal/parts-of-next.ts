@@ -42,7 +42,7 @@ function applicationOf(evaluator: Evaluator, { expr, frames }: Part): readonly V
 }
 
 /** Splits a disjunction or an `\E` over constant sets, or unfolds a name; null for any other formula. */
-function disjunctsOf(evaluator: Evaluator, part: Part): readonly Part[] | null {
+export function disjunctsOf(evaluator: Evaluator, part: Part): readonly Part[] | null {
   const { expr, frames } = part;
   if (expr.kind === "or") return expr.items.map((item) => ({ expr: item, frames }));
   if (expr.kind === "exists")

@@ -22,7 +22,7 @@ export interface Atom {
 }
 
 /** Such an expression has constant level, but its value changes along a behaviour. A computed key may be "level". */
-const readsPosition = mayHave(["level", "queue", "behaviour", "other"]);
+export const readsPosition = mayHave(["level", "queue", "behaviour", "other"]);
 
 type Temporal = Extract<Expr, { kind: "temporal" }>;
 

@@ -57,6 +57,11 @@ export const engineCatalogue = {
       `${p.constraint} cuts off a behaviour that reaches ${p.name} in ${p.steps} ${p.steps === 1 ? "step" : "steps"}`,
     hint: "only states and steps within the constraints count; relax this one",
   },
+  W617: {
+    text: (p: { name: string; steps: number; isClosed: boolean; states: string }) =>
+      `every continuation of ${p.steps === 0 ? "this initial state" : p.steps === 1 ? "this step" : `these ${p.steps} steps`} violates ${p.name}, but ${p.isClosed ? "this command reports only lassos" : "no fair one was found"}\n${p.states}`,
+    hint: "`talus check` reports such a prefix as a violation if there is no constraint, and every fair action implies Next",
+  },
   W605: {
     text: (p: { name: string; whole: boolean }) =>
       `${p.whole ? "the" : "a part of the"} property '${p.name}' is a tautology`,

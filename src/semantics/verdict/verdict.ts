@@ -60,7 +60,8 @@ export type Claim =
 export type Finding =
   /** `property` is the name of an invariant or property; `conjunct` the text of the part that fails, when it has
    *  several. `queue`: the states that waited when the search was done with the last one, where a property of whole
-   *  behaviours asks for them; then it is about the search, and false because of this state. */
+   *  behaviours asks for them; then it is about the search, and false because of this state. Otherwise a
+   *  "liveness" trace without a loop is a bad prefix: every continuation violates the property. */
   | {
       readonly kind: "violated";
       readonly of: "invariant" | "action-property" | "initial-property" | "liveness";

@@ -36,6 +36,7 @@ function failedCheckOf(
   error: Counterexample,
 ): { readonly name: string; readonly variables: readonly string[] } | null {
   if (problem === null || problem.alias !== null || error.trace.loop !== undefined) return null;
+  if (error.kind === "violated" && error.of === "liveness") return null;
   const name = propertyOf(problem, error)?.property.name;
   if (name === undefined) return null;
   const { program, checks } = problem;

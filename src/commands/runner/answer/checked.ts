@@ -1,7 +1,7 @@
 import { type Checked, type CommandName, type Details, headline } from "../../answer/index.ts";
 import { noSpan } from "../../../base/span.ts";
 import type { Diagnostic } from "../../../core/diagnostic/index.ts";
-import { searchEnd, whyLasso } from "../../../analysis/explain/index.ts";
+import { hasBadPrefix, searchEnd, whyLasso } from "../../../analysis/explain/index.ts";
 import { type Counterexample, failedCheck, type Verdict } from "../../../semantics/verdict/verdict.ts";
 import { inLanguageOf } from "../../../core/trace/quint-notation.ts";
 import type { Problem } from "../../../core/ir/ir.ts";
@@ -89,6 +89,7 @@ function explainLiveness(verdict: Verdict, problem: Problem, model: Model): Deta
   const { sources } = model;
   if (verdict.kind !== "violated" || verdict.of !== "liveness") return {};
   const { property, trace, queue } = verdict;
-  if (queue === undefined) return inLanguageOf(model, () => whyLasso(problem, trace, property, sources, false));
-  return { end: searchEnd(problem, property, trace, queue, sources) };
+  if (queue !== undefined) return { end: searchEnd(problem, property, trace, queue, sources) };
+  if (hasBadPrefix(problem, trace, property)) return {};
+  return inLanguageOf(model, () => whyLasso(problem, trace, property, sources, false));
 }

@@ -1,0 +1,50 @@
+import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
+import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
+import type { Trace } from "../../core/trace/trace.ts";
+import { createEvaluator } from "../../semantics/evaluator/index.ts";
+import { isMachineClosed } from "../../semantics/temporal/is-machine-closed.ts";
+import { engineDiagnostic } from "../../semantics/verdict/catalogue.ts";
+import { statesText } from "../../semantics/verdict/confirm.ts";
+import type { CheckOptions } from "../../semantics/verdict/report.ts";
+
+/** The bad prefixes of one bounded search (see `bad-prefix.ts`): whether they are counterexamples, and the warnings for
+ *  those that are not. */
+export class BoundedPrefixes {
+  readonly #problem: Problem;
+  readonly #mode: CheckOptions["prefixes"];
+  #isClosed: boolean | undefined;
+  /** The first bad prefix of each property that is no counterexample, by the property's name. */
+  readonly #shown = new Map<string, { readonly property: NamedExpr; readonly trace: Trace }>();
+
+  constructor(problem: Problem, mode: CheckOptions["prefixes"]) {
+    this.#problem = problem;
+    this.#mode = mode;
+  }
+
+  /** Whether the search should look for a bad prefix of the property. */
+  isWanted({ name }: NamedExpr): boolean {
+    return this.#mode !== undefined && !this.#shown.has(name);
+  }
+
+  /** Takes a replayed bad prefix. Returns whether it is a counterexample; otherwise it is kept for a warning. */
+  accept(property: NamedExpr, trace: Trace): boolean {
+    if (this.#mode === "report" && this.#closed) return true;
+    this.#shown.set(property.name, { property, trace });
+    return false;
+  }
+
+  /** Returns W617 for each kept prefix, unless its property is among the `violated` ones. */
+  warnings(violated: readonly string[]): readonly Diagnostic[] {
+    return [...this.#shown.values()]
+      .filter(({ property }) => !violated.includes(property.name))
+      .map(({ property: { name, span }, trace }) => {
+        const facts = { name, steps: trace.states.length - 1, isClosed: this.#closed, states: statesText(trace) };
+        return engineDiagnostic("W617", facts, span);
+      });
+  }
+
+  get #closed(): boolean {
+    this.#isClosed ??= isMachineClosed(this.#problem, createEvaluator(this.#problem.program));
+    return this.#isClosed;
+  }
+}

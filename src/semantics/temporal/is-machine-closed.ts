@@ -1,0 +1,52 @@
+import type { Problem } from "../../core/ir/ir.ts";
+import { checksOf } from "../../core/ir/checks-of.ts";
+import { reaches } from "../../core/ir/reaches.ts";
+import { close, type Part, unfold } from "../../frontend/config/part.ts";
+import { EvaluationError, type Evaluator } from "../evaluator/index.ts";
+import { Instances } from "./instances.ts";
+import { disjunctsOf, partsOfNext } from "./parts-of-next.ts";
+import { NotCheckable, quantifierScopes } from "./quantifier-scopes.ts";
+
+/** Under ENABLED, an INSTANCE may replace a primed variable by an unknown. The action may then be enabled without a step. */
+const hasUnknown = reaches((e) => e.kind === "replaced");
+
+/**
+ * Whether every finite behaviour of the problem has a fair continuation (*Specifying Systems*, 8.9.2). That holds if there
+ * is no constraint, and the fairness consists of WF and SF of actions that imply Next. The test is syntactic, so it may
+ * wrongly return false.
+ */
+export function isMachineClosed(problem: Problem, evaluator: Evaluator): boolean {
+  const { program, next, fairness } = problem;
+  if (next === null || checksOf(problem, "restriction").length > 0) return false;
+  const isPartOfNext = partsOfNext(evaluator, next);
+  const instances = new Instances(program);
+  const keyOf = (part: Part): string => instances.keyOf(close(part));
+  const whole = keyOf({ expr: next, frames: [] });
+  const impliesNext = (action: Part): boolean => {
+    const { expr, frames } = action;
+    if (keyOf(action) === whole || isPartOfNext(action)) return true;
+    if (expr.kind === "and") return expr.items.some((item) => impliesNext({ expr: item, frames }));
+    return disjunctsOf(evaluator, action)?.every(impliesNext) ?? false;
+  };
+  const isOfSubactions = (part: Part): boolean => {
+    const { expr, frames } = part;
+    if (expr.kind === "and") return expr.items.every((item) => isOfSubactions({ expr: item, frames }));
+    if (expr.kind === "forall")
+      return quantifierScopes(evaluator, expr, frames).every((scope) =>
+        isOfSubactions({ expr: expr.body, frames: scope }),
+      );
+    if (expr.kind === "temporal") {
+      if (expr.operator !== "weak-fairness" && expr.operator !== "strong-fairness") return false;
+      const [, action, enabled] = expr.arguments;
+      return !hasUnknown(program, close({ expr: enabled, frames })) && impliesNext({ expr: action, frames });
+    }
+    const inner = unfold(program, part);
+    return inner !== null && isOfSubactions(inner);
+  };
+  try {
+    return fairness.every((expr) => isOfSubactions({ expr, frames: [] }));
+  } catch (error) {
+    if (error instanceof EvaluationError || error instanceof NotCheckable) return false;
+    throw error;
+  }
+}
