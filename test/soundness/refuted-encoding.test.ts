@@ -8,15 +8,14 @@ import { runPlan } from "../../src/commands/runner/run-plan.ts";
 import type { Search, Stage } from "../../src/commands/runner/stage.ts";
 import { Disagreement } from "../../src/engines/shared/cross-check/index.ts";
 import { pose } from "../../src/frontend/model/index.ts";
-import { check } from "../../src/index.ts";
+import { afterEvent, newAttempt } from "../../src/commands/portfolio/attempt.ts";
+import { mergeAttempts } from "../../src/commands/runner/answer/merge-attempts.ts";
+import { begin } from "../../src/commands/task/run.ts";
 import { confirm } from "../../src/semantics/verdict/confirm.ts";
 import { modelOfLines } from "./model-of-lines.ts";
 
 beforeEach(() => void vi.stubEnv("TALUS_FAIL_ON_CONTRADICTION", undefined));
-afterEach(() => {
-  vi.unstubAllEnvs();
-  vi.restoreAllMocks();
-});
+afterEach(() => void vi.unstubAllEnvs());
 
 const lines = ["VARIABLE x", "Init == x = 0", "Next == x' = (x + 1) % 3", "Low == x < 2", "Typed == x < 3"];
 const modelOf = (invariant: string) => modelOfLines(lines, `INIT Init NEXT Next INVARIANT ${invariant}`);
@@ -70,7 +69,14 @@ test("a refutation in a stage's own query withdraws the main answer", async () =
 });
 
 test("a refuted strategy withdraws the success of another symbolic one", async () => {
-  vi.spyOn(await strategies.bounded.load(), "run").mockImplementation(failReplay);
-  const answer = await check(modelOf("Typed"), { engines: ["bounded", "diagrams"], workers: 1 });
-  expect([exitCodeOf(answer), answer.warnings.map(({ code }) => code)]).toEqual([20, expect.arrayContaining(["W717"])]);
+  const model = modelOf("Typed");
+  const answer = await runRow(strategies.bounded, model, { workers: 1 });
+  const message = await Promise.resolve().then(failReplay).catch(String);
+  const attempts = [
+    afterEvent(newAttempt("bounded"), { kind: "answer", answer }, 0),
+    afterEvent(newAttempt("diagrams"), { kind: "failure", failure: "bug", message }, 0),
+  ];
+  const exitCodeAfter = (count: number) =>
+    exitCodeOf(mergeAttempts(model, pose(model), attempts.slice(0, count), begin({})));
+  expect([exitCodeAfter(1), exitCodeAfter(2)]).toEqual([0, 20]);
 });

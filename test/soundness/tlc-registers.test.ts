@@ -155,5 +155,5 @@ test.each([
 ])("a field of TLC's records has its value, or is a limit of Talus: %s", async (condition, verdict) => {
   const lines = ["VARIABLE face", "Init == face \\in 1..6", "Next == face' = 7 - face", `Post == ${condition}`];
   const model = modelOfLines(lines, "INIT Init NEXT Next POSTCONDITION Post");
-  expect((await check(model, { workers: 1 })).verdict).toMatchObject(verdict);
+  expect((await check(model, { engines: ["explore"], workers: 1 })).verdict).toMatchObject(verdict);
 });

@@ -45,7 +45,6 @@ export async function searchGoals(
     witnesses: goals,
     length,
     looksBeyond: false,
-    needsLasso: true,
     findVacuous: false,
     signal,
     poll,

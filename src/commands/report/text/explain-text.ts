@@ -285,7 +285,7 @@ export function sections(explained: Explained, choices: ChoicesResult, layout: L
         ? []
         : [{ title: "Failure in the loop", note: "", lines: missed, isFailure: true } as const]),
       ...messages,
-      fair,
+      ...(fair.lines.length === 0 ? [] : [fair]),
     ];
   }
   const races = { title: "Races", note: "a write between a read and its use", lines: raceLines(explained, layout) };
