@@ -11,19 +11,20 @@ import { type Context, Unsupported } from "../context.ts";
 import { equal } from "./equal.ts";
 import { domainOf } from "../operators/functions.ts";
 import { less } from "../operators/integers.ts";
+import { listed } from "../operators/pointwise.ts";
 import { scalarsOf } from "./merge.ts";
 import { isFunction, isScalar, partsOf, sortOfPart } from "./parts.ts";
 import type { FunctionCell, Ground, Guarded, PlainSym, Sym } from "./sym.ts";
 import { isLimit } from "../unwinding.ts";
 
 /** Returns the condition that `a` comes before `b` in the order of `compareValues`. Throws `Unsupported` if that takes
- *  a comparison of lazy sets or functions. The caller must report incomparable values. */
+ *  a comparison of lazy sets or total functions. The caller must report incomparable and undefined values. */
 export function precedes(cx: Context, a: Sym, b: Sym, span: Span): Term {
   if (a === b) return FALSE;
   const { terms } = cx.m;
   const quiet: Context = { ...cx, failures: [] };
-  const cases = casesOf(cx, a).flatMap((part) =>
-    casesOf(cx, b).map((otherPart) =>
+  const cases = casesOf(quiet, a, span).flatMap((part) =>
+    casesOf(quiet, b, span).map((otherPart) =>
       terms.all([part.guard, otherPart.guard, precedesCase(quiet, part.value, otherPart.value, span)]),
     ),
   );
@@ -31,9 +32,10 @@ export function precedes(cx: Context, a: Sym, b: Sym, span: Span): Term {
   return terms.any(cases);
 }
 
-/** Splits a value into guarded alternatives, with one for each possible scalar. */
-function casesOf({ m }: Context, s: Sym): readonly Guarded<PlainSym>[] {
-  return partsOf(s).flatMap((part) =>
+/** Splits a value into guarded alternatives, with one for each possible scalar. A finite function gets its cells. */
+function casesOf(cx: Context, s: Sym, span: Span): readonly Guarded<PlainSym>[] {
+  const { m } = cx;
+  return partsOf(listed(cx, s, span)).flatMap((part) =>
     isScalar(part.value)
       ? scalarsOf(m, part.value).map((a) => ({ ...a, guard: m.terms.and(part.guard, a.guard) }))
       : [part],

@@ -1,4 +1,4 @@
-import type { Span } from "../../../base/span.ts";
+import { isBuiltIn } from "../../../base/span.ts";
 import {
   type Paint,
   paintFor,
@@ -138,11 +138,6 @@ function reasonLines(verdict: Verdict, answer: Checked, style: Style): readonly 
     default:
       return [];
   }
-}
-
-/** Whether the span is in a built-in module, whose text would not help the user. */
-function isBuiltIn(span: Span): boolean {
-  return span.file.startsWith("<") && !span.file.startsWith("<translation of ");
 }
 
 function colorOf(verdict: Verdict, paint: Paint): (text: string) => string {
