@@ -1,5 +1,5 @@
 import { Unsupported as UnsupportedEncoding } from "../../src/solver/unsupported.ts";
-import type { Span } from "../../src/base/span.ts";
+import { isBuiltIn, type Span } from "../../src/base/span.ts";
 import type { Definition, Expr, LocalId, Program, Variable } from "../../src/core/ir/ir.ts";
 import type { Profiler } from "../../src/core/profile/index.ts";
 import { FALSE, type Term, type TermTable, not } from "../../src/solver/term/term-table.ts";
@@ -183,6 +183,9 @@ export interface Limits {
   readonly numbered: boolean;
   /** Outcomes of an action's conjuncts that are kept apart before they are merged. */
   readonly outcomes: number;
+  /** The branches that an \E over a set in the state may have inside another one. After so many, inputs pick all their
+   *  elements, so that the cost is no longer the product of the sizes. */
+  readonly nestedBranches: number;
   /** Elements of the largest value that is chosen from Seq(S), or from SUBSET S of an infinite S; 0: such a choice is
    *  refused. */
   readonly size: number;
@@ -201,6 +204,7 @@ export const defaultLimits: Limits = {
   skolems: false,
   numbered: false,
   outcomes: 32,
+  nestedBranches: Infinity,
   size: 0,
 };
 
@@ -322,7 +326,8 @@ export function under(cx: Context, t: Term): Context | null {
 /** Talus cannot evaluate this symbolically (too large, or infinite): the verdict becomes `unknown`, with this as the
  *  reason. */
 export class Unsupported extends Error {
-  readonly span: Span;
+  /** `locate` moves it from a built-in module to the caller. */
+  span: Span;
   constructor(message: string, span: Span) {
     super(message);
     this.name = "Unsupported";
@@ -354,9 +359,12 @@ export const isUnsupported = (error: unknown): error is Unsupported | Unsupporte
 /** The innermost expression through which each error of an integer encoding was thrown; these have no span. */
 const locations = new WeakMap<Error, Span>();
 
-/** Notes that an error was thrown through the expression at `span`. */
+/** Notes that an error was thrown through the expression at `span`. It keeps the innermost one outside built-in modules. */
 export function locate(error: Error, span: Span): void {
-  if (!locations.has(error)) locations.set(error, span);
+  const known = error instanceof Unsupported ? error.span : locations.get(error);
+  if (known !== undefined && !isBuiltIn(known)) return;
+  if (error instanceof Unsupported) error.span = span;
+  else locations.set(error, span);
 }
 
 /** Returns the span of the expression without an encoding, as a field to spread; none if it is not known. */

@@ -428,6 +428,8 @@ export const tuning = {
   bounded: {
     /** The work of a query for lassos before it is split by the instances of its property. */
     beforeInstances: 0.5,
+    /** The branches of nested choices from sets in the state, before their elements are picked by inputs. */
+    nestedBranches: 20_000,
     /** Work seconds in which a replay looks for the evaluation error that TLC meets first, before it takes the solver's. */
     firstErrorSeconds: 0.25,
     /** The limits of NOTE(unwinding), doubled from search to search. Nested quantifiers cost a power of the limit. */

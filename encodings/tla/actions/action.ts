@@ -46,6 +46,8 @@ export interface ActionContext {
   readonly order?: ElementOrder;
   readonly wideChoices?: ReturnType<typeof wideChoices>;
   readonly around?: Around;
+  /** Inside an \E over a set in the state: the branches that such choices have made in it so far. */
+  readonly nested?: { branches: number };
 }
 
 type Walk = (ax: ActionContext, e: Expr, start: Outcome) => readonly Outcome[];
@@ -241,6 +243,9 @@ function branch(
   const descend = (inside: ActionContext, i: number, o: Outcome): readonly Outcome[] => {
     if (i === bindings.length) return explore(inside, body, o);
     const { variable, set } = bindings[i];
+    const { known, picked } = sets[i];
+    const dependsOnState = known?.kind === "set" && known.cells.length > 1;
+    const within = dependsOnState && inside.nested === undefined ? { ...inside, nested: { branches: 0 } } : inside;
     const bound = (value: Sym, before: Outcome): readonly Outcome[] => {
       const from = ax.underAll === true ? before : afterChoice(ax.cx, before, value);
       if (from === null) return [];
@@ -250,15 +255,17 @@ function branch(
         ...inside.label,
         arguments: [...inside.label.arguments, { name: variable.name, value }],
       };
-      return descend({ ...inside, cx, label }, i + 1, from);
+      return descend({ ...within, cx, label }, i + 1, from);
     };
     const choose = ({ value, guard }: Guarded<Sym>, before: Outcome): readonly Outcome[] => {
       const path = assume(inside.cx.m.terms, before.path, guard);
       return path === null ? [] : bound(value, { ...before, path });
     };
-    const { known, picked } = sets[i];
     if (known === null) return choose(picked, o);
-    const isWide = joins(inside) && inside.wideChoices?.has(variable.id) === true;
+    if (dependsOnState && inside.nested !== undefined) inside.nested.branches += known.cells.length;
+    const isCostly = (): boolean =>
+      dependsOnState && joins(inside) && (within.nested?.branches ?? 0) > ax.cx.machine.limits.nestedBranches;
+    const isWide = isCostly() || (joins(inside) && inside.wideChoices?.has(variable.id) === true);
     const isListed = inputs === null || !(isWide || wantsPick(ax.cx, known, inputs));
     if (inputs !== null && (!isListed || (joins(inside) && isOnlyData(inside.cx, known, variable.id, body)))) {
       const from = withinSizeGuard(inside.cx, known, variable.id, body);
@@ -268,7 +275,8 @@ function branch(
     const cells = elementsIn(ax.order, at(inside, o), known, set.span);
     if (joins(inside) && ax.cx.m.richShapes.size > 0)
       return pickRecords(at(inside, o), inside.inputs, cells, o).flatMap(([element, after]) => choose(element, after));
-    return cells.flatMap((cell, k) => choose(cell, turn(o, k)));
+    const outcomes = cells.flatMap((cell, k) => (isCostly() ? [] : choose(cell, turn(o, k))));
+    return isCostly() ? descend(within, i, o) : outcomes; // the second time, it picks
   };
   return descend({ ...ax, wideChoices: ax.wideChoices ?? wideChoices(ax.cx.machine.program, e) }, 0, first);
 }

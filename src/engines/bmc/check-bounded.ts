@@ -124,10 +124,11 @@ async function searchWith(
 ): Promise<Searched | UnwindingLimits | null> {
   const richShapes = new Set(records.richShapes.keys());
   const unfoldedKeys = options.unwinds === false ? Infinity : maxKeys;
+  const { nestedBranches } = tuning.bounded;
   const machine = createMachine(
     problem.program,
     chooseEncoding(options.encoding, options.solver),
-    { ...limits, size: mostElements, composites: mostComposites, richShapes, unfoldedKeys },
+    { ...limits, size: mostElements, composites: mostComposites, richShapes, unfoldedKeys, nestedBranches },
     options.profiler ?? null,
   );
   // a total function is evaluated on demand, too late for the doubts about its symmetry; a numbered string may be a symmetric one

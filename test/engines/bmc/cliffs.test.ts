@@ -286,3 +286,42 @@ Inv == \A m \in mail : m.at < now`;
   expect(product.summary).toBe("holds");
   expect(product.stats.terms).toBeLessThan(2 * listed.stats.terms);
 });
+
+const shelves = String.raw`VARIABLES price, left, right
+Init == price = <<>> /\ left = {} /\ right = {}
+Stock(i, p) == i \notin DOMAIN price /\ price' = (i :> p) @@ price /\ UNCHANGED <<left, right>>
+Show(i) == /\ i \in DOMAIN price /\ UNCHANGED price
+           /\ \/ left' = left \union {i} /\ UNCHANGED right
+              \/ right' = right \union {i} /\ UNCHANGED left
+Next == \E i \in 1..3 : Show(i) \/ \E p \in 1..2 : Stock(i, p)
+View(shelf) == <<Cardinality(shelf), [i \in shelf |-> price[i]]>>
+Views == {View(left), View(right)}
+A == INSTANCE Apalache`;
+
+test.each([
+  String.raw`(CHOOSE a \in Views : \A b \in Views : a[1] >= b[1])[1] < 2`,
+  String.raw`[most |-> A!ApaFoldSet(LAMBDA n, a : IF a[1] > n THEN a[1] ELSE n, 0, Views)]["most"] < 2`,
+])("values that contain a function are ordered left of an application: %s", async (invariant) => {
+  expect((await search(`${shelves}\nInv == ${invariant}`)).summary).toBe("violated 4");
+});
+
+test("a limit in a built-in module is located at its caller", async () => {
+  const call = "A!ApaFoldSet(LAMBDA n, k : n + k, 0, 1..(1000000 + x))";
+  const lines = `VARIABLE x\nA == INSTANCE Apalache\nInit == x \\in 0..1\nNext == x' = x\nInv == ${call} > 0`;
+  expect(await search(lines)).toMatchObject({ summary: "unknown", named: call });
+});
+
+test.each([
+  ["served", "holds"],
+  ["0..3", "violated 1"],
+])("three nested choices from a set of 75 cells do not cost its cube: %s", async (ports, expected) => {
+  const lines = String.raw`VARIABLES legs, served, sold
+Init == /\ legs \in SUBSET [from : 0..4, to : 0..4, line : 1..3] /\ served \in SUBSET (0..4) /\ sold = {}
+        /\ 0 \in served /\ \A leg \in legs : leg.from \in served => leg.to \in served
+Next == \E a \in legs : \E b \in legs : \E c \in legs :
+          a.from = 0 /\ b.from = a.to /\ c.from = b.to /\ sold' = sold \union {c.to} /\ UNCHANGED <<legs, served>>
+Inv == sold \subseteq ${ports}`;
+  const spent = workwatch();
+  expect((await search(lines, "", { length: 1 })).summary).toBe(expected);
+  expect(spent()).toBeLessThan(1.5);
+});
