@@ -21,6 +21,7 @@ const harmless: Readonly<Record<string, readonly string[]>> = {
     "core/value/hash.ts: second",
     "core/value/legacy-hash.ts: secondLane",
     "semantics/evaluator/runtime/demand.ts: demand",
+    "semantics/evaluator/runtime/narrow-interval.ts: lastWide",
     "semantics/evaluator/runtime/wide-filters.ts: trustedAbove",
     "runtime/thread-grant.ts: grantOfWorker",
     "solver/sat/collect.ts: scratch",

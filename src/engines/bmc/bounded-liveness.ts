@@ -8,7 +8,7 @@ import { isProgram } from "../../solver/names.ts";
 import { type Answer, budgetSpent } from "../../solver/solver.ts";
 import { exceededBy, type Machine, type StateSym, Unsupported, isUnsupported } from "../../../encodings/tla/index.ts";
 import { FALSE, type Term, not } from "../../solver/term/term-table.ts";
-import type { TraceState } from "../../core/trace/trace.ts";
+import type { Trace, TraceState } from "../../core/trace/trace.ts";
 import { confirmLasso, confirmPrefix } from "../../semantics/lasso/index.ts";
 import { nothingFair } from "../../semantics/verdict/no-states.ts";
 import { type Verdict, type Unknown, unknownVerdict } from "../../semantics/verdict/verdict.ts";
@@ -26,7 +26,7 @@ import { stringsIn } from "../../semantics/problem/mentioned-strings.ts";
 import { NotCheckable } from "../../semantics/temporal/quantifier-scopes.ts";
 import { type Atom, Translator } from "../../semantics/temporal/translate.ts";
 import { BoundedPrefixes } from "./bounded-prefixes.ts";
-import { boundedReplay, unlessSpurious } from "./bounded-replay.ts";
+import { boundedReplay, unconfirmedWarning, unlessSpurious } from "./bounded-replay.ts";
 import type { CheckOptions } from "../../semantics/verdict/report.ts";
 import { confirmSteps } from "../../semantics/verdict/confirm.ts";
 import { type Omission, undecidedChecks } from "../../semantics/verdict/omission.ts";
@@ -67,6 +67,7 @@ export class BoundedLiveness {
   readonly #atoms: SymbolicAtoms;
   readonly #prefixes: BoundedPrefixes;
   readonly #violated: string[] = [];
+  readonly #unconfirmed: Diagnostic[] = [];
   readonly #undecided = new Map<string, Unknown>();
   /** The fairness, until a behaviour within the constraints was found that has it; null where nobody needs to know. */
   #fairness: Formula | null = null;
@@ -118,9 +119,9 @@ export class BoundedLiveness {
     return null;
   }
 
-  /** Returns the warnings for bad prefixes that no counterexample has followed. */
-  prefixWarnings(): readonly Diagnostic[] {
-    return this.#prefixes.warnings(this.#violated);
+  /** Returns the warnings for bad prefixes that no counterexample has followed, and for unconfirmed counterexamples. */
+  warnings(): readonly Diagnostic[] {
+    return [...this.#prefixes.warnings(this.#violated), ...this.#unconfirmed];
   }
 
   /** What is worth saying when no behaviour within the constraints is left to look at. */
@@ -226,7 +227,7 @@ export class BoundedLiveness {
     if (answer.kind !== "sat") return answer.kind === "unknown" ? answer : null;
     const variables = this.#machine.program.variables.map((v) => v.name);
     const trace = { variables, states: unrolled.decode(answer.model) };
-    const verdict = this.#replayed(property, trace.states.length - 1, () =>
+    const verdict = this.#replayed(property, trace, trace.states.length - 1, () =>
       confirmPrefix(this.#problem, property, trace),
     );
     return verdict.kind === "violated" && this.#prefixes.accept(property, trace) ? verdict : null;
@@ -293,15 +294,17 @@ export class BoundedLiveness {
     const confirm = (): Verdict =>
       (this.#stutters ? null : confirmSteps(this.#problem, { variables, states })) ??
       confirmLasso(this.#problem, property, trace, this.#seed);
-    return this.#replayed(property, last, confirm);
+    return this.#replayed(property, trace, last, confirm);
   }
 
   /** Runs the replay of a counterexample of so many steps. If that cannot tell, the property is undecided. */
-  #replayed(property: NamedExpr, steps: number, confirm: () => Verdict): Verdict {
+  #replayed(property: NamedExpr, trace: Trace, steps: number, confirm: () => Verdict): Verdict {
     const replay = (): Verdict => unlessSpurious(this.#machine, steps - 1, confirm);
     const verdict =
       this.#machine.m.terms.integers.variables === 0 ? replay() : boundedReplay(property.name, steps - 1, replay);
-    if (verdict.kind === "unknown") this.#undecided.set(property.name, verdict);
+    if (verdict.kind !== "unknown") return verdict;
+    if (!this.#undecided.has(property.name)) this.#unconfirmed.push(unconfirmedWarning(property.name, trace, verdict));
+    this.#undecided.set(property.name, verdict);
     return verdict;
   }
 }

@@ -1,3 +1,4 @@
+import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import { checksOf, withoutNamed } from "../../core/ir/checks-of.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import type { Wrong } from "../../core/ir/wrong.ts";
@@ -14,6 +15,8 @@ export class OpenChecks {
   rest: Problem;
   /** The names of the violated checks that the search has gone on without. */
   readonly violated: string[] = [];
+  /** The counterexamples that were neither confirmed nor refuted, as warnings. */
+  readonly unconfirmed: Diagnostic[] = [];
   readonly #reasons: Omission[] = [];
   /** The descriptions of the queries that ran out of budget. */
   readonly #postponed = new Set<string>();

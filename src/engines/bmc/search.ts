@@ -137,7 +137,7 @@ export class Search {
     } finally {
       watch.stop();
     }
-    this.warnings.push(...(this.#liveness?.prefixWarnings() ?? []));
+    this.warnings.push(...this.open.unconfirmed, ...(this.#liveness?.warnings() ?? []));
     const [first] = this.verdicts;
     const bottleneck = first?.kind === "unknown" && first.reason !== "incomplete" ? watch.bottleneck() : null;
     if (first?.kind === "unknown" && bottleneck !== null)

@@ -27,7 +27,7 @@ import { FALSE, not, type Term } from "../../solver/term/term-table.ts";
 import { excludeCases } from "./exclude-cases.ts";
 import type { OpenChecks } from "./open-checks.ts";
 import { counterexample, errorAt, type Subject, subjectOf } from "./subject.ts";
-import { boundedReplay, unlessSpurious } from "./bounded-replay.ts";
+import { boundedReplay, unconfirmedWarning, unlessSpurious } from "./bounded-replay.ts";
 import { confirmTotals } from "../../semantics/verdict/confirm-totals.ts";
 import type { Choices } from "../../semantics/evaluator/replay.ts";
 import type { Value } from "../../core/value/value.ts";
@@ -192,6 +192,11 @@ export class TargetSearch {
     const verdict = replayModel(this.#unrolling, target, model, this.#following);
     if (verdict.kind === "unknown") {
       open.drop(target.claim, { reason: "unconfirmed", detail: verdict.detail, span: verdict.span });
+      // a doubtful deadlock is no claim of the solver, and a total function has no value to show
+      if (!machine.limits.totals && verdict.detail !== undecidedDeadlock) {
+        const shown = traceOf(this.#unrolling, model, concreteStates);
+        open.unconfirmed.push(unconfirmedWarning(subjectOf(target.claim).about, shown, verdict));
+      }
       this.#remove(target);
       return null;
     }

@@ -42,6 +42,8 @@ export interface EvaluatorOptions extends Partial<Surroundings> {
   /** Called with the outcome of each Boolean operand and a small number that identifies it; must return the outcome. */
   readonly onTest?: (test: number, truth: boolean) => boolean;
   readonly probes?: Probes;
+  /** A quantifier over a wide interval skips the elements that its linear guards exclude. Default: false. */
+  readonly narrowsIntervals?: boolean;
 }
 
 /** A state that an action leads to. */
@@ -133,6 +135,7 @@ class CompiledEvaluator implements Evaluator {
     }
     this.#machine.sampler = options.sampler ?? null;
     if (options.onTest !== undefined) this.#base.testObserver = this.#base.object(options.onTest);
+    this.#base.narrowsIntervals = options.narrowsIntervals === true && options.sampler === undefined;
     this.#base.probes = options.probes ?? null;
     this.#machine.profiled = this.#base.profiled ?? [];
     this.#code = new CompiledCode(this.#base, this.#machine);

@@ -31,6 +31,7 @@ export function createLevelled(
   let current = 0;
   return {
     evaluator: createEvaluator(program, {
+      narrowsIntervals: true,
       ...options,
       statistic: (name) => {
         if (name === "config") return searchConfig(options);

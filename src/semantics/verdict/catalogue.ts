@@ -62,6 +62,11 @@ export const engineCatalogue = {
       `every continuation of ${p.steps === 0 ? "this initial state" : p.steps === 1 ? "this step" : `these ${p.steps} steps`} violates ${p.name}, but ${p.isClosed ? "this command reports only lassos" : "no fair one was found"}\n${p.states}`,
     hint: "`talus check` reports such a prefix as a violation if there is no constraint, and every fair action implies Next",
   },
+  W618: {
+    text: (p: { about: string; states: string }) =>
+      `unconfirmed: the solver's counterexample for ${p.about} could not be replayed\n${p.states}`,
+    hint: "it may be real; a replay can exclude a wide range if the body of its quantifier begins with linear guards",
+  },
   W605: {
     text: (p: { name: string; whole: boolean }) =>
       `${p.whole ? "the" : "a part of the"} property '${p.name}' is a tautology`,

@@ -75,7 +75,7 @@ x = 0 | \E n \in Big : x' = Head(IF n = 2^59 THEN <<>> ELSE <<0>>) | TRUE | Head
 x = 0 | x' \in Big /\ Head(IF x' = 2^59 THEN <<>> ELSE <<TRUE>>) | TRUE | Head of the empty sequence 0
 x = <<>> | \E n \in Big : x' = (n :> 0) @@ x | \A p, q \in DOMAIN x : p + q # 70001 | violated 2
 x = <<>> | \E n \in Big : x' = (n :> n) @@ x | 7 \in DOMAIN x => x[7] = 7 /\ [x EXCEPT ![7] = 0][7] = 0 | holds
-x = <<>> | \E n \in Big : x' = (n :> n) @@ x | x \in Seq(Nat) => Len(x) < 2 | violated 2
+x = <<>> | \E n \in Big : x' = (n :> n) @@ x | DOMAIN x = {1, 2} => x \in Seq(Nat) /\ Len(x) < 2 | violated 2
 x = <<>> | \E n \in Big : x' = (n :> n) @@ x | x \notin Nat \X Nat | violated 2
 x = EmptyBag | \E n \in Big : x' = x (+) SetToBag({n}) | CopiesIn(Max, x) < 2 | violated 2
 x = {} | \E n \in Big : x' = x \cup {[a |-> n]} | \A r \in x : (CHOOSE s \in x : TRUE).a <= r.a | holds
@@ -110,8 +110,9 @@ test.each(
 x = Max | \E n \in 1..x : x' = x - n | TRUE | deadlock 1
 x = Max | \E n \in 1..x : 2 * n <= x /\ x' = n | TRUE | deadlock 1
 x = 9 | \E n \in Big : n % 4 = x % 2 /\ x' = n | TRUE | holds
-x = 0 | \E n \in Big : n > x /\ x' = IF x = 0 THEN n ELSE -1 | x >= 0 | violated 2
-x = 0 | \E n \in Big : n > x /\ x' = n | x >= 0 | unknown after 0: .*the other checks found no error in 2 steps
+x = 0 | \E n \in Big : n > x /\ x' = n | x >= 0 | deadlock 1
+x = 0 | \E n \in Big : (n > x \/ n < 0) /\ x' = IF x = 0 THEN n ELSE -1 | x >= 0 | violated 2
+x = 0 | \E n \in Big : (n > x \/ n < 0) /\ x' = n | x >= 0 | unknown after 0: .*the other checks found no error in 2 steps
 x = 0 | x' = x + 1 | \A n \in Big : n % 8 # x \/ n % 4 = x; x < 2 | violated 2
 x = 0 | x' = x + 1 | \A n \in Big : n % 8 # x \/ n % 4 = x; x < 9 | unknown after -1: a quantifier
 `),

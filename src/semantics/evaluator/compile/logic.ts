@@ -5,6 +5,7 @@ import { compile, condition, fail } from "./expr.ts";
 import { compileWatchedChoose } from "./choice.ts";
 import { bindVariable, compileBounds, loopOver } from "./loops.ts";
 import { eitherOrigin } from "./track-reads.ts";
+import { narrowBounds } from "./narrow-bounds.ts";
 import { readSelected } from "./track-sets.ts";
 import { operandsIn, skipsUndefined } from "./undefined-values.ts";
 
@@ -82,8 +83,8 @@ export function compileQuantifier(e: Extract<Expr, { kind: "forall" | "exists" }
   const operator = isForall ? "\\A" : "\\E";
   const result = context.unit.base.fresh("t");
   const label = context.unit.base.fresh("L");
-  const bounds = compileBounds(e.bindings, context, operator);
   const selects = isForall ? premiseOf(e.body) : e.body;
+  const bounds = narrowBounds(compileBounds(e.bindings, context, operator), selects, context);
   if (bounds.length === 1 && selects !== null) readSelected(bounds[0], selects, context);
   context.block.line(`let ${result} = ${isForall};`);
   const outer = context.block.braced(`${label}:`);

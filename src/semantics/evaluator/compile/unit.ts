@@ -45,6 +45,8 @@ export class CodeBase {
   memoTable: MemoTable | null = null;
   /** Whether the code reports its reads; see NOTE(reads). */
   tracksReads = false;
+  /** Whether quantifiers narrow wide intervals; see `narrow-bounds.ts`. */
+  narrowsIntervals = false;
   /** Whether the code follows NOTE(hidden-errors). */
   findsHiddenErrors = false;
   /** Present if evaluations are repeated in other orders. */

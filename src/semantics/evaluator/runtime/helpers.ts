@@ -21,6 +21,7 @@ import { keepListed, recalled, remembered, slotOf } from "./operation-cache.ts";
 import * as bags from "./bags.ts";
 import * as scalars from "./scalars.ts";
 import * as sequences from "./sequences.ts";
+import { narrowedEnds, narrowedSet } from "./narrow-interval.ts";
 import { partialFunctionSet } from "./partial-function-set.ts";
 import * as sets from "./sets.ts";
 import { chosen, foldInAnyOrder, sequenceInAnyOrder, unmoved, withChosen } from "./interchange.ts";
@@ -141,4 +142,6 @@ export const helpers = {
   requireEnumerableSet,
   requireFinite,
   memberOfInterval,
+  narrowedEnds,
+  narrowedSet,
 };
