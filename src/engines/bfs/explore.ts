@@ -197,6 +197,7 @@ function withTotals({ facts }: SearchTools, { tools }: BreadthFirstSearch): Fact
   const { generated, distinct, expanded } = tools.facts.shared;
   facts.shared.restore(generated, distinct, expanded);
   facts.diameter = tools.facts.diameter;
+  facts.initial = tools.facts.initial;
   return facts;
 }
 

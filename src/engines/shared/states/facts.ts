@@ -17,7 +17,7 @@ export interface Facts {
   /** The greatest level so far. */
   diameter: number;
   /** The initial states that were generated. Absent until all are, and in a resumed search. */
-  initial?: number;
+  initial?: number | undefined;
   /** Counts of all threads. */
   readonly shared: SharedSearch;
   /** Seconds since the search began. */
