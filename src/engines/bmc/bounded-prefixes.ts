@@ -38,7 +38,7 @@ export class BoundedPrefixes {
     return [...this.#shown.values()]
       .filter(({ property }) => !violated.includes(property.name))
       .map(({ property: { name, span }, trace }) => {
-        const facts = { name, steps: trace.states.length - 1, isClosed: this.#closed, states: statesText(trace) };
+        const facts = { name, steps: trace.states.length - 1, needsFair: !this.#closed, states: statesText(trace) };
         return engineDiagnostic("W617", facts, span);
       });
   }

@@ -58,8 +58,8 @@ export const engineCatalogue = {
     hint: "only states and steps within the constraints count; relax this one",
   },
   W617: {
-    text: (p: { name: string; steps: number; isClosed: boolean; states: string }) =>
-      `every continuation of ${p.steps === 0 ? "this initial state" : p.steps === 1 ? "this step" : `these ${p.steps} steps`} violates ${p.name}, but ${p.isClosed ? "this command reports only lassos" : "no fair one was found"}\n${p.states}`,
+    text: (p: { name: string; steps: number; needsFair: boolean; states: string }) =>
+      `every continuation of ${p.steps === 0 ? "this initial state" : p.steps === 1 ? "this step" : `these ${p.steps} steps`} violates ${p.name}, but ${p.needsFair ? "no fair one was found" : "this command reports only lassos"}\n${p.states}`,
     hint: "`talus check` reports such a prefix as a violation if there is no constraint, and every fair action implies Next",
   },
   W618: {
