@@ -221,8 +221,8 @@ const rows: readonly (readonly [text: string, expected: string])[] = [
   ["LET f[i \\in 0..3] == IF i = 3 THEN f[3 - 3] \\div 0 ELSE i IN <<f>>", "error"],
 ];
 
-/** Unsupported by the bounded search: ordering such functions, or using one as a key. */
-const unsupported = [/\{Part, <</, /\|-> 1\]/];
+/** Unsupported by the bounded search: using such a function as a key. */
+const unsupported = [/\|-> 1\]/];
 
 test.each(rows)("%s: %s", async (text, expected) => {
   const problem = problemOf(
