@@ -5,7 +5,7 @@ import type { Certificate } from "./certificate/invariant/certificate-module.ts"
 import { provedNames } from "./certificate/invariant/proved-names.ts";
 import type { Problem } from "../core/ir/ir.ts";
 import { checksOf } from "../core/ir/checks-of.ts";
-import { keyOf } from "../semantics/problem/named-actions.ts";
+import { keyOf } from "../semantics/actions/index.ts";
 import { type Untaken, untakenActions, untakenFindings } from "../semantics/verdict/untaken.ts";
 import type { ProofListeners, ProofResult, ProveOptions } from "./task.ts";
 import { allStates, type Certified, cover, type Coverage, safetyOf } from "../semantics/verdict/coverage.ts";

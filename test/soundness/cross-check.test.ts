@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest";
 import { createMachine } from "../../encodings/unrolling/create-machine.ts";
 import { lostPath, pathsIn, sampleBehaviours, testClaim } from "../../src/engines/shared/cross-check/index.ts";
 import { checkInductive } from "../../src/proofs/induction/check-inductive.ts";
-import { namedActions } from "../../src/semantics/problem/named-actions.ts";
+import { labelActions } from "../../src/semantics/actions/index.ts";
 import { silentReporter } from "../../src/semantics/verdict/report.ts";
 import { check, induct, memoryHost, prove } from "../../src/index.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
@@ -89,7 +89,7 @@ test("claims about dead actions and about the end of all behaviours are tested",
   const problem = problemOf("Init == x = 0\nUp == x < 2 /\\ x' = x + 1\nBack == x = 2 /\\ x' = 0\nNext == Up \\/ Back");
   const sample = sampleBehaviours(problem);
   // Back is first taken in step 3; `steps: null` claims that it is never taken
-  const back = namedActions(problem.program, problem.next)[1];
+  const back = labelActions(problem.program, problem.next)[1];
   expect(() => testClaim(problem, sample, { untaken: [{ ...back, steps: 2 }] })).not.toThrow();
   expect(() => testClaim(problem, sample, { untaken: [{ ...back, steps: 3 }] })).toThrow("Back is taken");
   expect(() => testClaim(problem, sample, { untaken: [{ ...back, steps: null }] })).toThrow("Back is taken");

@@ -38,6 +38,7 @@ const layers: readonly (string | readonly string[])[] = [
   "src/solver",
   "src/semantics/evaluator",
   "src/semantics/problem",
+  "src/semantics/actions",
   "src/semantics/verdict",
   "src/semantics/temporal",
   "src/semantics/lasso",

@@ -5,7 +5,7 @@
 export { type Explained, explainCounterexample, explainSoon } from "./explain-counterexample.ts";
 export { explainBriefly, whyDeadlocked, whyViolated } from "./explain-briefly.ts";
 export { propertyOf, type Why, hasBadPrefix, whyLasso } from "./why.ts";
-export { nameSteps } from "./name-steps.ts";
+export { innerPaths, nameSteps } from "./name-steps.ts";
 export type { Delivery } from "./deliveries.ts";
 export type { EnablingStep } from "./enabling-steps.ts";
 export type { Write } from "./follow-guards.ts";
@@ -19,6 +19,7 @@ export type { UnfairAction } from "./unfair-actions.ts";
 export type { IdleAction, WhyFair } from "./why-fair.ts";
 export { type SearchEnd, searchEnd } from "./search-end.ts";
 export { type DisabledAction, disabledActions, type Label } from "./disabled.ts";
+export { disabledInner } from "./disabled-inner.ts";
 export { makeScene } from "./scene.ts";
 export type { Erring } from "./erring.ts";
 export { leavesOf, type NamedValue, type Reason } from "./reason.ts";

@@ -15,7 +15,7 @@ interface Entry {
   /** Why no search can look for it; see `obstacleIn`. */
   readonly obstacle: string | null;
   /** Precondition of the short searches, which resume walks: they have no effects. */
-  readonly isSearchable: boolean;
+  isSearchable: boolean;
   /** Precondition of any exclusion: the negations fail wherever the goal is reached. */
   readonly isExcludable: boolean;
   /** Precondition of an exclusion by a short search: the behaviours and the negations depend on states alone. */
@@ -75,6 +75,11 @@ export class GoalTable {
     return [...this.#entries.values()].flatMap(({ checks, obstacle, seen, error, excluded }) =>
       obstacle === null && (seen ?? error) === undefined && excluded < Infinity ? checks : [],
     );
+  }
+
+  /** Ends the short searches for the minor goals. */
+  dropMinor(): void {
+    for (const entry of this.#entries.values()) if (entry.goal.isMinor === true) entry.isSearchable = false;
   }
 
   skipsErrors(name: string): boolean {

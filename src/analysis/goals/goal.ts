@@ -20,6 +20,8 @@ export interface Goal {
   readonly isPartial?: boolean;
   /** A negation that cannot be evaluated on one step is still tried on the others, and is not reported. */
   readonly skipsErrors?: boolean;
+  /** A brief search looks for it only in the first levels, and gives it to no walk or engine. */
+  readonly isMinor?: boolean;
 }
 
 export type GoalResult =

@@ -17,6 +17,8 @@ export interface GoalSearch {
   readonly seed?: number | undefined;
   /** Minimize the behaviours that the guided search finds. */
   readonly shortens?: boolean;
+  /** Give up the minor goals after the first levels. */
+  readonly isBrief?: boolean;
 }
 
 /** Searches for all open goals at once: the first levels breadth-first, and then by guided search. A limit or an error
@@ -30,7 +32,9 @@ export async function searchGoals(table: GoalTable, search: GoalSearch): Promise
   createModelValues(table.problem.program);
   try {
     const { share, max } = tuning.goals.levels;
-    if (abandonAfter(Math.min(max, share * workSeconds), () => searchLevels(table, tools(), budget)) === true) return;
+    const isDone = abandonAfter(Math.min(max, share * workSeconds), () => searchLevels(table, tools(), budget));
+    if (search.isBrief === true) table.dropMinor();
+    if (isDone === true || table.open.length === 0) return;
     await (await import("./walk-to-goals.ts")).walkToGoals(table, tools(), { ...search, budget });
   } catch (error) {
     if (!(error instanceof LimitReached)) throw error;

@@ -1,7 +1,7 @@
 import type { Problem } from "../../core/ir/ir.ts";
 import { mentionedVariables } from "../../core/ir/mentioned-variables.ts";
 import { close, type Part, unfold, unfoldFully } from "../../frontend/config/part.ts";
-import { subactions } from "../explain/assigned-variables.ts";
+import { subactions } from "../../semantics/actions/assigned-variables.ts";
 import { children } from "../../core/ir/children.ts";
 import { mayHave } from "../../core/ir/effects.ts";
 

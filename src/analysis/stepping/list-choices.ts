@@ -8,7 +8,7 @@ import { type ActionLabel, actionText, readableAction, type Trace, type TraceSta
 import { compareValues, makeTuple } from "../../core/value/index.ts";
 import { StateMap } from "../../core/value/state-map.ts";
 import { createLevelled, truthOf } from "../../semantics/evaluator/index.ts";
-import { takenAction } from "../../semantics/problem/taken-action.ts";
+import { takenAction } from "../../semantics/actions/index.ts";
 import { nameSteps } from "../explain/index.ts";
 
 /** An enabled step, or an initial state. */

@@ -3,9 +3,9 @@ import { noSpan, type Span } from "../../base/span.ts";
 import { call, junction, literal } from "../../core/ir/build.ts";
 import type { DefId, Definition, Expr, Program } from "../../core/ir/ir.ts";
 import { mentionsPrime } from "../../core/ir/mentions-prime.ts";
-import { keyOf } from "../../semantics/problem/named-actions.ts";
+import { keyOf } from "../../semantics/actions/index.ts";
 import type { Goal } from "./goal.ts";
-import type { Target } from "./steps-through.ts";
+import type { Target } from "./target-steps.ts";
 import { valueBranches } from "./value-branches.ts";
 
 /** A branch of an action, with a program in which it is disabled. A step covers the branch if that step is impossible

@@ -18,8 +18,12 @@ export interface SuiteSize {
 export async function buildSuite(generation: Generation, size: SuiteSize): Promise<readonly Choice[]> {
   const { tracker, stepper, budget } = generation;
   const suite = new Suite(generation, size);
-  const observed = (steps: readonly Edge[]): readonly Edge[] =>
-    (steps[0].to.observed === undefined && stepper.retakeAll(statesOf(steps))) || steps;
+  const observed = (steps: readonly Edge[]): readonly Edge[] => {
+    const retaken = steps[0].to.observed === undefined ? stepper.retakeAll(statesOf(steps)) : null;
+    // a step keeps the inner action for which it has covered its goals
+    const paths = steps.map((edge) => tracker.names.variantsOf(edge)[0].path);
+    return retaken?.map((edge, i) => (paths[i] === undefined ? edge : { ...edge, path: paths[i] })) ?? steps;
+  };
   const behaviours = [
     ...tracker.found.values(),
     ...[...new Set(tracker.outcomes.values())].map((edge) => stepsTo([edge])),
@@ -85,8 +89,11 @@ class Suite {
     const fitting = candidates.filter(({ steps }) => steps.length <= this.#room);
     const longestWith = (isWanted: (goal: Goal) => boolean): Choice | undefined =>
       bestOf(fitting, ({ steps, covers }) => (covers.some(isWanted) ? steps.length : 0));
+    const { maxSteps, maxTests } = this.#size;
+    const essential = Math.min(maxSteps, maxTests) < Infinity ? this.#generation.tracker.essential : null;
     const best =
       longestWith((goal) => goal.kind === "witness" && !this.#covered.has(goal)) ??
+      longestWith((goal) => essential?.has(goal) === true && !this.#covered.has(goal)) ??
       longestWith((goal) => !this.#covered.has(goal)) ??
       bestOf(fitting, ({ steps }) => this.#newOutcomes(steps) / (steps.length + tuning.tests.suite.testCost));
     if (best === undefined) return false;
@@ -95,11 +102,11 @@ class Suite {
       ([goal]) => !this.#covered.has(goal) && !covers.includes(goal),
     );
     const lengths = open.map(([, steps]) => steps.length).sort((a, b) => b - a);
-    const testsLeft = this.#size.maxTests - this.tests.length - 1;
+    const testsLeft = maxTests - this.tests.length - 1;
     const reserved = lengths.slice(0, testsLeft).reduce((sum, length) => sum + length, 0);
     // with a limited number of tests, the steps that one leaves unused are lost
-    const fillsRoom = this.#size.maxTests < Infinity;
-    const room = Math.min(this.#room, this.#size.maxSteps - this.#steps - reserved);
+    const fillsRoom = maxTests < Infinity;
+    const room = Math.min(this.#room, maxSteps - this.#steps - reserved);
     const steps = this.#extended(best.steps, room);
     const rest = fillsRoom ? this.#diverseWalk(steps[steps.length - 1].to, room - steps.length) : [];
     this.#add([...steps, ...rest], covers);

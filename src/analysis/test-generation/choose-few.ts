@@ -10,18 +10,20 @@ export interface Choice {
 /** Selects a few behaviours that together cover all goals, shortest first. `found` has a shortest behaviour for each
  *  goal. This is a greedy set cover: it takes the longest behaviours first, since they cover other goals on their way,
  *  and then drops the redundant ones. A behaviour that would take the total beyond `maxSteps` is left out, so
- *  under that limit the witnesses come first. */
+ *  under that limit the witnesses come first, and then the `essential` goals. */
 export function chooseFew(
   found: ReadonlyMap<Goal, readonly Edge[]>,
   coveredBy: (steps: readonly Edge[]) => readonly Goal[],
   maxSteps: number,
+  essential: ReadonlySet<Goal>,
 ): readonly Choice[] {
   const uncovered = new Set(found.keys());
   const chosen: Choice[] = [];
   let room = maxSteps;
   const longestFirst = [...found].sort(([, a], [, b]) => b.length - a.length);
   const witnesses = maxSteps < Infinity ? longestFirst.filter(([{ kind }]) => kind === "witness") : [];
-  for (const [goal, steps] of [...witnesses, ...longestFirst]) {
+  const preferred = maxSteps < Infinity ? longestFirst.filter(([goal]) => essential.has(goal)) : [];
+  for (const [goal, steps] of [...witnesses, ...preferred, ...longestFirst]) {
     if (steps.length > room || !uncovered.delete(goal)) continue;
     room -= steps.length;
     const covers = coveredBy(steps);

@@ -1,6 +1,7 @@
-import type { Sources } from "../../core/diagnostic/index.ts";
+import type { Diagnostic, Sources } from "../../core/diagnostic/index.ts";
 import { isResumable } from "../../engines/simulation/is-resumable.ts";
-import { labelCallers } from "../../semantics/problem/label-callers.ts";
+import { isBareNext, withCallersAsLabels } from "../../semantics/actions/index.ts";
+import { EvaluationError } from "../../semantics/evaluator/index.ts";
 import type { Reporter } from "../../semantics/verdict/report.ts";
 import { type Budget, type Limit, tuning } from "../../runtime/index.ts";
 import { type Goal as Formula, problemOfGoals } from "../goals/index.ts";
@@ -8,7 +9,7 @@ import { buildSuite, outcomesOf } from "./build-suite.ts";
 import { type Choice, chooseFew } from "./choose-few.ts";
 import { CoverageTracker } from "./coverage-tracker.ts";
 import type { Generation } from "./generation.ts";
-import type { CoverGoal, Missing, TestBehaviour, WithNext } from "./goal.ts";
+import type { CoverGoal, Goal, Missing, TestBehaviour, WithNext } from "./goal.ts";
 import { ObservingStepper } from "./observing-stepper.ts";
 import { searchBounded } from "./search-bounded.ts";
 import { searchFormulas } from "./search-formulas.ts";
@@ -45,8 +46,12 @@ export interface CoverReport {
    * goals are impossible. "steps": some were found, but the suite has no room for them.
    */
   readonly cut: "length" | "states" | "steps" | Limit | null;
+  /** No behaviour enters some action that labels steps, or another goal is missing. An inner action alone is optional. */
+  readonly lacksRequired: boolean;
   /** A missing goal may still be possible, because its condition could not be evaluated. */
   readonly isUndecided: boolean;
+  /** The error of the spec that has ended a search for inner actions alone. */
+  readonly error?: Diagnostic;
   /** With the criterion "all": the number of distinct outcomes of expressions in the behaviours. */
   readonly outcomes?: number;
   /** The number of distinct states that were found. */
@@ -58,11 +63,11 @@ export interface CoverReport {
 /**
  * Finds behaviours that cover the goals, within the problem's CONSTRAINTs. Except with the criterion "all", they are
  * few, and each goal within `maxStates` is reached by a shortest path. Throws an `EvaluationError` if a step cannot be
- * evaluated.
+ * evaluated, unless only inner actions are missing by then.
  */
 export async function cover(given: WithNext, options: CoverOptions, reporter: Reporter): Promise<CoverReport> {
   const { goal: criterion, seed, budget, sources } = options;
-  const problem = criterion === "all" ? { ...given, program: labelCallers(given.program, given.next) } : given;
+  const problem = criterion === "all" ? { ...given, program: withCallersAsLabels(given.program, given.next) } : given;
   const tracker = new CoverageTracker(problem, criterion, options.witnesses);
   const stepper = new ObservingStepper(problem, seed, new Set(tracker.goals.map(({ span }) => span)));
   // each phase leaves some of the time to the later ones, so that a time limit loses no test
@@ -74,23 +79,38 @@ export async function cover(given: WithNext, options: CoverOptions, reporter: Re
     length: options.length ?? Infinity,
     budget: budget.child({ timeShare: tuning.tests.timeShare, workSeconds }),
   });
-  const { cut, states, depth } = await search(phase, options, reporter);
+  const { cut, states, depth, error } = await search(phase, options, reporter);
   const tests = await select(phase(), options);
   const covered = new Set(tests.flatMap(({ covers }) => covers));
-  const missing = tracker.goals.filter((goal) => !covered.has(goal));
+  const missing = tracker.goals.filter((goal) => !covered.has(goal) && !tracker.isChooser(goal));
   const reasons = whyMissing(phase(), sources, criterion === "branches" ? [] : tracker.missing, states);
   const variables = problem.program.variables.map(({ name }) => name);
   const lacksRoom = missing.some((goal) => tracker.found.has(goal));
   return {
-    behaviours: tests.map(({ steps, covers }) => ({
-      trace: { variables, states: statesOf(steps) },
-      covers,
-      ...(criterion === "all" && { routes: nodesOf(steps).map(({ observed }) => observed?.route ?? []) }),
-    })),
+    behaviours: tests.map(({ steps, covers }) => {
+      const paths = steps.map((edge) => tracker.names.pathOf(edge)).map(({ names, action }) => ({ names, action }));
+      // drivers dispatch on the label, which is of no use if it is Next
+      const named = steps.map((edge, i) =>
+        isBareNext(problem, edge.action) ? { ...edge, action: paths[i].action } : edge,
+      );
+      return {
+        trace: { variables, states: statesOf(named) },
+        covers,
+        paths,
+        ...(criterion === "all" && { routes: nodesOf(steps).map(({ observed }) => observed?.route ?? []) }),
+      };
+    }),
     missing: missing.map((goal) => ({ ...goal, why: reasons.get(goal) ?? null })),
     cut: missing.length === 0 ? null : lacksRoom ? "steps" : cut,
-    isUndecided: missing.some((goal) => tracker.undecided.has(goal)),
+    isUndecided: missing.some((goal) => tracker.isUndecided(goal)),
+    lacksRequired: missing.some((goal) =>
+      tracker.isRequired(
+        goal,
+        tests.map(({ steps }) => steps),
+      ),
+    ),
     ...(criterion === "all" && { outcomes: outcomesOf(tests.flatMap(({ steps }) => steps)).size }),
+    ...(error && { error }),
     states: states.length,
     depth,
   };
@@ -111,15 +131,25 @@ async function search(phase: Phase, options: CoverOptions, reporter: Reporter): 
   // the behaviours of walks may be longer than they need be
   const needsShorter = walksFirst && [...tracker.found.values()].flat().length > (totalSteps ?? Infinity);
   const isDone = (): boolean => tracker.isDone && !needsShorter;
-  const levels = await searchLevels(phase(), { maxStates, workSeconds, isDone }, reporter);
+  const mayEndAt = (error: unknown): error is EvaluationError => {
+    const found = [...tracker.found.values()];
+    const isOptional = (one: Goal): boolean => tracker.isChooser(one) || !tracker.isRequired(one, found);
+    return error instanceof EvaluationError && !walksFirst && found.length > 0 && tracker.missing.every(isOptional);
+  };
+  const levels = await searchLevels(phase(), { maxStates, workSeconds, isDone, mayEndAt }, reporter);
+  if (levels.error !== undefined) return levels;
   const walked = tracker.outcomes.size;
-  if ((levels.cut === "states" || levels.cut === "timeout") && canWalk(problem)) {
-    if (!walksFirst) await searchWalks(phase(), () => tracker.isDone);
-    await searchFormulas(phase());
-    const formulas = tracker.missing.flatMap((one) => tracker.formulas.get(one) ?? []);
-    const branches = tracker.missing.flatMap((one) => tracker.targets.get(one) ?? []);
-    await searchBounded(phase(tuning.tests.bounded.seconds), formulas, branches);
-  }
+  if ((levels.cut === "states" || levels.cut === "timeout") && canWalk(problem))
+    try {
+      if (!walksFirst) await searchWalks(phase(), () => tracker.isDone);
+      await searchFormulas(phase());
+      const formulas = tracker.missing.flatMap((one) => tracker.formulas.get(one) ?? []);
+      const branches = tracker.missing.flatMap((one) => tracker.targets.get(one) ?? []);
+      await searchBounded(phase(tuning.tests.bounded.seconds), formulas, branches);
+    } catch (error) {
+      if (!mayEndAt(error)) throw error;
+      return { ...levels, error: error.diagnostic };
+    }
   if (walksFirst) await searchOutcomes(phase, walked);
   return levels;
 }
@@ -145,5 +175,10 @@ async function select(
   const maxSteps = totalSteps ?? Infinity;
   if (goal === "all" && canWalk(problem))
     return buildSuite(generation, { maxSteps, maxTests, wantedSteps: totalSteps ?? tuning.tests.suite.steps });
-  return chooseFew(tracker.found, (steps) => tracker.coveredBy(steps, () => budget.spent() === null), maxSteps);
+  return chooseFew(
+    tracker.found,
+    (steps) => tracker.coveredBy(steps, () => budget.spent() === null),
+    maxSteps,
+    tracker.essential,
+  );
 }

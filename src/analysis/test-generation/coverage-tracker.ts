@@ -1,17 +1,19 @@
+import { append, groupBy } from "../../base/group-by.ts";
 import { EvaluationError } from "../../semantics/evaluator/index.ts";
-import { keyOf, namedActions } from "../../semantics/problem/named-actions.ts";
-import { actionGoals, type Goal as Formula, premisesOf } from "../goals/index.ts";
+import { type Action, keyOf, labelActions, listActions } from "../../semantics/actions/index.ts";
+import { actionGoal, type Goal as Formula, premisesOf } from "../goals/index.ts";
 import { branchesOf } from "./branches.ts";
+import { EdgeNames } from "./edge-names.ts";
 import { isLimitOfEvaluation } from "./evaluation-limits.ts";
 import type { CoverGoal, Goal, WithNext } from "./goal.ts";
 import { type Edge, type StateNode, stepsTo } from "./state-graph.ts";
 import { branchTest, FormulaTests, type StepTest } from "./step-tests.ts";
-import type { Target } from "./steps-through.ts";
+import type { Target } from "./target-steps.ts";
 
 type Named = Pick<Edge["action"], "name" | "span">;
 
 /** Holds the coverage goals, and the shortest behaviour that any search has found for each. An action or a pair is
- *  covered by the labels of steps, and any other goal by a `StepTest`. */
+ *  covered by the innermost actions of steps, and any other goal by a `StepTest`. */
 export class CoverageTracker {
   readonly goals: Goal[] = [];
   /** The goals that an engine can search for. */
@@ -22,8 +24,14 @@ export class CoverageTracker {
   readonly found = new Map<Goal, readonly Edge[]>();
   /** The shallowest known step with each outcome. Outcomes are not listed in advance, so none is ever missing. */
   readonly outcomes = new Map<number, Edge>();
-  /** The goals that may be reachable although no step has covered them, as when a test cannot be evaluated. */
-  readonly undecided = new Set<Goal>();
+  readonly names: EdgeNames;
+  readonly #undecided = new Set<Goal>();
+  /** The action of each goal for one, and both actions of a pair. */
+  readonly #actions = new Map<Goal, readonly Action[]>();
+  /** The keys of the actions that label steps. */
+  readonly #labelKeys: ReadonlySet<string>;
+  /** The goals for the actions under each label, by its key. */
+  readonly #goalsByLabel = new Map<string, Goal[]>();
   readonly #criterion: CoverGoal;
   readonly #goalsByKey = new Map<string, Goal>();
   /** A goal may have several tests. */
@@ -34,16 +42,18 @@ export class CoverageTracker {
 
   constructor(problem: WithNext, criterion: CoverGoal, witnesses: readonly Formula[]) {
     this.#criterion = criterion;
-    const actions = namedActions(problem.program, problem.next);
-    this.#labels = new Set(actions.flatMap(({ name, isPartial }) => (isPartial ? [] : name)));
+    this.names = new EdgeNames(problem);
+    const labels = labelActions(problem.program, problem.next);
+    const partial = new Set(labels.filter(({ isPartial }) => isPartial).map(keyOf));
+    this.#labelKeys = new Set(labels.map(keyOf));
+    this.#labels = new Set(labels.flatMap(({ name, isPartial }) => (isPartial ? [] : name)));
     this.#formulaTests = new FormulaTests(problem.program, this.#labels);
-    if (criterion === "pairs") for (const second of actions) for (const first of actions) this.#goalOf(first, second);
-    else
-      for (const [i, formula] of actionGoals(problem).entries()) {
-        const goal = this.#goalOf(null, formula);
-        if (actions[i].isPartial) this.#addFormula(goal, formula);
-        else this.formulas.set(goal, formula);
-      }
+    const actions = listActions(problem);
+    for (const action of actions) {
+      if (criterion === "pairs")
+        for (const first of actions) this.#actions.set(this.#goalOf(first, action), [first, action]);
+      else this.#addAction(action, actionGoal(problem, action), partial.has(action.key) || action.isAlsoHelper);
+    }
     if (criterion === "branches" || criterion === "all") this.#addBranches(problem);
     for (const formula of [...witnesses, ...(criterion === "all" ? premisesOf(problem) : [])]) {
       const goal = { kind: formula.kind, name: formula.name, after: null, span: formula.span };
@@ -52,10 +62,19 @@ export class CoverageTracker {
     }
   }
 
+  /** `isPartial`: a step that is named after another action may take it too. */
+  #addAction(action: Action, formula: Formula, isPartial: boolean): void {
+    const goal = this.#goalOf(null, action);
+    this.#actions.set(goal, [action]);
+    for (const label of action.labels ?? []) append(this.#goalsByLabel, label, goal);
+    if (isPartial) this.#addFormula(goal, formula);
+    else this.formulas.set(goal, formula);
+  }
+
   #addFormula(goal: Goal, formula: Formula): void {
     this.formulas.set(goal, formula);
     this.#tests.push([goal, this.#formulaTests.of(formula)]);
-    if (formula.isPartial === true) this.undecided.add(goal);
+    if (formula.isPartial === true) this.#undecided.add(goal);
   }
 
   #addBranches({ program, next }: WithNext): void {
@@ -83,20 +102,103 @@ export class CoverageTracker {
     return this.found.size === this.goals.length && this.goals.length > 0;
   }
 
+  /** The found goals, with only the nearest of the inner actions under each label. They satisfy `isRequired`. */
+  get essential(): ReadonlySet<Goal> {
+    const nearestFirst = [...this.found].sort(([, a], [, b]) => a.length - b.length);
+    const groups = groupBy(nearestFirst, ([goal, steps]) => {
+      const count = this.#actions.get(goal)?.length;
+      return count === undefined
+        ? goal
+        : steps
+            .slice(-count)
+            .map(({ action }) => keyOf(action))
+            .join();
+    });
+    const isNeeded = (goal: Goal): boolean => this.isRequired(goal, []);
+    return new Set(
+      [...groups.values()]
+        .map(([[goal]]) => goal)
+        .filter(isNeeded)
+        .concat(this.goals.filter((goal) => this.#isLabel(goal))),
+    );
+  }
+
+  /** Whether a goal has no inner action. */
+  #isLabel(goal: Goal): boolean {
+    return this.#actions.get(goal)?.every(({ key }) => this.#labelKeys.has(key)) ?? true;
+  }
+
+  /** Whether a goal is an action, or a pair that ends in one, which labels no step. */
+  isInner(goal: Goal): boolean {
+    return (
+      this.#actions
+        .get(goal)
+        ?.slice(-1)
+        .some(({ key }) => !this.#labelKeys.has(key)) === true
+    );
+  }
+
+  /** Whether a goal stands for the unnamed steps of an action that also chooses among others. If there are none, the
+   *  action may still be taken, so it is not missing. */
+  isChooser(goal: Goal): boolean {
+    return this.#actions.get(goal)?.some(({ isChooser }) => isChooser) === true;
+  }
+
+  /** Whether a goal may be reachable although no step has covered it, as when a test cannot be evaluated. */
+  isUndecided(goal: Goal): boolean {
+    const isDoubtful = ({ labels }: Action): boolean =>
+      labels === null ||
+      labels.some((label) =>
+        label === "" ? this.names.doubtfulLabels.size > 0 : this.names.doubtfulLabels.has(label),
+      );
+    return this.#undecided.has(goal) || (this.#actions.get(goal)?.some(isDoubtful) ?? false);
+  }
+
+  /** Whether these tests fail by lacking a goal. An inner action counts only if they do not even take its label. */
+  isRequired(goal: Goal, tests: readonly (readonly Edge[])[]): boolean {
+    if (this.#isLabel(goal)) return true;
+    const actions = this.#actions.get(goal) ?? [];
+    const [firsts, seconds] = actions.map(({ labels }) => (labels ?? []).filter((key) => this.#labelKeys.has(key)));
+    const wanted = firsts.flatMap((first) => seconds?.map((second) => [first, second]) ?? [[first]]);
+    const isAt = (keys: readonly string[], steps: readonly Edge[], start: number): boolean =>
+      keys.every((key, i) => start + i < steps.length && keyOf(steps[start + i].action) === key);
+    return wanted.some((keys) => !tests.some((steps) => steps.some((_, start) => isAt(keys, steps, start))));
+  }
+
   /** A test has at least one step, so it misses a goal that holds only in an initial state without successors. */
   recordInitial(node: StateNode): void {
     for (const [goal, formula] of this.formulas)
-      if (this.#passes(goal, () => this.#formulaTests.holds(formula, null, node))) this.undecided.add(goal);
+      if (this.#passes(goal, () => this.#formulaTests.holds(formula, null, node))) this.#undecided.add(goal);
   }
 
   /** Records the outcomes of a new step, and the goals that it covers, alone or paired with an adjacent step. */
   recordStep(edge: Edge): void {
     for (const outcome of edge.to.observed?.outcomes ?? [])
       if (edge.from.depth < (this.outcomes.get(outcome)?.from.depth ?? Infinity)) this.outcomes.set(outcome, edge);
+    if (this.#criterion === "pairs") for (const variant of this.names.variantsOf(edge)) this.#recordPairs(variant);
+    else if (!this.#needsName(edge, this.#isBetterBy([edge]))) this.#record([edge]);
+    else for (const variant of this.names.variantsOf(edge)) this.#record([variant]);
+  }
+
+  #recordPairs(edge: Edge): void {
+    const { from, to } = edge;
+    const { name } = this.names.actionOf(edge);
+    if (!from.after.has(name)) from.after.set(name, edge);
+    if (!to.before.has(name)) to.before.set(name, edge);
     this.#record([edge]);
-    if (this.#criterion !== "pairs") return;
-    for (const before of edge.from.before.values()) this.#record([before, edge]);
-    for (const after of edge.to.after.values()) this.#record([edge, after]);
+    for (const before of from.before.values()) this.#record([before, edge]);
+    for (const after of to.after.values()) this.#record([edge, after]);
+  }
+
+  /** Naming a step is costly, and pays only if an action under its label is wanted. */
+  #needsName({ action }: Edge, isWanted: (goal: Goal) => boolean): boolean {
+    return this.#goalsByLabel.get(keyOf(action))?.some(isWanted) ?? true;
+  }
+
+  /** Returns a test for the goals that these steps would reach by a shorter behaviour than before. */
+  #isBetterBy(steps: readonly Edge[]): (goal: Goal) => boolean {
+    const length = steps[0].from.depth + steps.length;
+    return (goal) => length < (this.found.get(goal)?.length ?? Infinity);
   }
 
   /** Returns the goals that a behaviour covers, among those that `mayTest` and those for which its steps were found. */
@@ -113,22 +215,24 @@ export class CoverageTracker {
 
   /** Records one step or two consecutive ones, for each goal that they reach by a shorter behaviour than before. */
   #record(steps: readonly Edge[]): void {
-    const length = steps[0].from.depth + steps.length;
-    const isBetter = (goal: Goal): boolean => length < (this.found.get(goal)?.length ?? Infinity);
     const [last, before = null] = [...steps].reverse();
-    for (const goal of this.#goalsAt(last, before, isBetter)) this.found.set(goal, stepsTo(steps));
+    for (const goal of this.#goalsAt(last, before, this.#isBetterBy(steps))) this.found.set(goal, stepsTo(steps));
   }
 
   /** Returns the wanted goals that a step covers when it follows `before`. */
   #goalsAt(edge: Edge, before: Edge | null, isWanted: (goal: Goal) => boolean): readonly Goal[] {
-    const goals = this.#labelGoals(edge, before).filter(isWanted);
+    const goals = this.#actionGoals(edge, before, isWanted).filter(isWanted);
     for (const [goal, test] of this.#tests)
       if (isWanted(goal) && this.#passes(goal, () => test(edge))) goals.push(goal);
     return goals;
   }
 
-  #labelGoals({ action }: Edge, before: Edge | null): readonly Goal[] {
-    if (this.#criterion === "pairs") return before === null ? [] : [this.#goalOf(before.action, action)];
+  #actionGoals(edge: Edge, before: Edge | null, isWanted: (goal: Goal) => boolean): readonly Goal[] {
+    const { names } = this;
+    if (this.#criterion === "pairs")
+      return before === null ? [] : [this.#goalOf(names.actionOf(before), names.actionOf(edge))];
+    if (!this.#needsName(edge, isWanted)) return [];
+    const action = names.actionOf(edge);
     // a disjunct without a name is a branch already
     const isCounted = this.#criterion === "actions" || this.goals.length === 0 || this.#goalsByKey.has(keyOf(action));
     return isCounted ? [this.#goalOf(null, action)] : [];
@@ -140,7 +244,7 @@ export class CoverageTracker {
       return test();
     } catch (error) {
       if (!(error instanceof EvaluationError) || (goal.kind === "witness" && !isLimitOfEvaluation(error))) throw error;
-      this.undecided.add(goal);
+      this.#undecided.add(goal);
       return false;
     }
   }

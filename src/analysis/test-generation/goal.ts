@@ -1,6 +1,6 @@
 import type { Span } from "../../base/span.ts";
 import type { Expr, Problem } from "../../core/ir/ir.ts";
-import type { Trace } from "../../core/trace/index.ts";
+import type { ActionLabel, Trace } from "../../core/trace/index.ts";
 import type { DisabledAction } from "../explain/index.ts";
 import type { Passage } from "./outcome-probes.ts";
 
@@ -27,6 +27,8 @@ export interface Goal {
 export interface TestBehaviour {
   readonly trace: Trace;
   readonly covers: readonly Goal[];
+  /** For each step, the names of the definitions from Next to its innermost action, and that action. */
+  readonly paths: readonly { readonly names: readonly string[]; readonly action: ActionLabel }[];
   /** With the criterion "all": for each state, the path through Init or Next that has led to it. */
   readonly routes?: readonly (readonly Passage[])[];
 }

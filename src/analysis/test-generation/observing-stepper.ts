@@ -26,7 +26,7 @@ import {
   type StateNode,
   stepsTo,
 } from "./state-graph.ts";
-import type { Target } from "./steps-through.ts";
+import type { Target } from "./target-steps.ts";
 
 /** A successor, before it is observed. */
 interface Found {
@@ -230,7 +230,6 @@ export class ObservingStepper {
     if (from === null || state.action === null) return node;
     this.#probes.compare(from.values, values);
     node.parent = { from, action: state.action, to: node };
-    node.before.set(action, node.parent);
     return node;
   }
 }

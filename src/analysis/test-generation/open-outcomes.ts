@@ -4,7 +4,7 @@ import type { BuiltinName } from "../../core/ir/builtins.ts";
 import type { Expr } from "../../core/ir/ir.ts";
 import { equalValues, makeSet } from "../../core/value/index.ts";
 import type { Example } from "./outcome-probes.ts";
-import type { Target } from "./steps-through.ts";
+import type { Target } from "./target-steps.ts";
 
 /** An outcome of an expression, as a formula and as a test of an evaluation. */
 interface Outcome extends Omit<Target, "expr"> {

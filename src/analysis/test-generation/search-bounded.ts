@@ -12,7 +12,7 @@ import type { Generation } from "./generation.ts";
 import type { WithNext } from "./goal.ts";
 import { scopeOf } from "./path-condition.ts";
 import { actionOf } from "./step-tests.ts";
-import { stepsThrough, type Target } from "./steps-through.ts";
+import { targetSteps, type Target } from "./target-steps.ts";
 
 /** A behaviour must reach a formula, or end with a step of an action that implies Next. */
 type Query = { readonly formula: Formula; readonly action: null } | { readonly action: Expr };
@@ -32,7 +32,7 @@ export async function searchBounded(
   let { program } = problem;
   for (const target of targets) {
     if (budget.spent() !== null) return;
-    const steps = stepsThrough(scope, program, problem.next, target);
+    const steps = targetSteps(scope, program, problem.next, target);
     if (steps === null) continue;
     program = steps.program;
     queries.push({ action: steps.action });

@@ -1,3 +1,5 @@
+import type { Diagnostic } from "../../core/diagnostic/index.ts";
+import { EvaluationError } from "../../semantics/evaluator/index.ts";
 import { createAfterAssumptions } from "../../semantics/verdict/check-assumptions.ts";
 import type { Reporter } from "../../semantics/verdict/report.ts";
 import { abandonAfter, checkpoint, type Limit, spend, stopwatch, tuning, workwatch } from "../../runtime/index.ts";
@@ -12,19 +14,23 @@ export interface Levels {
   readonly states: readonly StateNode[];
   /** The depth up to which all behaviours were explored. */
   readonly depth: number;
+  /** The error of the spec at which the search has ended. */
+  readonly error?: Diagnostic;
 }
 
 interface LevelLimits {
   readonly maxStates: number;
   readonly workSeconds: number;
   readonly isDone: () => boolean;
+  /** Whether an error ends the search like a limit. Any other is thrown. */
+  readonly mayEndAt: (error: unknown) => error is EvaluationError;
 }
 
 /** Searches breadth-first, and keeps the steps around each state. It finds shortest behaviours, and is the only search
  *  that shows a goal to be unreachable. A state with too many successors ends it, like the limit on states. */
 export async function searchLevels(
   { problem, tracker, length, budget }: Generation,
-  { maxStates, workSeconds, isDone }: LevelLimits,
+  { maxStates, workSeconds, isDone, mayEndAt }: LevelLimits,
   reporter: Reporter,
 ): Promise<Levels> {
   const [elapsed, worked] = [stopwatch(), workwatch()];
@@ -44,7 +50,8 @@ export async function searchLevels(
       if (depth === length) return { cut: "length", states, depth };
       if (states.length > maxStates || worked() > workSeconds) return { cut: "states", states, depth };
     }
-    const listed = enumerate(arrivals);
+    const listed = enumerate(arrivals, mayEndAt);
+    if (listed instanceof EvaluationError) return { cut: "states", states, depth, error: listed.diagnostic };
     if (listed === undefined) return { cut: budget.spent() ?? "states", states, depth };
     for (const { values, action, index, status } of listed) {
       generated++;
@@ -55,8 +62,6 @@ export async function searchLevels(
       if (from === null || action === null) continue;
       const edge: Edge = { from, action, to };
       if (status === "new") to.parent = edge;
-      if (!from.after.has(action.name)) from.after.set(action.name, edge);
-      if (!to.before.has(action.name)) to.before.set(action.name, edge);
       tracker.recordStep(edge);
     }
     if (budget.due) await checkpoint(budget.signal);
@@ -66,11 +71,15 @@ export async function searchLevels(
 }
 
 /** Returns undefined if there are too many. */
-function enumerate(arrivals: Iterable<Arrival>): readonly Arrival[] | undefined {
+function enumerate(
+  arrivals: Iterable<Arrival>,
+  mayEndAt: LevelLimits["mayEndAt"],
+): readonly Arrival[] | EvaluationError | undefined {
   try {
     return abandonAfter(tuning.tests.expansion.seconds, () => [...arrivals]);
   } catch (error) {
     if (isLimitOfEvaluation(error)) return undefined;
+    if (mayEndAt(error)) return error;
     throw error;
   }
 }

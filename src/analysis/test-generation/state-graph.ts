@@ -1,5 +1,6 @@
 import type { ActionLabel, TraceState } from "../../core/trace/index.ts";
 import { equalValues, type Value } from "../../core/value/index.ts";
+import type { Path } from "../../semantics/actions/index.ts";
 import type { Choices } from "../../semantics/evaluator/index.ts";
 import type { Observations } from "./outcome-probes.ts";
 
@@ -10,7 +11,8 @@ export interface StateNode {
   readonly depth: number;
   /** The step by which it was discovered; null for an initial state. */
   parent: Edge | null;
-  /** One incoming step (`before`) and one outgoing step (`after`) for each action, by the action's name. */
+  /** One incoming step (`before`) and one outgoing step (`after`) for each action, by the action's name. Only the
+   *  criterion "pairs" records them. */
   readonly before: Map<string, Edge>;
   readonly after: Map<string, Edge>;
   /** How `parent`, or Init, was evaluated. `wide` has the indices of the chosen values that came from wide sets. */
@@ -25,6 +27,8 @@ export interface Edge {
   readonly from: StateNode;
   readonly action: ActionLabel;
   readonly to: StateNode;
+  /** The inner action that it stands for; see `EdgeNames`. */
+  readonly path?: Path;
 }
 
 /** Prepends a shortest path from an initial state to these consecutive steps. */

@@ -1,7 +1,7 @@
 import { remember } from "../../base/remember.ts";
 import type { Sources } from "../../core/diagnostic/index.ts";
 import { abandonAfter, tuning, workwatch } from "../../runtime/index.ts";
-import { type DisabledAction, disabledActions, type Label, makeScene } from "../explain/index.ts";
+import { type DisabledAction, disabledActions, disabledInner, type Label, makeScene } from "../explain/index.ts";
 import type { Generation } from "./generation.ts";
 import type { Goal } from "./goal.ts";
 import type { StateNode } from "./state-graph.ts";
@@ -12,7 +12,7 @@ const maxStates = 50;
 /** Explains why the actions among the goals are disabled, each in the sampled state that satisfies most of its guard.
  *  For a pair, only states after the first action count. The goals take turns, until the work or the time is spent. */
 export function whyMissing(
-  { problem: { program, next }, budget }: Generation,
+  { problem: { program, next }, tracker, budget }: Generation,
   sources: Sources,
   goals: readonly Goal[],
   states: readonly StateNode[],
@@ -33,7 +33,11 @@ export function whyMissing(
       const scene = makeScene(program, sources, state.values, null, state.depth + 1);
       // the test of each label is a point at which a long explanation can stop
       const isWanted = ({ name }: Label): boolean => name === goal.name && budget.spent() === null;
-      const reason = abandonAfter(left, () => disabledActions(scene, { expr: next, frames: [] }, isWanted))?.at(0);
+      const explain = (): readonly DisabledAction[] =>
+        tracker.isInner(goal)
+          ? disabledInner(scene, next, goal.name)
+          : disabledActions(scene, { expr: next, frames: [] }, isWanted);
+      const reason = abandonAfter(left, explain)?.at(0);
       if (reason !== undefined && reason.passed > (reasons.get(goal)?.passed ?? -1)) reasons.set(goal, reason);
     }
   return reasons;

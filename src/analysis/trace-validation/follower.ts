@@ -2,18 +2,18 @@
 // that match the lines so far, the "candidates", as a subset construction does. A line is rejected when that set would
 // become empty.
 import { createLevelled, EvaluationError, type Levelled, truthOf } from "../../semantics/evaluator/index.ts";
-import { labelCallers } from "../../semantics/problem/label-callers.ts";
+import { StepPaths } from "../../semantics/actions/index.ts";
 import type { Diagnostic, Sources } from "../../core/diagnostic/index.ts";
 import type { Check, Expr, Problem } from "../../core/ir/ir.ts";
 import { actionsOf, type LogLine, textOf } from "../../core/log/index.ts";
-import type { Trace } from "../../core/trace/index.ts";
+import type { ActionLabel, Trace } from "../../core/trace/index.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
 import { StateMap } from "../../core/value/state-map.ts";
 import { Actors, noChoice, type StatedActors } from "./actors.ts";
 import { addNew, type Candidate } from "./candidate.ts";
-import { fitsLabel, isNamed, isProcess, misfitsOfState } from "./fits.ts";
+import { fitsLabel, isProcess, misfitsOfState } from "./fits.ts";
+import { type LineSteps, lineSteps } from "./line-steps.ts";
 import { nearestStates } from "./nearest-states.ts";
-import { onlyActions } from "./only-actions.ts";
 import { type Refusal, refusalOf } from "./refusal.ts";
 import { append } from "../../base/group-by.ts";
 
@@ -47,6 +47,8 @@ export type LineAnswer =
   | { readonly kind: "too many"; readonly states: number }
   /** The spec has processes, but none with the name in the line. */
   | { readonly kind: "unknown process"; readonly name: string }
+  /** No step matches, but a recursive operator or a function may take the action unseen. */
+  | { readonly kind: "hidden action"; readonly name: string }
   /** A step or an invariant, the `subject`, cannot be evaluated. */
   | { readonly kind: "error"; readonly subject: string; readonly diagnostic: Diagnostic };
 
@@ -72,7 +74,8 @@ export class Follower {
   readonly #problem: Problem;
   readonly #fullNext: Enumerator;
   /** Caches Next restricted to the actions that a line names, by those names. */
-  readonly #narrowed = new Map<string, Enumerator>();
+  readonly #narrowed = new Map<string, Enumerator & LineSteps>();
+  readonly #paths: StepPaths;
   readonly #options: Required<Omit<FollowOptions, "actors">>;
   readonly #actors: Actors;
   readonly #invariants: readonly Check[];
@@ -90,6 +93,7 @@ export class Follower {
     const { unlogged = 0, most = 50_000, kept = 1000, sources = new Map(), width = Infinity } = options;
     this.#problem = problem;
     this.#fullNext = { next: problem.next ?? falseLiteral, levelled: createLevelled(problem.program) };
+    this.#paths = new StepPaths(problem.program, this.#fullNext.next);
     this.#options = { unlogged, most, kept, sources, width };
     this.#actors = new Actors(problem, options.actors ?? {});
     this.#invariants = checksOf(problem, "required", "state");
@@ -110,13 +114,14 @@ export class Follower {
     }
     if (outcome.kind !== "refused") return outcome;
     const successors = (c: Candidate): readonly Candidate[] => this.#successors(c).map((step) => ({ ...step, line }));
+    const named = (c: Candidate): readonly Candidate[] => this.#namedSteps(c, line).map((step) => ({ ...step, line }));
     const context = {
       problem: this.#problem,
       sources: this.#options.sources,
       level: this.#level,
       actors: this.#actors,
     };
-    return { kind: "refused", refusal: refusalOf(context, line, outcome.states, successors) };
+    return { kind: "refused", refusal: refusalOf(context, line, outcome.states, { all: successors, named }) };
   }
 
   /** Consumes the next line. If it does not match, the follower's state is unchanged. */
@@ -137,14 +142,12 @@ export class Follower {
     const seen = new StateMap<true>();
     for (let left = this.#options.unlogged; ; left--) {
       const later: Candidate[] = [];
-      // an unlogged step may be of any action
-      const enumerator = left === 0 ? this.#enumeratorFor(line) : this.#fullNext;
       for (const before of layers[layers.length - 1]) {
-        for (const step of this.#successors(before, enumerator)) {
-          const match = this.#match(step, line);
-          if (match !== null && addNew(matched, match)) found.push(this.#withInvariants(match));
-          if (left > 0 && addNew(seen, step)) later.push(this.#withInvariants(step));
-        }
+        for (const match of this.#matches(before, line))
+          if (addNew(matched, match)) found.push(this.#withInvariants(match));
+        // an unlogged step may be of any action
+        for (const step of left > 0 ? this.#successors(before) : [])
+          if (addNew(seen, step)) later.push(this.#withInvariants(step));
         if (found.length + seen.size > this.#options.most)
           return { kind: "too many", states: found.length + seen.size };
       }
@@ -196,16 +199,13 @@ export class Follower {
    *  states that match without a step. */
   #beamStep(line: LogLine, start: readonly Candidate[], withoutStep: readonly Candidate[]): LineOutcome {
     const { unlogged, width } = this.#options;
-    const enumerator = this.#enumeratorFor(line);
     const nearest = (states: readonly Candidate[], count: number): readonly Candidate[] =>
       nearestStates(this.#problem.program, line, states, count)
         .map((c) => this.#withInvariants(c))
         .filter(isSafe);
     let layer = start;
     for (let left = unlogged; ; left--) {
-      const steps = layer.flatMap((c) =>
-        this.#successors(c, enumerator).flatMap((step) => this.#match(step, line) ?? []),
-      );
+      const steps = layer.flatMap((c) => this.#matches(c, line));
       const found = nearest([...withoutStep, ...steps], unlogged === 0 ? width : Math.ceil(width / beamNarrowing));
       if (found.length > 0) return this.#advance(found);
       if (left === 0) return { kind: "too many", states: layer.length };
@@ -216,14 +216,35 @@ export class Follower {
     }
   }
 
-  /** Returns the step, attributed to the line; null if it does not match. */
-  #match(step: Candidate, line: LogLine): Candidate | null {
-    const { action, values } = step;
-    if (action === null || !fitsLabel(line, action)) return null;
-    const actors = this.#actors.choose(step.actors, line.process, action, values);
-    if (actors === null || misfitsOfState(this.#problem, values, line).length > 0) return null;
-    this.#actors.record(line.process, action, values);
-    return { ...step, line, actors };
+  /** Returns the steps from a state that match the line, attributed to it. */
+  #matches(before: Candidate, line: LogLine): readonly Candidate[] {
+    const enumerator = this.#enumeratorFor(line);
+    const found: Candidate[] = [];
+    for (const step of this.#successors(before, enumerator)) {
+      const { values } = step;
+      if (misfitsOfState(this.#problem, values, line).length > 0) continue;
+      for (const action of this.#callsOf(step, enumerator)) {
+        const actors = fitsLabel(line, action) ? this.#actors.choose(step.actors, line.process, action, values) : null;
+        if (actors === null) continue;
+        this.#actors.record(line.process, action, values);
+        found.push({ ...step, action, line, actors });
+        if (line.process === null) break; // another call could differ only in its actors
+      }
+    }
+    return found;
+  }
+
+  /** Returns a step from a state for each call of the line's actions, whatever its arguments and values are. */
+  #namedSteps(before: Candidate, line: LogLine): readonly Candidate[] {
+    const enumerator = this.#enumeratorFor(line);
+    return this.#successors(before, enumerator).flatMap((step) =>
+      [...this.#callsOf(step, enumerator)].map((action) => ({ ...step, action })),
+    );
+  }
+
+  #callsOf({ before, action, values }: Candidate, { callsOf }: LineSteps): Iterable<ActionLabel> {
+    if (before === null || action === null) return [];
+    return callsOf({ before: before.values, after: values, label: action, level: this.#level + 1 });
   }
 
   /** Evaluates the invariants. A violating candidate stays, since later lines may show that it was the real state. */
@@ -247,16 +268,15 @@ export class Follower {
         return { kind: "error", subject: `the invariant ${violation.name}`, diagnostic: violation.error };
     if (violating.length > 0) return { kind: "violated", states: violating };
     if (this.#hasUnknownProcess(line, states)) return { kind: "unknown process", name: textOf(line.process) };
-    return { kind: "refused", states };
+    const { hidden } = this.#enumeratorFor(line);
+    return hidden === undefined ? { kind: "refused", states } : { kind: "hidden action", name: hidden.name };
   }
 
   /** Whether the line's action is enabled in one of `states` and needs a process, but the spec lacks the line's one. */
   #hasUnknownProcess(line: LogLine, states: readonly Candidate[]): boolean {
     if (line.process === null) return false;
-    const steps = states.flatMap((state) => this.#successors(state, this.#enumeratorFor(line)));
-    const named = steps.flatMap(({ values, action }) =>
-      action !== null && isNamed(line, action) ? [{ values, action }] : [],
-    );
+    const steps = states.flatMap((state) => this.#namedSteps(state, line));
+    const named = steps.flatMap(({ values, action }) => (action === null ? [] : [{ values, action }]));
     const isArgument = named.some(({ action }) => action.arguments.some(({ value }) => isProcess(value, line.process)));
     return !isArgument && named.some(({ values, action }) => this.#actors.isUnknown(line.process, action, values));
   }
@@ -289,18 +309,14 @@ export class Follower {
   }
 
   /** Returns Next restricted to the actions that the line allows. */
-  #enumeratorFor(line: LogLine): Enumerator {
-    if (line.action === null) return this.#fullNext;
+  #enumeratorFor(line: LogLine): Enumerator & LineSteps {
     const key = actionsOf(line).join();
     const known = this.#narrowed.get(key);
     if (known !== undefined) return known;
-    const labelled = labelCallers(
-      this.#problem.program,
-      this.#fullNext.next,
-      (caller, helper) => isNamed(line, caller) && !isNamed(line, helper),
-    );
-    const { program, next } = onlyActions(labelled, this.#fullNext.next, (d) => isNamed(line, d));
-    const enumerator = next === this.#fullNext.next ? this.#fullNext : { next, levelled: createLevelled(program) };
+    const steps = lineSteps(this.#problem.program, this.#fullNext.next, this.#paths, line);
+    const { restricted } = steps;
+    const own = restricted && { next: restricted.next, levelled: createLevelled(restricted.program) };
+    const enumerator = { ...steps, ...(own ?? this.#fullNext) };
     this.#narrowed.set(key, enumerator);
     return enumerator;
   }

@@ -7,7 +7,15 @@ import type { Problem } from "../../core/ir/ir.ts";
 import { actionsOf, type LogLine } from "../../core/log/index.ts";
 import { type ActionLabel, actionText, placeText } from "../../core/trace/index.ts";
 import { equalValues, printValue, type Value, valueAt } from "../../core/value/index.ts";
-import { type DisabledAction, disabledActions, type Label, makeScene } from "../explain/index.ts";
+import {
+  type DisabledAction,
+  disabledActions,
+  disabledInner,
+  type Label,
+  makeScene,
+  nameSteps,
+} from "../explain/index.ts";
+import { actionTree, isBareNext } from "../../semantics/actions/index.ts";
 import { fitsLabel, isNamed, misfitsOfState, type StateMisfit } from "./fits.ts";
 import type { Actors } from "./actors.ts";
 import type { Candidate } from "./candidate.ts";
@@ -53,20 +61,21 @@ export interface FollowContext {
   readonly actors: Actors;
 }
 
-/** Explains a rejected line. `states` are those in which it was tried, ordered by their number of unlogged steps. */
+/** Explains a rejected line. `states` are those in which it was tried, ordered by their number of unlogged steps.
+ *  `successors` gives all steps from a state, and those of the line's actions, under these names. */
 export function refusalOf(
   context: FollowContext,
   line: LogLine,
   states: readonly Candidate[],
-  successors: (from: Candidate) => readonly Candidate[],
+  successors: Record<"all" | "named", (from: Candidate) => readonly Candidate[]>,
 ): Refusal {
   const { problem, level, actors } = context;
   const unknown = unknownAction(problem, line);
   if (unknown !== null) return { line, reason: unknown, instead: [], since: [] };
   if (level === 0 && line.action === "Init") return refusalOfInit(problem, line, states);
-  const steps = states.slice(0, maxStates).flatMap(successors);
-  const instead = alternativeSteps(problem, line, steps);
-  const named = steps.filter((c) => c.action !== null && isNamed(line, c.action));
+  const examined = states.slice(0, maxStates);
+  const instead = alternativeSteps(problem, line, examined.flatMap(successors.all));
+  const named = examined.flatMap(successors.named);
   const exact = named.filter(
     (c) =>
       c.action !== null &&
@@ -103,8 +112,10 @@ function actionTexts(steps: readonly Candidate[]): readonly string[] {
 }
 
 /** Returns the reason if the spec has no action with a name that the line gives; otherwise null. */
-function unknownAction({ program }: Problem, line: LogLine): Refusal["reason"] | null {
-  const names = program.definitions.filter((d) => d.level === 2).map((d) => d.name); // level 2: actions
+function unknownAction({ program, next }: Problem, line: LogLine): Refusal["reason"] | null {
+  // an operator below the level of actions, 2, is one if it is given an action
+  const called = new Set(next === null ? [] : actionTree(program, next).calls.map(({ definition }) => definition));
+  const names = program.definitions.filter((d) => d.level === 2 || called.has(d)).map((d) => d.name);
   const isKnown = (name: string): boolean =>
     name === "Init" || names.some((n) => isNamed({ action: name }, { name: n }));
   const logged = actionsOf(line);
@@ -122,7 +133,14 @@ function refusalOfInit(problem: Problem, line: LogLine, states: readonly Candida
 function alternativeSteps(problem: Problem, line: LogLine, steps: readonly Candidate[]): readonly string[] {
   if (line.action === null || Object.keys(line.values).length === 0) return [];
   const fitting = steps.filter((c) => misfitsOfState(problem, c.values, line).length === 0);
-  return actionTexts(fitting).slice(0, 3);
+  return actionTexts(fitting.slice(0, maxStates).map((step) => withoutBareNext(problem, step))).slice(0, 3);
+}
+
+/** Gives a step that is only labelled Next the name of its innermost action. */
+function withoutBareNext(problem: Problem, step: Candidate): Candidate {
+  if (step.before === null || step.action === null || !isBareNext(problem, step.action)) return step;
+  const variables = problem.program.variables.map(({ name }) => name);
+  return { ...step, action: nameSteps(problem, { variables, states: [step.before, step] }).states[1].action };
 }
 
 interface NearestDisabled {
@@ -153,11 +171,18 @@ function nearestDisabled(
       return disabledActions(scene, { expr: next, frames: [] }, isWanted).map((action) => ({ action, from }));
     });
   const matchesBoth = (args: readonly string[]): boolean => matchesProcess(args) && matchesArguments(args);
+  const nearestOf = (found: readonly NearestDisabled[]): NearestDisabled | null =>
+    found.length === 0 ? null : found.reduce((a, b) => (b.action.passed > a.action.passed ? b : a));
   for (const wanted of [matchesBoth, matchesProcess, () => true]) {
-    const found = disabledWith(wanted);
-    if (found.length > 0) return found.reduce((a, b) => (b.action.passed > a.action.passed ? b : a));
+    const found = nearestOf(disabledWith(wanted));
+    if (found !== null) return found;
   }
-  return null;
+  return nearestOf(
+    states.slice(0, maxDisabledStates).flatMap((from) => {
+      const scene = makeScene(program, sources, from.values, null, level + 1);
+      return actionsOf(line).flatMap((name) => disabledInner(scene, next, name).map((action) => ({ action, from })));
+    }),
+  );
 }
 
 /** Finds the step that set a part of a variable to its value in the state `to`. Returns nothing if the value is

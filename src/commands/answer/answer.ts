@@ -116,8 +116,10 @@ export interface Details {
   };
   /** From `simulate` and `check`: the coverage of the random walks. */
   readonly coverage?: WalkCoverage;
-  /** The actions that were never taken, if that is known. */
+  /** The actions that label steps and were never taken, if that is known. */
   readonly untaken?: readonly Untaken[];
+  /** The other actions of Next, such as those under a guard, as far as the search for goals has decided them. */
+  readonly innerActions?: readonly ListedGoal[];
   /** The verdict for each combination of constants in a sweep. The rest of the answer is about one of them. */
   readonly sweep?: readonly {
     readonly constants: readonly string[];

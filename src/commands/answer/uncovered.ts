@@ -24,4 +24,5 @@ export function statusOfUncovered(answer: Covered, { kind }: Missing): Uncovered
 
 /** Whether a limit, or behaviours that were left out, may have cost a test. A sample counts, as it does in `check`. */
 export const mayLackTests = ({ report, scope }: Covered): boolean =>
-  report.cut !== null || (report.missing.length > 0 && !isExact(scope));
+  ((report.lacksRequired || report.cut === "interrupted") && report.cut !== null) ||
+  (report.missing.length > 0 && !isExact(scope));

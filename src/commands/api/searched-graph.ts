@@ -7,7 +7,7 @@ import { StateIdentity } from "../../engines/shared/states/state-identity.ts";
 import { type Arrival, traverseGraph } from "../../engines/shared/states/traverse-graph.ts";
 import { symmetryGroup } from "../../engines/shared/symmetry/symmetry.ts";
 import type { Problem } from "../../core/ir/ir.ts";
-import { namedActions } from "../../semantics/problem/named-actions.ts";
+import { labelActions } from "../../semantics/actions/index.ts";
 import type { ActionCount } from "../../engines/shared/states/counters.ts";
 
 /** A step of the state graph. `from` is the fingerprint of its source, or null for an initial state. */
@@ -53,7 +53,7 @@ export function withUntakenActions(
   { program, next }: Problem,
   counted: readonly ActionCount[],
 ): readonly ActionCount[] {
-  const untaken = (next === null ? [] : namedActions(program, next))
+  const untaken = (next === null ? [] : labelActions(program, next))
     .filter(({ name }) => !counted.some((action) => action.name === name))
     .map(({ name, defined }) => ({ name, span: defined, found: 0, taken: 0 }));
   return [...counted, ...untaken];

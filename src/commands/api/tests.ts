@@ -43,7 +43,8 @@ export async function tests(given: Model, options: TestsOptions = {}): Promise<C
       cover({ ...problem, init, next }, { ...common, ...own }, run.reporter),
     );
     const stats = run.measured({ distinct: report.states });
-    const warnings = [...diagnostics, ...(report.states === 0 ? emptinessWarnings(problem) : [])];
+    const uncalled = goals.flatMap(({ warning }) => warning ?? []);
+    const warnings = [...diagnostics, ...uncalled, ...(report.states === 0 ? emptinessWarnings(problem) : [])];
     const scope = scopeOf({ model, problem, warnings });
     // If the search may have missed steps, an uncovered goal is not known to be unreachable. `sampled` says why.
     const undecided = report.isUndecided ? "a condition that cannot be evaluated on its own" : null;

@@ -2,7 +2,8 @@ import type { Passage } from "../../analysis/test-generation/outcome-probes.ts";
 import type { TestBehaviour } from "../../analysis/test-generation/index.ts";
 import { groupBy } from "../../base/group-by.ts";
 import type { Span } from "../../base/span.ts";
-import { type ItfTrace, toItf, valueToItf } from "../../core/trace/index.ts";
+import { metaOf, withPortableMeta } from "../../core/trace/portable-itf.ts";
+import { actionText, type ItfTrace, toItf, valueToItf } from "../../core/trace/index.ts";
 import type { DecisionPoint } from "../../core/trace/quint-notation.ts";
 import { type ItfExpr, typedItf } from "../../core/trace/typed-itf.ts";
 import type { Value } from "../../core/value/index.ts";
@@ -12,8 +13,9 @@ const [actionVariable, picksVariable] = ["mbt::actionTaken", "mbt::nondetPicks"]
 const none = { tag: "None", value: { "#tup": [] } };
 
 /** Returns a generated test as ITF. If it is of a Quint spec and has routes, it gets the variables of `quint run --mbt`. */
-export function testItf({ trace, routes }: TestBehaviour, model: Model): ItfTrace {
-  const itf = toItf(trace, { source: model.request.spec }, model);
+export function testItf({ trace, paths, routes }: TestBehaviour, model: Model): ItfTrace {
+  const plain = withPaths(toItf(trace, { source: model.request.spec }, model), paths);
+  const itf = model.request.portableItf === true ? withPortableMeta(plain) : plain;
   const points = model.quint?.decisionPoints ?? [];
   if (routes === undefined || points.length === 0) return itf;
   const bySpan = groupBy(points, ({ span }) => keyOf(span));
@@ -26,6 +28,17 @@ export function testItf({ trace, routes }: TestBehaviour, model: Model): ItfTrac
     [picksVariable]: Object.fromEntries([...unpicked, ...picksOf(routes[i], pointsAt).toReversed()]),
   }));
   return { ...itf, vars: [...itf.vars, actionVariable, picksVariable], states };
+}
+
+/** Adds the path of each step to its metadata, and its innermost action if the step has another name. */
+function withPaths(itf: ItfTrace, paths: TestBehaviour["paths"]): ItfTrace {
+  const states = itf.states.map((state, i) => {
+    if (i === 0) return state;
+    const [meta, { names, action }] = [metaOf(state), paths[i - 1]];
+    const innerAction = actionText(action);
+    return { ...state, "#meta": { ...meta, path: names, ...(innerAction !== meta.action && { innerAction }) } };
+  });
+  return { ...itf, states };
 }
 
 type PointsAt = (span: Span) => readonly DecisionPoint[];

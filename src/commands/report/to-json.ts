@@ -3,7 +3,7 @@
 import { absurd } from "../../base/invariant.ts";
 import { remember } from "../../base/remember.ts";
 import type { Span } from "../../base/span.ts";
-import { nameSteps } from "../../analysis/explain/index.ts";
+import { innerPaths } from "../../analysis/explain/index.ts";
 import { describePlace, diagnosticToJson, type Sources } from "../../core/diagnostic/index.ts";
 import { describe, isImplication, statusOf, unfinished } from "../../proofs/induction/obligation.ts";
 import type { FailingConjunct } from "../../semantics/replay/index.ts";
@@ -125,15 +125,15 @@ function omissionsField({ omissions, model }: Checked): Partial<Report> {
 
 /** Lists the steps whose innermost action differs from their label in `trace`. */
 function innerActionsField(trace: Trace, { problem, model }: Checked): Partial<Report> {
-  const named = nameSteps(problem, trace);
-  if (named === trace) return {};
+  const paths = [...innerPaths(problem, trace)].sort(([a], [b]) => a - b);
+  if (paths.length === 0) return {};
   const placeOf = remember((span: Span) => describePlace(span, model.sources));
-  const labels = [...named.states.map(({ action }) => action), named.back];
-  const innerActions = labels.flatMap((action, state) =>
-    action == null || action === (trace.states[state]?.action ?? trace.back)
-      ? []
-      : [{ state, action: actionText(action), place: placeOf(action.span) }],
-  );
+  const innerActions = paths.map(([state, { names, action }]) => ({
+    state,
+    action: actionText(action),
+    place: placeOf(action.span),
+    path: names,
+  }));
   return { innerActions };
 }
 

@@ -7,7 +7,8 @@ import type { Options } from "../task/options.ts";
 import type { Command, Part, Query, Stage, Work } from "./stage.ts";
 
 /** The details on which no verdict and no exit code depends. */
-type AdviceDetail = "changes" | "diagnosis" | "explanation" | "fairnessTrial" | "goals" | "untaken" | "values";
+type AdviceDetail =
+  "changes" | "diagnosis" | "explanation" | "fairnessTrial" | "goals" | "untaken" | "innerActions" | "values";
 
 /** An addition to an answer. */
 export interface Advice {

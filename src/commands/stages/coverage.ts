@@ -37,7 +37,8 @@ export const coverage = advisory("goals", (query, { name, loadEngine }) => {
     const addReports = (): void => {
       const own = { ...answer, warnings: answer.warnings.filter(({ code }) => code === "W603") };
       const { warnings, details } = reports.reduce((sofar: Checked, report) => report.addTo(sofar, table), own);
-      advice = { warnings, renews: "W603", details: { untaken: details.untaken, goals: details.goals } };
+      const { untaken, innerActions } = details;
+      advice = { warnings, renews: "W603", details: { untaken, innerActions, goals: details.goals } };
     };
     if (goals.length === 0) {
       addReports();

@@ -2,7 +2,7 @@ import { type Checked, headline, leadSentence } from "../answer/index.ts";
 import { toJson, toText } from "../report/index.ts";
 import type { Span } from "../../base/span.ts";
 import { type Diagnostic, positionOf, renderDiagnostics } from "../../core/diagnostic/index.ts";
-import { namedActions } from "../../semantics/problem/named-actions.ts";
+import { labelActions } from "../../semantics/actions/index.ts";
 import { boundLines, checkedLines, uncheckedLines } from "./checked-lines.ts";
 import { valueFlowCatalogue } from "../../frontend/value-flow/catalogue.ts";
 import { countReachable } from "./count-reachable.ts";
@@ -20,7 +20,7 @@ export function foundOf(answer: Checked): Found {
   const verdictName = foundVerdicts.find((name) => name === report.verdict) ?? "holds";
   const isHolding = verdictName === "holds";
   const lines = checkedLines(model);
-  const actions = actionsOf(answer);
+  const actions = actionsOf(answer)?.concat(innerActionsOf(answer));
   const places = new Map<string, Place>();
   const addPlace = (key: string, span: Span | null): void => {
     const text = span === null ? undefined : model.sources.get(span.file);
@@ -114,14 +114,18 @@ function failingChecks({ findings, details, obligations = [] }: Checked): readon
   return [...new Set([...violated, ...errors.map((error) => failedCheck(error) ?? "Init or Next")])].sort();
 }
 
-/** Returns the actions that a symbolic run has neither taken, nor excluded as far as its verdict reaches. */
-function undecidedActions({ verdict, depth, details: { search, untaken = [] } }: Checked): readonly string[] {
+/** Returns the actions that a run has neither taken, nor excluded as far as its verdict reaches. */
+function undecidedActions({ verdict, depth, details }: Checked): readonly string[] {
+  const { search, untaken = [], innerActions = [] } = details;
   const open = untaken.filter(({ steps }) => steps !== null && (isComplete(verdict) || steps < depth));
-  return search === undefined ? open.map(({ name }) => name) : [];
+  const inner = innerActions.filter(
+    (one) => one.status === "not reached" && (isComplete(verdict) || one.depth < depth),
+  );
+  return [...(search === undefined ? open : []), ...inner].map(({ name }) => name);
 }
 
 function initialLabels(problem: Checked["problem"]): readonly string[] {
-  const named = problem?.init ? namedActions(problem.program, problem.init) : [];
+  const named = problem?.init ? labelActions(problem.program, problem.init) : [];
   return ["Init", ...named.map(({ name }) => name)];
 }
 
@@ -131,13 +135,13 @@ interface ActionUse {
   readonly isTaken: boolean;
 }
 
-/** Returns the actions of Next, and whether each was taken; null if that is not known. The explicit search counts all
+/** Returns the labels of Next, and whether each was taken; null if that is not known. The explicit search counts all
  *  labels, including those of the unnamed disjuncts beside actions. */
 function actionsOf({ problem, warnings, details: { search, untaken } }: Checked): readonly ActionUse[] | null {
   if (problem === null || problem.next === null) return null;
   const { program, next } = problem;
   const isUntaken = (name: string): boolean => untaken?.some((action) => action.name === name) === true;
-  const named = namedActions(program, next).map(({ name, span }) => ({ name, span, isTaken: !isUntaken(name) }));
+  const named = labelActions(program, next).map(({ name, span }) => ({ name, span, isTaken: !isUntaken(name) }));
   const hasNoStates = warnings.some(({ code }) => code === "W601" || code === "W602");
   if (hasNoStates) return named.map((action) => ({ ...action, isTaken: false }));
   if (search === undefined) return untaken === undefined ? null : named;
@@ -148,6 +152,9 @@ function actionsOf({ problem, warnings, details: { search, untaken } }: Checked)
     ...counted.map(({ name, span, taken }) => ({ name, span, isTaken: taken > 0 })),
   ];
 }
+
+const innerActionsOf = ({ details: { innerActions = [] } }: Checked): readonly ActionUse[] =>
+  innerActions.map(({ name, span, status }) => ({ name, span, isTaken: status === "reached" }));
 
 /** Returns the source location to report for the verdict. */
 function placeOf({ verdict, problem, model }: Checked): Span | null {

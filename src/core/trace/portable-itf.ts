@@ -12,7 +12,7 @@ export interface ItfTrace {
 }
 
 /** The lists and objects that Talus adds to the `#meta` of a trace or a state. */
-const structuredKeys = ["modelValues", "typeMismatches", "unaliased", "counterexampleToInduction", "witnesses"];
+const structuredKeys = ["modelValues", "typeMismatches", "unaliased", "counterexampleToInduction", "witnesses", "path"];
 
 const pythonKeywords: ReadonlySet<string> = new Set(
   `False None True and as assert async await break class continue def del elif else except finally for from global if

@@ -4,7 +4,7 @@
 import type { Assignment } from "../../solver/term/assignment.ts";
 import type { Probe } from "../shared/cross-check/index.ts";
 import type { Trace, TraceState } from "../../core/trace/trace.ts";
-import { keyOf } from "../../semantics/problem/named-actions.ts";
+import { keyOf } from "../../semantics/actions/index.ts";
 import { isUnsupported, type Machine, type Step } from "../../../encodings/tla/index.ts";
 import { partsOf } from "../../../encodings/tla/values/parts.ts";
 import { fittingBehaviours } from "../../semantics/verdict/confirm-totals.ts";

@@ -1,7 +1,7 @@
 // The search with decision diagrams; docs/internals/decision-diagrams.md describes it.
 import { maxCount } from "../../base/format-count.ts";
 import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
-import { keyOf } from "../../semantics/problem/named-actions.ts";
+import { keyOf } from "../../semantics/actions/index.ts";
 import { checkAssumptions } from "../../semantics/verdict/check-assumptions.ts";
 import { notChecked } from "../../semantics/verdict/omission.ts";
 import type { Reporter, StepProgress } from "../../semantics/verdict/report.ts";

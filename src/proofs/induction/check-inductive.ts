@@ -12,7 +12,7 @@ import { locationOf } from "../../../encodings/tla/context.ts";
 import { omit } from "../../../encodings/tla/omit.ts";
 import { createMachine } from "../../../encodings/unrolling/create-machine.ts";
 import { type Disagreement, Probe, type Sample, testInvariant } from "../../engines/shared/cross-check/index.ts";
-import type { NamedAction } from "../../semantics/problem/named-actions.ts";
+import type { LabelAction } from "../../semantics/actions/index.ts";
 import type { Reporter } from "../../semantics/verdict/report.ts";
 import type { Path } from "./cross-check-first-order.ts";
 import { FiniteSupport, withSupport } from "./finite-support.ts";
@@ -92,7 +92,7 @@ export interface InductReport {
   readonly proved: boolean;
   /** With `perAction`: whether there is an initial state, and the actions that no state of the candidate allows. */
   readonly hasInitialState: boolean;
-  readonly impossible: readonly NamedAction[];
+  readonly impossible: readonly LabelAction[];
   /** The random states in which the cross-check evaluated the formulas. */
   readonly randomStates?: number;
   readonly solver: string;
@@ -363,7 +363,7 @@ const isExact = (part: Part<unknown>): boolean =>
   !part.isTruncated && part.obligations.every((o) => o.reason !== infiniteSet);
 
 /** Initiation, consecution and safety. */
-export type Parts = readonly [Part<boolean>, Part<readonly NamedAction[]>, Part<void>];
+export type Parts = readonly [Part<boolean>, Part<readonly LabelAction[]>, Part<void>];
 
 /** What a part of an induction proof has found. */
 export interface Part<T> {

@@ -32,7 +32,7 @@ import {
   type Probe,
   testFormulas,
 } from "../../engines/shared/cross-check/index.ts";
-import { type NamedAction, namedActions } from "../../semantics/problem/named-actions.ts";
+import { type LabelAction, labelActions } from "../../semantics/actions/index.ts";
 import type { Reporter } from "../../semantics/verdict/report.ts";
 import { isCounterexample } from "../../semantics/verdict/verdict.ts";
 import { splitConjuncts } from "../../semantics/problem/split-conjuncts.ts";
@@ -156,7 +156,7 @@ export class Induction {
 
   /** P /\ Next => P', with P in as many states as k says. Comes back with the actions that no state of P allows, where
    *  each action is looked at by itself. */
-  async consecution(): Promise<readonly NamedAction[]> {
+  async consecution(): Promise<readonly LabelAction[]> {
     const { problem, machine, options, solver } = this.#cx;
     invariant(problem.next !== null, "there is a next-state relation");
     await this.#appendCandidate();
@@ -193,8 +193,8 @@ export class Induction {
     await this.#crossCheck("anywhere");
     this.#testFormulas(this.#steps, false);
     if (!options.perAction || (options.share?.rest ?? 0) > 0) return []; // another job looks at the actions
-    const impossible: NamedAction[] = [];
-    for (const action of namedActions(problem.program, problem.next)) {
+    const impossible: LabelAction[] = [];
+    for (const action of labelActions(problem.program, problem.next)) {
       if (action.isPartial) continue; // it may be taken under another label
       const guard = possible.get(action.name)?.guard ?? FALSE;
       if (guard === FALSE || !(await this.#isPossible(guard))) impossible.push(action);

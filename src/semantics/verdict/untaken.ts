@@ -1,7 +1,7 @@
 import type { Span } from "../../base/span.ts";
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import type { Problem } from "../../core/ir/ir.ts";
-import { type NamedAction, namedActions } from "../problem/named-actions.ts";
+import { type Action, keyOf, type LabelAction, labelActions } from "../actions/index.ts";
 import { engineDiagnostic } from "./catalogue.ts";
 
 /**
@@ -14,15 +14,26 @@ export interface Untaken {
   readonly steps: number | null;
 }
 
-/** Returns the named actions that an engine has not seen as the label of a step, which it has excluded for `steps`. */
+/** Returns the actions that an engine has not seen as the label of a step, which it has excluded for `steps`. */
 export function untakenActions(
   { program, next }: Problem,
-  isTaken: (action: NamedAction) => boolean,
-  steps: (action: NamedAction) => Untaken["steps"],
+  isTaken: (action: LabelAction) => boolean,
+  steps: (action: LabelAction) => Untaken["steps"],
 ): readonly Untaken[] {
-  return (next === null ? [] : namedActions(program, next))
+  return (next === null ? [] : labelActions(program, next))
     .filter((action) => !isTaken(action))
     .map((action) => ({ name: action.name, span: action.span, steps: action.isPartial ? 0 : steps(action) }));
+}
+
+/** Returns those of the actions that may be untaken, given which labels are. */
+export function untakenAmong(actions: readonly Action[], untakenLabels: readonly Untaken[]): readonly Untaken[] {
+  const stepsByKey = new Map(untakenLabels.map((label) => [keyOf(label), label.steps ?? Infinity]));
+  return actions
+    .filter(({ impliedBy }) => impliedBy.every((label) => stepsByKey.has(label)))
+    .map(({ name, span, labels }) => {
+      const steps = labels === null ? 0 : Math.min(...labels.map((label) => stepsByKey.get(label) ?? 0));
+      return { name, span, steps: steps === Infinity ? null : steps };
+    });
 }
 
 /** Returns the warnings (W603): one for all actions that are never enabled, and one for each bound within which some

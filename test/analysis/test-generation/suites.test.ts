@@ -56,12 +56,12 @@ test.each(["actions", "all"] as const)(
 );
 
 test.each([
-  ["actions", "At(n) == x = n /\\ x' = 1  Next == At(7) \\/ (x < 1 /\\ At(0))", ["0 Next 1"]],
-  ["branches", "Up == x' = x + 1  Back == x' = 0  Next == IF x < 1 THEN Up ELSE Back", ["0 Next 1", "1 Next 0"]],
+  ["actions", "At(n) == x = n /\\ x' = 1  Next == At(7) \\/ (x < 1 /\\ At(0))", ["0 At(0) 1"]],
+  ["branches", "Up == x' = x + 1  Back == x' = 0  Next == IF x < 1 THEN Up ELSE Back", ["0 Up 1", "1 Back 0"]],
   [
     "branches",
     "To(n) == x = n - 1 /\\ x' = n  Either == To(1) \\/ To(2)  Next == x < 9 /\\ Either",
-    ["0 Next 1", "1 Next 2"],
+    ["0 To(1) 1", "1 To(2) 2"],
   ],
 ] as const)("%s: an action under another label is covered", async (goal, text, steps) => {
   expect(await suiteOf(text, { goal })).toMatchObject({ steps, missing: [] });

@@ -8,7 +8,7 @@ import { checkAssumptions } from "../../../semantics/verdict/check-assumptions.t
 import { type Model, pose } from "../../../frontend/model/index.ts";
 import { runDiagnostic } from "../../task/catalogue.ts";
 import { refusalSentence } from "../../report/index.ts";
-import { unknownProcess, StepReader } from "./step-reader.ts";
+import { hiddenAction, unknownProcess, StepReader } from "./step-reader.ts";
 import { checkLogOptions } from "./log-options.ts";
 import type { Options } from "../options.ts";
 
@@ -85,6 +85,8 @@ export class LiveRun {
         return rejected(`more than ${found.states} states match the steps so far`);
       case "unknown process":
         return rejected(unknownProcess(found.name));
+      case "hidden action":
+        return rejected(hiddenAction(found.name));
       case "error":
         return rejected(`${found.subject} cannot be evaluated: ${found.diagnostic.message}`);
     }

@@ -82,3 +82,6 @@ export class StepReader {
 /** Returns the message for a log line that names an unknown process. */
 export const unknownProcess = (name: string): string =>
   `the spec has no process ${name}: correct the name, or use --field process=ignore if the spec's actions have no process argument`;
+
+export const hiddenAction = (name: string): string =>
+  `a recursive operator or a function takes the action ${name}, and those steps have no name of their own: log the action around it`;

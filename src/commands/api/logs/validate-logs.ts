@@ -15,7 +15,7 @@ import type { Model } from "../../../frontend/model/index.ts";
 import type { Run } from "../../task/run.ts";
 import { refused } from "../../runner/answer/refused.ts";
 import { checkpoint, tuning } from "../../../runtime/index.ts";
-import { unknownProcess, StepReader } from "./step-reader.ts";
+import { hiddenAction, unknownProcess, StepReader } from "./step-reader.ts";
 import { LogError, type LogFile } from "./log-file.ts";
 import { LogPass } from "./log-pass.ts";
 import type { Options } from "../options.ts";
@@ -144,6 +144,8 @@ function resultOf(found: LineAnswer): Followed["result"] {
       return { kind: "unknown", reason: `more than ${found.states.toLocaleString("en")} states match the log so far` };
     case "unknown process":
       return { kind: "unknown", reason: unknownProcess(found.name) };
+    case "hidden action":
+      return { kind: "unknown", reason: hiddenAction(found.name) };
     case "error":
       return { kind: "unknown", reason: `${found.subject} cannot be evaluated: ${found.diagnostic.message}` };
   }

@@ -35,10 +35,13 @@ export function coverText(answer: Covered, style: Style): readonly string[] {
   const tests = `${behaviours.length} ${behaviours.length === 1 ? "behaviour covers" : "behaviours cover"}`;
   const also = outcomes === 0 ? "" : `, and ${plural(outcomes, "outcome")} of expressions`;
   const head = `${tests} ${count === 0 ? "nothing" : noun(count)} of ${count + missing.length}${also}.`;
-  const listed = behaviours.flatMap(({ trace }, i) => [
+  const listed = behaviours.flatMap(({ trace, paths }, i) => [
     "",
     paint.strong(`Test ${i + 1}, ${steps(trace.states.length - 1)}`),
-    ...trace.states.flatMap(({ action }) => (action === null ? [] : [`  ${readableAction(action)}`])),
+    ...paths.map(({ action }, step) => {
+      const names = [trace.states[step + 1].action ?? action, action].map(readableAction);
+      return `  ${[...new Set(names)].join(" > ")}`;
+    }),
   ]);
   if (missing.length === 0) return [paint.good(head), ...listed];
   return [paint.warning(head), ...listed, "", ...missingLines(answer, style)];

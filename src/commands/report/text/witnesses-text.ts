@@ -1,6 +1,6 @@
 import type { Checked, Witness } from "../../answer/index.ts";
 import { steps } from "../../answer/headline.ts";
-import { witnessSentence } from "../../answer/witness.ts";
+import { witnessSentence, witnessSubject } from "../../answer/witness.ts";
 import { paintFor } from "../../../core/diagnostic/index.ts";
 import { lastStateSections } from "./last-state-text.ts";
 import { essential, plain, type Section, traceSections } from "./section.ts";
@@ -13,7 +13,8 @@ import type { Trace } from "../../../core/trace/trace.ts";
 export function witnessSections(answer: Checked, style: Style): readonly Section[] {
   const paint = paintFor(style.color);
   return (answer.details.witnesses ?? []).flatMap((witness): readonly Section[] => {
-    if (witness.status !== "reached") return witness.status === "unreachable" ? [] : openSections(witness);
+    if (witness.status !== "reached")
+      return witness.status === "unreachable" ? unreachableSections(witness) : openSections(witness);
     const trace = displayedTrace(answer, witness.trace, style);
     return [
       essential(`\n${paint.good(witnessSentence(witness))}\n\n`),
@@ -33,7 +34,13 @@ function lastStepNote({ name, about }: Witness, { states }: Trace): readonly Sec
   return isLabelled ? [] : [plain(`\nThe last step is also a step of ${name}.\n`)];
 }
 
-function openSections({ name, depth, within }: Extract<Witness, { status: "not reached" }>): readonly Section[] {
+/** The verdict already says that a witness is unreachable. */
+function unreachableSections(witness: Witness): readonly Section[] {
+  return witness.readAsFormula === true ? [essential(`${witnessSubject(witness)} is unreachable.\n`)] : [];
+}
+
+function openSections(witness: Extract<Witness, { status: "not reached" }>): readonly Section[] {
+  const { depth, within } = witness;
   const scope = within.length === 0 ? "" : ` within ${within.join(" and ")}`;
-  return depth < 0 ? [] : [essential(`Witness ${name} is not reached in up to ${steps(depth)}${scope}.\n`)];
+  return depth < 0 ? [] : [essential(`${witnessSubject(witness)} is not reached in up to ${steps(depth)}${scope}.\n`)];
 }

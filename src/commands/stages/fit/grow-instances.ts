@@ -8,7 +8,7 @@ import type { Turn } from "../../runner/stage.ts";
 import { instanceResult } from "./instance-result.ts";
 import { instancesOf, withProblemOf } from "./instances.ts";
 import { type History, nextSizes } from "./next-sizes.ts";
-import { missedBy, reachedGoals, takenIn } from "./reached-goals.ts";
+import { missedBy, reachedGoals, takenIn, withInnerActions } from "./reached-goals.ts";
 import { isAtMost, type Sizes } from "./size-space.ts";
 
 export interface Tried {
@@ -43,9 +43,10 @@ export async function* growInstances(main: Checked, options: Options, turn: Turn
   };
   const check = async (sizes: Sizes, engines: Options["engines"], timeShare: number): Promise<Tried> => {
     const instance = space.at(sizes);
-    const answer = await withProblemOf(model, instance, (_, own) =>
-      turn.ask({ ...auxiliaryQuery(own, { ...options, ...instanceOptions, engines }), timeShare }),
-    );
+    const answer = await withProblemOf(model, instance, async (_, own) => {
+      const query = { ...auxiliaryQuery(own, { ...options, ...instanceOptions, engines }), timeShare };
+      return withInnerActions(await turn.ask(query), budget, goalSeconds.instance);
+    });
     const result = instanceResult(answer, instance.constraint);
     const missed = answer !== null && result.status === "complete" ? missedBy(answer, wanted) : null;
     if (result.status === "unfinished") history.tooLarge.push(sizes);

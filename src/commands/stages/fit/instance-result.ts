@@ -1,8 +1,8 @@
-import { actionGoals } from "../../../analysis/goals/index.ts";
 import type { FitInstance } from "../../answer/fit.ts";
 import { type Checked, headline } from "../../answer/index.ts";
 import { isEmpty, noErrorText, scopeOf } from "../../answer/scope.ts";
 import { formatCount } from "../../../base/format-count.ts";
+import { listActions } from "../../../semantics/actions/index.ts";
 import { isComplete, isError } from "../../../semantics/verdict/verdict.ts";
 import { untakenIn } from "./reached-goals.ts";
 
@@ -32,7 +32,7 @@ export function instanceResult(
 function countsOf(answer: Checked): readonly string[] {
   const { problem, details } = answer;
   const states = details.search?.whole === true ? details.search.distinct : undefined;
-  const total = problem === null ? 0 : actionGoals(problem).length;
+  const total = problem === null ? 0 : listActions(problem).length;
   const untaken = untakenIn(answer);
   return [
     ...(states === undefined ? [] : [`${formatCount(states)} ${states === 1 ? "state" : "states"}`]),

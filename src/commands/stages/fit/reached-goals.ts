@@ -3,6 +3,9 @@ import { actionGoals, type Goal, GoalTable, premisesOf, searchGoals } from "../.
 import type { Checked } from "../../answer/index.ts";
 import type { Problem } from "../../../core/ir/ir.ts";
 import { untakenBy } from "../../../engines/shared/states/vacuity-of.ts";
+import { keyOf, labelActions, listActions } from "../../../semantics/actions/index.ts";
+import { untakenAmong } from "../../../semantics/verdict/untaken.ts";
+import { isComplete } from "../../../semantics/verdict/verdict.ts";
 import type { Budget } from "../../../runtime/index.ts";
 
 type Named = Pick<Goal, "name" | "span">;
@@ -16,7 +19,7 @@ export async function reachedGoals(
   problem: Problem,
   budget: Budget,
   workSeconds: number,
-  among?: readonly Goal[],
+  among?: readonly Named[],
 ): Promise<readonly Goal[]> {
   const goals = [...actionGoals(problem), ...premisesOf(problem)].filter((goal) => !among || has(among, goal));
   const table = new GoalTable(problem, goals);
@@ -25,8 +28,32 @@ export async function reachedGoals(
 }
 
 /** Returns the actions that a run has not seen taken; undefined if it has kept no record. */
-export function untakenIn({ problem, details: { untaken, search } }: Checked): readonly Named[] | undefined {
-  return untaken ?? (problem === null || search === undefined ? undefined : untakenBy(problem, search.actions, 0));
+export function untakenIn({
+  problem,
+  details: { untaken, search, innerActions },
+}: Checked): readonly Named[] | undefined {
+  if (problem?.next == null) return untaken;
+  const untakenLabels = untaken ?? (search && untakenBy(problem, search.actions, 0));
+  if (untakenLabels === undefined) return undefined;
+  const labels = new Set(labelActions(problem.program, problem.next).map(keyOf));
+  const reached = innerActions?.filter(({ status }) => status === "reached") ?? [];
+  return listActions(problem).filter((action) =>
+    labels.has(action.key)
+      ? has(untakenLabels, action)
+      : !has(reached, action) && untakenAmong([action], untakenLabels).length > 0,
+  );
+}
+
+/** Searches for the inner actions that a complete run has left open, and adds those that it reaches to the answer. */
+export async function withInnerActions(answer: Checked, budget: Budget, workSeconds: number): Promise<Checked> {
+  const { problem, verdict, details } = answer;
+  const open = (details.innerActions ?? []).filter(({ status }) => status === "not reached");
+  if (problem === null || open.length === 0 || !isComplete(verdict)) return answer;
+  const reached = await reachedGoals(problem, budget, workSeconds, open);
+  const innerActions = details.innerActions?.map((action) =>
+    has(reached, action) ? { ...action, status: "reached" as const, depth: null } : action,
+  );
+  return { ...answer, details: { ...details, innerActions } };
 }
 
 /** Returns the actions that a run has taken, if it lists the others. */

@@ -1,46 +1,72 @@
-import { actionGoals, type Goal, type GoalResult, type GoalTable } from "../../../analysis/goals/index.ts";
-import type { Checked } from "../../answer/index.ts";
-import { keyOf } from "../../../semantics/problem/named-actions.ts";
-import { type Untaken, untakenByAll, untakenFindings } from "../../../semantics/verdict/untaken.ts";
+import { actionGoal, type Goal, type GoalResult, type GoalTable } from "../../../analysis/goals/index.ts";
+import type { Checked, ListedGoal } from "../../answer/index.ts";
+import { type Action, keyOf, labelActions, listActions } from "../../../semantics/actions/index.ts";
+import { type Untaken, untakenAmong, untakenByAll, untakenFindings } from "../../../semantics/verdict/untaken.ts";
 import { untakenBy } from "../../../engines/shared/states/vacuity-of.ts";
 import type { GoalReport, GoalSubject } from "./goal-report.ts";
 
-/** Makes a goal of each action that the engines have neither taken nor excluded, and renews their warnings (W603). */
+type Named = Pick<Action, "name" | "span" | "key">;
+
+/** Makes a goal of each action that the engines have neither taken nor excluded, and renews their warnings (W603). The
+ *  engines know only labels, so most inner actions are goals. */
 export function actionReport({ answer, problem, depth, listsAll }: GoalSubject): GoalReport {
   const { untaken, coverage, search } = answer.details;
   const counted = untakenBy(problem, search?.actions ?? [], 0);
-  const lists = [counted, untaken, coverage?.untaken].filter((list) => list !== undefined);
-  const stepsByKey = new Map(untakenByAll(lists).map((action) => [keyOf(action), action.steps ?? Infinity]));
-  const all = listsAll || stepsByKey.size > 0 ? actionGoals(problem) : [];
-  const goals = all.filter((goal) => {
-    const steps = stepsByKey.get(keyOf(goal));
-    return listsAll ? steps !== Infinity : steps !== undefined && steps < depth;
-  });
-  const resultOf = (goal: Goal, table: GoalTable): GoalResult => {
-    const own: GoalResult = goals.includes(goal) ? table.resultOf(goal) : { status: "not reached", depth: -1 };
-    const steps = stepsByKey.get(keyOf(goal));
+  const missed = untakenByAll([counted, untaken, coverage?.untaken].filter((list) => list !== undefined));
+  const actions = listActions(problem);
+  const labels = (problem.next === null ? [] : labelActions(problem.program, problem.next)).map(
+    (label): Named => ({ ...label, key: keyOf(label) }),
+  );
+  const inner = actions.filter(({ key }) => !labels.some((label) => label.key === key));
+  const stepsByKey = new Map(
+    [...missed, ...untakenAmong(inner, missed)].map((one) => [keyOf(one), one.steps ?? Infinity]),
+  );
+  const goals = new Map<Named, Goal>();
+  for (const action of [...labels, ...inner]) {
+    const steps = stepsByKey.get(keyOf(action));
+    const isListed = listsAll && actions.some(({ key }) => key === action.key);
+    if (isListed ? steps !== Infinity : steps !== undefined && steps < depth)
+      goals.set(action, { ...actionGoal(problem, action), isMinor: !labels.includes(action) });
+  }
+  const resultOf = (action: Named, table: GoalTable): GoalResult => {
+    const goal = goals.get(action);
+    const own: GoalResult = goal === undefined ? { status: "not reached", depth: -1 } : table.resultOf(goal);
+    const steps = stepsByKey.get(keyOf(action));
     if (own.status === "reached") return own;
     if (steps === undefined) return { status: "reached", depth: null };
     if (own.status === "unreachable" || steps === Infinity) return { status: "unreachable" };
     return { ...own, depth: Math.max(own.depth, steps) };
   };
+  // a search for goals that has stopped short of the answer's depth is no reason for a warning
+  const notable = (left: readonly Untaken[]): readonly Untaken[] =>
+    left.map((one) => ((one.steps ?? Infinity) < depth ? { ...one, steps: stepsByKey.get(keyOf(one)) ?? 0 } : one));
   const addTo = (given: Checked, table: GoalTable): Checked => {
-    if (all.length === 0) return given;
-    const listed = all.map((goal) => ({
-      kind: "action" as const,
-      name: goal.name,
-      span: goal.span,
-      ...resultOf(goal, table),
-    }));
-    const left = listed.flatMap(({ name, span, ...result }): readonly Untaken[] =>
-      result.status === "reached" ? [] : [{ name, span, steps: result.status === "unreachable" ? null : result.depth }],
-    );
-    // a search for goals that has stopped short of the answer's depth is no reason for a warning
-    const notable = left.map((one) =>
-      (one.steps ?? Infinity) < depth ? { ...one, steps: stepsByKey.get(keyOf(one)) ?? 0 } : one,
-    );
-    const warnings = [...given.warnings.filter(({ code }) => code !== "W603"), ...untakenFindings(notable)];
-    return { ...given, warnings, details: { ...given.details, untaken: left, ...(listsAll && { goals: listed }) } };
+    const listed = (action: Named): ListedGoal => ({
+      kind: "action",
+      name: action.name,
+      span: action.span,
+      ...resultOf(action, table),
+    });
+    const innerActions = inner.map(listed);
+    const details = { ...given.details, ...(inner.length > 0 && { innerActions }) };
+    if (labels.length + inner.length === 0 || (!listsAll && stepsByKey.size === 0)) return { ...given, details };
+    const left = untakenIn(labels.map(listed));
+    // the warning about a label stands for the actions inside it
+    const implied = new Set(untakenAmong(inner, notable(left)).flatMap((one) => (one.steps === 0 ? [] : keyOf(one))));
+    const own = untakenIn(innerActions).filter((one) => !implied.has(keyOf(one)));
+    const findings = untakenFindings(notable([...left, ...own]));
+    const all = actions.map((action) => listed(labels.find(({ key }) => key === action.key) ?? action));
+    return {
+      ...given,
+      warnings: [...given.warnings.filter(({ code }) => code !== "W603"), ...findings],
+      details: { ...details, untaken: left, ...(listsAll && { goals: all }) },
+    };
   };
-  return { goals, addTo };
+  return { goals: [...goals.values()], addTo };
+}
+
+function untakenIn(listed: readonly ListedGoal[]): readonly Untaken[] {
+  return listed.flatMap(({ name, span, ...result }) =>
+    result.status === "reached" ? [] : [{ name, span, steps: result.status === "unreachable" ? null : result.depth }],
+  );
 }

@@ -1,6 +1,6 @@
 import { type Catalogue, diagnosticsOf } from "../../../core/diagnostic/diagnostic.ts";
 
-/** The diagnostics about premises that a run has not made true. */
+/** The diagnostics about premises that a run has not made true, and about witnesses. */
 export const premiseCatalogue = {
   W612: {
     text: (p: { name: string; isSet: boolean; isAboutAllStates: boolean }) =>
@@ -18,6 +18,10 @@ export const premiseCatalogue = {
     text: ({ names }: { names: readonly string[] }) =>
       `a limited search has neither reached nor excluded a premise of ${names.length > 6 ? `${names.slice(0, 5).join(", ")} and ${names.length - 5} more` : names.join(", ")}`,
     hint: "`talus check --coverage` lists the premises, and searches for them longer",
+  },
+  W616: {
+    text: (p: { name: string }) => `Next never calls the action ${p.name}, so the witness is read as a formula`,
+    hint: "a step of any other action may satisfy it; add the action to Next, or put the witness in parentheses",
   },
 } as const satisfies Catalogue;
 

@@ -24,7 +24,7 @@ export async function decideGoals(task: GoalTask, turn: Turn): Promise<void> {
   const { table, answer, options, isThorough } = task;
   const budget = turn.budget.child({ timeShare: tuning.goals.searchShare });
   const workSeconds = workFor(answer, isThorough).search;
-  await searchGoals(table, { budget, seed: options.seed, workSeconds, shortens: isThorough });
+  await searchGoals(table, { budget, seed: options.seed, workSeconds, shortens: isThorough, isBrief: !isThorough });
   await askAnsweringEngine(task, turn);
 }
 

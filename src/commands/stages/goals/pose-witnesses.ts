@@ -6,12 +6,14 @@ import { noSpan } from "../../../base/span.ts";
 import { type Diagnostic, hasErrors } from "../../../core/diagnostic/index.ts";
 import { checksOf } from "../../../core/ir/checks-of.ts";
 import type { Check, Expr, Problem } from "../../../core/ir/ir.ts";
-import { takenAction, takenDefinition } from "../../../semantics/problem/taken-action.ts";
+import { listActions, takenAction, takenDefinition } from "../../../semantics/actions/index.ts";
 import { configDiagnostic } from "../../../frontend/config/catalogue.ts";
 import { parseConfig } from "../../../frontend/config/parse-config.ts";
 import { type Model, type Posed, pose, resolve } from "../../../frontend/model/index.ts";
 import { givenFor, including } from "../../../frontend/model/read-model.ts";
 import { parseExpression } from "../../../frontend/syntax/parse.ts";
+import { assignedVariables, mayChange } from "../../../semantics/actions/assigned-variables.ts";
+import { premiseDiagnostic } from "./catalogue.ts";
 import { runDiagnostic } from "../../task/catalogue.ts";
 import type { Rejection } from "../../runner/stage.ts";
 
@@ -19,6 +21,8 @@ import type { Rejection } from "../../runner/stage.ts";
 export interface WitnessGoal extends Goal {
   readonly about: Witness["about"];
   readonly source: "_POSSIBLE" | "formula" | "action";
+  /** W616, if it names an action that Next never calls. */
+  readonly warning?: Diagnostic;
   /** The same goal without the constraints. */
   readonly unconstrained: Goal;
 }
@@ -79,7 +83,9 @@ export function poseWitnesses(model: Model, texts: readonly string[]): PosedWitn
     const named = action !== null && body?.kind === "tuple" ? { name: action, arguments: body.elements } : undefined;
     const call = named ?? (text === given ? undefined : actionCall(problem, body));
     if (action === null && call === undefined && formula !== undefined) {
-      if (!configured.has(text)) goals.push(goalOf({ ...formula, name: text }, "formula"));
+      const warning = uncalledWarning(text, problem, formula);
+      if (!configured.has(text))
+        goals.push({ ...goalOf({ ...formula, name: text }, "formula"), ...(warning && { warning }) });
       continue;
     }
     const taken = call === undefined ? null : takenAction(problem, call.name, call.arguments);
@@ -91,6 +97,23 @@ export function poseWitnesses(model: Model, texts: readonly string[]): PosedWitn
   const possible = [...formulas.values()].filter(({ name }) => configured.has(name));
   goals.push(...possible.map((check) => goalOf(check, "_POSSIBLE")));
   return { scope, problem, goals, isGenerated: generated };
+}
+
+/** Returns a warning if a witness that Next does not call is written as the call of an action. A formula that cannot change
+ *  a variable, such as `Grows == x' > x`, is meant as one. */
+function uncalledWarning(text: string, { program }: Problem, { expr }: Check): Diagnostic | undefined {
+  const name = pathOf(text)
+    .map((step) => step.name.text)
+    .join("!");
+  if (name === "" || !mayChange(assignedVariables(program, { expr, frames: [] }))) return undefined;
+  const span = program.definitions.find((definition) => definition.name === name)?.span ?? noSpan;
+  return premiseDiagnostic("W616", { name }, span);
+}
+
+/** Returns the names in `Vote`, `Vote(ann)` or `I(1)!Vote(ann)`, with their arguments; nothing for any other text. */
+function pathOf(text: string) {
+  const { expression: node } = parseExpression(text, "--witness");
+  return node?.kind === "name" && !text.trimStart().startsWith("(") ? node.path : [];
 }
 
 /** Returns the text of the Quint witness that has this name in the translation. */
@@ -108,8 +131,7 @@ function actionCall(problem: Problem, e: Expr | null): Goal["call"] {
 
 /** Recognizes `Vote`, `Vote(ann)` and `I(1)!Vote(ann)`, in which the arguments of the instance come first. */
 function classify(text: string, model: Model, problem: Problem): Written {
-  const { expression: node } = parseExpression(text, "--witness");
-  const path = node?.kind === "name" && !text.trimStart().startsWith("(") ? node.path : [];
+  const path = pathOf(text);
   const action = path.length === 0 ? null : actionNamed(path.map(({ name }) => name.text).join("!"), model, problem);
   const args = path.flatMap((step) => step.arguments).map(({ span }) => text.slice(span.start, span.end));
   if (action !== null) return { text, action, expression: `<< ${args.join(", ")} >>` };
@@ -124,7 +146,9 @@ function actionNamed(written: string, { lowered, config }: Model, problem: Probl
   const name = config?.replacements.find((entry) => entry.name.text === written)?.target.text ?? written;
   const own = lowered?.find(name) ?? null;
   if (own === null) return takenAction(problem, name) === null ? null : name;
-  return takenDefinition(problem, (definition) => definition.name === own.name) === null ? null : own.name;
+  if (takenDefinition(problem, (definition) => definition.name === own.name) !== null) return own.name;
+  // a trace prints `I!Vote` as `Vote`, even if the root module has an action of that name which Next does not call
+  return own.level === 2 && listActions(problem).some((action) => action.name === name) ? name : null;
 }
 
 function errorsIn({ lowered, diagnostics }: Model, expressions: readonly string[]): readonly Diagnostic[] {

@@ -58,19 +58,23 @@ export function withWitnesses(main: Checked, search: WitnessSearch): Unconcluded
     refuted: [...refutedIn(checks), ...unreachable.map(({ goal: { name } }) => ({ kind: "possible", name }) as const)],
     covered: [...checks.covered, ...reachedGoals(reached)],
     obligations: [...(checks.obligations ?? []), ...goals.map(({ name }) => required("possible", name))],
-    warnings: checks.warnings.filter(({ code }) => code !== "W310"), // the goals are something to check
+    // without W310, since the goals are something to check
+    warnings: [
+      ...checks.warnings.filter(({ code }) => code !== "W310"),
+      ...goals.flatMap(({ warning }) => warning ?? []),
+    ],
     details: { ...checks.details, witnesses: results.map(({ witness }) => witness) },
   };
 }
 
 function witnessOf(goal: WitnessGoal, table: GoalTable, isExcluded: boolean): Witness {
-  const { name, about } = goal;
+  const head = { name: goal.name, about: goal.about, ...(goal.warning && { readAsFormula: true as const }) };
   const trace = table.traceOf(goal);
-  if (trace !== null) return { name, about, status: "reached", trace };
+  if (trace !== null) return { ...head, status: "reached", trace };
   const result = table.resultOf(goal);
   const within = constraintsOf(table.problem).map((constraint) => restrictionText([constraint]));
-  if (isExcluded || result.status === "unreachable") return { name, about, status: "unreachable", within };
-  return { name, about, status: "not reached", depth: result.status === "reached" ? -1 : result.depth, within };
+  if (isExcluded || result.status === "unreachable") return { ...head, status: "unreachable", within };
+  return { ...head, status: "not reached", depth: result.status === "reached" ? -1 : result.depth, within };
 }
 
 /** Returns the error in evaluating a goal, under the goal's name and not that of its negation. */

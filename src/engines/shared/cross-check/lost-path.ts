@@ -7,7 +7,7 @@ import { hasIntegers } from "../../../solver/term/has-integers.ts";
 import { FALSE, type Term } from "../../../solver/term/term-table.ts";
 import type { Trace } from "../../../core/trace/trace.ts";
 import type { ModelValue, Value } from "../../../core/value/value.ts";
-import { keyOf } from "../../../semantics/problem/named-actions.ts";
+import { keyOf } from "../../../semantics/actions/index.ts";
 import { hashOf } from "../../../core/value/state-map.ts";
 import type { Assignment } from "../../../solver/term/assignment.ts";
 import { domainList, rangeList } from "../../../core/value/apply.ts";

@@ -2,7 +2,7 @@ import { EvaluationError, isUndefinedValue } from "../../../semantics/evaluator/
 import { checksOf } from "../../../core/ir/checks-of.ts";
 import type { Check, NamedExpr, Problem } from "../../../core/ir/ir.ts";
 import type { Trace } from "../../../core/trace/trace.ts";
-import { keyOf } from "../../../semantics/problem/named-actions.ts";
+import { keyOf } from "../../../semantics/actions/index.ts";
 import type { Untaken } from "../../../semantics/verdict/untaken.ts";
 import { Disagreement } from "./disagreement.ts";
 import { Probe } from "./probe.ts";

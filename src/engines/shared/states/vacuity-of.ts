@@ -1,6 +1,6 @@
 import type { Diagnostic } from "../../../core/diagnostic/diagnostic.ts";
 import type { Problem } from "../../../core/ir/ir.ts";
-import type { NamedAction } from "../../../semantics/problem/named-actions.ts";
+import type { LabelAction } from "../../../semantics/actions/index.ts";
 import { noStates } from "../../../semantics/verdict/no-states.ts";
 import { type Untaken, untakenActions, untakenFindings } from "../../../semantics/verdict/untaken.ts";
 import type { ActionCount, SearchStatistics } from "./counters.ts";
@@ -30,7 +30,7 @@ export function untakenBy(
   steps: Untaken["steps"],
 ): readonly Untaken[] {
   const taken = counts.filter((count) => count.taken > 0);
-  const isTaken = ({ name, defined: { file, start } }: NamedAction): boolean =>
+  const isTaken = ({ name, defined: { file, start } }: LabelAction): boolean =>
     taken.some((count) => count.name === name && count.span.file === file && count.span.start === start);
   return untakenActions(problem, isTaken, () => steps);
 }

@@ -3,7 +3,7 @@ import { assert, expect, test } from "vitest";
 import { check, tests } from "../../../src/commands/api/index.ts";
 import { literal } from "../../../src/core/ir/build.ts";
 import { createEvaluator } from "../../../src/semantics/evaluator/index.ts";
-import { takenAction } from "../../../src/semantics/problem/taken-action.ts";
+import { takenAction } from "../../../src/semantics/actions/index.ts";
 import { pose } from "../../../src/frontend/model/index.ts";
 import { modelOfLines } from "../../soundness/model-of-lines.ts";
 
@@ -76,7 +76,8 @@ test.each([
       expect(details.untaken).toMatchObject(dead.map((name) => ({ name, steps: null })));
     }
     const behaviours = [{ covers: { length: 2 - dead.length } }];
-    expect(await tests(model)).toMatchObject({ report: { behaviours, missing: dead.map((name) => ({ name })) } });
+    const missing = dead.map((name) => ({ name: text.includes("Zero") ? "Zero" : name })); // the innermost action
+    expect(await tests(model)).toMatchObject({ report: { behaviours, missing } });
   }
 });
 
