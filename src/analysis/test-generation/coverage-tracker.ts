@@ -30,6 +30,8 @@ export class CoverageTracker {
   readonly #actions = new Map<Goal, readonly Action[]>();
   /** The keys of the actions that label steps. */
   readonly #labelKeys: ReadonlySet<string>;
+  /** The labels whose inner actions all occur under other labels too. Drivers dispatch on them, so they are goals. */
+  readonly #wrapperKeys: ReadonlySet<string>;
   /** The goals for the actions under each label, by its key. */
   readonly #goalsByLabel = new Map<string, Goal[]>();
   readonly #criterion: CoverGoal;
@@ -54,6 +56,10 @@ export class CoverageTracker {
         for (const first of actions) this.#actions.set(this.#goalOf(first, action), [first, action]);
       else this.#addAction(action, actionGoal(problem, action), partial.has(action.key) || action.isAlsoHelper);
     }
+    const hasOwnAction = (key: string): boolean =>
+      actions.some((action) => action.key === key || (action.labels?.length === 1 && action.labels[0] === key));
+    this.#wrapperKeys = new Set([...this.#labelKeys].filter((key) => !hasOwnAction(key)));
+    this.#addWrappers(problem, labels);
     if (criterion === "branches" || criterion === "all") this.#addBranches(problem);
     for (const formula of [...witnesses, ...(criterion === "all" ? premisesOf(problem) : [])]) {
       const goal = { kind: formula.kind, name: formula.name, after: null, span: formula.span };
@@ -69,6 +75,22 @@ export class CoverageTracker {
     for (const label of action.labels ?? []) append(this.#goalsByLabel, label, goal);
     if (isPartial) this.#addFormula(goal, formula);
     else this.formulas.set(goal, formula);
+  }
+
+  #addWrappers(problem: WithNext, labels: readonly Named[]): void {
+    for (const label of labels)
+      if (this.#criterion === "pairs") for (const first of labels) this.#wrapperGoals(first, label);
+      else
+        for (const goal of this.#wrapperGoals(null, label))
+          this.formulas.set(goal, actionGoal(problem, { ...label, key: keyOf(label) }));
+  }
+
+  /** Returns the goal for a label, or for a pair of labels, if there is a wrapper among them. */
+  #wrapperGoals(first: Named | null, second: Named): readonly Goal[] {
+    if (this.#wrapperKeys.size === 0) return [];
+    const keys = (first === null ? [second] : [first, second]).map(keyOf);
+    const isGoal = keys.every((key) => this.#labelKeys.has(key)) && keys.some((key) => this.#wrapperKeys.has(key));
+    return isGoal ? [this.#goalOf(first, second)] : [];
   }
 
   #addFormula(goal: Goal, formula: Formula): void {
@@ -102,25 +124,14 @@ export class CoverageTracker {
     return this.found.size === this.goals.length && this.goals.length > 0;
   }
 
-  /** The found goals, with only the nearest of the inner actions under each label. They satisfy `isRequired`. */
+  /** The goals that a suite needs in order to satisfy `isRequired`: of the inner actions under a label, the nearest. */
   get essential(): ReadonlySet<Goal> {
-    const nearestFirst = [...this.found].sort(([, a], [, b]) => a.length - b.length);
-    const groups = groupBy(nearestFirst, ([goal, steps]) => {
-      const count = this.#actions.get(goal)?.length;
-      return count === undefined
-        ? goal
-        : steps
-            .slice(-count)
-            .map(({ action }) => keyOf(action))
-            .join();
-    });
-    const isNeeded = (goal: Goal): boolean => this.isRequired(goal, []);
-    return new Set(
-      [...groups.values()]
-        .map(([[goal]]) => goal)
-        .filter(isNeeded)
-        .concat(this.goals.filter((goal) => this.#isLabel(goal))),
-    );
+    const inner = [...this.found].filter(([goal]) => !this.#isLabel(goal) && this.isRequired(goal, []));
+    const lastLabels = (steps: readonly Edge[]): string =>
+      String(steps.slice(this.#criterion === "pairs" ? -2 : -1).map(({ action }) => keyOf(action)));
+    const nearestFirst = inner.sort(([, a], [, b]) => a.length - b.length);
+    const nearest = [...groupBy(nearestFirst, ([, steps]) => lastLabels(steps)).values()].map(([[goal]]) => goal);
+    return new Set([...this.goals.filter((goal) => this.#isLabel(goal)), ...nearest]);
   }
 
   /** Whether a goal has no inner action. */
@@ -130,12 +141,8 @@ export class CoverageTracker {
 
   /** Whether a goal is an action, or a pair that ends in one, which labels no step. */
   isInner(goal: Goal): boolean {
-    return (
-      this.#actions
-        .get(goal)
-        ?.slice(-1)
-        .some(({ key }) => !this.#labelKeys.has(key)) === true
-    );
+    const action = this.#actions.get(goal)?.at(-1);
+    return action !== undefined && !this.#labelKeys.has(action.key);
   }
 
   /** Whether a goal stands for the unnamed steps of an action that also chooses among others. If there are none, the
@@ -182,9 +189,10 @@ export class CoverageTracker {
 
   #recordPairs(edge: Edge): void {
     const { from, to } = edge;
-    const { name } = this.names.actionOf(edge);
-    if (!from.after.has(name)) from.after.set(name, edge);
-    if (!to.before.has(name)) to.before.set(name, edge);
+    for (const { name } of [edge.action, this.names.actionOf(edge)]) {
+      if (!from.after.has(name)) from.after.set(name, edge);
+      if (!to.before.has(name)) to.before.set(name, edge);
+    }
     this.#record([edge]);
     for (const before of from.before.values()) this.#record([before, edge]);
     for (const after of to.after.values()) this.#record([edge, after]);
@@ -221,7 +229,9 @@ export class CoverageTracker {
 
   /** Returns the wanted goals that a step covers when it follows `before`. */
   #goalsAt(edge: Edge, before: Edge | null, isWanted: (goal: Goal) => boolean): readonly Goal[] {
-    const goals = this.#actionGoals(edge, before, isWanted).filter(isWanted);
+    const first = this.#criterion === "pairs" ? before?.action : null;
+    const wrappers = first === undefined ? [] : this.#wrapperGoals(first, edge.action);
+    const goals = [...this.#actionGoals(edge, before, isWanted), ...wrappers].filter(isWanted);
     for (const [goal, test] of this.#tests)
       if (isWanted(goal) && this.#passes(goal, () => test(edge))) goals.push(goal);
     return goals;

@@ -125,6 +125,14 @@ test.each(["actions", "all"] as const)("%s: two inner actions with one successor
   expect(missing.filter((one) => one.startsWith("action"))).toEqual([]);
 });
 
+test("two wrappers of one action are both tested", async () => {
+  const wrappers = "Low == x = 0 /\\ (Up \\/ FALSE)  High == x = 1 /\\ (Up \\/ FALSE)  Next == Low \\/ High";
+  const lines = ["VARIABLES x, y", "Init == x = 0 /\\ y = 0  Up == x' = x + 1 /\\ y' = y", wrappers];
+  const covers = [{ name: "Up" }, { name: "Low" }, { name: "High" }];
+  const answer = await tests(modelOfLines(lines, "INIT Init NEXT Next"));
+  expect(answer).toMatchObject({ report: { behaviours: [{ covers }], missing: [] } });
+});
+
 test("pairs are of inner actions", async () => {
   const { answer } = await suiteOf(`${actions}  Next == x < 5 /\\ (Up \\/ Back)`, { goal: "pairs" });
   expect(answer.report.missing).toMatchObject([{ after: "Back", name: "Back" }]);
