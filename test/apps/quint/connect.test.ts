@@ -50,7 +50,7 @@ test.runIf(hasQuint)("a violated invariant fails the run", async () => {
 
 test.runIf(hasQuint)("branches that only the translation has are not goals", async () => {
   const { stdout } = await talus.run(["gen-tests", spec, "--cover", "branches"]);
-  expect(stdout).toContain("cover 4 branches of 4."); // two actions, and the cases of the match
+  expect(stdout).toContain("cover 5 branches of 5."); // sell, refill, store, and the cases of the match
 });
 
 test.runIf(hasQuint).each(["check", "gen-tests"])("%s reads witnesses in Quint's syntax", async (command) => {
