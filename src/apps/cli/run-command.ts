@@ -44,7 +44,7 @@ export async function runCommand(
   const { spec } = settings.request;
   // a run reports the files that it reads, but Quint's compiler does not
   const list = (): readonly string[] => (spec.endsWith(".qnt") ? importedFiles(spec, diskHost()) : [spec]);
-  return watchFiles(list, terminal, signals.soon, run);
+  return watchFiles(list, terminal, signals.soon, run, true);
 }
 
 /** The context of one run of `--watch`. */

@@ -48,10 +48,11 @@ export async function watchFiles(
   terminal: Terminal,
   signal: AbortSignal,
   run: (files: WatchedFiles, explain: boolean) => Promise<number>,
+  canExplain = false,
 ): Promise<number> {
   const tell = (text: string): void => terminal.tell(`${paintFor(terminal.errorColor).faint(text)}\n`);
   const hasKeys = terminal.live && process.stdin.isTTY === true;
-  const prompt = hasKeys ? "r to run again, e to explain, q to quit" : "Ctrl-C to stop";
+  const prompt = hasKeys ? `r to run again, ${canExplain ? "e to explain, " : ""}q to quit` : "Ctrl-C to stop";
   let key: WatchKey | null = null;
   for (;;) {
     const files = new WatchedFiles(list);
