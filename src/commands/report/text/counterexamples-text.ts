@@ -17,11 +17,11 @@ import { essential, plain, type Section, titled, traceSections } from "./section
 /** The maximum length of a conjunct whose text is quoted. */
 const maxConjunctLength = 300;
 
-/** The number of further failures that get a line each. */
-const maxOtherFailures = 8;
+/** The number of failures that get a line each. */
+const maxFailures = 8;
 
 /** Returns the counterexamples of a failed induction: a behaviour for a false lemma, or else a counterexample to
- *  induction, and a line for each other failure. `verbose` shows one for every failure. Those to the induction of a
+ *  induction, and a line for each failure. `verbose` shows one for every failure. Those to the induction of a
  *  false lemma are shown only on request, since no strengthening removes them all. */
 export function counterexampleSections(answer: Checked, induction: Induction, style: Style): readonly Section[] {
   const { obligations, candidate, lemmaTests = [] } = induction;
@@ -39,7 +39,8 @@ export function counterexampleSections(answer: Checked, induction: Induction, st
     return showsAll || isExplained(obligation) || (refuted.length === 0 && obligation === failed[0]);
   };
   const behaviours = showsAll ? refuted : refuted.slice(0, 1);
-  const others = showsAll ? [] : failed.filter((obligation) => !isShown(obligation));
+  // the list also names the failure that is shown, whose title may have scrolled away
+  const listed = showsAll || failed.every(isShown) ? [] : failed;
   return [
     ...behaviours.flatMap(({ lemma, counterexample }) =>
       underTitle(
@@ -48,18 +49,18 @@ export function counterexampleSections(answer: Checked, induction: Induction, st
       ),
     ),
     ...failed.filter(isShown).flatMap((obligation) => obligationSections(answer, obligation, candidate.name, style)),
-    ...otherFailureSections(others, answer, style),
+    ...failureSections(listed, answer, style),
   ];
 }
 
-function otherFailureSections(others: readonly Obligation[], { model }: Checked, style: Style): readonly Section[] {
-  if (others.length === 0) return [];
+function failureSections(failed: readonly Obligation[], { model }: Checked, style: Style): readonly Section[] {
+  if (failed.length === 0) return [];
   const layout = layoutOf(style.color, style.width, model.sources);
-  const lines = others
-    .slice(0, maxOtherFailures)
+  const lines = failed
+    .slice(0, maxFailures)
     .map((obligation) => `  ${failureText(obligation)}${placeNote(obligation.conjunct.expr.span, layout)}`);
-  const more = others.length > lines.length ? [`  and ${others.length - lines.length} more`] : [];
-  const title = `${layout.paint.strong("Also failing")}${layout.paint.faint(" (--verbose shows their counterexamples)")}`;
+  const more = failed.length > lines.length ? [`  and ${failed.length - lines.length} more`] : [];
+  const title = `${layout.paint.strong("Failing obligations")}${layout.paint.faint(" (--verbose shows each counterexample)")}`;
   return [plain("\n"), titled(`${[title, ...lines, ...more].join("\n")}\n`)];
 }
 
