@@ -133,5 +133,5 @@ test.each([
   ];
   const model = modelOfLines(lines, `CONSTANT ${nodes(size)} INIT Init NEXT Next`);
   const answer = await check(model, { engines: ["explore", "walks"], workers: 2 });
-  expect(toText(answer, { color: false, width: 120 })).toContain(line);
+  expect(toText(answer, { color: false, width: 120, verbose: true })).toContain(line);
 });

@@ -34,7 +34,7 @@ export interface CheckRow {
   readonly name: string;
   readonly kind: string;
   readonly status: ObligationResult["status"] | "trace";
-  /** `holds to depth 10`. */
+  /** `holds up to 10 steps`. */
   readonly result: string;
   /** The location of its definition, such as `Spec.tla:12:1`. */
   readonly place: string | null;

@@ -214,7 +214,7 @@ test("induct reuses the obligations of earlier calls, but not for a proof", asyn
   expect(first.text).toMatch(/^Verdict: violated\n.* does not imply n < 7[^]*Counterexample/);
   expect(first.text).toMatch(/Conjectures[^]*strengthen the candidate/);
   expect(first.text).not.toContain("cached");
-  expect((await induct("n # 7", "n # 8")).text).toMatch(/holds .* => \(n # 7\)' +\(cached\)/);
+  expect((await induct("n # 7", "n # 8")).text).toMatch(/Results of earlier runs: [1-6] of 7 \(cached\)/);
   const last = await induct("n # 7", "Fine");
   expect([last.verdict, last.text.includes("cached")]).toEqual(["proved", false]);
   expect((await call("induct", { spec: "Count.tla" })).text).toMatch(/^Input validation error/);

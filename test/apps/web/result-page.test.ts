@@ -38,7 +38,7 @@ test.runIf(hasBrowser)("a proof has its constants, its spec and its inductive in
 
 test.runIf(hasBrowser)("a violated check opens its trace", async () => {
   const { page, complaints } = await resultOf("explore Latch.tla --inv Safe,Quiet --workers 1");
-  expect(await page.locator(".checks code").allInnerTexts()).toEqual(["Quiet", "Safe", "no deadlock"]);
+  expect(await page.locator(".checks code").allInnerTexts()).toEqual(["Quiet", "Safe", "deadlock freedom"]);
   await page.getByLabel("Trace of Quiet").click();
   expect(await page.locator(".steps li").count()).toBe(3);
   await page.click("text=Back to the checks");
@@ -60,6 +60,6 @@ test.each([
 test.runIf(hasBrowser)("a check that holds only up to a depth is not green", async () => {
   const { page } = await resultOf("explore Latch.tla --depth 1 --workers 1");
   const colorOf = (selector: string) => page.evaluate(`getComputedStyle(document.querySelector("${selector}")).color`);
-  expect(await page.innerText(".checks tr")).toContain("holds to depth 1");
+  expect(await page.innerText(".checks tr")).toContain("holds up to 1 step");
   expect(await colorOf(".checks tr")).toBe(await colorOf(".checks"));
 });

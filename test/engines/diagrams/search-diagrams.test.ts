@@ -141,7 +141,7 @@ test.each([
   [["bounded", "explore", "diagrams"], 8, "decision diagrams  all 1.00e20 reachable states"],
 ] as const)("%j finish a model that cannot be enumerated", async (engines, workers, line) => {
   const answer = await check(dials(20, "x[1] < 10"), { engines, workers });
-  expect(toText(answer, { color: false, width: 120 })).toContain(line);
+  expect(toText(answer, { color: false, width: 120, verbose: true })).toContain(line);
   expect(answer.warnings.map(({ code }) => code)).toEqual(["W603"]);
 });
 

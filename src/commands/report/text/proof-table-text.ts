@@ -34,7 +34,12 @@ export function proofLines(induction: Induction, style: Style): readonly string[
   if (hasFailed && style.verbose !== true && style.full !== true) {
     const undecided = obligations.filter((obligation) => statusOf(obligation) === "undecided");
     const more = undecided.length - maxUndecided;
-    return [...undecided.slice(0, maxUndecided).map(lineOf), ...(more > 0 ? [`  ${more} more are undecided.`] : [])];
+    const cached = obligations.filter(({ isCached }) => isCached).length;
+    return [
+      ...undecided.slice(0, maxUndecided).map(lineOf),
+      ...(more > 0 ? [`  ${more} more are undecided.`] : []),
+      ...(cached > 0 ? [`  Results of earlier runs: ${cached} of ${obligations.length} (cached)`] : []),
+    ];
   }
   if (obligations.length <= maxListed || style.full === true) return [...obligations.map(lineOf), ...unneededLines];
   // After a failure, larger sizes are not tried, so an obligation that holds up to some size does not count as open.
