@@ -79,7 +79,7 @@ function withoutEarlySuccess(reason: CutReason, partial: Outcome, { settings }: 
   if (isPlanned || json.verdict !== "holds" || json.complete) return partial;
   const unknown = `Unknown: ${causeOf(reason)}.`;
   // a long answer ends with its verdict, which no longer stands
-  const isRepeated = partial.sections.filter(({ verdict }) => verdict !== undefined).length > 1;
+  const isRepeated = partial.sections.filter(({ headline }) => headline !== undefined).length > 1;
   return {
     ...withSections(
       partial,

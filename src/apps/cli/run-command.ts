@@ -150,7 +150,7 @@ function progressFor({ command, settings, startedAt }: RunOrder, terminal: Termi
 /** Adds the time of the run to the last verdict on a screen. A pipe gets the same text from every run. */
 function withTime(outcome: Outcome, { quiet, verbose }: Settings, terminal: Terminal): Outcome {
   const { text, sections, json } = outcome;
-  const line = sections.findLast(({ verdict }) => verdict !== undefined)?.verdict?.split("\n")[0];
+  const line = sections.findLast(({ headline }) => headline !== undefined)?.headline?.split("\n")[0];
   const start = line === undefined ? -1 : text.lastIndexOf(line);
   if (line === undefined || start < 0 || quiet || verbose || terminal.columns() === Infinity) return outcome;
   const { wallSeconds } = json.stats;

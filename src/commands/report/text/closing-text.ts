@@ -26,7 +26,7 @@ export function checkRows(answer: Checked, style: Style, listsChecks: boolean): 
 /** Appends the rows to an answer, and its verdict if that would otherwise scroll out of sight. */
 export function withClosing(body: readonly Section[], rows: readonly string[], style: Style): readonly Section[] {
   const text = textOf(body);
-  const verdict = body.find((section) => section.verdict !== undefined)?.verdict;
+  const verdict = body.find((section) => section.headline !== undefined)?.headline;
   const lineCount = wrapWords(
     text
       .trimEnd()
@@ -38,7 +38,7 @@ export function withClosing(body: readonly Section[], rows: readonly string[], s
   if (rows.length === 0 && !repeats) return body;
   const gap = text === `${verdict}\n` || text.endsWith("\n\n") ? "" : "\n";
   const closing = essential(gap + [...rows, ...(repeats ? [verdict] : [])].map((line) => `${line}\n`).join(""));
-  return [...body, repeats ? { ...closing, verdict } : closing];
+  return [...body, repeats ? { ...closing, headline: verdict } : closing];
 }
 
 /** Names `--keep-going` if the failure of one check has left invariants or properties open. */

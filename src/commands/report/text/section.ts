@@ -7,7 +7,7 @@ export interface Section {
   /** A partial result has the final text of the sections before this one, but not of this one. */
   readonly isLate?: true | undefined;
   /** The lines of `text` that give the verdict of the answer and its caveats. */
-  readonly verdict?: string | undefined;
+  readonly headline?: string | undefined;
 }
 
 export const essential = (text: string): Section => ({ text, kind: "essential" });
@@ -15,7 +15,7 @@ export const titled = (text: string): Section => ({ text, kind: "titled" });
 export const plain = (text: string): Section => ({ text, kind: "plain" });
 
 /** Returns the section that opens an answer: its verdict, followed by `rest`. */
-export const opening = (verdict: string, rest = "\n"): Section => ({ ...essential(verdict + rest), verdict });
+export const opening = (headline: string, rest = "\n"): Section => ({ ...essential(headline + rest), headline });
 
 export const textOf = (sections: readonly Section[]): string => sections.map(({ text }) => text).join("");
 

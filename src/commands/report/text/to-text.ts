@@ -73,7 +73,7 @@ function answerSections(answer: Answer, options: TextOptions): readonly Section[
   const [lead, ...rest] = withLead(text);
   // the first line of `replay` is not all of its verdict, and that of `gen-tests` is not a verdict
   if (answer.kind !== "compared" && answer.kind !== "followed") return [lead, ...rest];
-  return withClosing([{ ...lead, verdict: text.slice(0, text.indexOf("\n")) }, ...rest], [], options);
+  return withClosing([{ ...lead, headline: text.slice(0, text.indexOf("\n")) }, ...rest], [], options);
 }
 
 function otherText(answer: Exclude<Answer, Checked | Stepped>, options: TextOptions): string {
