@@ -7,8 +7,9 @@ import { hiddenInput } from "../../engines/shared/states/hidden-input.ts";
 import { traverseGraph } from "../../engines/shared/states/traverse-graph.ts";
 import { problemOfGoals } from "./goal.ts";
 
-/** Returns W601 or W602 if a short enumeration of Init shows that no initial state is within the constraints. */
-export function emptinessWarnings(problem: Problem): readonly Diagnostic[] {
+/** Returns W601 or W602 if no initial state is within the constraints; null if a short enumeration of Init cannot
+ *  tell. */
+export function emptinessWarnings(problem: Problem): readonly Diagnostic[] | null {
   if (problem.init === null || problem.next === null) return [];
   // another evaluation may draw other initial states
   if (hiddenInput({ ...problemOfGoals(problem, []), next: null }, true) !== null) return [];
@@ -24,9 +25,9 @@ export function emptinessWarnings(problem: Problem): readonly Diagnostic[] {
     return [noStates(problem, hasInitial ? "expanded" : "initial")];
   };
   try {
-    return abandonAfter(tuning.goals.firstState, enumerate) ?? [];
+    return abandonAfter(tuning.goals.firstState, enumerate) ?? null;
   } catch (error) {
-    if (error instanceof EvaluationError || error instanceof RangeError) return [];
+    if (error instanceof EvaluationError || error instanceof RangeError) return null;
     throw error;
   }
 }

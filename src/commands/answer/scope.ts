@@ -9,6 +9,7 @@ import type { Model } from "../../frontend/model/index.ts";
 import { type Omission, omitsBehaviours } from "../../semantics/verdict/omission.ts";
 import { restrictionsOf, restrictionText } from "../../semantics/verdict/restriction.ts";
 import type { Restriction } from "../../semantics/verdict/verdict.ts";
+import type { Checked } from "./answer.ts";
 
 /** The limits of what a search of one problem can show. */
 export interface Scope {
@@ -85,15 +86,24 @@ export function whyReachable({ omissions, hiddenInput }: Scope): string | null {
   return hiddenInput === null ? null : `the spec depends on ${hiddenInput}`;
 }
 
-/** Restates the warnings that an action cannot be taken (W603), which engines raise about the problem that they were
- *  given, as claims about the spec. Applying it twice changes nothing. */
-export function scopedWarnings(scope: Scope, warnings: readonly Diagnostic[]): readonly Diagnostic[] {
+/** The warnings that an action is never taken, or that a premise is never true. */
+const unreachableCodes: readonly string[] = ["W603", "W612"];
+
+/** Engines report what is unreachable in the problem that they were given. This restates that for the spec: it names
+ *  the constraints, and withdraws the claims if behaviours were left out. Applying it twice changes nothing. */
+export function withScopedGoals(answer: Checked): Checked {
+  const scope = scopeOf(answer);
+  const { warnings, details } = answer;
+  const isClaim = ({ code }: Diagnostic): boolean => unreachableCodes.includes(code);
+  if (!isExact(scope)) {
+    const untaken = details.untaken?.map((action) => ({ ...action, steps: 0 }));
+    const others = warnings.filter((warning) => !isClaim(warning));
+    return { ...answer, warnings: others, details: { ...details, ...(untaken && { untaken }) } };
+  }
   const ending = withinText(scope, "under");
-  return warnings.flatMap((warning) => {
-    if (warning.code !== "W603") return warning;
-    if (!isExact(scope)) return [];
-    return warning.message.endsWith(ending) ? warning : { ...warning, message: warning.message + ending };
-  });
+  const scoped = (warning: Diagnostic): Diagnostic =>
+    isClaim(warning) && !warning.message.endsWith(ending) ? { ...warning, message: warning.message + ending } : warning;
+  return { ...answer, warnings: warnings.map(scoped) };
 }
 
 /** Leaves a difference between checkers open if each may have read other values of a hidden input. Constraints and

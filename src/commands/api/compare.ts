@@ -66,7 +66,7 @@ export async function compare(
   }
   const ofTlc = await tlcPart(model, problem, { length, tlc }, comparison, run);
   const unsupportedChecks = beyondSafety({ ...problem, liveness: [] });
-  const emptiness = comparison.enumeration?.states.length === 0 ? emptinessWarnings(problem) : [];
+  const emptiness = (comparison.enumeration?.states.length === 0 && emptinessWarnings(problem)) || [];
   const scope = scopeOf({ model, problem, warnings: emptiness });
   // The rows of the comparison table.
   const points = [

@@ -11,6 +11,7 @@ import { emptinessWarnings } from "../../analysis/goals/index.ts";
 import { checkAssumptions } from "../../semantics/verdict/check-assumptions.ts";
 import { mapFindings } from "../../semantics/verdict/evidence.ts";
 import { scopeOf } from "../answer/scope.ts";
+import { falseInstanceAssumptions } from "../runner/answer/caveats.ts";
 import { answerOf } from "../runner/answer/answer-of.ts";
 import type { OptionsOf } from "./options.ts";
 
@@ -34,7 +35,11 @@ export async function tests(given: Model, options: TestsOptions = {}): Promise<C
     return refused("tests", model, [...diagnostics, runDiagnostic("E706", {}, noSpan)], run);
   const failure = checkAssumptions(problem);
   if (failure !== null)
-    return answerOf({ ...mapFindings(refused("tests", model, diagnostics, run), () => failure), problem });
+    return answerOf({
+      ...mapFindings(refused("tests", model, diagnostics, run), () => failure),
+      problem,
+      solver: "no solver",
+    });
   const { goal = "actions", depth: length = null, states: maxStates = 200_000 } = options;
   const { totalSteps = null, maxTests = Infinity, seed = 1 } = options;
   const own = { goal, length, maxStates, totalSteps, maxTests, seed, witnesses, sources: model.sources };
@@ -44,7 +49,9 @@ export async function tests(given: Model, options: TestsOptions = {}): Promise<C
     );
     const stats = run.measured({ distinct: report.states });
     const uncalled = goals.flatMap(({ warning }) => warning ?? []);
-    const warnings = [...diagnostics, ...uncalled, ...(report.states === 0 ? emptinessWarnings(problem) : [])];
+    const emptiness = (report.states === 0 && emptinessWarnings(problem)) || [];
+    const ofInstances = model.lowered === null ? [] : falseInstanceAssumptions(model.lowered);
+    const warnings = [...diagnostics, ...ofInstances, ...uncalled, ...emptiness];
     const scope = scopeOf({ model, problem, warnings });
     // If the search may have missed steps, an uncovered goal is not known to be unreachable. `sampled` says why.
     const undecided = report.isUndecided ? "a condition that cannot be evaluated on its own" : null;

@@ -3,11 +3,12 @@
 import { emptinessWarnings, GoalTable } from "../../analysis/goals/index.ts";
 import type { Checked } from "../answer/index.ts";
 import { isEmpty, isExact, type Scope, scopeOf } from "../answer/scope.ts";
+import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import { errorIn, isAboutSearch, isPastAssumptions } from "../../semantics/verdict/evidence.ts";
 import { isError, isSuccess } from "../../semantics/verdict/verdict.ts";
 import { tuning } from "../../runtime/index.ts";
 import { actionReport } from "./goals/action-report.ts";
-import { coveredDepth, decideGoals } from "./goals/decide-goals.ts";
+import { askForEmptiness, coveredDepth, decideGoals } from "./goals/decide-goals.ts";
 import { premiseReport } from "./goals/premise-report.ts";
 import { seeksGoals } from "./goals/seeks-goals.ts";
 import { type Advice, advisory } from "../runner/advisory.ts";
@@ -24,11 +25,13 @@ export const coverage = advisory("goals", (query, { name, loadEngine }) => {
     if (problem?.next == null || options.signal?.aborted === true || !isWorthGoals(answer, listsAll)) return null;
     const scope = scopeOfGoals(query, answer);
     if (isEmpty(scope)) return null; // the run has said so, which is more urgent
-    const warnings = emptinessWarnings(problem);
-    if (warnings.length > 0) {
-      advice = { warnings, renews: "W603" };
-      return null;
-    }
+    const reportsEmpty = (warnings: readonly Diagnostic[]): boolean => {
+      if (warnings.length > 0) advice = { warnings, renews: "W603" };
+      return warnings.length > 0;
+    };
+    const emptiness = emptinessWarnings(problem);
+    if (reportsEmpty(emptiness ?? [])) return null;
+    const mayBeEmpty = emptiness === null && scope.constraints.length > 0;
     const depth = coveredDepth(answer);
     const subject = { answer, problem, depth, listsAll };
     const reports = [actionReport(subject), premiseReport(subject)];
@@ -40,7 +43,7 @@ export const coverage = advisory("goals", (query, { name, loadEngine }) => {
       const { untaken, innerActions } = details;
       advice = { warnings, renews: "W603", details: { untaken, innerActions, goals: details.goals } };
     };
-    if (goals.length === 0) {
+    if (goals.length === 0 && !mayBeEmpty) {
       addReports();
       return null;
     }
@@ -48,7 +51,8 @@ export const coverage = advisory("goals", (query, { name, loadEngine }) => {
     const isThorough = listsAll || (name === "test" && isSuccess(answer.verdict));
     const task = { model, options, table, answer, isThorough, loadEngine };
     return async (turn) => {
-      await decideGoals(task, turn);
+      if (mayBeEmpty && reportsEmpty(await askForEmptiness(task, turn))) return;
+      if (goals.length > 0) await decideGoals(task, turn);
       addReports();
     };
   };

@@ -57,6 +57,25 @@ test.each<[delayMilliseconds: number, signals: readonly NodeJS.Signals[]]>([
   60_000,
 );
 
+const ticker = {
+  "Spec.tla": module(
+    "Spec",
+    "EXTENDS Naturals, Sequences, TLC",
+    "VARIABLE log",
+    "Init == log = <<>>",
+    "Next == log' = Append(log, Len(log))",
+    'Short == Len(log) < 50000 /\\ (Len(log) = 400 => PrintT("deep"))',
+  ),
+};
+
+test.each(["SIGINT", "SIGTERM"] as const)("%s makes a bounded success unknown, and keeps its depth", async (signal) => {
+  const line = "check Spec.tla --inv Short --workers 1 --timeout 50 --json";
+  const run = await talus.run(line.split(" "), ticker, { interruptAt: "deep", signals: [signal] });
+  const { verdict, reason, depth } = JSON.parse(run.stdout);
+  expect([run.code, verdict, reason]).toEqual([20, "unknown", expect.stringMatching(/^interrupted/)]);
+  expect(depth).toBeGreaterThanOrEqual(10);
+});
+
 test("an early signal ends the process silently, or with a valid verdict", async () => {
   const run = await talus.run(["check", "Spec.tla", "--json"], files, { interruptAfter: 0.3 });
   if (run.code === null) expect(run.stdout).toBe("");

@@ -1,6 +1,7 @@
 import { renameSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { expect, test } from "vitest";
+import { suiteFiles } from "../../../src/commands/suite/index.ts";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
 import { importedFiles } from "../../../src/frontend/quint/imported-files.node.ts";
 import { hasQuint, useOwnCache } from "../../frontend/quint/quint.ts";
@@ -85,4 +86,38 @@ test("the imports of a Quint spec are found despite errors and cycles", () => {
     "lib/b.qnt": 'import a from "../a" import c from "./c"',
   });
   expect(importedFiles("a.qnt", host)).toEqual(["a.qnt", "lib/b.qnt", "lib/c.qnt"]);
+});
+
+test("test --watch follows libraries, data and expectations, but not its own output", async () => {
+  const files = {
+    "specs/M.tla": module("M", "EXTENDS Step, Json", "Init == x = 0", 'Low == x < JsonDeserialize("max.txt")'),
+    "specs/M.cfg": "INIT Init NEXT Next INVARIANT Low",
+    "specs/max.txt": "2",
+    "lib/Step.tla": step("x' = 1 - x"),
+  };
+  const skip = JSON.stringify({ models: { "specs/M.cfg": { skip: "later" } } });
+  const line = "test specs --library lib --workers 1 --watch --json";
+  const first = await talus.run(line.split(" ").slice(0, -2), files); // the first watched run is cached
+  const { stdout } = await talus.run(
+    line.split(" "),
+    {},
+    {
+      directory: first.directory,
+      reactions: [
+        ["Watching", save("lib/Step.tla", step("x' = 2 - x"))],
+        ["Watching", save("specs/max.txt", "3")],
+        ["Watching", save("talus.json", skip)],
+        ["Watching", () => {}],
+      ],
+    },
+  );
+  const statuses = stdout
+    .trim()
+    .split("\n")
+    .map((text) => JSON.parse(text).models[0].status);
+  expect(statuses).toEqual(["passed", "failed", "passed", "skipped"]);
+  save("specs/results.json", "")(first.directory);
+  save("specs/results.ndjson", "")(first.directory);
+  const listed = suiteFiles([join(first.directory, "specs")]).map((path) => basename(path));
+  expect([listed.includes("M.cfg"), listed.filter((name) => name.startsWith("results"))]).toEqual([true, []]);
 });

@@ -1,5 +1,5 @@
 import type { Checked } from "../../answer/index.ts";
-import { scopedWarnings, scopeOf } from "../../answer/scope.ts";
+import { scopeOf, withScopedGoals } from "../../answer/scope.ts";
 import { coveredByAll } from "../../../semantics/verdict/covered-by-all.ts";
 import { conclude, verdictOf } from "../../../semantics/verdict/conclude.ts";
 import { type Coverage, narrowed, strongest } from "../../../semantics/verdict/coverage.ts";
@@ -31,9 +31,8 @@ export function answerOf(evidence: Unconcluded, isPartial = false): Checked {
   const cause = answer.omissions.some(({ reason }) => reason === "translation") ? answer : given;
   const result = { status: "unchecked", reason: "it needs a constant without a value" } as const;
   const explained = withReasons(answer.obligations, cause).map((one) => (isUnseen(one) ? { ...one, result } : one));
-  const warnings = scopedWarnings(scopeOf(answer), answer.warnings);
   // evidence that is concluded again already has the omissions of the translation
-  return { ...answer, warnings, omissions: [...new Set(answer.omissions)], obligations: listed && explained };
+  return withScopedGoals({ ...answer, omissions: [...new Set(answer.omissions)], obligations: listed && explained });
 }
 
 /** Returns the evidence for several models that must all pass. `worst` is one of them, and gives it its findings

@@ -35,7 +35,7 @@ export function caveats(command: CommandName, model: Model, problem: Problem, ve
 
 /** Warns of each constant ASSUME of an instantiated module that evaluates to FALSE (W341). TLC checks none of them, so
  *  one that cannot be evaluated within its budget is not an error. */
-const falseInstanceAssumptions = remember(({ program, instances }: Lowered): readonly Diagnostic[] => {
+export const falseInstanceAssumptions = remember(({ program, instances }: Lowered): readonly Diagnostic[] => {
   if (instances.assumptions.length === 0) return [];
   const definitions = [...program.definitions, ...instances.definitions];
   const outside = { ...program.outside, write: (): null => null }; // TLC would write no file for these formulas

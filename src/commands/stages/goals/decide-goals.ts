@@ -1,6 +1,7 @@
 // Decides goals after a run, in this thread, and with a work budget in proportion to that run.
-import { type GoalTable, searchGoals } from "../../../analysis/goals/index.ts";
+import { type GoalTable, problemOfGoals, searchGoals } from "../../../analysis/goals/index.ts";
 import type { Checked, EngineName } from "../../answer/index.ts";
+import type { Diagnostic } from "../../../core/diagnostic/index.ts";
 import { strongest } from "../../../semantics/verdict/coverage.ts";
 import { proofIn } from "../../../semantics/verdict/evidence.ts";
 import { evaluation } from "../../../semantics/verdict/obligation.ts";
@@ -8,6 +9,7 @@ import { withinLimits } from "../../portfolio/strategy.ts";
 import { tuning } from "../../../runtime/index.ts";
 import { defaultLength, type Options } from "../../task/options.ts";
 import { inlineOptions } from "../../task/run.ts";
+import { auxiliaryQuery } from "../../runner/auxiliary-query.ts";
 import { runAlone } from "../../runner/run-alone.ts";
 import type { Command, Query, Search, Turn } from "../../runner/stage.ts";
 
@@ -57,6 +59,24 @@ export async function askAnsweringEngine(task: GoalTask, { budget, ask, report }
   const strategy = withinLimits(await loadEngine(engine));
   const search: Search = (model, own) => runAlone("check", strategy, model, own);
   await askForGoals(table, goals, { options, search }, ask);
+}
+
+/** Returns W601 or W602 if the bounded search shows that no initial state is within the constraints. The engines that
+ *  compute an invariant do not test that. */
+export async function askForEmptiness(task: GoalTask, { budget, ask }: Turn): Promise<readonly Diagnostic[]> {
+  const { model, table, answer, loadEngine } = task;
+  const isProof = strongest(answer.covered, evaluation)?.basis.kind !== "search" && coveredDepth(answer) === Infinity;
+  if (!isProof || loadEngine === undefined || budget.spent() !== null) return [];
+  const { memoryMegabytes, encoding, poll } = task.options;
+  const { signal } = budget.child({ workSeconds: workFor(answer, task.isThorough).engine });
+  const own = { length: 1, findVacuous: true, crossCheck: false, workers: 1, besideOthers: true };
+  const strategy = withinLimits(await loadEngine("bounded"));
+  const behaviours = { ...model, problem: problemOfGoals(table.problem, []) };
+  const { warnings } = await ask({
+    ...auxiliaryQuery(behaviours, { ...inlineOptions, ...own, memoryMegabytes, encoding, signal, poll }),
+    search: (one, options) => runAlone("check", strategy, one, options),
+  });
+  return warnings.filter(({ code }) => code === "W601" || code === "W602");
 }
 
 function engineOf(answer: Checked, canProve: boolean): EngineName {
