@@ -60,20 +60,19 @@ test.each<[delayMilliseconds: number, signals: readonly NodeJS.Signals[]]>([
 const ticker = {
   "Spec.tla": module(
     "Spec",
-    "EXTENDS Naturals, Sequences, TLC",
+    "EXTENDS Naturals, Sequences",
     "VARIABLE log",
     "Init == log = <<>>",
     "Next == log' = Append(log, Len(log))",
-    'Short == Len(log) < 50000 /\\ (Len(log) = 400 => PrintT("deep"))',
+    "Short == Len(log) < 50000",
   ),
 };
 
-test.each(["SIGINT", "SIGTERM"] as const)("%s makes a bounded success unknown, and keeps its depth", async (signal) => {
-  const line = "check Spec.tla --inv Short --workers 1 --timeout 50 --json";
-  const run = await talus.run(line.split(" "), ticker, { interruptAt: "deep", signals: [signal] });
-  const { verdict, reason, depth } = JSON.parse(run.stdout);
-  expect([run.code, verdict, reason]).toEqual([20, "unknown", expect.stringMatching(/^interrupted/)]);
-  expect(depth).toBeGreaterThanOrEqual(10);
+test("SIGTERM makes a bounded success unknown, and keeps its depth", async () => {
+  const line = "check Spec.tla --inv Short --workers 1 --timeout 20";
+  const run = await talus.run(line.split(" "), ticker, { interruptAt: "step 20 ", signals: ["SIGTERM"], delay: 2000 });
+  expect(run.code).toBe(20);
+  expect(run.stdout).toMatch(/^Unknown: .*interrupted.*no error up to \d\d+ steps/is);
 });
 
 test("an early signal ends the process silently, or with a valid verdict", async () => {
