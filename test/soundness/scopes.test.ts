@@ -3,11 +3,12 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { type Answer, exitCodeOf } from "../../src/commands/answer/index.ts";
+import { check } from "../../src/commands/api/check.ts";
 import { compare } from "../../src/commands/api/compare.ts";
 import { explore } from "../../src/commands/api/explore.ts";
 import { prove } from "../../src/commands/api/prove.ts";
 import { readSpec } from "../../src/commands/api/read-spec.ts";
-import { tests } from "../../src/commands/api/tests.ts";
+import { tests, testsWithoutAssumptions } from "../../src/commands/api/tests.ts";
 import { loadStrategy, strategies } from "../../src/commands/portfolio/strategies.ts";
 import { toJson, toText } from "../../src/commands/report/index.ts";
 import { plans } from "../../src/commands/runner/plans.ts";
@@ -236,6 +237,10 @@ test("a branch that is taken, but gives the step of another, is not called unrea
   expect(toText(answer, { color: false, width: 120 })).toContain(`No step depends on these branches ${explored}:`);
 });
 
+test("the tests for `quint run` ignore a false ASSUME, as its simulator does", async () => {
+  expect(exitCodeOf(await testsWithoutAssumptions(await read({ assume: "N < 0" }), {}))).toBe(0);
+});
+
 test("gen-tests warns of a false ASSUME of an instance", async () => {
   const model = await modelOf({
     "Inner.tla": ["EXTENDS Naturals", "CONSTANT K", "ASSUME K > 3", "VARIABLE x", "Flip == x' = K - x"],
@@ -262,7 +267,7 @@ test.skipIf(!hasQuint)("an action that another order of a fold enables is never 
   const { model } = await readSpec({ spec, invariants: ["small", "zero"], deadlock: false }, diskHost());
   expect(await claims.tests(model)).toMatch(/^20; Not found \(a fold was checked in only one order/);
   // the run goes on after `zero` fails, and checks `small` in every order
-  const answer = await explore(model, { workers: 1, keepGoing: true, coverage: true });
+  const answer = await check(model, { engines: ["explore"], workers: 1, keepGoing: true, coverage: true });
   expect(answer.obligations?.find(({ name }) => name === "small")?.result.status).toBe("proved");
   expect(summaryOf(answer)).toBe("12");
   expect(answer.details.goals?.map(({ status }) => status)).not.toContain("unreachable");

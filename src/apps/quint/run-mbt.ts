@@ -1,6 +1,6 @@
 import { violatedIn } from "../../commands/api/quint-queries.ts";
 import { readSpec } from "../../commands/api/read-spec.ts";
-import { tests } from "../../commands/api/tests.ts";
+import { testsWithoutAssumptions } from "../../commands/api/tests.ts";
 import { renderDiagnostics } from "../../core/diagnostic/index.ts";
 import { withPortableMeta } from "../../core/trace/portable-itf.ts";
 import { diskHost } from "../../frontend/model/disk-host.ts";
@@ -20,7 +20,7 @@ export async function runMbt(request: MbtRequest, signal: AbortSignal): Promise<
   const { witnesses, maxTraces, maxSteps, seed } = request;
   const { model, options } = await readSpec(request.model, diskHost(), { command: "tests", options: { witnesses } });
   const limits = { depth: maxSteps, maxTests: maxTraces, totalSteps: maxTraces * maxSteps };
-  const answer = await tests(model, { ...options, ...limits, goal: "all", seed, signal });
+  const answer = await testsWithoutAssumptions(model, { ...options, ...limits, goal: "all", seed, signal });
   if (answer.kind !== "covered")
     return { traces: [], failure: renderDiagnostics(answer.warnings, answer.model.sources, { color: false }) };
   const { behaviours } = answer.report;

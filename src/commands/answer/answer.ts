@@ -343,6 +343,8 @@ export interface Covered extends Common {
   readonly sampled?: string;
   /** The limits of any claim about the missing goals. */
   readonly scope: Scope;
+  /** A limit, or behaviours that were left out, may have cost a test. A sample does not count, as in `check`. */
+  readonly mayLackTests: boolean;
 }
 
 /** The result of comparing checkers. */

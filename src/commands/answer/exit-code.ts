@@ -3,7 +3,6 @@ import { type Diagnostic, hasErrors } from "../../core/diagnostic/diagnostic.ts"
 import type { Verdict } from "../../semantics/verdict/verdict.ts";
 import type { Answer, Stepped } from "./answer.ts";
 import { outcomeOfMutation } from "./mutation.ts";
-import { mayLackTests } from "./uncovered.ts";
 
 /** Exit codes, as TLC has them where TLC has one. The reference's table is made from this one. */
 export const exitCodes = {
@@ -66,7 +65,7 @@ export function exitCodeOf(answer: Answer): number {
       return { accepted: exitCodes.ok, refused: exitCodes.disagree, unknown: exitCodes.unknown }[answer.result.kind]
         .code;
     case "covered":
-      return (mayLackTests(answer) ? exitCodes.unknown : exitCodes.ok).code;
+      return (answer.mayLackTests ? exitCodes.unknown : exitCodes.ok).code;
     case "compared":
       return { agree: exitCodes.ok, disagree: exitCodes.disagree, unknown: exitCodes.unknown }[answer.verdict].code;
     case "stepped":

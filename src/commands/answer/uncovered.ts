@@ -1,6 +1,6 @@
 import type { Missing } from "../../analysis/test-generation/index.ts";
 import type { Covered } from "./answer.ts";
-import { isExact, whyReachable } from "./scope.ts";
+import { whyReachable } from "./scope.ts";
 
 /**
  * What is known about a goal that no test covers. The first two are claims about all states within the constraints.
@@ -21,8 +21,3 @@ export function statusOfUncovered(answer: Covered, { kind }: Missing): Uncovered
   if (answer.report.cut !== null || whyNotFound(answer) !== null) return "not found";
   return kind === "branch" ? "redundant" : "unreachable";
 }
-
-/** Whether a limit, or behaviours that were left out, may have cost a test. A sample counts, as it does in `check`. */
-export const mayLackTests = ({ report, scope }: Covered): boolean =>
-  ((report.lacksRequired || report.cut === "interrupted") && report.cut !== null) ||
-  (report.missing.length > 0 && !isExact(scope));

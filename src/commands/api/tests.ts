@@ -10,7 +10,7 @@ import { poseWitnesses } from "../stages/goals/pose-witnesses.ts";
 import { emptinessWarnings } from "../../analysis/goals/index.ts";
 import { checkAssumptions } from "../../semantics/verdict/check-assumptions.ts";
 import { mapFindings } from "../../semantics/verdict/evidence.ts";
-import { scopeOf } from "../answer/scope.ts";
+import { isExact, scopeOf } from "../answer/scope.ts";
 import { falseInstanceAssumptions } from "../runner/answer/caveats.ts";
 import { answerOf } from "../runner/answer/answer-of.ts";
 import type { OptionsOf } from "./options.ts";
@@ -22,7 +22,20 @@ export type TestsOptions = OptionsOf<"goal" | "depth" | "states" | "totalSteps" 
 
 /** Generates model-based tests: behaviours that cover the goals of a criterion, and the witnesses. The answer
  *  also lists the uncovered goals. */
-export async function tests(given: Model, options: TestsOptions = {}): Promise<Covered | Checked> {
+export function tests(model: Model, options: TestsOptions = {}): Promise<Covered | Checked> {
+  return generate(model, options, checkAssumptions);
+}
+
+/** Like `tests`, for `quint run`, whose simulator ignores assumptions. */
+export function testsWithoutAssumptions(model: Model, options: TestsOptions): Promise<Covered | Checked> {
+  return generate(model, options, () => null);
+}
+
+async function generate(
+  given: Model,
+  options: TestsOptions,
+  failureOf: typeof checkAssumptions,
+): Promise<Covered | Checked> {
   const run = begin(options);
   const { problem: plain, diagnostics } = pose(given);
   if (plain === null) return refused("tests", given, diagnostics, run);
@@ -33,7 +46,7 @@ export async function tests(given: Model, options: TestsOptions = {}): Promise<C
   const { init, next } = problem;
   if (init === null || next === null)
     return refused("tests", model, [...diagnostics, runDiagnostic("E706", {}, noSpan)], run);
-  const failure = checkAssumptions(problem);
+  const failure = failureOf(problem);
   if (failure !== null)
     return answerOf({
       ...mapFindings(refused("tests", model, diagnostics, run), () => failure),
@@ -52,6 +65,7 @@ export async function tests(given: Model, options: TestsOptions = {}): Promise<C
     const emptiness = (report.states === 0 && emptinessWarnings(problem)) || [];
     const ofInstances = model.lowered === null ? [] : falseInstanceAssumptions(model.lowered);
     const warnings = [...diagnostics, ...ofInstances, ...uncalled, ...emptiness];
+    const isCutShort = report.cut !== null && (report.lacksRequired || report.cut === "interrupted");
     const scope = scopeOf({ model, problem, warnings });
     // If the search may have missed steps, an uncovered goal is not known to be unreachable. `sampled` says why.
     const undecided = report.isUndecided ? "a condition that cannot be evaluated on its own" : null;
@@ -64,6 +78,7 @@ export async function tests(given: Model, options: TestsOptions = {}): Promise<C
       report,
       ...(sampled === null ? {} : { sampled }),
       scope,
+      mayLackTests: isCutShort || (report.missing.length > 0 && !isExact(scope)),
       warnings,
       stats,
     };

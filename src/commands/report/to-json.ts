@@ -7,7 +7,7 @@ import { innerPaths } from "../../analysis/explain/index.ts";
 import { describePlace, diagnosticToJson, type Sources } from "../../core/diagnostic/index.ts";
 import { describe, isImplication, statusOf, unfinished } from "../../proofs/induction/obligation.ts";
 import type { FailingConjunct } from "../../semantics/replay/index.ts";
-import { mayLackTests, statusOfUncovered, whyNotFound } from "../answer/uncovered.ts";
+import { statusOfUncovered, whyNotFound } from "../answer/uncovered.ts";
 import { restrictionText } from "../../semantics/verdict/restriction.ts";
 import {
   type AnySize,
@@ -359,13 +359,13 @@ function coveredFields(answer: Covered): Partial<Report> {
   const { report, model, sampled, scope, goal: criterion } = answer;
   const { behaviours, missing, cut, depth, outcomes } = report;
   return {
-    verdict: mayLackTests(answer) ? "unknown" : "covered",
+    verdict: answer.mayLackTests ? "unknown" : "covered",
     depth,
     engine: "explicit",
     complete: cut === null && whyNotFound(answer) === null,
     within: scope.constraints.map((r) => restrictionText([r])),
     ...(sampled === undefined ? {} : { sampled }),
-    reason: cut !== null ? cutText(report) : mayLackTests(answer) ? whyNotFound(answer) : null,
+    reason: cut !== null ? cutText(report) : answer.mayLackTests ? whyNotFound(answer) : null,
     tests: behaviours.map((behaviour) => ({
       covers: behaviour.covers.map((goal) => goalText(goal, model, criterion === "all" && needsText(goal))),
       trace: testItf(behaviour, model),

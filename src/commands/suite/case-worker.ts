@@ -9,7 +9,6 @@ import { diskHost } from "../../frontend/model/disk-host.ts";
 import type { Model, ModelRequest } from "../../frontend/model/index.ts";
 import { readModel } from "../../frontend/model/read-model.ts";
 import { reportingHost } from "../../frontend/model/reporting-host.ts";
-import { importedFiles } from "../../frontend/quint/imported-files.node.ts";
 import { runRow } from "../runner/run-alone.ts";
 import { walks as walksOf } from "../portfolio/strategies/simulate.ts";
 import { loadStrategy, strategies } from "../portfolio/strategies.ts";
@@ -37,7 +36,9 @@ async function checkCase(caseRequest: CaseRequest, { emit }: Supervisor<CaseEven
   const host = reportingHost(diskHost(), (input, stamp) => emit({ input, stamp }));
   // Its result depends on Quint's version and on files that only the compiler reads, so it is not cached.
   const isQuint = isQuintSpec(caseRequest.request.spec);
-  if (isQuint) importedFiles(caseRequest.request.spec, host); // reads them, and so reports them
+  // listing those files reads them, and so reports them
+  if (isQuint)
+    (await import("../../frontend/quint/imported-files.node.ts")).importedFiles(caseRequest.request.spec, host);
   const environment = new WatchedEnvironment();
   for (const [name, value] of host.environment ?? []) environment.set(name, value);
   const read = (options: Partial<ModelRequest>): Model =>
