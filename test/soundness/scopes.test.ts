@@ -241,6 +241,16 @@ test("the tests for `quint run` ignore a false ASSUME, as its simulator does", a
   expect(exitCodeOf(await testsWithoutAssumptions(await read({ assume: "N < 0" }), {}))).toBe(0);
 });
 
+test("compare blames no checker if each has drawn other values", async () => {
+  const model = await modelOf({
+    "M.tla": ["EXTENDS Naturals, TLC", "VARIABLE face", "Init == face = 0", "Next == face' = RandomElement(1..6)"],
+    "M.cfg": "INIT Init NEXT Next",
+  });
+  const answer = await compare(model);
+  expect(exitCodeOf(answer)).toBe(20);
+  expect(toJson(answer).reason).toContain("the spec depends on random values, so the checkers may differ");
+});
+
 test("gen-tests warns of a false ASSUME of an instance", async () => {
   const model = await modelOf({
     "Inner.tla": ["EXTENDS Naturals", "CONSTANT K", "ASSUME K > 3", "VARIABLE x", "Flip == x' = K - x"],
