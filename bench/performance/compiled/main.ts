@@ -1,0 +1,93 @@
+// Whole commands with the compiled search, beside the interpreter or another build.
+import { dirname, join, resolve } from "node:path";
+import { parseArgs } from "node:util";
+import { geometricMean } from "../../geometric-mean.ts";
+import { median } from "../../median.ts";
+import { readTable } from "../../read-table.ts";
+import { runProcess } from "../../run-process.ts";
+
+const usage = `usage: node bench/run.js compiled --checkouts DIR [--only REGEX] [--build FILE] [--command explore|check]
+       [--workers N (1)] [--seconds S (60)] [--rounds N (1)] [--memory MB] [--alone]
+  REGEX selects names or sets of bench/performance/compiled/models.tsv. The other side is --compile never, or FILE.`;
+
+/** One run. `states` is 0 if another engine than the explicit search has answered. */
+interface Measured {
+  readonly verdict: string;
+  readonly states: number;
+  readonly seconds: number;
+  readonly megabytes: number;
+  readonly isCompiled: boolean;
+}
+
+async function measure(command: readonly string[], cwd: string): Promise<Measured> {
+  const started = performance.now();
+  const { stdout } = await runProcess([process.execPath, ...command, "--json"], { cwd });
+  const seconds = (performance.now() - started) / 1000;
+  const { verdict = "crash", stats = {} } = JSON.parse(stdout || "{}");
+  return {
+    verdict,
+    seconds,
+    states: stats.distinct ?? 0,
+    megabytes: stats.peakMegabytes,
+    isCompiled: "circuits" in stats,
+  };
+}
+
+/** The ratio of the times if both runs have decided, and otherwise that of their distinct states a second. */
+function speedUp(own: Measured, other: Measured): number {
+  const areDecided = own.verdict !== "unknown" && other.verdict !== "unknown";
+  return (other.seconds / own.seconds) * (areDecided ? 1 : own.states / other.states);
+}
+
+const cellsOf = ({ verdict, states, seconds, megabytes }: Measured): string =>
+  `${verdict}, ${states.toLocaleString("en")} states, ${seconds.toFixed(1)} s, ${megabytes} MB`;
+
+export async function main(args: string[], root: string): Promise<number> {
+  const text = (given?: string) => ({ type: "string", ...(given === undefined ? {} : { default: given }) }) as const;
+  const { values } = parseArgs({
+    args,
+    options: {
+      ...{ checkouts: text(), only: text("^(finite|long)$"), build: text(), memory: text(), command: text("explore") },
+      ...{ workers: text("1"), seconds: text("60"), rounds: text("1"), alone: { type: "boolean" } },
+    },
+  });
+  const { checkouts, build, memory, only = "", command = "", workers = "", seconds = "" } = values;
+  if (checkouts === undefined) {
+    console.log(usage);
+    return 64;
+  }
+  const talus = join(root, "bin/talus.js");
+  const ratios: number[] = [];
+  let differences = 0;
+  console.log("| model | search | this build | other side | ratio |\n|---|---|---|---|--:|");
+  for (const { set, name, repository, spec, config, options } of readTable(
+    join(root, "bench/performance/compiled/models.tsv"),
+  )) {
+    if (![set, name].some((word) => new RegExp(only).test(word))) continue;
+    const path = resolve(repository === "-" ? root : join(checkouts, repository.replace("/", "+")), spec);
+    const line = [
+      ...[command, path, "--config", config, "--workers", workers, "--timeout", seconds],
+      ...(memory === undefined ? [] : ["--memory", memory]),
+      ...(options === "-" ? [] : options.split(" ")),
+    ];
+    const otherSide = build === undefined ? [talus, ...line, "--compile", "never"] : [resolve(build), ...line];
+    const pairs: (readonly [Measured, Measured])[] = [];
+    for (let round = 0; round < Number(values.rounds); round++) {
+      const own = await measure([talus, ...line], dirname(path));
+      pairs.push([own, values.alone === true ? own : await measure(otherSide, dirname(path))]);
+    }
+    const [own, other] = pairs[0];
+    const ratio = median(pairs.map((pair) => speedUp(...pair)));
+    const isComplete = own.verdict === "holds" && other.verdict === "holds" && command === "explore";
+    const differs = isComplete
+      ? own.states !== other.states
+      : ![own.verdict, "unknown"].includes(other.verdict) && own.verdict !== "unknown";
+    differences += Number(differs);
+    ratios.push(ratio);
+    const beside =
+      values.alone === true ? "| |" : `${cellsOf(other)} | ${ratio.toFixed(2)}${differs ? " DIFFERS" : ""} |`;
+    console.log(`| ${name} | ${own.isCompiled ? "compiled" : "interpreted"} | ${cellsOf(own)} | ${beside}`);
+  }
+  if (values.alone !== true) console.log(`\nGeometric mean: ${geometricMean(ratios).toFixed(2)}`);
+  return differences === 0 ? 0 : 1;
+}
