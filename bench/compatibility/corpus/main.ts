@@ -16,7 +16,7 @@ import { summarize, toMarkdown } from "./report.ts";
 import { type Limits, runCase } from "./run-case.ts";
 import { tlcCases } from "./tlc-cases.ts";
 import { withFiles } from "./with-files.ts";
-import { withWorkers } from "./with-workers.ts";
+import { compiled, withWorkers } from "./with-workers.ts";
 
 const usage = `usage: npm run corpus -- [--examples DIR] [--apalache DIR] [--tlc DIR] [options]
   --facts DIR     tables of expected results (default bench/compatibility/tables)
@@ -31,6 +31,7 @@ const usage = `usage: npm run corpus -- [--examples DIR] [--apalache DIR] [--tlc
   --memory MB     resident memory a case (default 3000)
   --jobs N        processes at a time, 1 or 2 (default 1)
   --workers LIST  with explore: run each case with these numbers of threads, such as 1,2,8, all used from the first level on
+  --compiled      with explore: compile from the first state on, and compare every state with the explicit evaluator
   --talus FILE    the command (default bin/talus.js)
        npm run corpus -- parse FOLDER...: accepts and rejects what SANY does? (parse --help)`;
 
@@ -49,6 +50,7 @@ const options = {
   memory: text,
   jobs: text,
   workers: text,
+  compiled: { type: "boolean" },
   talus: text,
   manifests: flag,
   fresh: flag,
@@ -63,6 +65,7 @@ export async function main(args: readonly string[], root: string): Promise<numbe
     console.log(usage);
     return values.help === true ? 0 : 64;
   }
+  if (values.compiled === true) process.env.TALUS_TUNING = "compiled.crossCheck.oneIn=1,compiled.trapDelay=0.01";
   const workers = values.workers?.split(",");
   if (workers !== undefined && (values.engine !== "explore" || !workers.every((n) => /^[1-9]\d*$/.test(n)))) {
     console.error("--workers takes numbers such as 1,2,8, and needs --engine explore");
@@ -97,7 +100,8 @@ export async function main(args: readonly string[], root: string): Promise<numbe
   const results = await runAll(
     cases
       .filter((one) => only.test(one.id))
-      .flatMap((one) => (one.command === "explore" ? workers?.map((n) => withWorkers(one, n)) : undefined) ?? one),
+      .flatMap((one) => (one.command === "explore" ? workers?.map((n) => withWorkers(one, n)) : undefined) ?? one)
+      .map((one) => (values.compiled === true && one.command === "explore" ? compiled(one) : one)),
     limits,
     out,
     Math.min(2, Number(values.jobs ?? "1")),
