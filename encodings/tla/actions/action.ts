@@ -14,7 +14,7 @@ import { afterChoice } from "./first-choice.ts";
 import { isName } from "../../../src/core/ir/is-name.ts";
 import { mentionsPrime } from "../../../src/core/ir/mentions-prime.ts";
 import { bindVariable } from "../bindings.ts";
-import { evaluate, evaluateBool, primed } from "../evaluate.ts";
+import { evaluate, evaluateBool, evaluateSet, primed } from "../evaluate.ts";
 import { type ElementOrder, elementsIn } from "./element-order.ts";
 import { wideChoices } from "./wide-choices.ts";
 import { isOnlyData } from "./is-only-data.ts";
@@ -229,13 +229,15 @@ function branch(
   e: Extract<Expr, { kind: "forall" | "exists" }>,
   start: Outcome,
 ): readonly Outcome[] {
-  const { bindings, body } = e;
+  const { body } = e;
+  // in TLC's order, the first variable changes fastest
+  const bindings = ax.order === undefined ? e.bindings : e.bindings.toReversed();
   const { inputs } = ax;
   let first = start;
   // all sets are evaluated, also after an empty one
   const sets = bindings.map(({ set }) => {
     const cx = at(ax, start);
-    if (inputs === null || !pickable(cx, set, inputs)) return { known: evaluate(cx, set), picked: null };
+    if (inputs === null || !pickable(cx, set, inputs)) return { known: evaluateSet(cx, set), picked: null };
     const [picked, after] = inputs.along(first, () => pickDefined(cx, inputs, set));
     first = after;
     return { known: null, picked };

@@ -4,6 +4,7 @@ import type { Span } from "../../../src/base/span.ts";
 import { FALSE, type Term, not } from "../../../src/solver/term/term-table.ts";
 import { refuseOrder } from "../actions/first-choice.ts";
 import { orderStrings } from "../actions/fresh-strings.ts";
+import { everyOrder } from "../../../src/core/value/every-order.ts";
 import { type Context, type Failure, under } from "../context.ts";
 import { cardinality } from "../operators/cardinality.ts";
 import { member } from "../operators/member.ts";
@@ -24,6 +25,7 @@ export function compareAtFirstDifference(cx: Context, a: PlainSym, b: PlainSym, 
     right.flatMap((y, j) => mismatchesOf(cx, x, y, span).map((failure) => ({ i, j, failure }))),
   );
   if (clashes.length === 0) return;
+  if (everyOrder.isOn) for (const { failure } of clashes) cx.failures.push(failure); // see NOTE(every-order)
   const quiet: Context = { ...cx, failures: [] };
   const leastOutside = (cells: readonly Guarded<Sym>[], other: PlainSym): readonly Term[] =>
     leastOf(

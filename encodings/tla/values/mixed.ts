@@ -1,10 +1,12 @@
 import { FALSE, TRUE, type Term, not } from "../../../src/solver/term/term-table.ts";
 import { compareValues } from "../../../src/core/value/compare.ts";
+import { everyOrder } from "../../../src/core/value/every-order.ts";
 import { KindMismatch, strictCompare, strictEqual } from "../../../src/core/value/strict.ts";
 import type { Value } from "../../../src/core/value/value.ts";
 import { countTrue } from "../operators/cardinality.ts";
 import { type Context, type Failure, fail, under } from "../context.ts";
 import { equal, equalElements } from "./equal.ts";
+import { unlistedIn } from "./infinite.ts";
 import { sortOf } from "./parts.ts";
 import { IncomparableRecords, shapeOf } from "./rich-records.ts";
 import type { SymTable } from "./sym-table.ts";
@@ -33,7 +35,9 @@ export function requireAlike(cx: Context, cells: readonly Guarded<Sym>[], span: 
       }),
     );
   if (cells.every(({ value }) => value.kind === "ground" || value.kind === "integer")) return;
-  for (const [own, others] of mixedGroups(cx.m, cells))
+  // `setOfCells` compares those with an infinite part
+  const finite = cells.filter(({ value }) => !hasLazySet(value) || unlistedIn(cx.m, value) === FALSE);
+  for (const [own, others] of mixedGroups(cx.m, finite))
     own.forEach((a, i) => {
       for (const b of [...own.slice(i + 1), ...others]) {
         if (a.value.kind === "ground" && b.value.kind === "ground") continue;
@@ -51,7 +55,7 @@ const isGroundComposite = (c: Guarded<Sym>): c is Guarded<Ground> =>
  *  there are such cells. */
 export function requireAlikeElement(cx: Context, x: Ground, cells: readonly Guarded<Sym>[], span: Span): void {
   const { ground, areComparable } = groundCellsOf(cells);
-  if (areComparable && !meetsIncomparable(x, ground)) return;
+  if (!everyOrder.isOn && areComparable && !meetsIncomparable(x, ground)) return;
   for (const { guard, value } of ground) if (refuses(value.value, x.value)) fail(cx, guard, "compare", span);
 }
 
@@ -79,14 +83,14 @@ function meetsIncomparable(x: Ground, cells: readonly Guarded<Ground>[]): boolea
 /** Throws `IncomparableRecords` unless the cells that are not ground can be compared with all others, whatever their
  *  values are; see NOTE(rich records). */
 export function requireAlikeSymbolic(m: SymTable, cells: readonly Guarded<Sym>[]): void {
-  if (mixedGroups(m, cells).length > 0) throw new IncomparableRecords();
+  const listed = cells.filter(({ value }) => !hasLazySet(value)); // the others are not expanded in any encoding
+  if (mixedGroups(m, listed).length > 0) throw new IncomparableRecords();
 }
 
 /** Returns the groups in which a cell that is not ground may be incomparable with another: the cells of one shape, and
  *  those without a shape. Records of different shapes are unequal without an error. */
 function mixedGroups(m: SymTable, cells: readonly Guarded<Sym>[]): readonly (readonly (readonly Guarded<Sym>[])[])[] {
-  const listed = cells.filter(({ value }) => !hasLazySet(value)); // the others are not expanded in any encoding
-  const groups = groupBy(listed, ({ value }) => shapeOf(m, value));
+  const groups = groupBy(cells, ({ value }) => shapeOf(m, value));
   return [...groups]
     .map(([shape, group]) => [group, shape === null ? [] : (groups.get(null) ?? [])])
     .filter((parts) => {
@@ -113,6 +117,7 @@ export function requireAlikeSets(
   const isGround = (c: Guarded<Sym>): c is Guarded<Ground> => c.value.kind === "ground";
   const [a, b] = [left.filter(isGround), right.filter(isGround)];
   if (a.length === 0 || b.length === 0 || !areMixed([...a, ...b])) return;
+  if (everyOrder.isOn) requireAlike(cx, [...a, ...b], span); // any pair may come first; see NOTE(every-order)
   const { terms } = cx.m;
   const all = [...new Set([...a, ...b].map((c) => c.value))].sort((x, y) => compareValues(x.value, y.value));
   const [inLeft, inRight] = [a, b].map((cells) => {
@@ -204,14 +209,54 @@ function addsPossible(shape: SortTree, s: Sym): boolean {
         hasOverlappingPlaces(shape)
       );
     case "lazy":
+      return addsSort(shape, "set") || addsElements(placeIn(shape, "element"), s);
     case "pointwise":
+      return true;
+  }
+}
+
+/** Like `addsPossible`, for the elements of a set, which it does not enumerate. */
+function addsElements(shape: SortTree, s: Sym): boolean {
+  if (s.kind === "union") return s.alternatives.some(({ value }) => addsElements(shape, value));
+  if (s.kind === "set") return s.cells.some(({ value }) => addsPossible(shape, value));
+  if (s.kind === "ground" && typeof s.value === "object" && s.value.kind === "set")
+    return s.value.elements.some((element) => adds(shape, element));
+  if (s.kind !== "lazy") return true;
+  const { set } = s;
+  const addsEntries = (entries: readonly (readonly [key: Value, values: Sym])[]): boolean =>
+    addsSort(shape, "function") ||
+    entries.some(
+      ([key, values]) => adds(placeIn(shape, "key"), key) || addsElements(placeIn(shape, placeOfKey(key)), values),
+    ) ||
+    hasOverlappingPlaces(shape);
+  switch (set.kind) {
+    case "interval":
+      return addsSort(shape, "integer");
+    case "powerset":
+      return addsSort(shape, "set") || addsElements(placeIn(shape, "element"), set.base);
+    case "records":
+      return addsEntries(set.fields.map((field) => [field.name, field.set]));
+    case "product":
+      return addsEntries(set.factors.map((factor, i) => [i + 1, factor]));
+    case "functions":
+      return (
+        addsEntries([]) ||
+        addsElements(placeIn(shape, "key"), set.domain) ||
+        addsElements(placeIn(shape, anyIndex), set.range) ||
+        hasOverlappingPlaces(shape)
+      );
+    case "union":
+      return addsElements(shape, set.left) || addsElements(shape, set.right);
+    case "difference":
+      return addsElements(shape, set.left);
+    default:
       return true;
   }
 }
 
 const placeOfKey = (key: Value): string => (typeof key === "object" ? "value" : `value ${key}`);
 
-/** The place of the values at symbolic integer keys. */
+/** The place of the values at symbolic integer keys, and at all keys in a set of functions. */
 const anyIndex = "value at an integer";
 
 /** Whether the values at symbolic integer keys may meet others, whose sorts are kept apart. */
