@@ -4,6 +4,7 @@ import type { Exchange } from "../../../../encodings/tla/index.ts";
 import type { Span } from "../../../base/span.ts";
 import type { Expr, Problem } from "../../../core/ir/ir.ts";
 import { equalValues } from "../../../core/value/compare.ts";
+import { inEveryOrder } from "../../../core/value/every-order.ts";
 import { abandonAfter, LimitReached, observeWork, tuning } from "../../../runtime/index.ts";
 import { randomFrom } from "../../../semantics/evaluator/runtime/random.ts";
 import { interchangeOf } from "../../shared/symmetry/group-interchange.ts";
@@ -32,6 +33,8 @@ export interface CompilerParts {
   readonly features: Features;
   readonly hash: FeatureHash;
   readonly symmetry: readonly Permutation[];
+  /** Whether a comparison must trap if it fails in any order of the symmetric values; see NOTE(hidden-errors). */
+  readonly findsHiddenErrors: boolean;
   readonly seed: number;
   readonly turn: Turn;
   /** The names of the checks that the search has dropped. */
@@ -126,7 +129,7 @@ export class Compiler {
 
   /** Returns null if a part of the encoding needs more work than the search may risk now. */
   async #encode(sample: readonly Row[]): Promise<Circuit | null> {
-    const { turn, pause, look } = this.#parts;
+    const { turn, pause, look, findsHiddenErrors } = this.#parts;
     const { minPart, maxPart } = tuning.compiled.encoding;
     const parts = buildCircuit(this.#request(sample));
     for (;;) {
@@ -134,7 +137,7 @@ export class Compiler {
       const limit = Math.min(maxPart, Math.max(minPart, turn.allowance()));
       const stopLooking = observeWork(look);
       try {
-        const part = abandonAfter(limit, () => parts.next());
+        const part = abandonAfter(limit, () => inEveryOrder(findsHiddenErrors, () => parts.next()));
         if (part?.done === true) return part.value;
         if (part === undefined && limit === maxPart) throw new NoCircuit("encoding the spec takes too long");
         if (part === undefined) return null;

@@ -7,7 +7,7 @@ export interface SmallModel {
 }
 
 /** The spec has the variables x, y and s, and the model values a, b and c in P. */
-const model = (definitions: string, config = "", init = r`x = 0 /\ y = 0 /\ s = {}`): SmallModel => ({
+export const model = (definitions: string, config = "", init = r`x = 0 /\ y = 0 /\ s = {}`): SmallModel => ({
   spec: `---- MODULE Spec ----
 EXTENDS Integers, Sequences, FiniteSets, FiniteSetsExt, TLC
 CONSTANT P
@@ -23,15 +23,15 @@ ${definitions}
   config: `INIT Init NEXT Next CONSTANT P = {a, b, c}\n${config}`,
 });
 
-const guarded = (guard: string, before = ""): SmallModel =>
+export const guarded = (guard: string, before = ""): SmallModel =>
   model(r`${before}
 Next == Usual \/ (${guard} /\ x' = 0 /\ UNCHANGED <<y, s>>)`);
 
 const checked = (formula: string, section: string): SmallModel =>
   model(`Next == Usual\nF == ${formula}`, `${section} F`);
 
-const perNode = r`x = [p \in P |-> 0] /\ y = 0 /\ s = {}`;
-const raise = r`Raise(p) == x[p] < 2 /\ x' = [x EXCEPT ![p] = @ + 1] /\ UNCHANGED <<y, s>>`;
+export const perNode = r`x = [p \in P |-> 0] /\ y = 0 /\ s = {}`;
+export const raise = r`Raise(p) == x[p] < 2 /\ x' = [x EXCEPT ![p] = @ + 1] /\ UNCHANGED <<y, s>>`;
 const symmetric = (action: string, config = "SYMMETRY Sym"): SmallModel =>
   model(
     r`${raise}

@@ -2,17 +2,20 @@
 // where both a and b hold. The state is found once, but `generated` and the coverage count both.
 import { appliedBody, functionBehind } from "../../../../../encodings/tla/actions/action-select.ts";
 import { branches } from "../../../../../encodings/tla/actions/action-test.ts";
-import { type Context, under } from "../../../../../encodings/tla/context.ts";
+import { type Context, type Failure, Unsupported, under } from "../../../../../encodings/tla/context.ts";
 import { bindArguments, bindDefinitions, lookup } from "../../../../../encodings/tla/environment.ts";
 import { evaluate, evaluateBool } from "../../../../../encodings/tla/evaluate.ts";
 import { enter } from "../../../../../encodings/tla/names.ts";
 import { visitBranches } from "../../../../../encodings/tla/operators/branches.ts";
 import { inOrder } from "../../../../../encodings/tla/operators/choose.ts";
 import { areOrdered, domainsOf, forEachCombination } from "../../../../../encodings/tla/operators/combinations.ts";
+import { leadsTo } from "../../../../../encodings/tla/see-through.ts";
 import { mentionsVariable } from "../../../../../encodings/tla/static.ts";
 import { freeLocals } from "../../../../core/ir/free-locals.ts";
 import type { Expr } from "../../../../core/ir/ir.ts";
-import { not, type Term } from "../../../../solver/term/term-table.ts";
+import { mentionsPrime } from "../../../../core/ir/mentions-prime.ts";
+import { reaches } from "../../../../core/ir/reaches.ts";
+import { FALSE, not, type Term } from "../../../../solver/term/term-table.ts";
 import { type Count, one, sum, times, where } from "./counts.ts";
 
 /** Returns the number of ways in which a conjunct that assigns nothing is true. It is right wherever `cx.path` holds
@@ -21,6 +24,7 @@ export function countWays(cx: Context, e: Expr): Count {
   const { program } = cx.machine;
   const { terms } = cx.m;
   if (!branches(program, e)) return truth(cx, e);
+  doubtArguments(cx, e);
   switch (e.kind) {
     case "or":
       return sum(
@@ -57,11 +61,51 @@ export function countWays(cx: Context, e: Expr): Count {
     case "select": {
       const body = appliesConstant(cx, e) ? null : appliedBody(cx, e);
       if (body === null) return truth(cx, e);
-      return countIf({ ...cx, env: body.env, depth: cx.depth + 1 }, body.inDomain, body.expr);
+      const ways = countIf({ ...cx, env: body.env, depth: cx.depth + 1 }, body.inDomain, body.expr);
+      if (e.function.kind === "local") doubtWays(cx, e, ways);
+      return ways;
     }
     default:
       return truth(cx, e);
   }
+}
+
+const hasSubscript = reaches((e) => e.kind === "box-action" || e.kind === "angle-action");
+
+/** False only if a test is true in at most one way. Throws `Unsupported` for `[A]_v` and `<<A>>_v`, which `countWays` takes
+ *  for values. */
+export function mayHaveWays(cx: Context, e: Expr): boolean {
+  if (leadsTo(cx, e, mentionsPrime) && leadsTo(cx, e, hasSubscript))
+    throw new Unsupported("a test has an action with a subscript", e.span);
+  return branches(cx.machine.program, e);
+}
+
+/**
+ * NOTE(action or value): as a value, a test has one way, and stops at its first true disjunct. The explicit evaluator
+ * decides statically which tests are values, in three places where this walk cannot follow it: after the last assignment,
+ * in the argument of a recursive operator, and in a function that is passed as an argument. There a state traps if the
+ * test fails as a value, or has several `ways` as an action.
+ */
+export function doubtWays(cx: Context, e: Expr, ways: Count): void {
+  const { terms } = cx.m;
+  const failures: Failure[] = [];
+  evaluate({ ...cx, failures }, e);
+  const when = terms.any([terms.and(cx.path.term, terms.any(ways.slice(1))), ...failures.map(({ guard }) => guard)]);
+  if (when !== FALSE) cx.machine.doubts.push({ when, exchanges: [] });
+}
+
+export function callsRecursive(cx: Context, e: Expr): e is Extract<Expr, { kind: "apply" | "apply-local" }> {
+  if (e.kind === "apply") return cx.machine.program.definitions[e.definition].recursive;
+  const binding = e.kind === "apply-local" ? lookup(cx.env, e.id, e.name) : null;
+  return binding?.kind === "closure" && binding.recursive;
+}
+
+/** Applies NOTE(action or value) to the arguments, if `e` calls a recursive operator. */
+export function doubtArguments(cx: Context, e: Expr): void {
+  if (!callsRecursive(cx, e)) return;
+  for (const argument of e.arguments)
+    if (argument.kind !== "lambda" && branches(cx.machine.program, argument) && !leadsTo(cx, argument, mentionsPrime))
+      doubtWays(cx, argument, countWays({ ...cx, failures: [] }, argument));
 }
 
 const truth = (cx: Context, e: Expr): Count => where(cx.m.terms, evaluateBool(cx, e), one);

@@ -59,8 +59,8 @@ export class StepEncoder {
     this.instances = this.#lister.instancesOf(problem.next);
   }
 
-  /** A doubt says that a result may depend on the order of symmetric values; see NOTE(orders). A memoized value raises it
-   *  only at its first use, so it holds on every path. */
+  /** A doubt says that a result may depend on the order of symmetric values, by NOTE(orders), or on
+   *  NOTE(action or value). A memoized value raises it only at its first use, so it holds on every path. */
   get traps(): readonly Trap[] {
     const doubts = this.#machine.doubts.map(({ when }) => ({ path: emptyPath, term: when }));
     return [...this.#traps, ...this.#lister.traps, ...doubts];

@@ -9,7 +9,7 @@ import {
   isComplete,
   mayAssign,
 } from "../../../../../encodings/tla/actions/action.ts";
-import { branches } from "../../../../../encodings/tla/actions/action-test.ts";
+import { testOfAction } from "../../../../../encodings/tla/actions/action-test.ts";
 import type { Outcome } from "../../../../../encodings/tla/actions/outcome.ts";
 import {
   isUnsupported,
@@ -17,13 +17,12 @@ import {
   OrderMatters,
   rootContext,
   type StateSym,
-  Unsupported,
 } from "../../../../../encodings/tla/index.ts";
 import { emptyPath, type Path } from "../../../../../encodings/tla/path.ts";
 import { noSpan, type Span } from "../../../../base/span.ts";
 import type { Expr } from "../../../../core/ir/ir.ts";
 import { type Term, TRUE } from "../../../../solver/term/term-table.ts";
-import { countWays } from "./count-ways.ts";
+import { callsRecursive, countWays, doubtArguments, doubtWays, mayHaveWays } from "./count-ways.ts";
 import { one, times } from "./counts.ts";
 
 /** The definition that a step is counted for. */
@@ -79,13 +78,13 @@ export class StepLister {
       const definition = e.kind === "apply" ? ax.cx.machine.program.definitions[e.definition] : null;
       const { name, span } = definition ?? outer;
       const labels = [{ guard: TRUE, value: { name, span, arguments: [] } }];
-      if (definition?.recursive === true || !keepsNameOpen(e)) {
+      if (callsRecursive(ax.cx, e) || !keepsNameOpen(e)) {
         const placeholder = { ...start, labels };
         this.#postponed.set(placeholder, () => explore({ ...ax, around: this.#inside }, e, placeholder));
         return [placeholder];
       }
       const around = this.#naming({ name, span });
-      const outcomes = this.#orTrap(start, () => walk({ ...ax, around }, inExplicitOrder(e), start));
+      const outcomes = this.#orTrap(start, () => walk({ ...ax, around }, e, start));
       return outcomes.map((outcome) => (outcome.labels.length > 0 ? outcome : { ...outcome, labels }));
     };
   }
@@ -93,13 +92,12 @@ export class StepLister {
   /** The walk through one action. */
   readonly #inside: Around = (ax, e, start, walk) =>
     this.#orTrap(start, () => {
-      if (isComplete(start)) return guard(ax, e, start);
-      if (!mayAssign(ax, e)) return guard(ax, e, start).map((passed) => withWays(ax, e, start, passed));
-      const outcomes = walk(ax, inExplicitOrder(e), start);
-      // which element comes first depends on the state
-      if (e.kind === "forall" && outcomes.some(({ values }) => values !== start.values))
-        throw new Unsupported("a \\A assigns variables", e.span);
-      return outcomes;
+      if (isComplete(start)) return lastGuard(ax, e, start);
+      // the state decides which element of a \A comes first, so an assignment there fails as a test, and traps
+      if (!mayAssign(ax, e) || e.kind === "forall")
+        return guard(ax, e, start).map((passed) => withWays(ax, e, start, passed));
+      doubtArguments(at(ax, start), e);
+      return walk(ax, e, start);
     });
 
   /** Runs the walk through one expression, and turns its failures into traps. */
@@ -134,13 +132,19 @@ const keepsNameOpen = (e: Expr): boolean =>
   ["or", "exists", "let", "apply", "local", "apply-local", "box-action"].includes(e.kind) ||
   (e.kind === "if" && e.span === noSpan);
 
-/** The explicit evaluator changes the first variable of an \E fastest, and the symbolic one the last. */
-const inExplicitOrder = (e: Expr): Expr =>
-  e.kind === "exists" && e.bindings.length > 1 ? { ...e, bindings: e.bindings.toReversed() } : e;
+/** Passes a conjunct after the last assignment, which is a value; but see NOTE(action or value). */
+function lastGuard(ax: ActionContext, e: Expr, start: Outcome): readonly Outcome[] {
+  const cx = at(ax, start);
+  if (mayHaveWays(cx, e)) {
+    testOfAction(cx, e); // for its failures as an action
+    doubtWays(cx, e, countWays({ ...cx, failures: [] }, e));
+  }
+  return guard(ax, e, start);
+}
 
 /** Multiplies the ways of an outcome by those of the guard `e`, which it has just passed. */
 function withWays(ax: ActionContext, e: Expr, start: Outcome, passed: Outcome): Outcome {
-  if (!branches(ax.cx.machine.program, e)) return passed;
+  if (!mayHaveWays(ax.cx, e)) return passed;
   const ways = countWays({ ...at(ax, start), failures: [] }, e);
   return ways.length <= 1 ? passed : { ...passed, ways: times(ax.cx.m.terms, passed.ways ?? one, ways) };
 }
