@@ -40,7 +40,7 @@ test.each<{ readonly claim: string; readonly reason: string; readonly reads: str
   { claim: "x = 3", reason: "!x = 3 {x = 2}", reads: "x" },
   { claim: "x = 2 /\\ x > 5 /\\ s = {}", reason: "(!x > 5 {x = 2} & !s = {} {s = {1, 3}})", reads: "x" },
   { claim: "x = 3 \\/ 4 \\in s", reason: "(!x = 3 {x = 2} & !4 \\in s {s = {1, 3}})", reads: "x, s" },
-  { claim: "~ (x = 2)", reason: "x = 2", reads: "x" },
+  { claim: "~ (x = 2)", reason: "!~ (x = 2) {x = 2}", reads: "x" },
   { claim: "x = 2 => f[1] = 6", reason: "(x = 2 & !f[1] = 6 {f[1] = 5})", reads: "x, f[1]" },
   { claim: "\\A k \\in s : At(k + 1 - 1) < 5", reason: "k = 1: (!At(1 + 1 - 1) < 5 {f[1] = 5})", reads: "s, f[1]" },
   {

@@ -6,7 +6,7 @@ const margin = 32;
 
 /** Returns a reference for the column of the state. Its `--spare` is the height that the first shown state leaves
  *  empty. It is measured only on load and on resizing, so that the panes do not move from step to step. */
-export function useSpareRoom(): RefObject<HTMLDivElement> {
+export function useSpareRoom(): RefObject<HTMLDivElement | null> {
   const column = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const measure = (): void => {
