@@ -1,5 +1,6 @@
 // If the explicit evaluator refutes an encoding in any stage or strategy, no success of a symbolic engine stands.
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { noSpan } from "../../src/base/span.ts";
 import { type EngineName, exitCodeOf } from "../../src/commands/answer/index.ts";
 import { strategies } from "../../src/commands/portfolio/strategies.ts";
 import { advisory } from "../../src/commands/runner/advisory.ts";
@@ -11,6 +12,7 @@ import { pose } from "../../src/frontend/model/index.ts";
 import { afterEvent, newAttempt } from "../../src/commands/portfolio/attempt.ts";
 import { mergeAttempts } from "../../src/commands/runner/answer/merge-attempts.ts";
 import { begin } from "../../src/commands/task/run.ts";
+import { engineDiagnostic } from "../../src/semantics/verdict/catalogue.ts";
 import { confirm } from "../../src/semantics/verdict/confirm.ts";
 import { modelOfLines } from "./model-of-lines.ts";
 
@@ -66,6 +68,19 @@ test("a refutation in a stage's own query withdraws the main answer", async () =
   let queries = 0;
   const failingLater: Stage = (query, command) => (queries++ === 0 ? null : failing(failReplay)(query, command));
   expect(await outcomeOf([asking, failingLater], "bounded")).toEqual([20, "W717"]);
+});
+
+test("a discarded compiled search withdraws what it has reported, but not the interpreter's answer", async () => {
+  const warning = engineDiagnostic("W630", { problem: "it disagrees" }, noSpan);
+  const idle = advisory("goals", () => ({ advise: () => null }));
+  const exitCodeOfSearch = async (compile: "always" | "never") => {
+    const search: Search = async (model, options) => {
+      const answer = await runRow(strategies.explore, model, { ...options, compile });
+      return { ...answer, warnings: [warning] };
+    };
+    return exitCodeOf(await runPlan([idle], { name: "check", search }, modelOf("Typed"), { workers: 1 }));
+  };
+  expect([await exitCodeOfSearch("always"), await exitCodeOfSearch("never")]).toEqual([20, 0]);
 });
 
 test("a refuted strategy withdraws the success of another symbolic one", async () => {

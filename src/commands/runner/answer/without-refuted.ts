@@ -6,19 +6,20 @@ import { verdictOf } from "../../../semantics/verdict/conclude.ts";
 import { errorIn, type Evidence, isAboutSearch, withdrawn } from "../../../semantics/verdict/evidence.ts";
 import { isSuccess } from "../../../semantics/verdict/verdict.ts";
 
-/** Whether the warning says that an encoding was refuted. */
-export const isRefutation = ({ code }: Diagnostic): boolean => code === "W717";
+/** Whether the warning says that an encoding was refuted, or a circuit that was compiled from one. */
+export const isRefutation = ({ code }: Diagnostic): boolean => code === "W717" || code === "W630";
 
 /** Returns the evidence without the coverage that rests on the symbolic evaluator, if one of its warnings is a
  *  refutation. Replayed counterexamples stand, and so does the coverage of the explicit evaluator. */
 export function withoutRefuted<E extends Evidence<unknown>>(evidence: E): E {
-  if (!evidence.warnings.some(isRefutation)) return evidence;
+  const refutation = evidence.warnings.find(isRefutation);
+  if (refutation === undefined) return evidence;
   const covered = evidence.covered.filter((one) => isExplicit(one, evidence));
   if (covered.length === evidence.covered.length) return evidence;
   const rest = { ...evidence, covered };
   const error = errorIn(evidence);
   if (error === undefined ? isSuccess(verdictOf(rest)) : !isAboutSearch(error)) return rest;
-  return withdrawn(evidence, "the explicit evaluator has refuted the symbolic encoding of this spec (W717)");
+  return withdrawn(evidence, `the explicit evaluator has refuted the symbolic encoding of this spec (${refutation.code})`);
 }
 
 /** A compiled search executes the formulas of the symbolic evaluator. A stopped search may be that of any engine. */
