@@ -36,6 +36,8 @@ function crash(): never {
   throw new TypeError("broken");
 }
 
+const discarded = engineDiagnostic("W630", { problem: "it disagrees" }, noSpan);
+
 const failing = (fail: () => never, name = "goals"): Stage =>
   advisory(name, () => ({ advise: () => null, after: () => async () => fail() }));
 
@@ -71,12 +73,11 @@ test("a refutation in a stage's own query withdraws the main answer", async () =
 });
 
 test("a discarded compiled search withdraws what it has reported, but not the interpreter's answer", async () => {
-  const warning = engineDiagnostic("W630", { problem: "it disagrees" }, noSpan);
   const idle = advisory("goals", () => ({ advise: () => null }));
   const exitCodeOfSearch = async (compile: "always" | "never") => {
     const search: Search = async (model, options) => {
       const answer = await runRow(strategies.explore, model, { ...options, compile });
-      return { ...answer, warnings: [warning] };
+      return { ...answer, warnings: [discarded] };
     };
     return exitCodeOf(await runPlan([idle], { name: "check", search }, modelOf("Typed"), { workers: 1 }));
   };
@@ -94,4 +95,16 @@ test("a refuted strategy withdraws the success of another symbolic one", async (
   const exitCodeAfter = (count: number) =>
     exitCodeOf(mergeAttempts(model, pose(model), attempts.slice(0, count), begin({})));
   expect([exitCodeAfter(1), exitCodeAfter(2)]).toEqual([0, 20]);
+});
+
+test("a discarded compiled search withdraws the success of a symbolic strategy", async () => {
+  const model = modelOf("Typed");
+  const proof = await runRow(strategies.proof, model, { workers: 1 });
+  const partial = await runRow(strategies.explore, model, { workers: 1, depth: 1 });
+  const attempts = [
+    afterEvent(newAttempt("proof"), { kind: "answer", answer: proof }, 0),
+    afterEvent(newAttempt("explore"), { kind: "answer", answer: { ...partial, warnings: [discarded] } }, 0),
+  ];
+  const answer = mergeAttempts(model, pose(model), attempts, begin({}));
+  expect([exitCodeOf(answer), answer.warnings]).toEqual([20, expect.arrayContaining([discarded])]);
 });

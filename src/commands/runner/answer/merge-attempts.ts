@@ -4,6 +4,7 @@ import type { Abilities, Model, Posed } from "../../../frontend/model/index.ts";
 import type { Run } from "../../task/run.ts";
 import { checked } from "./checked.ts";
 import { refused } from "./refused.ts";
+import { isRefutation } from "./without-refuted.ts";
 import {
   afterEvent,
   type Attempt,
@@ -52,7 +53,9 @@ export function mergeAttempts(
   const covered = joinedCoverage(best, attempts, withoutNamed(problem, failed));
   // W340 reports an unused replacement, but an engine that ignores --view cannot tell that it is unused
   const own = best.warnings.filter(({ code }) => code !== "W340");
-  const evidence = { ...best, covered, warnings: [...own, ...bugWarnings(attempts, verdictOf({ ...best, covered }))] };
+  const refutations = attempts.flatMap(({ answer }) => answer?.warnings.filter(isRefutation) ?? []);
+  const bugs = bugWarnings(attempts, verdictOf({ ...best, covered }));
+  const evidence = { ...best, covered, warnings: [...own, ...refutations, ...bugs] };
   const whole = { ...run, isPartial: false, profile: () => undefined };
   const question = { bound, checkErrors: keepGoing === true ? checkErrors : undefined };
   const answer = checked("check", model, problem, evidence, posed.diagnostics, whole, best.details, question);
