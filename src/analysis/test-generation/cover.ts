@@ -1,7 +1,6 @@
-import type { Diagnostic, Sources } from "../../core/diagnostic/index.ts";
+import type { Sources } from "../../core/diagnostic/index.ts";
 import { isResumable } from "../../engines/simulation/is-resumable.ts";
 import { isBareNext, withCallersAsLabels } from "../../semantics/actions/index.ts";
-import { EvaluationError } from "../../semantics/evaluator/index.ts";
 import type { Reporter } from "../../semantics/verdict/report.ts";
 import { type Budget, type Limit, tuning } from "../../runtime/index.ts";
 import { type Goal as Formula, problemOfGoals } from "../goals/index.ts";
@@ -9,7 +8,7 @@ import { buildSuite, outcomesOf } from "./build-suite.ts";
 import { type Choice, chooseFew } from "./choose-few.ts";
 import { CoverageTracker } from "./coverage-tracker.ts";
 import type { Generation } from "./generation.ts";
-import type { CoverGoal, Goal, Missing, TestBehaviour, WithNext } from "./goal.ts";
+import type { CoverGoal, Missing, TestBehaviour, WithNext } from "./goal.ts";
 import { ObservingStepper } from "./observing-stepper.ts";
 import { searchBounded } from "./search-bounded.ts";
 import { searchFormulas } from "./search-formulas.ts";
@@ -50,8 +49,6 @@ export interface CoverReport {
   readonly lacksRequired: boolean;
   /** A missing goal may still be possible, because its condition could not be evaluated. */
   readonly isUndecided: boolean;
-  /** The error of the spec that has ended a search for inner actions alone. */
-  readonly error?: Diagnostic;
   /** With the criterion "all": the number of distinct outcomes of expressions in the behaviours. */
   readonly outcomes?: number;
   /** The number of distinct states that were found. */
@@ -63,7 +60,7 @@ export interface CoverReport {
 /**
  * Finds behaviours that cover the goals, within the problem's CONSTRAINTs. Except with the criterion "all", they are
  * few, and each goal within `maxStates` is reached by a shortest path. Throws an `EvaluationError` if a step cannot be
- * evaluated, unless only inner actions are missing by then.
+ * evaluated.
  */
 export async function cover(given: WithNext, options: CoverOptions, reporter: Reporter): Promise<CoverReport> {
   const { goal: criterion, seed, budget, sources } = options;
@@ -79,7 +76,7 @@ export async function cover(given: WithNext, options: CoverOptions, reporter: Re
     length: options.length ?? Infinity,
     budget: budget.child({ timeShare: tuning.tests.timeShare, workSeconds }),
   });
-  const { cut, states, depth, error } = await search(phase, options, reporter);
+  const { cut, states, depth } = await search(phase, options, reporter);
   const tests = await select(phase(), options);
   const covered = new Set(tests.flatMap(({ covers }) => covers));
   const missing = tracker.goals.filter((goal) => !covered.has(goal) && !tracker.isChooser(goal));
@@ -110,7 +107,6 @@ export async function cover(given: WithNext, options: CoverOptions, reporter: Re
       ),
     ),
     ...(criterion === "all" && { outcomes: outcomesOf(tests.flatMap(({ steps }) => steps)).size }),
-    ...(error && { error }),
     states: states.length,
     depth,
   };
@@ -131,25 +127,15 @@ async function search(phase: Phase, options: CoverOptions, reporter: Reporter): 
   // the behaviours of walks may be longer than they need be
   const needsShorter = walksFirst && [...tracker.found.values()].flat().length > (totalSteps ?? Infinity);
   const isDone = (): boolean => tracker.isDone && !needsShorter;
-  const mayEndAt = (error: unknown): error is EvaluationError => {
-    const found = [...tracker.found.values()];
-    const isOptional = (one: Goal): boolean => tracker.isChooser(one) || !tracker.isRequired(one, found);
-    return error instanceof EvaluationError && !walksFirst && found.length > 0 && tracker.missing.every(isOptional);
-  };
-  const levels = await searchLevels(phase(), { maxStates, workSeconds, isDone, mayEndAt }, reporter);
-  if (levels.error !== undefined) return levels;
+  const levels = await searchLevels(phase(), { maxStates, workSeconds, isDone }, reporter);
   const walked = tracker.outcomes.size;
-  if ((levels.cut === "states" || levels.cut === "timeout") && canWalk(problem))
-    try {
-      if (!walksFirst) await searchWalks(phase(), () => tracker.isDone);
-      await searchFormulas(phase());
-      const formulas = tracker.missing.flatMap((one) => tracker.formulas.get(one) ?? []);
-      const branches = tracker.missing.flatMap((one) => tracker.targets.get(one) ?? []);
-      await searchBounded(phase(tuning.tests.bounded.seconds), formulas, branches);
-    } catch (error) {
-      if (!mayEndAt(error)) throw error;
-      return { ...levels, error: error.diagnostic };
-    }
+  if ((levels.cut === "states" || levels.cut === "timeout") && canWalk(problem)) {
+    if (!walksFirst) await searchWalks(phase(), () => tracker.isDone);
+    await searchFormulas(phase());
+    const formulas = tracker.missing.flatMap((one) => tracker.formulas.get(one) ?? []);
+    const branches = tracker.missing.flatMap((one) => tracker.targets.get(one) ?? []);
+    await searchBounded(phase(tuning.tests.bounded.seconds), formulas, branches);
+  }
   if (walksFirst) await searchOutcomes(phase, walked);
   return levels;
 }

@@ -1,6 +1,6 @@
 import { append, groupBy } from "../../base/group-by.ts";
 import { EvaluationError } from "../../semantics/evaluator/index.ts";
-import { type Action, keyOf, labelActions, listActions } from "../../semantics/actions/index.ts";
+import { type Action, keyOf, labelActions, listActions, wrapperLabels } from "../../semantics/actions/index.ts";
 import { actionGoal, type Goal as Formula, premisesOf } from "../goals/index.ts";
 import { branchesOf } from "./branches.ts";
 import { EdgeNames } from "./edge-names.ts";
@@ -30,7 +30,7 @@ export class CoverageTracker {
   readonly #actions = new Map<Goal, readonly Action[]>();
   /** The keys of the actions that label steps. */
   readonly #labelKeys: ReadonlySet<string>;
-  /** The labels whose inner actions all occur under other labels too. Drivers dispatch on them, so they are goals. */
+  /** The labels that only wrap inner actions. Drivers dispatch on them, so they are goals. */
   readonly #wrapperKeys: ReadonlySet<string>;
   /** The goals for the actions under each label, by its key. */
   readonly #goalsByLabel = new Map<string, Goal[]>();
@@ -56,9 +56,7 @@ export class CoverageTracker {
         for (const first of actions) this.#actions.set(this.#goalOf(first, action), [first, action]);
       else this.#addAction(action, actionGoal(problem, action), partial.has(action.key) || action.isAlsoHelper);
     }
-    const hasOwnAction = (key: string): boolean =>
-      actions.some((action) => action.key === key || (action.labels?.length === 1 && action.labels[0] === key));
-    this.#wrapperKeys = new Set([...this.#labelKeys].filter((key) => !hasOwnAction(key)));
+    this.#wrapperKeys = new Set(wrapperLabels(problem).map(keyOf));
     this.#addWrappers(problem, labels);
     if (criterion === "branches" || criterion === "all") this.#addBranches(problem);
     for (const formula of [...witnesses, ...(criterion === "all" ? premisesOf(problem) : [])]) {

@@ -1,5 +1,3 @@
-import type { Diagnostic } from "../../core/diagnostic/index.ts";
-import { EvaluationError } from "../../semantics/evaluator/index.ts";
 import { createAfterAssumptions } from "../../semantics/verdict/check-assumptions.ts";
 import type { Reporter } from "../../semantics/verdict/report.ts";
 import { abandonAfter, checkpoint, type Limit, spend, stopwatch, tuning, workwatch } from "../../runtime/index.ts";
@@ -14,23 +12,19 @@ export interface Levels {
   readonly states: readonly StateNode[];
   /** The depth up to which all behaviours were explored. */
   readonly depth: number;
-  /** The error of the spec at which the search has ended. */
-  readonly error?: Diagnostic;
 }
 
 interface LevelLimits {
   readonly maxStates: number;
   readonly workSeconds: number;
   readonly isDone: () => boolean;
-  /** Whether an error ends the search like a limit. Any other is thrown. */
-  readonly mayEndAt: (error: unknown) => error is EvaluationError;
 }
 
 /** Searches breadth-first, and keeps the steps around each state. It finds shortest behaviours, and is the only search
  *  that shows a goal to be unreachable. A state with too many successors ends it, like the limit on states. */
 export async function searchLevels(
   { problem, tracker, length, budget }: Generation,
-  { maxStates, workSeconds, isDone, mayEndAt }: LevelLimits,
+  { maxStates, workSeconds, isDone }: LevelLimits,
   reporter: Reporter,
 ): Promise<Levels> {
   const [elapsed, worked] = [stopwatch(), workwatch()];
@@ -50,8 +44,7 @@ export async function searchLevels(
       if (depth === length) return { cut: "length", states, depth };
       if (states.length > maxStates || worked() > workSeconds) return { cut: "states", states, depth };
     }
-    const listed = enumerate(arrivals, mayEndAt);
-    if (listed instanceof EvaluationError) return { cut: "states", states, depth, error: listed.diagnostic };
+    const listed = enumerate(arrivals);
     if (listed === undefined) return { cut: budget.spent() ?? "states", states, depth };
     for (const { values, action, index, status } of listed) {
       generated++;
@@ -62,6 +55,8 @@ export async function searchLevels(
       if (from === null || action === null) continue;
       const edge: Edge = { from, action, to };
       if (status === "new") to.parent = edge;
+      if (!from.after.has(action.name)) from.after.set(action.name, edge);
+      if (!to.before.has(action.name)) to.before.set(action.name, edge);
       tracker.recordStep(edge);
     }
     if (budget.due) await checkpoint(budget.signal);
@@ -71,15 +66,11 @@ export async function searchLevels(
 }
 
 /** Returns undefined if there are too many. */
-function enumerate(
-  arrivals: Iterable<Arrival>,
-  mayEndAt: LevelLimits["mayEndAt"],
-): readonly Arrival[] | EvaluationError | undefined {
+function enumerate(arrivals: Iterable<Arrival>): readonly Arrival[] | undefined {
   try {
     return abandonAfter(tuning.tests.expansion.seconds, () => [...arrivals]);
   } catch (error) {
     if (isLimitOfEvaluation(error)) return undefined;
-    if (mayEndAt(error)) return error;
     throw error;
   }
 }

@@ -5,7 +5,7 @@ import { createLevelled, EvaluationError, type Levelled, truthOf } from "../../s
 import { StepPaths } from "../../semantics/actions/index.ts";
 import type { Diagnostic, Sources } from "../../core/diagnostic/index.ts";
 import type { Check, Expr, Problem } from "../../core/ir/ir.ts";
-import { actionsOf, type LogLine, textOf } from "../../core/log/index.ts";
+import { actionsOf, type Json, type LogLine, textOf } from "../../core/log/index.ts";
 import type { ActionLabel, Trace } from "../../core/trace/index.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
 import { StateMap } from "../../core/value/state-map.ts";
@@ -47,7 +47,7 @@ export type LineAnswer =
   | { readonly kind: "too many"; readonly states: number }
   /** The spec has processes, but none with the name in the line. */
   | { readonly kind: "unknown process"; readonly name: string }
-  /** No step matches, but a recursive operator or a function may take the action unseen. */
+  /** No step matches, but this line or an earlier one may have been a call of the action that could not be seen. */
   | { readonly kind: "hidden action"; readonly name: string }
   /** A step or an invariant, the `subject`, cannot be evaluated. */
   | { readonly kind: "error"; readonly subject: string; readonly diagnostic: Diagnostic };
@@ -87,6 +87,8 @@ export class Follower {
   #level = 0;
   /** The first evaluation error during the current line. */
   #error: Diagnostic | null = null;
+  /** The first line that may have matched more steps than were found. No rejection is conclusive from there on. */
+  #doubt: { readonly name: string; readonly level: number } | null = null;
 
   /** Precondition: `problem` has Init and Next. */
   constructor(problem: Problem, options: FollowOptions = {}) {
@@ -127,6 +129,7 @@ export class Follower {
   /** Consumes the next line. If it does not match, the follower's state is unchanged. */
   consume(line: LogLine): LineOutcome {
     this.#error = null;
+    if (this.#doubt !== null && this.#doubt.level >= this.#level) this.#doubt = null; // that line was undone
     const start = this.#candidates ?? this.#initial();
     const isFirst = this.#candidates === null;
     const isInitial = isFirst && line.action === "Init";
@@ -220,16 +223,20 @@ export class Follower {
   #matches(before: Candidate, line: LogLine): readonly Candidate[] {
     const enumerator = this.#enumeratorFor(line);
     const found: Candidate[] = [];
+    if (enumerator.hidden !== undefined) this.#doubt ??= { name: enumerator.hidden.name, level: this.#level };
     for (const step of this.#successors(before, enumerator)) {
       const { values } = step;
       if (misfitsOfState(this.#problem, values, line).length > 0) continue;
-      for (const action of this.#callsOf(step, enumerator)) {
+      const [count, failures] = [found.length, this.#paths.failures];
+      for (const action of this.#callsOf(step, enumerator, line.arguments)) {
         const actors = fitsLabel(line, action) ? this.#actors.choose(step.actors, line.process, action, values) : null;
         if (actors === null) continue;
         this.#actors.record(line.process, action, values);
         found.push({ ...step, action, line, actors });
         if (line.process === null) break; // another call could differ only in its actors
       }
+      const mayMissCalls = enumerator.lacksArguments || this.#paths.failures > failures;
+      if (found.length === count && mayMissCalls) this.#doubt ??= { name: actionsOf(line)[0], level: this.#level };
     }
     return found;
   }
@@ -242,9 +249,9 @@ export class Follower {
     );
   }
 
-  #callsOf({ before, action, values }: Candidate, { callsOf }: LineSteps): Iterable<ActionLabel> {
+  #callsOf({ before, action, values }: Candidate, { callsOf }: LineSteps, logged?: Json): Iterable<ActionLabel> {
     if (before === null || action === null) return [];
-    return callsOf({ before: before.values, after: values, label: action, level: this.#level + 1 });
+    return callsOf({ before: before.values, after: values, label: action, level: this.#level + 1 }, logged);
   }
 
   /** Evaluates the invariants. A violating candidate stays, since later lines may show that it was the real state. */
@@ -266,10 +273,10 @@ export class Follower {
     for (const { violation } of violating)
       if (violation?.error)
         return { kind: "error", subject: `the invariant ${violation.name}`, diagnostic: violation.error };
+    if (this.#doubt !== null) return { kind: "hidden action", name: this.#doubt.name };
     if (violating.length > 0) return { kind: "violated", states: violating };
     if (this.#hasUnknownProcess(line, states)) return { kind: "unknown process", name: textOf(line.process) };
-    const { hidden } = this.#enumeratorFor(line);
-    return hidden === undefined ? { kind: "refused", states } : { kind: "hidden action", name: hidden.name };
+    return { kind: "refused", states };
   }
 
   /** Whether the line's action is enabled in one of `states` and needs a process, but the spec lacks the line's one. */

@@ -1,7 +1,8 @@
+import { ownValue } from "../../base/own-value.ts";
 import { freeLocals } from "../../core/ir/free-locals.ts";
 import type { Definition, Expr, Program } from "../../core/ir/ir.ts";
 import { addCopy } from "../../core/ir/split-actions.ts";
-import { actionsOf, type LogLine } from "../../core/log/index.ts";
+import { actionsOf, isList, type Json, type LogLine } from "../../core/log/index.ts";
 import type { ActionLabel } from "../../core/trace/index.ts";
 import {
   type ActionNode,
@@ -20,8 +21,11 @@ import { isNamed } from "./fits.ts";
 export interface LineSteps {
   /** Next, restricted to the line's actions; null if it cannot be restricted. */
   readonly restricted: { readonly program: Program; readonly next: Expr } | null;
-  /** Yields each call of the line's actions that one of those steps takes, with its arguments. */
-  readonly callsOf: (step: Step) => Iterable<ActionLabel>;
+  /** Yields each call of the line's actions that one of those steps takes, with its arguments. It may omit calls
+   *  that contradict the `logged` arguments. Without `logged`, it only samples large sets. */
+  readonly callsOf: (step: Step, logged?: Json) => Iterable<ActionLabel>;
+  /** `callsOf` cannot know the arguments of some calls: those of a recursive action, or within `\cdot`. */
+  readonly lacksArguments: boolean;
   /** One of the actions, if a recursive operator or a function applies it. Those steps are missing. */
   readonly hidden: Definition | undefined;
 }
@@ -37,13 +41,14 @@ export function lineSteps(program: Program, next: Expr, paths: StepPaths, line: 
   const arities = new Map(calls.map(({ definition }) => [definitionKey(definition), definition.parameters.length]));
   const wanted = new Set<ActionNode>(calls);
   const areNested = calls.some(({ parent }) => parent?.path.some((node) => wanted.has(node)));
-  function* callsOf(step: Step): Generator<ActionLabel> {
+  function* callsOf(step: Step, logged?: Json): Generator<ActionLabel> {
     const { label } = step;
     let isFound = isNamed(line, label);
     if (isFound) yield label;
     // a label omits the arguments that the evaluator has not computed
     if (isFound && !areNested && label.arguments.length >= (arities.get(keyOf(label)) ?? 0)) return;
-    for (const call of inner(step)) {
+    const expected = logged === undefined ? undefined : (name: string, i: number) => integerIn(logged, name, i);
+    for (const call of inner(step, expected)) {
       isFound = true;
       yield call;
     }
@@ -51,7 +56,18 @@ export function lineSteps(program: Program, next: Expr, paths: StepPaths, line: 
     if (!isFound && !isWhole)
       yield { name: calls[0].definition.name, span: calls[0].definition.body.span, arguments: [] };
   }
-  return { restricted: isWhole ? null : restrictedTo(tree.root, calls), callsOf, hidden };
+  const lacksArguments = calls.some(
+    ({ definition, path }) =>
+      definition.recursive || path.some(({ expr }) => expr.kind === "builtin" && expr.operator === "\\cdot"),
+  );
+  return { restricted: isWhole ? null : restrictedTo(tree.root, calls), callsOf, lacksArguments, hidden };
+}
+
+/** Returns a logged argument, if it is an integer. */
+function integerIn(logged: Json, name: string, position: number): number | undefined {
+  const isRecord = typeof logged === "object" && logged !== null && !isList(logged);
+  const item = isRecord ? ownValue(logged, name) : (isList(logged) ? logged : [logged]).at(position);
+  return typeof item === "number" && Number.isSafeInteger(item) ? item : undefined;
 }
 
 /** `Send` also stands for `M!Send`. If Next has a `Send` too, that holds only for the labels among them. */

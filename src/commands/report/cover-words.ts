@@ -22,9 +22,7 @@ export function goalText(
 export const needsText = ({ kind }: Goal): boolean => kind === "branch" || kind === "premise";
 
 /** Says why the search ended before every goal was covered. */
-export function cutText({ cut, depth, states, error }: CoverReport): string {
-  if (error !== undefined)
-    return `the search ended at an error of the spec, which \`talus check\` explains: ${error.message}`;
+export function cutText({ cut, depth, states }: CoverReport): string {
   const count = states.toLocaleString("en");
   switch (cut) {
     case null:

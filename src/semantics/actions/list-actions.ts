@@ -5,6 +5,7 @@ import type { Definition, Expr, Problem, Program } from "../../core/ir/ir.ts";
 import { ActionNode, stepParts } from "./action-node.ts";
 import { type ActionTree, actionTree, type Call, definitionKey, isCall, keyOf, nodesBelow } from "./action-tree.ts";
 import { namedCalls } from "./name-calls.ts";
+import { isBareNext } from "./step-paths.ts";
 
 /** An action as a trace names it. */
 export interface Action {
@@ -43,6 +44,14 @@ export function listActions({ program, next }: Pick<Problem, "program" | "next">
  */
 export function labelActions(program: Program, next: Expr): readonly LabelAction[] {
   return labelsOf(actionTree(program, next));
+}
+
+/** Returns the labels that only wrap inner actions, except a bare Next. Programs know steps by these names, so reports
+ *  list them beside the actions. */
+export function wrapperLabels(problem: Pick<Problem, "program" | "next">): readonly LabelAction[] {
+  const keys = new Set(listActions(problem).map(({ key }) => key));
+  const labels = problem.next === null ? [] : labelActions(problem.program, problem.next);
+  return labels.filter((label) => !keys.has(keyOf(label)) && !isBareNext(problem, label));
 }
 
 const labelsOf = remember(({ root }: ActionTree): readonly LabelAction[] => {

@@ -76,6 +76,29 @@ export function routeToCalls(tree: ActionTree, calls: readonly Call[]): Route {
   return { nodes: nodesTo(ends.keys()), ends, hasAllEnds: true, labelled: null, givenFor: () => -1 };
 }
 
+/** Returns the integer that the argument with this name and position must be, if that is known. */
+export type Expected = (name: string, position: number) => number | undefined;
+
+/** Returns the only values of a quantified variable with which the ends below it can have the expected arguments; null
+ *  if some end leaves it free. */
+export function expectedValues(
+  { ends }: Route,
+  quantifier: ActionNode,
+  index: number,
+  expected: Expected,
+): ReadonlySet<number> | null {
+  const scope = { program: quantifier.program, frames: [] };
+  const values = new Set<number>();
+  for (const [node, end] of ends) {
+    if (!node.path.includes(quantifier)) continue;
+    const position = end.arguments.findIndex(({ expr }) => slotIn(scope, expr) === quantifier.slotOf(index));
+    const value = position < 0 ? undefined : expected(end.arguments[position].name, position);
+    if (value === undefined) return null;
+    values.add(value);
+  }
+  return values;
+}
+
 function endAt(tree: ActionTree, call: Call, args: readonly SlottedArgument[]): End {
   const nameOf = (node: Call): string => namedCalls(tree).get(node)?.name ?? node.definition.name;
   return { call, name: nameOf(call), names: call.path.filter(isCall).map(nameOf), arguments: args };
@@ -90,7 +113,7 @@ function argumentsOf(call: Call): readonly SlottedArgument[] {
 }
 
 /** Returns the slot that an argument of a call stands for; null if it is no quantified variable. */
-function slotIn({ program, frames }: ActionNode, argument: Expr): VariableId | null {
+function slotIn({ program, frames }: Pick<ActionNode, "program" | "frames">, argument: Expr): VariableId | null {
   const { expr } = unfoldFully(program, { expr: argument, frames });
   return expr.kind === "variable" && expr.variable >= program.variables.length ? expr.variable : null;
 }

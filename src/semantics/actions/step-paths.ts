@@ -1,3 +1,4 @@
+import { groupBy } from "../../base/group-by.ts";
 import { remember } from "../../base/remember.ts";
 import { call, literal, variable } from "../../core/ir/build.ts";
 import type { Expr, Problem, Program } from "../../core/ir/ir.ts";
@@ -7,7 +8,7 @@ import { witnessesIn } from "../evaluator/index.ts";
 import type { ActionNode } from "./action-node.ts";
 import { type ActionTree, actionTree, type Call, definitionKey, keyOf } from "./action-tree.ts";
 import { unqualified } from "./name-calls.ts";
-import { type End, type Route, routesOfLabel, routeToCalls } from "./routes.ts";
+import { type End, type Expected, expectedValues, type Route, routesOfLabel, routeToCalls } from "./routes.ts";
 import { type SlottedStep, StepTester } from "./step-tester.ts";
 
 /** A step of Next. */
@@ -32,7 +33,10 @@ export interface Path {
 }
 
 /** Whether a label only names the next-state relation, and so says nothing about its step. */
-export function isBareNext({ program, next }: Pick<Problem, "program" | "next">, label: ActionLabel): boolean {
+export function isBareNext(
+  { program, next }: Pick<Problem, "program" | "next">,
+  label: Pick<ActionLabel, "name" | "span">,
+): boolean {
   const isRoot = next?.kind === "apply" && definitionKey(program.definitions[next.definition]) === keyOf(label);
   return isRoot || unqualified(label.name) === "Next";
 }
@@ -41,6 +45,8 @@ interface Search {
   readonly route: Route;
   readonly step: SlottedStep;
   readonly label: ActionLabel;
+  /** If present, the search is exhaustive: it also enumerates large sets, unless these arguments fix the choice. */
+  readonly expected: Expected | undefined;
 }
 
 /** Finds the paths that steps take through the tree of one Next, by evaluating its nodes over the two states. */
@@ -85,12 +91,15 @@ export class StepPaths {
     if (!isFound) yield { names: end?.names ?? [label.name], action: label, call: labelled?.expr ?? null };
   }
 
-  /** Returns a function that yields the labels of those of the calls that a step takes, whatever its own label is. */
-  labelsAmong(calls: readonly Call[]): (step: Step) => Iterable<ActionLabel> {
-    const route = routeToCalls(this.#tree, calls);
-    const search = (step: Step): Iterable<Path> => this.#search(route, step);
-    return function* (step) {
-      for (const { action } of search(step)) yield action;
+  /** Returns a function that yields the labels of those of the calls that a step takes, whatever its own label is. It
+   *  may omit those that lack the expected arguments. */
+  labelsAmong(calls: readonly Call[]): (step: Step, expected?: Expected) => Iterable<ActionLabel> {
+    // two definitions may end at one node, as in `Some == \E n \in S : One(n)`
+    const groups = groupBy(calls, ({ definition }) => definition).values();
+    const routes = [...groups].map((group) => routeToCalls(this.#tree, group));
+    const search = this.#search.bind(this);
+    return function* (step, expected) {
+      for (const route of routes) for (const { action } of search(route, step, expected)) yield action;
     };
   }
 
@@ -110,13 +119,13 @@ export class StepPaths {
     return this.#lazyTester;
   }
 
-  #search(route: Route, { before, after, label, level, witnesses = [] }: Step): Iterable<Path> {
+  #search(route: Route, { before, after, label, level, witnesses = [] }: Step, expected?: Expected): Iterable<Path> {
     const candidates = (): readonly Value[] => [
       ...witnesses,
       ...witnessesIn([...label.arguments.map(({ value }) => value), ...before, ...after]),
     ];
     const step = { before: [...before], after: [...after], level, witnesses: candidates };
-    return this.#from(this.#tree.root, true, { route, step, label });
+    return this.#from(this.#tree.root, true, { route, step, label, expected });
   }
 
   /** Yields the paths through a node. `isTrue`: it is known to hold over the step, with the values in the slots. */
@@ -182,12 +191,22 @@ export class StepPaths {
     const { set, member } = rangesOf(node)[index];
     const given = route.givenFor(node, index);
     const elements = given < 0 ? this.#tester.elements(set, step) : null;
-    // Instead of enumerating a large set, try the values that occur in the step, and test their membership.
-    for (const value of elements ?? (given < 0 ? new Set(step.witnesses()) : [label.arguments[given].value])) {
+    for (const value of elements ??
+      (given < 0 ? this.#candidates(node, index, search) : [label.arguments[given].value])) {
       step.before[node.slotOf(index)] = value;
       step.after[node.slotOf(index)] = value;
       if (elements !== null || this.#test(member, search)) yield* this.#choices(node, index + 1, isTrue, search);
     }
+  }
+
+  /** Yields the values to try for a variable of a large set, which need not be members. Those of the step come first. */
+  *#candidates(node: ActionNode, index: number, { route, step, expected }: Search): Generator<Value, void> {
+    const fixed = expected === undefined ? null : expectedValues(route, node, index, expected);
+    if (fixed !== null) return yield* fixed;
+    yield* new Set(step.witnesses());
+    const all = expected === undefined ? null : this.#tester.allElements(rangesOf(node)[index].set, step);
+    if (all === null) this.#tester.failures++;
+    else yield* all;
   }
 
   #fitsLabel(end: End, { step, label }: Search): boolean {

@@ -36,14 +36,18 @@ export class StepTester {
     this.#levelled = createLevelled({ ...program, variables: [...variables, ...slots] }, { enumerationSeconds });
   }
 
-  /** Returns the elements of a set; null if it is undefined or too large to enumerate. */
+  /** Returns the elements of a small set; null if it is undefined or large. */
   elements(set: Expr, step: SlottedStep): readonly Value[] | null {
-    const value = this.#tooLarge.has(set) ? null : this.value(set, step);
-    const elements = typeof value === "object" && value?.kind === "set" ? value.elements : null;
-    if (elements !== null && elements.length <= tuning.integers.maxNarrow) return elements;
-    if (elements !== null) this.#tooLarge.add(set);
-    this.failures++;
+    const elements = this.#tooLarge.has(set) ? null : this.allElements(set, step);
+    if (elements === null || elements.length <= tuning.integers.maxNarrow) return elements;
+    this.#tooLarge.add(set);
     return null;
+  }
+
+  /** Returns the elements of a set; null if it is undefined or cannot be enumerated. */
+  allElements(set: Expr, step: SlottedStep): readonly Value[] | null {
+    const value = this.value(set, step);
+    return typeof value === "object" && value?.kind === "set" ? value.elements : null;
   }
 
   /**

@@ -15,6 +15,13 @@ const bodyOf = (text: string): string => `VARIABLE x\nInit == x = 0\n${text}`;
 const modelOf = (text: string, config = "") =>
   modelOfLines([bodyOf(text)], `INIT Init NEXT Next CHECK_DEADLOCK FALSE ${config}`);
 
+const wrappers: Record<string, string | undefined> = {
+  "a wrapper": "Logged",
+  "an operator argument": "Some",
+  "an instance": "I!All",
+  "an instance with a parameter": "I!All",
+};
+
 // Each Next takes Up and Back, and never Dead.
 test.each([
   ["a guard", "Next == x < 5 /\\ (Up \\/ Back \\/ Dead)"],
@@ -37,12 +44,14 @@ test.each([
   ],
   ["an instance", `${inner}\nI == INSTANCE Inner WITH K <- 5  Next == I!All`],
   ["an instance with a parameter", `${inner}\nI(k) == INSTANCE Inner WITH K <- k  Next == \\E k \\in {5} : I(k)!All`],
-])("the actions behind %s", async (_, text, config = "") => {
+])("the actions behind %s", async (title, text, config = "") => {
+  const wrapper = wrappers[title];
   const lines = text.startsWith("----") ? text : `${actions}\n${text}`;
   const [up, back, dead] = ["Up", "Back", "Dead"].map((name) => (text.includes("I(k)") ? `I!${name}` : name));
   const model = modelOf(lines, config);
   const answer = await check(model, { ...explicit, coverage: true });
   expect(answer.details.goals).toMatchObject([
+    ...(wrapper === undefined ? [] : [{ name: wrapper, status: "reached", depth: 1 }]),
     { name: up, status: "reached", depth: 1 },
     { name: back, status: "reached", depth: 3 },
     { name: dead, status: "unreachable" },
@@ -80,14 +89,27 @@ test("a dead wrapper has one warning, and its action is unreachable", async () =
   expect(warnings.filter(({ code }) => code === "W603")).toMatchObject([
     { message: "the action Never cannot be taken in any reachable state" },
   ]);
-  expect(details.goals?.at(1)).toMatchObject({ name: "Back", status: "unreachable" });
+  expect(details.goals?.at(2)).toMatchObject({ name: "Back", status: "unreachable" });
 });
 
 const nested = "Under(n, A) == x < n /\\ A  Next == x = 0 /\\ Under(7, Under(8, x' = 1))";
 const sends = `Send(p, n) == x' = n  Pick == \\E m \\in 3..4 : x' = m
 Next == x < 9 /\\ (Pick \\/ \\E p \\in {"a", "b"} : \\E n \\in 1..2 : (p = "a" \\/ n = 1) /\\ Send(p, n))`;
+const wide = (argument: string): string =>
+  `Put(n) == x' = n % 2  Next == x = 0 /\\ \\E i \\in 1..5000 : Put(${argument})`;
+const composed = "To(n) == x' = n  Next == To(1) \\cdot To(2)";
+const some = "To(n) == x' = n  Some == \\E m \\in 1..2 : To(m)  Next == x = 0 /\\ Some";
 
 test.each([
+  [wide("i"), { action: "Put", arguments: [4321] }, "0"],
+  [wide("i"), { action: "Put", arguments: { n: 4321 }, x: 0 }, "21"],
+  [wide("i"), { action: "Put", arguments: [5001] }, "21"],
+  [wide("IF i = 77 THEN 7 ELSE 0"), { action: "Put", arguments: [7], x: 1 }, "0"],
+  [wide("IF i = 77 THEN 7 ELSE 0"), { action: "Put", arguments: [9], x: 1 }, "21"],
+  [composed, { action: "To", arguments: [2] }, "20"],
+  [composed, { action: "To", arguments: [2], x: 3 }, "21"],
+  ["RECURSIVE R(_)  R(n) == n < 3 /\\ (x' = n \\/ R(n + 1))  Next == R(0)", { action: "R", arguments: [0] }, "20"],
+  [some, { action: ["Some", "To"], arguments: { m: 1 } }, "0"],
   [sends, { action: "Send", arguments: ["b", 1] }, "0"],
   [sends, { action: "Send", arguments: { n: 2 }, process: "a" }, "0"],
   [sends, { action: "Send", arguments: { n: 2 }, process: "b" }, "21"],
@@ -103,6 +125,13 @@ test.each([
   [`${actions}  RECURSIVE R(_)  R(n) == n < 2 /\\ (Up \\/ R(n + 1))  Next == R(0)`, { action: "Up" }, "20"],
 ])("in %s, the line %j gives %s", async (text, line, outcome) => {
   expect((await validate(bodyOf(text), [[line]])).outcome.split(" ")[0]).toBe(outcome);
+});
+
+test("a log is not rejected after a line that may have had unseen steps", async () => {
+  const next = "RECURSIVE R(_)  R(n) == IF n = 0 THEN To(2) ELSE R(n - 1)  Next == To(1) \\/ R(1) \\/ Back";
+  const body = bodyOf(`${actions}  To(n) == x' = n  ${next}`);
+  expect((await validate(body, [[{ action: "To" }, { action: "Back" }]])).outcome).toBe("20");
+  expect((await validate(body, [[{ action: "Back" }]])).outcome).toBe("21");
 });
 
 test("a line may name an inner action after unlogged steps, and a rejection shows its guard", async () => {
@@ -144,7 +173,6 @@ const endless = "Inc == x' = x + 1  Dead == x < 0 /\\ x' = 0";
 
 test.each([
   ["beyond the states", `${endless}  Next == x >= 0 /\\ (Inc \\/ Dead)`, { depth: 3 }, 0],
-  ["before an error", `${endless}  Next == 6 \\div (3 - x) > 0 /\\ (Inc \\/ Dead)`, {}, 0],
   [
     "under a label that no test takes",
     `${endless}  Never == IF x < 0 THEN Dead ELSE FALSE  Next == Inc \\/ Never`,
@@ -159,8 +187,32 @@ test.each([
   ],
 ])("an inner action that is missing %s", async (_, text, options, exitCode) => {
   const suite = await suiteOf(text, options);
-  expect(suite).toMatchObject({ missing: ["action Dead"], exitCode });
+  expect(suite).toMatchObject({ missing: ["action Dead", ...(exitCode === 0 ? [] : ["action Never"])], exitCode });
   expect(toText(suite.answer, plain)).not.toContain("Unreachable");
+});
+
+test("an error of the spec fails gen-tests, even if only an inner action is missing by then", async () => {
+  const answer = await tests(modelOf(`${endless}  Next == 6 \\div (3 - x) > 0 /\\ (Inc \\/ Dead)`));
+  expect(exitCodeOf(answer)).toBe(exitCodeOf(await tests(modelOf("Next == x' = 6 \\div x"))));
+  expect(exitCodeOf(answer)).not.toBe(0);
+});
+
+test("coverage and generated tests list a wrapper beside its actions", async () => {
+  const model = modelOf(
+    `${actions}  Move == x < 5 /\\ (Up \\/ Back)  Never == x > 5 /\\ (Dead \\/ FALSE)  Next == Move \\/ Never`,
+  );
+  const { details } = await check(model, { ...explicit, coverage: true });
+  expect(details.goals?.map(({ name, status }) => `${name} ${status}`).join()).toBe(
+    "Move reached,Up reached,Back reached,Never unreachable,Dead unreachable",
+  );
+  expect(toJson(await tests(model))).toMatchObject({
+    tests: [{ covers: ["Up", "Move", "Back"] }],
+    uncovered: [{ goal: "Dead" }, { goal: "Never" }],
+  });
+  const covers = expect.arrayContaining(["Move, Move", "Up, Back"]);
+  expect(toJson(await tests(model, { goal: "pairs" }))).toMatchObject({
+    tests: expect.arrayContaining([expect.objectContaining({ covers })]),
+  });
 });
 
 test.each([

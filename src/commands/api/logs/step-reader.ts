@@ -84,4 +84,4 @@ export const unknownProcess = (name: string): string =>
   `the spec has no process ${name}: correct the name, or use --field process=ignore if the spec's actions have no process argument`;
 
 export const hiddenAction = (name: string): string =>
-  `a recursive operator or a function takes the action ${name}, and those steps have no name of their own: log the action around it`;
+  `the log names the action ${name}, but some of its calls cannot be told apart, as within a recursive operator, a function or \\cdot: log the action around it`;

@@ -1,6 +1,6 @@
 import { actionGoal, type Goal, type GoalResult, type GoalTable } from "../../../analysis/goals/index.ts";
 import type { Checked, ListedGoal } from "../../answer/index.ts";
-import { type Action, keyOf, labelActions, listActions } from "../../../semantics/actions/index.ts";
+import { type Action, keyOf, labelActions, listActions, wrapperLabels } from "../../../semantics/actions/index.ts";
 import { type Untaken, untakenAmong, untakenByAll, untakenFindings } from "../../../semantics/verdict/untaken.ts";
 import { untakenBy } from "../../../engines/shared/states/vacuity-of.ts";
 import type { GoalReport, GoalSubject } from "./goal-report.ts";
@@ -18,13 +18,14 @@ export function actionReport({ answer, problem, depth, listsAll }: GoalSubject):
     (label): Named => ({ ...label, key: keyOf(label) }),
   );
   const inner = actions.filter(({ key }) => !labels.some((label) => label.key === key));
+  const shown = withWrappers(actions, new Set(wrapperLabels(problem).map(keyOf)), labels);
   const stepsByKey = new Map(
     [...missed, ...untakenAmong(inner, missed)].map((one) => [keyOf(one), one.steps ?? Infinity]),
   );
   const goals = new Map<Named, Goal>();
   for (const action of [...labels, ...inner]) {
     const steps = stepsByKey.get(keyOf(action));
-    const isListed = listsAll && actions.some(({ key }) => key === action.key);
+    const isListed = listsAll && shown.some(({ key }) => key === action.key);
     if (isListed ? steps !== Infinity : steps !== undefined && steps < depth)
       goals.set(action, { ...actionGoal(problem, action), isMinor: !labels.includes(action) });
   }
@@ -55,7 +56,7 @@ export function actionReport({ answer, problem, depth, listsAll }: GoalSubject):
     const implied = new Set(untakenAmong(inner, notable(left)).flatMap((one) => (one.steps === 0 ? [] : keyOf(one))));
     const own = untakenIn(innerActions).filter((one) => !implied.has(keyOf(one)));
     const findings = untakenFindings(notable([...left, ...own]));
-    const all = actions.map((action) => listed(labels.find(({ key }) => key === action.key) ?? action));
+    const all = shown.map((action) => listed(labels.find(({ key }) => key === action.key) ?? action));
     return {
       ...given,
       warnings: [...given.warnings.filter(({ code }) => code !== "W603"), ...findings],
@@ -63,6 +64,17 @@ export function actionReport({ answer, problem, depth, listsAll }: GoalSubject):
     };
   };
   return { goals: [...goals.values()], addTo };
+}
+
+/** Puts each of the labels that is a wrapper before the first action inside it. */
+function withWrappers(
+  actions: readonly Action[],
+  keys: ReadonlySet<string>,
+  labels: readonly Named[],
+): readonly Named[] {
+  const wrappers = labels.filter(({ key }) => keys.has(key));
+  const around = (action: Action): readonly Named[] => wrappers.filter(({ key }) => action.labels?.includes(key));
+  return [...new Set([...actions.flatMap((action) => [...around(action), action]), ...wrappers])];
 }
 
 function untakenIn(listed: readonly ListedGoal[]): readonly Untaken[] {
