@@ -35,7 +35,7 @@ export function typeFacts({ root }: Build): readonly Fact[] {
         return { name: entry === "index" ? alias.name : `browser:${alias.name}`, type };
       });
     });
-    const named = exported.filter(({ name }) => released.test(name));
+    const named = exported.filter(({ name }) => released.test(name) || recursive.test(name));
     // reversed, so that the first of several names for one type wins
     const names = new Map(named.toReversed().map(({ name, type }) => [type.id, name]));
     return exported
@@ -66,6 +66,9 @@ function describe(scope: Scope, path: string, type: Type, depth: number): readon
 /** Exports that are referred to by name. The list is fixed, so that exporting one more type changes no fact. */
 const released =
   /^(Answer|Checked|Compared|Covered|Evaluated|Followed|Parsed|Replayed|Written|Report|OutFile|Diagnostic|Verdict|Model|ModelRequest|FileHost|Suite|Tested|Trace|TraceState|Value|Following|(browser:)?(Check|Compare|Configure|Dfs|Explain|Explore|Export|Induct|Prove|Replay|Run|Simulate|Tests?|Text|Trace|Translate)Options)$/;
+
+/** Exports that contain themselves without a field in between, so that no `maxDepth` ends their description. */
+const recursive = /^PlainValue$/;
 
 function kindOf(checker: Checker, type: Type): string {
   if (type.isLiteralType()) return typeof type.value;
