@@ -90,11 +90,11 @@ function filesOf(
     definitions: [...context.definitions, ...definitions],
     finding,
   };
-  const module =
-    replayed.loop === undefined
-      ? toTlaModule(replayed, moduleOptions)
-      : toTlaLasso(replayed, replayed.loop, moduleOptions);
-  const property = verdict.kind === "violated" && trace.loop !== undefined ? context.nameOf(verdict.property) : null;
+  // TLC checks a temporal property only on infinite behaviours, so a bad prefix stutters in its last state
+  const isBadPrefix = verdict.kind === "violated" && verdict.of === "liveness" && verdict.queue === undefined;
+  const loop = trace.loop ?? (isBadPrefix ? trace.states.length - 1 : undefined);
+  const module = loop === undefined ? toTlaModule(replayed, moduleOptions) : toTlaLasso(replayed, loop, moduleOptions);
+  const property = verdict.kind === "violated" && loop !== undefined ? context.nameOf(verdict.property) : null;
   return [
     { name: `${name}.txt`, text: `${finding}\n\n${printTrace(shown, { color: false, sources, marks: false })}` },
     { name: `${name}.itf.json`, text: `${JSON.stringify(itf, null, 2)}\n` },

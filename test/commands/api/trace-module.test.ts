@@ -32,3 +32,21 @@ test("the module of a trace has the constants that --cinit chose", async () => {
       trace: { variables: ["x"] },
     });
 });
+
+test("the module of a bad prefix checks the temporal property", async () => {
+  const lines = [
+    "---- MODULE Count ----",
+    "EXTENDS Integers",
+    "VARIABLE x",
+    "Next == x' = x + 1",
+    "Spec == x = 0 /\\ [][Next]_x /\\ WF_x(Next)",
+    "Stays == [](x = 1 => [](x = 1))",
+    "====",
+  ];
+  const files = { "Count.tla": lines.join("\n"), "Count.cfg": "SPECIFICATION Spec PROPERTY Stays" };
+  const found = await bounded(readModel({ spec: "Count.tla" }, memoryHost(files)));
+  expect(found.verdict).not.toHaveProperty("trace.loop");
+  const written = Object.fromEntries(filesOf(found, new Date(0), new Date(0)).map(({ name, text }) => [name, text]));
+  const replayed = readModel({ spec: "Count_Trace1.tla" }, memoryHost({ ...files, ...written }));
+  expect((await explore(replayed, { workers: 1 })).verdict).toMatchObject({ kind: "violated", property: "Stays" });
+});
