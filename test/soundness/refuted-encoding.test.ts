@@ -14,6 +14,9 @@ import { mergeAttempts } from "../../src/commands/runner/answer/merge-attempts.t
 import { begin } from "../../src/commands/task/run.ts";
 import { engineDiagnostic } from "../../src/semantics/verdict/catalogue.ts";
 import { confirm } from "../../src/semantics/verdict/confirm.ts";
+import { filesOfAnswer } from "../../src/commands/jobs/job-files.ts";
+import { unanswered } from "../../src/semantics/verdict/evidence.ts";
+import { jobFolder } from "../commands/jobs/job-folder.ts";
 import { modelOfLines } from "./model-of-lines.ts";
 
 beforeEach(() => void vi.stubEnv("TALUS_FAIL_ON_CONTRADICTION", undefined));
@@ -107,4 +110,19 @@ test("a discarded compiled search withdraws the success of a symbolic strategy",
   ];
   const answer = mergeAttempts(model, pose(model), attempts, begin({}));
   expect([exitCodeOf(answer), answer.warnings]).toEqual([20, expect.arrayContaining([discarded])]);
+});
+
+test.each([
+  ["proof", 20],
+  ["explore", 0],
+] as const)("after a refuted job, the success of a job of %s merges to exit code %i", async (engine, code) => {
+  const message = await Promise.resolve().then(failReplay).catch(String);
+  const folder = jobFolder(modelOf("Typed"), { engines: ["bounded", engine] });
+  for (const name of folder.open()) {
+    const { job } = folder.jobIn(name);
+    if (job.engine === engine) await folder.run(name);
+    else folder.write(filesOfAnswer(name, job, unanswered("incomplete", `a bug in Talus: ${message}`)));
+  }
+  const answer = await folder.merge();
+  expect([exitCodeOf(answer), answer.warnings.some(({ code }) => code === "W717")]).toEqual([code, true]);
 });

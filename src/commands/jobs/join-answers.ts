@@ -9,6 +9,7 @@ import type { Job } from "./job.ts";
 import { modelWarningCodes } from "../portfolio/index.ts";
 import { coveredByAll } from "../../semantics/verdict/covered-by-all.ts";
 import { unknownIn, verdictOf } from "../../semantics/verdict/conclude.ts";
+import { isRefusedReplay } from "../../semantics/verdict/confirm.ts";
 import { endsRun } from "../../semantics/verdict/ends-run.ts";
 import { type Evidence, errorIn } from "../../semantics/verdict/evidence.ts";
 import { distinctIds } from "../../semantics/verdict/obligation.ts";
@@ -112,6 +113,12 @@ function asLimit(finding: Finding): Unknown {
 export function disagreementIn(answer: Evidence<Details>): string | null {
   const verdict = verdictOf(answer);
   return verdict.kind === "unknown" && isDisagreement(verdict.detail) ? verdict.detail : null;
+}
+
+/** Like `disagreementIn`, for a job whose own counterexample has failed its replay. */
+export function refusedReplayIn(answer: Evidence<Details>): string | null {
+  const verdict = verdictOf(answer);
+  return verdict.kind === "unknown" && isRefusedReplay(verdict.detail) ? verdict.detail : null;
 }
 
 /** Merges the results of jobs that each decided some obligations of one induction. Every job lists all obligations, so

@@ -16,14 +16,22 @@ import { unreadModel } from "../../frontend/model/unread-model.ts";
 import { begin, type Run } from "../task/run.ts";
 import { checkAbilities, mergeAttempts, hidesStates } from "../runner/answer/merge-attempts.ts";
 import { afterEvent, newAttempt } from "../portfolio/index.ts";
-import { loadStrategy } from "../portfolio/strategies.ts";
+import { isExplicitSearch, isSampler } from "../portfolio/roles.ts";
+import { loadStrategy, strategies } from "../portfolio/strategies.ts";
 import { strengthOf } from "../portfolio/rank.ts";
 import { joinSweep, type Swept, withConstants } from "../api/sweep.ts";
 import { bundleHost } from "./bundle.ts";
 import { jobDiagnostic } from "./catalogue.ts";
 import { jobFile, type ListedJob, type ReadFile, readAnswer, readBundle, readRun, runFile } from "./job-files.ts";
 import { concludeInduction } from "./conclude-induction.ts";
-import { type Answered, hasTimedOut, joinAnswers, strongerOf, disagreementIn } from "./join-answers.ts";
+import {
+  type Answered,
+  hasTimedOut,
+  joinAnswers,
+  strongerOf,
+  disagreementIn,
+  refusedReplayIn,
+} from "./join-answers.ts";
 import type { Job } from "./job.ts";
 import { listObligations } from "../task/list-obligations.ts";
 import { admitAnswer } from "./admit-answer.ts";
@@ -34,6 +42,8 @@ import type { ObligationId } from "../../semantics/verdict/obligation.ts";
 import { infinityAsLimit } from "../../semantics/verdict/limit-verdict.ts";
 import { asSample } from "../../engines/shared/states/as-sample.ts";
 import { migrateCoverage } from "./migrate-answer.ts";
+import { answerOf } from "../runner/answer/answer-of.ts";
+import { bugWarning } from "../task/bug-warning.ts";
 import { plans } from "../runner/plans.ts";
 import { runPlan } from "../runner/run-plan.ts";
 import type { Search } from "../runner/stage.ts";
@@ -91,8 +101,16 @@ async function mergeOneText(model: Model, read: ReadFile, options: Options): Pro
       const isRoot = entry.combination === combination && entry.of === null && isOwn(entry.job);
       return isRoot ? [{ job: entry.job, answer: mergedAnswer(i, instance) }] : [];
     });
+    // a refuted encoding also concerns the other jobs, even if this one has been subdivided since
+    const bugs = manifest.jobs.flatMap(({ job: { engine }, combination: own }, i) => {
+      const message = own === combination ? refusedReplayIn(answers[i] ?? missingAnswer) : null;
+      return message === null ? [] : [bugWarning(engine, message, mayEncode(engine))];
+    });
     // jobs only count the states of a _POSSIBLE, which a VIEW may hide
-    const search: Search = () => mergeJobs(instance, roots, run);
+    const search: Search = async () => {
+      const joined = await mergeJobs(instance, roots, run);
+      return bugs.length === 0 ? joined : answerOf({ ...joined, warnings: [...joined.warnings, ...bugs] });
+    };
     const limits = { signal: options.signal, timeoutSeconds: run.budget.deadline.left() ?? undefined };
     const merge = (): Promise<Checked> =>
       runPlan(plans.mergedAnswer, { name: "merge", search, loadEngine: loadStrategy }, instance, limits);
@@ -110,6 +128,10 @@ async function mergeOneText(model: Model, read: ReadFile, options: Options): Pro
   const jobWarnings = isIncomplete ? openJobs(manifest.jobs, answers, isOwn) : [];
   return { ...answer, warnings: [...answer.warnings, ...trustWarnings.values(), ...jobWarnings] };
 }
+
+/** Whether the jobs of this engine may use the symbolic evaluator. */
+const mayEncode = (engine: Job["engine"]): boolean =>
+  engine === "induction" || !(isExplicitSearch(strategies[engine]) || isSampler(strategies[engine]));
 
 /** Returns the problem and the obligations of a job. They are not read from its answer, so that a missing answer and one
  *  from an earlier release have them too. */

@@ -6,7 +6,15 @@ import type { Model } from "../../frontend/model/index.ts";
 import { strategies } from "../portfolio/strategies.ts";
 import type { StartEngine } from "../task/options.ts";
 import type { LastEvent } from "../task/strategy-events.ts";
-import { disagreementIn, hasTimedOut, joinAnswers, liftPartAnswer, stopsOthers, strongerOf } from "./join-answers.ts";
+import {
+  disagreementIn,
+  hasTimedOut,
+  joinAnswers,
+  liftPartAnswer,
+  refusedReplayIn,
+  stopsOthers,
+  strongerOf,
+} from "./join-answers.ts";
 import { type Job, newJob, optionsFor } from "./job.ts";
 import { withFirstError } from "./replay-answer.ts";
 import { smallerJobs, splitterOf, spread } from "./split-job.ts";
@@ -50,7 +58,7 @@ export function jobStarter(model: Model, bundle: string, runner: Runner, left: T
     const finish = (answer: Evidence<Details>): void => end({ kind: "answer", answer });
     const runPart = async (job: Job): Promise<Evidence<Details>> => {
       const partAnswer = await runner.run(job, signal);
-      const message = disagreementIn(partAnswer);
+      const message = disagreementIn(partAnswer) ?? refusedReplayIn(partAnswer);
       if (message !== null) end({ kind: "failure", failure: "bug", message });
       const isWholeModel = job.request === model.request;
       const answer = isWholeModel ? partAnswer : liftPartAnswer(withFirstError(model, job, partAnswer));
