@@ -157,3 +157,9 @@ test.each([
   const model = modelOfLines(lines, "INIT Init NEXT Next POSTCONDITION Post");
   expect((await check(model, { engines: ["explore"], workers: 1 })).verdict).toMatchObject(verdict);
 });
+
+test("check names the field that an invariant lacks, and not the limit of the symbolic engines", async () => {
+  const lines = ["VARIABLE x", "Init == x = 0", "Next == x' = 1 - x", 'Inv == TLCGet("stats").retries >= x'];
+  const { verdict } = await check(modelOfLines(lines, "INIT Init NEXT Next INVARIANT Inv"), { workers: 1 });
+  expect(verdict).toMatchObject({ kind: "unknown", detail: expect.stringContaining('("stats").retries') });
+});

@@ -61,9 +61,12 @@ export function bestOf(given: readonly Attempt[], cut: Cut, obligations?: readon
 function undecided(attempts: readonly Attempt[], cut: Cut): Result {
   const causeOf = (attempt: Attempt | undefined): Unknown["cause"] => unknownIn(attempt?.answer)?.cause;
   // why the walks or an auxiliary strategy gave up says little about the model
-  const first =
-    attempts.find((a) => isExplicitSearch(a) && causeOf(a) === "recursion") ??
-    attempts.find((a) => a.answer !== null && (hasSeenAll(a) || !(isSampler(a) || a.isAuxiliary)));
+  const earliest = attempts.find((a) => a.answer !== null && (hasSeenAll(a) || !(isSampler(a) || a.isAuxiliary)));
+  // a construct that only the explicit search supports is not the obstacle if that search has given up too
+  const needsExplicit = unknownIn(earliest?.answer)?.detail.includes("try talus explore") === true;
+  const isObstacle = (a: Attempt): boolean =>
+    causeOf(a) === "recursion" || (needsExplicit && unknownIn(a.answer)?.span !== undefined);
+  const first = attempts.find((a) => isExplicitSearch(a) && isObstacle(a)) ?? earliest;
   // all engines reject the same temporal formulas, so prefer one that has also covered every reachable state
   const isFormula = causeOf(first) === "formula";
   const reported = attempts.find((a) => isFormula && hasSeenAll(a) && causeOf(a) === "formula") ?? first;
