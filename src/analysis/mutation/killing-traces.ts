@@ -19,7 +19,8 @@ function behaviourTest(mutant: Problem): (trace: Trace) => boolean {
 }
 
 /** Returns a test of whether another mutant's counterexample is also a counterexample of `problem`. Usually it only
- *  needs to be a behaviour, but a property that reads ENABLED depends on Next, and is evaluated again. */
+ *  needs to be a behaviour. But a property that reads ENABLED depends on Next, and so does whether a bad prefix has a
+ *  fair continuation; these are evaluated again. */
 export function counterexampleTest(problem: Problem): (verdict: Verdict | null) => boolean {
   const isBehaviour = behaviourTest(problem);
   const propertiesDependOnNext = readsEnabled(problem);
@@ -27,7 +28,8 @@ export function counterexampleTest(problem: Problem): (verdict: Verdict | null) 
     if (verdict?.kind !== "violated" || !isBehaviour(verdict.trace)) return false;
     const isSame = ({ property, diagnostic }: Violation): boolean =>
       property === verdict.property && diagnostic === null;
-    return !propertiesDependOnNext || replayTrace(problem, verdict.trace).violations.some(isSame);
+    const isBadPrefix = verdict.of === "liveness" && verdict.trace.loop === undefined;
+    return !(propertiesDependOnNext || isBadPrefix) || replayTrace(problem, verdict.trace).violations.some(isSame);
   };
 }
 

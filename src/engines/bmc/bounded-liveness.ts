@@ -2,7 +2,7 @@ import type { Assignment } from "../../solver/term/assignment.ts";
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import { createEvaluator, EvaluationError } from "../../semantics/evaluator/index.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
-import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
+import type { Expr, NamedExpr, Problem } from "../../core/ir/ir.ts";
 import { tuning } from "../../runtime/index.ts";
 import { isProgram } from "../../solver/names.ts";
 import { type Answer, budgetSpent } from "../../solver/solver.ts";
@@ -21,6 +21,7 @@ import {
   termWithStuttering,
 } from "./bounded-formula.ts";
 import { type Formula, isTail } from "../../semantics/temporal/formula.ts";
+import { conclusionOf } from "../../semantics/temporal/conclusion-of.ts";
 import { mayNeedStuttering, stutteringReason } from "../../semantics/temporal/needs-stuttering.ts";
 import { stringsIn } from "../../semantics/problem/mentioned-strings.ts";
 import { NotCheckable } from "../../semantics/temporal/quantifier-scopes.ts";
@@ -46,7 +47,8 @@ type Violation = Extract<Verdict, { kind: "violated" }>;
 interface Open {
   readonly property: NamedExpr;
   readonly formula: Formula;
-  readonly negation: Formula;
+  /** The formula whose bad prefixes are wanted, with its negation: the property, or F if that is `Fairness => F`. */
+  readonly safety: { readonly expr: Expr; readonly negation: Formula };
   /** It must have a value even if the property is a tautology, whose `formula` is FALSE. */
   readonly fairness: Formula;
   /** The disjuncts of the negation, such as one for each instance of a quantified property; empty if it is not split. */
@@ -171,7 +173,12 @@ export class BoundedLiveness {
       if (!this.#stutters && !isTail(negation) && mayNeedStuttering(negation, translator.atoms))
         this.#leaveUndecided(property, stutteringReason, property.span, "formula");
       const readsStuttering = this.#stutters && mayNeedStuttering(formula, translator.atoms);
-      return [{ property, formula, negation, fairness, instances, readsStuttering }];
+      const conclusion = conclusionOf(this.#problem.program, property.expr);
+      const safety =
+        conclusion === null
+          ? { expr: property.expr, negation }
+          : { expr: conclusion, negation: translator.translate(conclusion, false) };
+      return [{ property, formula, safety, fairness, instances, readsStuttering }];
     } catch (error) {
       if (error instanceof NotCheckable)
         this.#giveUp(property, `${error.message} cannot be checked`, error.span, "formula");
@@ -217,9 +224,9 @@ export class BoundedLiveness {
   }
 
   /** Returns the violation by a bad prefix, or the solver's `unknown`. Null: the lassos must decide. */
-  async #askForPrefix({ property, formula, negation }: Open, unrolled: Unrolled): Promise<Answer | Violation | null> {
+  async #askForPrefix({ property, formula, safety }: Open, unrolled: Unrolled): Promise<Answer | Violation | null> {
     if (formula.kind === "false" || !this.#prefixes.isWanted(property)) return null;
-    const isBad = prefixTerm(negation, this.#machine, unrolled.states, this.#atoms);
+    const isBad = prefixTerm(safety.negation, this.#machine, unrolled.states, this.#atoms);
     if (isBad === FALSE) return null;
     const answer = await unrolled.check([
       this.#machine.m.terms.all([unrolled.allowed, isBad, not(this.#atoms.failing)]),
@@ -228,9 +235,10 @@ export class BoundedLiveness {
     const variables = this.#machine.program.variables.map((v) => v.name);
     const trace = { variables, states: unrolled.decode(answer.model) };
     const verdict = this.#replayed(property, trace, trace.states.length - 1, () =>
-      confirmPrefix(this.#problem, property, trace),
+      confirmPrefix(this.#problem, { ...property, expr: safety.expr }, trace),
     );
-    return verdict.kind === "violated" && this.#prefixes.accept(property, trace) ? verdict : null;
+    const isOfConclusion = safety.expr !== property.expr;
+    return verdict.kind === "violated" && this.#prefixes.accept({ property, trace, isOfConclusion }) ? verdict : null;
   }
 
   /** Looks for a lasso with `violated`, the term of the property's formula. If the SAT solver takes long, it continues with

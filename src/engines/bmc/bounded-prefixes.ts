@@ -7,6 +7,13 @@ import { engineDiagnostic } from "../../semantics/verdict/catalogue.ts";
 import { statesText } from "../../semantics/verdict/confirm.ts";
 import type { CheckOptions } from "../../semantics/verdict/report.ts";
 
+interface BadPrefix {
+  readonly property: NamedExpr;
+  readonly trace: Trace;
+  /** The property is `Fairness => F`, and the trace is a bad prefix of F. Only its fair continuations violate the property. */
+  readonly isOfConclusion: boolean;
+}
+
 /** The bad prefixes of one bounded search (see `bad-prefix.ts`): whether they are counterexamples, and the warnings for
  *  those that are not. */
 export class BoundedPrefixes {
@@ -14,7 +21,7 @@ export class BoundedPrefixes {
   readonly #mode: CheckOptions["prefixes"];
   #isClosed: boolean | undefined;
   /** The first bad prefix of each property that is no counterexample, by the property's name. */
-  readonly #shown = new Map<string, { readonly property: NamedExpr; readonly trace: Trace }>();
+  readonly #shown = new Map<string, BadPrefix>();
 
   constructor(problem: Problem, mode: CheckOptions["prefixes"]) {
     this.#problem = problem;
@@ -27,9 +34,9 @@ export class BoundedPrefixes {
   }
 
   /** Takes a replayed bad prefix. Returns whether it is a counterexample; otherwise it is kept for a warning. */
-  accept(property: NamedExpr, trace: Trace): boolean {
-    if (this.#mode === "report" && this.#closed) return true;
-    this.#shown.set(property.name, { property, trace });
+  accept(prefix: BadPrefix): boolean {
+    if (this.#mode === "report" && !prefix.isOfConclusion && this.#closed) return true;
+    this.#shown.set(prefix.property.name, prefix);
     return false;
   }
 
@@ -37,8 +44,13 @@ export class BoundedPrefixes {
   warnings(violated: readonly string[]): readonly Diagnostic[] {
     return [...this.#shown.values()]
       .filter(({ property }) => !violated.includes(property.name))
-      .map(({ property: { name, span }, trace }) => {
-        const facts = { name, steps: trace.states.length - 1, needsFair: !this.#closed, states: statesText(trace) };
+      .map(({ property: { name, span }, trace, isOfConclusion }) => {
+        const facts = {
+          name: isOfConclusion ? `the conclusion of ${name}` : name,
+          steps: trace.states.length - 1,
+          needsFair: isOfConclusion || !this.#closed,
+          states: statesText(trace),
+        };
         return engineDiagnostic("W617", facts, span);
       });
   }

@@ -60,7 +60,7 @@ export const engineCatalogue = {
   W617: {
     text: (p: { name: string; steps: number; needsFair: boolean; states: string }) =>
       `every continuation of ${p.steps === 0 ? "this initial state" : p.steps === 1 ? "this step" : `these ${p.steps} steps`} violates ${p.name}, but ${p.needsFair ? "no fair one was found" : "this command reports only lassos"}\n${p.states}`,
-    hint: "`talus check` reports such a prefix as a violation if there is no constraint, and every fair action implies Next",
+    hint: "`talus check` reports such a prefix as a violation if there is no constraint, fairness is part of the spec, and every fair action implies Next",
   },
   W618: {
     text: (p: { about: string; states: string }) =>

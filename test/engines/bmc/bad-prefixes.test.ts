@@ -1,7 +1,9 @@
 // Temporal properties that a finite behaviour violates. The counter `events` grows, so these specs have no lassos but
 // those that stutter.
 import { expect, test } from "vitest";
+import { counterexampleTest } from "../../../src/analysis/mutation/killing-traces.ts";
 import { exitCodeOf, headline } from "../../../src/commands/answer/index.ts";
+import { pose } from "../../../src/frontend/model/index.ts";
 import { check, explore } from "../../../src/index.ts";
 import { modelOfLines } from "../../soundness/model-of-lines.ts";
 
@@ -67,4 +69,25 @@ test.each([
 test("a lasso with a bad prefix gets no advice about fairness", async () => {
   const { verdict, details } = await explore(modelWith(r`Init /\ [][Next]_vars`, "CONSTRAINT Few"), { workers: 1 });
   expect([verdict.kind, details.fair, details.fairnessTrial]).toEqual(["violated", undefined, undefined]);
+});
+
+test("a bad prefix kills only a mutant that is machine closed", async () => {
+  const { verdict } = await check(modelWith(fairly("WF_vars(Pay)")), options);
+  const kills = (fairness: string): boolean =>
+    counterexampleTest(pose(modelWith(fairly(fairness))).problem ?? expect.unreachable())(verdict);
+  expect([kills("WF_vars(Timeout)"), kills("WF_vars(Refund)")]).toEqual([true, false]);
+});
+
+test.each([
+  ["WF_vars(Next) => StaysPaid", 1],
+  [r`LET Fair == \A v \in BOOLEAN : SF_vars(Set(v)) IN Fair /\ WF_vars(Pay) => (WF_paid(Next) => StaysPaid)`, 1],
+  ["WF_vars(Next) => [](events >= 0)", 0],
+  [r`WF_vars(Next) /\ [](events < 0) => StaysPaid`, 0],
+])("with fairness as a premise, a bad prefix of the conclusion is a warning: %s", async (property, count) => {
+  const lines = [orders, `P == ${property}`];
+  const { verdict, warnings } = await check(modelOfLines(lines, "INIT Init NEXT Next PROPERTY P"), options);
+  expect(verdict.kind).toBe("holds");
+  const shown = warnings.filter(({ code }) => code === "W617").map(({ message }) => message.split("\n")[0]);
+  const text = "every continuation of these 2 steps violates the conclusion of P, but no fair one was found";
+  expect(shown).toEqual(Array(count).fill(text));
 });
