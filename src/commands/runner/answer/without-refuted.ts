@@ -19,7 +19,10 @@ export function withoutRefuted<E extends Evidence<unknown>>(evidence: E): E {
   const rest = { ...evidence, covered };
   const error = errorIn(evidence);
   if (error === undefined ? isSuccess(verdictOf(rest)) : !isAboutSearch(error)) return rest;
-  return withdrawn(evidence, `the explicit evaluator has refuted the symbolic encoding of this spec (${refutation.code})`);
+  return withdrawn(
+    evidence,
+    `the explicit evaluator has refuted the symbolic encoding of this spec (${refutation.code})`,
+  );
 }
 
 /** A compiled search executes the formulas of the symbolic evaluator. A stopped search may be that of any engine. */
