@@ -75,8 +75,9 @@ test.each([
       const { details } = await check(model, { engines: [engine], workers: 1 });
       expect(details.untaken).toMatchObject(dead.map((name) => ({ name, steps: null })));
     }
-    const behaviours = [{ covers: { length: 2 - dead.length } }];
-    const missing = dead.map((name) => ({ name: text.includes("Zero") ? "Zero" : name })); // the innermost action
+    const goals = (text.includes("Zero") ? ["Zero", "Act"] : ["Act"]).map((name) => ({ name }));
+    const missing = dead.length > 0 ? goals : [];
+    const behaviours = [{ covers: { length: 1 + goals.length - missing.length } }];
     expect(await tests(model)).toMatchObject({ report: { behaviours, missing } });
   }
 });

@@ -31,7 +31,7 @@ const withErrors: Readonly<Record<string, SmallModel>> = {
   "a set of functions beside other functions": evaluated(`Cardinality({[{1} -> {x}], {<<"a">>}}) = 2`),
   "a set of records beside other records": evaluated(`Cardinality({[f : {x}], {[f |-> "a"]}}) = 2`),
   "two bound variables under ENABLED": evaluated(r`ENABLED (\E i, j \in 0..1 : x' = 1 \div (1 - i) /\ j = 1)`),
-  "a bound that is no set, beside an empty one": withAction(
+  "a bound that is not a set, beside an empty one": withAction(
     r`\E j \in (IF x + y = 5 THEN 1 ELSE {1}), i \in {} : Tick`,
   ),
   "a disjunct after a recursive action": withAction(r`Later(y) /\ (x > 0 \/ 1 \div (5 - x - y) > 0)`, later),
