@@ -142,7 +142,9 @@ export class Features {
       if (before === after) continue;
       const member = composite.byKey.get([key]);
       if (member === undefined || !this.#compare(member, before, after, flips)) return false;
-      if (composite.sure.has(member)) missingSure -= Math.sign(order);
+      if (!composite.sure.has(member)) continue;
+      if (order < 0) missingSure++; // only the old value has it
+      if (order > 0) missingSure--;
     }
     return to === undefined || missingSure === 0;
   }

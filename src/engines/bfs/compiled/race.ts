@@ -89,10 +89,15 @@ export class Race {
     return this.#running !== null && this.#compiled === null;
   }
 
+  /** A share of the work that the kernel has saved the interpreter. */
+  get #earned(): number {
+    const byKernel = this.#compiled?.compiledStates ?? 0;
+    return tuning.compiled.earnedShare * byKernel * this.#secondsPerState;
+  }
+
   /** The work that the compiled search may have done by now. */
   get #allowance(): number {
-    const byKernel = this.#compiled?.compiledStates ?? 0;
-    return this.#loan + tuning.compiled.earnedShare * byKernel * this.#secondsPerState;
+    return this.#loan + this.#earned;
   }
 
   /** Returns the work that the interpreter lends in all, by its work so far and its forecast. */
@@ -110,7 +115,7 @@ export class Race {
     // a turn has to be worth the end of a round, and the first one enumerates Init without a pause
     const { first, later } = tuning.compiled.minTurn;
     const minTurn = this.#running === null ? first + (this.#initialWork ?? 0) : later;
-    return this.#allowance - this.#loan + this.#loanNow() - this.#lent >= minTurn;
+    return this.#loanNow() + this.#earned - this.#lent >= minTurn;
   }
 
   /** Runs the compiled search until it has used up its allowance, or was discarded. Throws `Overtaken` if it ends. */

@@ -41,8 +41,9 @@ export class Witnesses {
     let first = this.#found.get(term);
     if (first === undefined) {
       const values = this.#valuesOf(term >> 1);
-      const word = values.findIndex((bits) => bits !== -(term & 1));
-      const bits = values[word] ^ -(term & 1);
+      const falseEverywhere = -(term & 1); // all bits are set if the term negates its node
+      const word = values.findIndex((bits) => bits !== falseEverywhere);
+      const bits = values[word] ^ falseEverywhere;
       first = word < 0 ? -1 : 32 * word + 31 - Math.clz32(bits & -bits);
       this.#found.set(term, first);
     }
