@@ -19,11 +19,11 @@ export interface Scope {
   readonly view: Restriction | null;
   /** Everything that the translation of the spec, or the search, has left out. */
   readonly omissions: readonly Omission[];
-  /** What the spec reads besides its state, such as "random values". An enumeration is then only a sample. */
+  /** An input of the spec besides its state, such as "random values". An enumeration is then only a sample. */
   readonly hiddenInput: string | null;
   /** The names of the assumptions that the translation has left out. */
   readonly uncheckedAssumptions: readonly string[];
-  /** What the problem is known to lack, so that some claims hold vacuously. */
+  /** A known lack of states or fair behaviours, which makes some claims vacuous. */
   readonly lacks: Lack | null;
 }
 

@@ -48,7 +48,7 @@ export interface CheckOptions {
   readonly runs?: number | undefined;
   /** False: only a step of Next closes a lasso; absent: any behaviour may stutter forever. */
   readonly stutters?: boolean | undefined;
-  /** What becomes of a bad prefix of a temporal property. "report": it is a counterexample if the spec is machine closed,
+  /** The use of a bad prefix of a temporal property. "report": it is a counterexample if the spec is machine closed,
    *  and otherwise a warning. "warn": it is always a warning. Absent: only lassos are sought. */
   readonly prefixes?: "report" | "warn";
   /** Measures what expressions cost; absent: nothing does. */

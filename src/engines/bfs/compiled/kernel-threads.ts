@@ -40,7 +40,7 @@ export interface ThreadSettings {
 interface Helper {
   readonly thread: KernelThread;
   status: "starting" | "ready" | "lost";
-  /** What it was sent last. */
+  /** The data that the thread has last received. */
   circuit: Int32Array | null;
   tableBytes: number;
   /** The ids of the batches that it has not answered. */
