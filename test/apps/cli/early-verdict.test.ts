@@ -49,7 +49,7 @@ test.each([
     "Fills == <>(s = Node)",
   ];
   const model = modelOfLines(lines, `SPECIFICATION Spec INVARIANT Inv CONSTANT Node = {a, b} ${property}`);
-  const order = { settings: { ignored: [], out: null, options: {} }, startedAt: 0 } as unknown as RunOrder;
+  const order = { settings: { ignored: [], words: [], out: null, options: {} }, startedAt: 0 } as unknown as RunOrder;
   const drafts: Checked[] = [];
   const answer = await prove(model, { workers: 1, onDraft: (draft) => void drafts.push(draft) });
   const shown = drafts.flatMap((draft) => outcomeOfAnswer(draft, order, 0).early ?? []);
@@ -61,7 +61,7 @@ test.each([
 test("explain offers the failure before it searches for the choices, and reports that search", async () => {
   vi.useRealTimers();
   const lines = ["VARIABLE x", "Init == x = 0", "Next == x' \\in {x, 1}", "Inv == x = 0"];
-  const order = { settings: { ignored: [], out: null, options: {} }, startedAt: 0 } as unknown as RunOrder;
+  const order = { settings: { ignored: [], words: [], out: null, options: {} }, startedAt: 0 } as unknown as RunOrder;
   const events: string[] = [];
   const answer = await explain(modelOfLines(lines, "INIT Init NEXT Next INVARIANT Inv"), {
     engines: ["bounded"],

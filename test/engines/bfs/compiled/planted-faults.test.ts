@@ -2,7 +2,7 @@
 // give the right answer.
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
-import { join } from "node:path";
+import { join, posix } from "node:path";
 import { build, type Plugin } from "esbuild";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { compileKernel, kernelSources } from "../../../../build-kernel.js";
@@ -24,7 +24,7 @@ const entry = `
 
 /** Returns the explicit search of a copy of Talus in which one text of a file is replaced. */
 async function searchWithFault(file: string, right: string, wrong: string) {
-  const path = `${folder}/${file}`;
+  const path = posix.join(folder, file);
   const source = readFileSync(join(root, path), "utf8");
   expect(source).toContain(right);
   const faulty = source.replace(right, wrong);
@@ -63,7 +63,7 @@ test.each([
   ["kernel/fingerprint.ts", "least = i32x4.min_u(least, pair);", "least = pair;", "SYMMETRY"],
   ["kernel/expand.ts", "if (checksDeadlock)", "if (false)", "a deadlock"],
   ["circuit/encode-checks.ts", "wrong.push(fails, not(holds));", "wrong.push(fails);", "a violated invariant"],
-  ["circuit/list-steps.ts", "{ ...e, bindings: e.bindings.toReversed() }", "e", "two bound variables"],
+  ["../../../../encodings/tla/actions/action.ts", "e.bindings.toReversed();", "e.bindings;", "two bound variables"],
   ["circuit/list-steps.ts", "this.traps.push({ path: this.#path, term });", "void term;", "a failed Assert"],
   ["circuit/encode-steps.ts", "(term === TRUE) !== (label === known)", "term === TRUE", "a program counter"],
   ["circuit/write-program.ts", "a.order <= b.order ? a : b", "a.order <= b.order ? b : a", "a bag of messages"],
