@@ -67,6 +67,9 @@ export function partsOf(root: string): readonly Part[] {
   const policyRepositories = readTable(join(root, "bench/performance/policy/models.tsv"))
     .filter((row) => row.part === "held-out")
     .map(({ repository }) => repository.replace("/", "+"));
+  const compiledRepositories = readTable(join(root, "bench/performance/compiled/models.tsv"))
+    .filter(({ set, repository }) => ["finite", "long"].includes(set) && repository !== "-")
+    .map(({ repository }) => repository.replace("/", "+"));
   const scaling = "scaling --checkouts $DIR --tlc $TLC --workers 1,2,16";
   const scalingSpecs = scalingModels.map(({ spec }) => spec);
   const integers = integerModels.flatMap(({ folder }) => folder ?? []);
@@ -115,6 +118,7 @@ export function partsOf(root: string): readonly Part[] {
     unfinished("finite", 4, "--", "--workers", "1"),
     unfinished("fit", 25),
     unfinished("cost", 3),
-    part("disk", 12, "disk --only spill-membership|large-shift"),
+    part("disk", 12, "disk --only large-shift"),
+    part("compiled", 7, "compiled --checkouts $DIR --alone", compiledRepositories),
   ];
 }

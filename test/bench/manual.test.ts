@@ -50,6 +50,7 @@ test("the parts run the benchmarks whose commands the page shows", () => {
 test("a run continues after a failure, lists its omissions, and keeps the checkouts", async () => {
   const names = [
     "bugs/deep/models",
+    "performance/compiled/models",
     "compatibility/survey/models",
     "performance/speed/apalache-lines",
     "proofs/consensus/models",
