@@ -35,6 +35,17 @@ const withApalache = (own: Part, minutes: number, options: string): Part => ({
   apalache: { line: `${options} $APALACHE`, minutes },
 });
 
+const large = (name: string, minutes: number, options: string, lines: readonly string[]): Part => {
+  const specs = lines.map((line) => line.split(" ")[0]);
+  return part(name, minutes, `large --checkouts $DIR ${options}`, specs);
+};
+
+/** The checkouts that the selected rows of a benchmark's table need. */
+function repositoriesWhere(table: string, isSelected: (row: Readonly<Record<string, string>>) => boolean): string[] {
+  const rows = readTable(table).filter((row) => row.repository !== "-" && isSelected(row));
+  return rows.map(({ repository }) => repository.replace("/", "+"));
+}
+
 /** Returns the parts of docs/benchmarks.md by priority. */
 export function partsOf(root: string): readonly Part[] {
   const speed = (name: string, minutes: number, line: string): Part => {
@@ -60,16 +71,9 @@ export function partsOf(root: string): readonly Part[] {
     const line = ["unfinished", series, "--checkouts $DIR", ...options].join(" ");
     return part(`unfinished-${series}`, minutes, line, repositoriesOf("analyses/unfinished"));
   };
-  const large = (name: string, minutes: number, options: string, lines: readonly string[]): Part => {
-    const specs = lines.map((line) => line.split(" ")[0]);
-    return part(name, minutes, `large --checkouts $DIR ${options}`, specs);
-  };
-  const policyRepositories = readTable(join(root, "bench/performance/policy/models.tsv"))
-    .filter((row) => row.part === "held-out")
-    .map(({ repository }) => repository.replace("/", "+"));
-  const compiledRepositories = readTable(join(root, "bench/performance/compiled/models.tsv"))
-    .filter(({ set, repository }) => ["finite", "long"].includes(set) && repository !== "-")
-    .map(({ repository }) => repository.replace("/", "+"));
+  const tableOf = (benchmark: string): string => join(root, "bench/performance", benchmark, "models.tsv");
+  const policyRepositories = repositoriesWhere(tableOf("policy"), (row) => row.part === "held-out");
+  const compiledRepositories = repositoriesWhere(tableOf("compiled"), ({ set }) => ["finite", "long"].includes(set));
   const scaling = "scaling --checkouts $DIR --tlc $TLC --workers 1,2,16";
   const scalingSpecs = scalingModels.map(({ spec }) => spec);
   const integers = integerModels.flatMap(({ folder }) => folder ?? []);
