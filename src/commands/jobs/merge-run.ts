@@ -16,7 +16,7 @@ import { unreadModel } from "../../frontend/model/unread-model.ts";
 import { begin, type Run } from "../task/run.ts";
 import { checkAbilities, mergeAttempts, hidesStates } from "../runner/answer/merge-attempts.ts";
 import { afterEvent, newAttempt } from "../portfolio/index.ts";
-import { isExplicitSearch, isSampler } from "../portfolio/roles.ts";
+import { mayEncode } from "../portfolio/roles.ts";
 import { loadStrategy, strategies } from "../portfolio/strategies.ts";
 import { strengthOf } from "../portfolio/rank.ts";
 import { joinSweep, type Swept, withConstants } from "../api/sweep.ts";
@@ -104,7 +104,8 @@ async function mergeOneText(model: Model, read: ReadFile, options: Options): Pro
     // a refuted encoding also concerns the other jobs, even if this one has been subdivided since
     const bugs = manifest.jobs.flatMap(({ job: { engine }, combination: own }, i) => {
       const message = own === combination ? refusedReplayIn(answers[i] ?? missingAnswer) : null;
-      return message === null ? [] : [bugWarning(engine, message, mayEncode(engine))];
+      if (message === null) return [];
+      return [bugWarning(engine, message, engine === "induction" || mayEncode(strategies[engine]))];
     });
     // jobs only count the states of a _POSSIBLE, which a VIEW may hide
     const search: Search = async () => {
@@ -128,10 +129,6 @@ async function mergeOneText(model: Model, read: ReadFile, options: Options): Pro
   const jobWarnings = isIncomplete ? openJobs(manifest.jobs, answers, isOwn) : [];
   return { ...answer, warnings: [...answer.warnings, ...trustWarnings.values(), ...jobWarnings] };
 }
-
-/** Whether the jobs of this engine may use the symbolic evaluator. */
-const mayEncode = (engine: Job["engine"]): boolean =>
-  engine === "induction" || !(isExplicitSearch(strategies[engine]) || isSampler(strategies[engine]));
 
 /** Returns the problem and the obligations of a job. They are not read from its answer, so that a missing answer and one
  *  from an earlier release have them too. */

@@ -9,7 +9,7 @@ import type { Counterexample, Success, Verdict } from "../../semantics/verdict/v
 import { failedCheck, isCounterexample, isSuccess, temporalOf } from "../../semantics/verdict/verdict.ts";
 import { type Attempt, droppedBy, isRefuted, ownVerdict } from "./attempt.ts";
 import { boundFor, reach, skipsStates, violatesLiveness } from "./rank.ts";
-import { isExplicitSearch, isSampler } from "./roles.ts";
+import { mayEncode } from "./roles.ts";
 import { bugWarning } from "../task/bug-warning.ts";
 import { runDiagnostic } from "../task/catalogue.ts";
 
@@ -21,8 +21,7 @@ export function bugWarnings(attempts: readonly Attempt[], verdict: Verdict): rea
   if (refutation !== undefined && !isCounterexample(verdict)) throw new InternalError(refutation.message);
   const crashes = attempts.flatMap((attempt) => {
     const { engine, failure } = attempt;
-    const mayEncode = !isExplicitSearch(attempt) && !isSampler(attempt);
-    return failure?.failure === "bug" ? [bugWarning(engine, failure.message, mayEncode)] : [];
+    return failure?.failure === "bug" ? [bugWarning(engine, failure.message, mayEncode(attempt))] : [];
   });
   return [...crashes, ...contradictions(attempts)];
 }

@@ -11,3 +11,6 @@ export const isExplicitSearch = ({ covers }: Covering): boolean => covers === "s
 
 /** A sampler, such as guided search, can only find violations. */
 export const isSampler = ({ covers }: Covering): boolean => covers === "samples";
+
+/** Every other strategy may use the symbolic evaluator. */
+export const mayEncode = (row: Covering): boolean => !isExplicitSearch(row) && !isSampler(row);
