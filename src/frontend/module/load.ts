@@ -33,6 +33,7 @@ export function load(
   const { libraryPaths = [], parse = parseFile, choice } = options;
   const loader = new Loader(host, [directoryOf(rootPath), ...libraryPaths], (text, file) => parse(text, file, choice));
   const root = loader.loadRoot(rootPath);
+  loader.ignoreUnusedText();
   const { sources, modules, diagnostics, algorithms, divergences, renamings } = loader;
   diagnostics.push(...hiddenLibraries(modules));
   const failed = diagnostics.some(({ severity }) => severity === "error");
@@ -82,6 +83,7 @@ class Loader {
   readonly #searchPath: readonly string[];
   readonly #byFile = new Map<string, readonly ModuleNode[]>();
   readonly #loading: string[] = [];
+  readonly #laterHeaders = new Map<string, readonly number[]>();
   readonly #missing = new Set<string>();
   readonly #parseFile: ParseFile;
 
@@ -108,6 +110,18 @@ class Loader {
       this.diagnostics.push(moduleDiagnostic("E204", { module: baseName(path), file: path }, root.name.span));
     this.#reach(root);
     return root;
+  }
+
+  /** TLC reads the first module of a file, and a later one only if it is used. This drops the diagnostics of the unused
+   *  ones, unless a module is missing, which their errors may explain. */
+  ignoreUnusedText(): void {
+    if (this.#missing.size > 0) return;
+    const kept = this.diagnostics.splice(0).filter(({ span: { file, start } }) => {
+      const header = this.#laterHeaders.get(file)?.findLast((offset) => offset <= start);
+      const isUsed = ({ span }: ModuleNode): boolean => span.file === file && span.start === header;
+      return header === undefined || [...this.modules.values()].some(isUsed);
+    });
+    for (const diagnostic of kept) this.diagnostics.push(diagnostic);
   }
 
   /** Pairs the stand-ins of a copy of a library module with the built-in module. Those with a Java override of the
@@ -227,7 +241,8 @@ class Loader {
     const known = this.#byFile.get(path);
     if (known !== undefined) return known;
     this.sources.set(path, text);
-    const { modules, diagnostics, translated, divergence } = this.#parseFile(text, path);
+    const { modules, diagnostics, translated, divergence, laterHeaders = [] } = this.#parseFile(text, path);
+    this.#laterHeaders.set(path, laterHeaders);
     if (translated !== undefined) {
       this.sources.set(translated.file, translated.text);
       this.algorithms.push(translated.algorithm);

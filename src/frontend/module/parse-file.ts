@@ -182,10 +182,12 @@ function withDiagnostics(result: ParsedFile, more: readonly Diagnostic[]): Parse
 }
 
 /** Inserts the translated definitions at `offset` of the module that contains it. */
-function withFreshUnits({ modules, diagnostics }: ParseResult, fresh: FreshUnits, offset: number): ParsedFile {
+function withFreshUnits(parsed: ParseResult, fresh: FreshUnits, offset: number): ParsedFile {
+  const { modules, diagnostics, laterHeaders } = parsed;
   const { units, diagnostics: translationErrors, translated } = fresh;
   return {
     translated,
+    laterHeaders,
     modules: modules.map((module) => {
       if (!isInside(module, offset)) return module;
       const next = module.units.findIndex((unit) => unit.span.start >= offset);

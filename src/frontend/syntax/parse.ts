@@ -17,6 +17,8 @@ export interface ParseResult {
   /** The modules of the text in order; units with errors are left out. */
   readonly modules: readonly ModuleNode[];
   readonly diagnostics: readonly Diagnostic[];
+  /** The offsets of the module headers after the first module, including those with errors. */
+  readonly laterHeaders?: readonly number[] | undefined;
 }
 
 let grammar: Grammar | undefined;
@@ -31,13 +33,18 @@ export function parse(text: string, file: string): ParseResult {
   const { tokens, findings, whole } = read(text, file, false);
   const reader = new ModuleReader(layOut(text, tokens), text, file);
   const modules: ModuleNode[] = [];
-  while (!reader.atEnd) modules.push(...reader.module());
+  const headers: number[] = [];
+  while (!reader.atEnd) {
+    headers.push(reader.offset);
+    modules.push(...reader.module());
+  }
   // What follows from an open comment is not worth telling: it swallows the rest of the text.
   const told = whole ? reader.diagnostics : reader.diagnostics.filter(({ code }) => code !== "E111");
   if (modules.length === 0 && told.length === 0)
     told.push(syntaxDiagnostic("E110", undefined, { file, start: 0, end: 0 }));
   return {
     modules,
+    laterHeaders: headers.slice(1),
     diagnostics: [...findings, ...told, ...reader.warnings()].sort((a, b) => a.span.start - b.span.start),
   };
 }
@@ -113,6 +120,11 @@ class ModuleReader {
 
   get atEnd(): boolean {
     return this.#at >= this.#tokens.length;
+  }
+
+  /** The offset of the next token. */
+  get offset(): number {
+    return this.#tokens[this.#at]?.startOffset ?? this.#text.length;
   }
 
   /** The module that begins here, if its header can be read; moves past its end. */

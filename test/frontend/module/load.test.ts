@@ -121,3 +121,25 @@ test.each([
   const files = { "dir/Root.tla": module("Root", `EXTENDS ${bases}`), "dir/Folds.tla": module("Folds", body) };
   expect(loadFiles(files).findings.map((finding) => finding.slice(0, 4))).toEqual(codes);
 });
+
+test.each([
+  ["an unclosed header", "---- MODULE Old ----\nnotes\n"],
+  ["a header without a name", "---- MODULE\n"],
+  ["an open comment", "---- MODULE Old ----\n(* notes"],
+  ["a module with errors", module("Old", 'A == ; "')],
+])("the text after the module is ignored, as in TLC: %s", (_, rest) => {
+  const files = { "dir/Root.tla": module("Root", "EXTENDS Beside") + rest, "dir/Beside.tla": module("Beside") + rest };
+  expect(loadFiles(files)).toEqual({ modules: ["Root of dir/Root.tla", "Beside of dir/Beside.tla"], findings: [] });
+});
+
+test.each([
+  ["is used", `${module("Root", "EXTENDS Used")}---- MODULE Used ----\n`, ["E111"]],
+  ["is the root", `${module("Other")}---- MODULE Root ----\n`, ["E111"]],
+  [
+    "may hide a missing one",
+    `${module("Root", "EXTENDS Used")}---- MODULE Old ----\n${module("Used")}`,
+    ["E111", "E202"],
+  ],
+])("the errors of a later module count if it %s", (_, text, codes) => {
+  expect(loadFiles({ "dir/Root.tla": text }).findings.map((finding) => finding.slice(0, 4))).toEqual(codes);
+});
