@@ -4,13 +4,14 @@
 import { createLevelled, EvaluationError, type Levelled, truthOf } from "../../semantics/evaluator/index.ts";
 import { StepPaths } from "../../semantics/actions/index.ts";
 import type { Diagnostic, Sources } from "../../core/diagnostic/index.ts";
-import type { Check, Expr, Problem } from "../../core/ir/ir.ts";
+import type { Check, Expr, Problem, Program } from "../../core/ir/ir.ts";
 import { actionsOf, type Json, type LogLine, textOf } from "../../core/log/index.ts";
 import type { ActionLabel, Trace } from "../../core/trace/index.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
 import { StateMap } from "../../core/value/state-map.ts";
 import { Actors, noChoice, type StatedActors } from "./actors.ts";
 import { addNew, type Candidate } from "./candidate.ts";
+import { TooManyDraws, withChosenDraws, withoutDraws } from "./draws.ts";
 import { fitsLabel, isProcess, misfitsOfState } from "./fits.ts";
 import { type LineSteps, lineSteps } from "./line-steps.ts";
 import { nearestStates } from "./nearest-states.ts";
@@ -30,6 +31,8 @@ export interface FollowOptions {
   /** The number of recent lines whose states are kept for `behaviour` and for explanations. Default 1000. */
   readonly kept?: number;
   readonly actors?: StatedActors;
+  /** @internal Each random operator gives one value only. That is cheaper, but only an accepted line is conclusive. */
+  readonly samplesDraws?: boolean;
 }
 
 /** A snapshot of the follower: the possible states after `level` lines. */
@@ -49,6 +52,8 @@ export type LineAnswer =
   | { readonly kind: "unknown process"; readonly name: string }
   /** No step matches, but this line or an earlier one may have been a call of the action that could not be seen. */
   | { readonly kind: "hidden action"; readonly name: string }
+  /** No step matches, but one may if a random operator has another value. */
+  | { readonly kind: "random" }
   /** A step or an invariant, the `subject`, cannot be evaluated. */
   | { readonly kind: "error"; readonly subject: string; readonly diagnostic: Diagnostic };
 
@@ -76,7 +81,7 @@ export class Follower {
   /** Caches Next restricted to the actions that a line names, by those names. */
   readonly #narrowed = new Map<string, Enumerator & LineSteps>();
   readonly #paths: StepPaths;
-  readonly #options: Required<Omit<FollowOptions, "actors">>;
+  readonly #options: Required<Omit<FollowOptions, "actors" | "samplesDraws">>;
   readonly #actors: Actors;
   readonly #invariants: readonly Check[];
   /** The states after the last line; null before the first one. */
@@ -89,12 +94,19 @@ export class Follower {
   #error: Diagnostic | null = null;
   /** The first line that may have matched more steps than were found. No rejection is conclusive from there on. */
   #doubt: { readonly name: string; readonly level: number } | null = null;
+  /** Whether draws have become choices, and whether the evaluator has drawn a value nevertheless. */
+  readonly #choosesDraws: boolean;
+  #hasDrawn = false;
+  /** The number of states that the running enumeration has found. */
+  #stored = 0;
 
-  /** Precondition: `problem` has Init and Next. */
-  constructor(problem: Problem, options: FollowOptions = {}) {
+  /** Precondition: the problem has Init and Next. */
+  constructor(given: Problem, options: FollowOptions = {}) {
+    const problem = options.samplesDraws ? given : withChosenDraws(given);
+    this.#choosesDraws = problem !== given;
     const { unlogged = 0, most = 50_000, kept = 1000, sources = new Map(), width = Infinity } = options;
     this.#problem = problem;
-    this.#fullNext = { next: problem.next ?? falseLiteral, levelled: createLevelled(problem.program) };
+    this.#fullNext = { next: problem.next ?? falseLiteral, levelled: this.#evaluatorOf(problem.program) };
     this.#paths = new StepPaths(problem.program, this.#fullNext.next);
     this.#options = { unlogged, most, kept, sources, width };
     this.#actors = new Actors(problem, options.actors ?? {});
@@ -108,7 +120,14 @@ export class Follower {
 
   /** Like `consume`, but explains a rejection. */
   accepts(line: LogLine): LineAnswer {
-    const outcome = this.consume(line);
+    try {
+      return this.#explained(line, this.consume(line));
+    } catch (thrown) {
+      return this.#tooManyDraws(thrown);
+    }
+  }
+
+  #explained(line: LogLine, outcome: LineOutcome): LineAnswer {
     if (outcome.kind === "violated") {
       const names = [...new Set(outcome.states.flatMap(({ violation }) => violation?.name ?? []))];
       const refusal: Refusal = { line, reason: { kind: "invariant", names }, instead: [], since: [] };
@@ -128,6 +147,19 @@ export class Follower {
 
   /** Consumes the next line. If it does not match, the follower's state is unchanged. */
   consume(line: LogLine): LineOutcome {
+    try {
+      return this.#search(line);
+    } catch (thrown) {
+      return this.#tooManyDraws(thrown);
+    }
+  }
+
+  #tooManyDraws(thrown: unknown): Extract<LineAnswer, { kind: "too many" }> {
+    if (thrown instanceof TooManyDraws) return { kind: "too many", states: this.#options.most };
+    throw thrown;
+  }
+
+  #search(line: LogLine): LineOutcome {
     this.#error = null;
     if (this.#doubt !== null && this.#doubt.level >= this.#level) this.#doubt = null; // that line was undone
     const start = this.#candidates ?? this.#initial();
@@ -189,7 +221,7 @@ export class Follower {
     states.reverse();
     return {
       variables: this.#problem.program.variables.map((v) => v.name),
-      states: states.map(({ values, action }) => ({ values, action })),
+      states: states.map(({ values, action }) => ({ values, action: action && withoutDraws(action) })),
     };
   }
 
@@ -249,9 +281,10 @@ export class Follower {
     );
   }
 
-  #callsOf({ before, action, values }: Candidate, { callsOf }: LineSteps, logged?: Json): Iterable<ActionLabel> {
-    if (before === null || action === null) return [];
-    return callsOf({ before: before.values, after: values, label: action, level: this.#level + 1 }, logged);
+  *#callsOf({ before, action, values }: Candidate, { callsOf }: LineSteps, logged?: Json): Iterable<ActionLabel> {
+    if (before === null || action === null) return;
+    const step = { before: before.values, after: values, label: action, level: this.#level + 1 };
+    for (const call of callsOf(step, logged)) yield withoutDraws(call);
   }
 
   /** Evaluates the invariants. A violating candidate stays, since later lines may show that it was the real state. */
@@ -274,6 +307,7 @@ export class Follower {
       if (violation?.error)
         return { kind: "error", subject: `the invariant ${violation.name}`, diagnostic: violation.error };
     if (this.#doubt !== null) return { kind: "hidden action", name: this.#doubt.name };
+    if (this.#hasDrawn) return { kind: "random" };
     if (violating.length > 0) return { kind: "violated", states: violating };
     if (this.#hasUnknownProcess(line, states)) return { kind: "unknown process", name: textOf(line.process) };
     return { kind: "refused", states };
@@ -322,16 +356,27 @@ export class Follower {
     if (known !== undefined) return known;
     const steps = lineSteps(this.#problem.program, this.#fullNext.next, this.#paths, line);
     const { restricted } = steps;
-    const own = restricted && { next: restricted.next, levelled: createLevelled(restricted.program) };
+    const own = restricted && { next: restricted.next, levelled: this.#evaluatorOf(restricted.program) };
     const enumerator = { ...steps, ...(own ?? this.#fullNext) };
     this.#narrowed.set(key, enumerator);
     return enumerator;
+  }
+
+  #evaluatorOf(program: Program): Levelled {
+    const onDraw = (): void => {
+      this.#hasDrawn = true;
+    };
+    const onStored = (): void => {
+      if (this.#choosesDraws && ++this.#stored > this.#options.most) throw new TooManyDraws();
+    };
+    return createLevelled(program, { onDraw, onStored });
   }
 
   /** Runs `find`, and returns nothing after an evaluation error. The error is reported only if no state matches the
    *  line. */
   #catchingErrors<T>(levelled: Levelled, level: number, find: () => readonly T[]): readonly T[] {
     levelled.atLevel(level);
+    this.#stored = 0;
     try {
       return find();
     } catch (error) {

@@ -120,6 +120,7 @@ class CompiledEvaluator implements Evaluator {
       warn: options.warn ?? (() => undefined),
       seed: options.seed ?? 0,
       salt: options.salt ?? (() => 0),
+      onDraw: options.onDraw,
       now: options.now ?? (() => 0),
       statistic: options.statistic ?? (() => undefined),
     });

@@ -254,3 +254,39 @@ describe("the configuration", () => {
     });
   });
 });
+
+describe("random operators", () => {
+  const r = String.raw;
+  const spec = (next: string, init = "x = 0"): string => r`VARIABLE x
+Init == ${init}
+Fixed == RandomElement(1..9)
+To(i) == x' = i
+Jump == LET d == RandomElement({10, 20}) IN \E i \in 1..9 : x' = i + 0 * d
+Next == ${next}`;
+  const values = [3, 1, 4, 1, 5, 9].map((x) => ({ action: "Next", x }));
+  const calls = (action: string): Log => values.map(({ x }) => ({ action, arguments: [x] }));
+
+  test.each([
+    [r`x >= 0 /\ \E i \in {RandomElement(1..9)} : To(i)`, calls("To")],
+    ["To(RandomElement(1..9))", calls("To")],
+    ["x' = RandomElement(1..9)", values],
+    [r`x' \in RandomSubset(1, 1..9)`, values],
+    [r`Jump \/ x' = RandomElement(10..99)`, [{ x: 10 }, { x: 11 }, ...calls("Jump")]],
+  ])("a log may have any value of %s", async (next, log) => {
+    const body = `INSTANCE Randomization\n${spec(next)}`;
+    await check(body, [log], "0");
+    await check(body, [[...log, { x: 100 }]], "21");
+  });
+
+  test("Init may have any value", () =>
+    check(spec("To(x)", "x = RandomElement(1..999)"), [[{ action: "Init", x: 7 }]], "0"));
+
+  test("a draw that cannot be a choice leaves a log undecided", () =>
+    check(spec("To(Fixed)"), [values], "20", "random value"));
+
+  test("a draw from a huge set decides a log only if the log omits it", async () => {
+    const huge = spec("To(RandomElement(1..10^9))");
+    await check(huge, [[{ action: "To" }, { action: "To" }]], "0");
+    await check(huge, [values], "20", "more than");
+  });
+});

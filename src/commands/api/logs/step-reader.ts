@@ -85,3 +85,6 @@ export const unknownProcess = (name: string): string =>
 
 export const hiddenAction = (name: string): string =>
   `the log names the action ${name}, but some of its calls cannot be told apart, as within a recursive operator, a function or \\cdot: log the action around it`;
+
+export const randomValue =
+  "no step fits, but that may depend on a random value of which only one was tried: draw it in Init or Next, outside ENABLED and recursion";

@@ -9,13 +9,14 @@ import {
 } from "../../../analysis/trace-validation/index.ts";
 import type { Checked, Followed, LogSummary } from "../../answer/index.ts";
 import { checksOf } from "../../../core/ir/checks-of.ts";
+import { mayDraw } from "../../../core/ir/effects.ts";
 import type { Problem } from "../../../core/ir/ir.ts";
 import type { FieldRole } from "../../../core/log/index.ts";
 import type { Model } from "../../../frontend/model/index.ts";
 import type { Run } from "../../task/run.ts";
 import { refused } from "../../runner/answer/refused.ts";
 import { checkpoint, tuning } from "../../../runtime/index.ts";
-import { hiddenAction, unknownProcess, StepReader } from "./step-reader.ts";
+import { hiddenAction, randomValue, unknownProcess, StepReader } from "./step-reader.ts";
 import { LogError, type LogFile } from "./log-file.ts";
 import { LogPass } from "./log-pass.ts";
 import type { Options } from "../options.ts";
@@ -43,7 +44,12 @@ const cheapLimits: Readonly<Record<"withUnloggedSteps" | "withoutUnloggedSteps",
 /** Validates the logs under one assignment of roles to their fields. It tries cheap searches first: most logs are
  *  valid, and a subset of the states usually shows it. The full search runs only if these are inconclusive. */
 export async function validateLogs(task: LogTask, options: Options): Promise<Validation> {
-  for (const limit of options.unlogged ? cheapLimits.withUnloggedSteps : cheapLimits.withoutUnloggedSteps) {
+  const { program, init, next } = task.problem;
+  const limits = options.unlogged ? cheapLimits.withUnloggedSteps : cheapLimits.withoutUnloggedSteps;
+  const sampling = [init, next].some((e) => e !== null && mayDraw(program, e))
+    ? [{ ...limits[0], samplesDraws: true }]
+    : [];
+  for (const limit of [...sampling, ...limits]) {
     const found = await validateOnce(task, { ...options, ...limit });
     const { answer } = found;
     if (answer.kind === "checked" || answer.result.kind !== "unknown" || limitOf(task.run) !== null) return found;
@@ -146,6 +152,8 @@ function resultOf(found: LineAnswer): Followed["result"] {
       return { kind: "unknown", reason: unknownProcess(found.name) };
     case "hidden action":
       return { kind: "unknown", reason: hiddenAction(found.name) };
+    case "random":
+      return { kind: "unknown", reason: randomValue };
     case "error":
       return { kind: "unknown", reason: `${found.subject} cannot be evaluated: ${found.diagnostic.message}` };
   }

@@ -55,6 +55,8 @@ export interface Surroundings {
   readonly seed: number;
   /** Added to what is drawn from, for walks that are to differ. */
   readonly salt: () => number;
+  /** Called whenever a random operator draws a number. */
+  readonly onDraw?: (() => void) | undefined;
   /** Seconds since 1970, for JavaTime. */
   readonly now: () => number;
   /** TLCGet of a name that the engine knows ("level", "distinct", ...): undefined where it has no value. */
@@ -479,6 +481,7 @@ export class Machine {
   /** NOTE(random): what is drawn follows from the seed and the state that is looked at, so that a state has the same
    *  successors whenever they are computed, in every thread and when a counterexample is rebuilt. */
   readonly #draw = (): number => {
+    this.#surroundings.onDraw?.();
     this.random ??= randomFrom(this.#origin());
     return this.random();
   };
