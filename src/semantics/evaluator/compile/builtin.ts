@@ -224,7 +224,7 @@ function compileBigUnion(e: Builtin, context: CompileContext): Piece {
     const bounds = compileBounds(sets.bindings, context, "a set constructor");
     let inner: CompileContext = { ...context, block: context.block.braced("") };
     for (const bound of bounds) inner = loopOver({ ...bound, isImage: true }, inner, false);
-    inner.block.line(`${parts}.push(${compile(sets.body, inner).code});`);
+    inner.block.line(`collect(${parts}, ${compile(sets.body, inner).code}, ${context.unit.base.site(sets.span)});`);
   }
   return call(context, "unionOf", [parts], e.span, "any");
 }

@@ -39,6 +39,6 @@ export function compileMap(e: Extract<Expr, { kind: "map" }>, context: CompileCo
   let inner: CompileContext = { ...context, block: outer };
   for (const bound of bounds) inner = loopOver({ ...bound, isImage: true }, inner, false);
   const value = forced(inner, compile(e.body, inner), e.body.span);
-  inner.block.line(`${list}.push(${value.code});`);
+  inner.block.line(`collect(${list}, ${value.code}, ${context.unit.base.site(e.span)});`);
   return call(context, "makeSetOf", [list], e.span, "set");
 }

@@ -26,6 +26,11 @@ import { integer } from "./scalars.ts";
 import { requireComparable } from "./hidden-errors.ts";
 import { hasPredicate, isListedByTlc, withAllTested } from "./wide-filters.ts";
 
+/** Adds a value of `{e : x \in S}` to its list. S may be huge, so the limit applies before the list is complete. */
+export function collect(list: Outcome[], value: Outcome, site: Site): void {
+  if (list.push(value) > maxSetSize) failSize("built here", Infinity, site);
+}
+
 /** The set of these values, in any order and with repetitions; the array now belongs to it. Refuses to mix kinds, as
  *  TLC does. */
 export function makeSetOf(list: Value[], site: Site): SetValue {
