@@ -445,7 +445,7 @@ function unchanged(ax: ActionContext, e: Expr, start: Outcome, span: Span): read
   }
   const o = named(ax, start);
   const cx = at(ax, o);
-  const variable = e.kind === "variable" || e.kind === "replaced" ? assigned(ax, e, null, false) : null;
+  const variable = assigned(ax, e, ax.cx.env, false);
   if (variable !== null && o.values[variable] === null) return [withValue(o, variable, evaluate(cx, e))];
   const same = equal(cx, evaluate(primed(cx, span), e), evaluate(cx, e), span);
   const path = assume(cx.m.terms, o.path, same);

@@ -307,3 +307,67 @@ test.each([
     expect.stringMatching(/: x = 3$/),
   ]);
 });
+
+const r = String.raw;
+
+test.each([
+  "(LET z == x IN z)' = 1",
+  r`(LET z == x IN z)' \in {1}`,
+  "Current' = 1",
+  "Primed = 1",
+  "I(x)!SetSame",
+  "I(x)!SetAfter",
+  r`UNCHANGED (LET z == y IN z) /\ x' = y' + 1`,
+])("%s assigns through its names, as in TLC", (action) => {
+  const spec = specOf(
+    xy(r`Current == LET z == x IN z
+Primed == LET z == x IN z'
+---- MODULE Inner ----
+VARIABLE v
+Same == v
+After == v'
+SetSame == Same' = 1
+SetAfter == After = 1
+====
+I(w) == INSTANCE Inner WITH v <- w
+Next == ${action} /\ y' = 0`),
+  );
+  expect(successors(spec)).toEqual(["Next: x = 1, y = 0"]);
+});
+
+describe("an action or an operator that is passed to a recursive action", () => {
+  const recursive = r`RECURSIVE Pass(_, _), All(_, _), Last(_, _), Grow(_, _)
+Pass(n, A) == IF n = 0 THEN A ELSE Pass(n - 1, A)
+All(Test(_), s) == s = <<>> \/ (s # <<>> /\ Test(Head(s)) /\ All(Test, Tail(s)))
+Last(n, A) == IF n = 0 THEN A ELSE Last(n - 1, x' = n + 1)
+Grow(n, A) == IF n = 0 THEN A ELSE Grow(n - 1, A /\ x' > 0)
+Set(v, e) == v' = e`;
+  const specWith = (action: string) => specOf(xy(`${recursive}\nNext == \\E k \\in {1, 2} : (${action}) /\\ y' = k`));
+
+  test.each([
+    ["Pass(2, x' = k)", "1 1, 2 2"],
+    ["Pass(2, Set(x, k + 1))", "2 1, 3 2"],
+    ["LET m == 2 * k Twice(i) == m * i IN Pass(1, x' = Twice(2))", "4 1, 8 2"],
+    ["LET A == x' = k IN Pass(1, Pass(1, A))", "1 1, 2 2"],
+    [r`All(LAMBDA e : e > k, <<2, 3>>) /\ x' = 0`, "0 1"],
+    [r`LET Above(e) == e > k IN All(Above, <<2, 3>>) /\ x' = 0`, "0 1"],
+    [r`x' \in 1..2 /\ ENABLED Pass(1, k = 2 /\ x' = k)`, "1 2, 2 2"],
+    ["Last(k, x' = 0)", "2 1, 2 2"],
+  ])("may use the scope of the call: %s", (action, expected) => {
+    const states = successors(specWith(action)).map((step) => step.replace(/.*x = (\d+), y =/, "$1"));
+    expect(states.join(", ")).toBe(expected);
+  });
+
+  test("is a limit if it grows with each call", () => {
+    const spec = specWith("Grow(3, x' = k)");
+    expect(failureOf(spec, () => successors(spec))).toMatch(/^E532: .* an action argument that grows/);
+  });
+});
+
+test.each([r`{i : i \in 1..(x + 1) * 10^9}`, r`UNION {{} : i \in 1..10^5, j \in x..10^5}`])(
+  "%s fails before it fills the memory",
+  (set) => {
+    const spec = specOf(xy(r`Next == x' = ${set} /\ y' = 0`));
+    expect(failureOf(spec, () => successors(spec))).toMatch(/^E517: .* has too many elements/);
+  },
+);

@@ -14,7 +14,7 @@ import {
   within,
   recursiveCall,
 } from "./context.ts";
-import { compile, fail } from "./expr.ts";
+import { compile, failOutOfScope } from "./expr.ts";
 import { compileUse } from "./first-use.ts";
 import { isConstantDraw, readsRun, usesRegister } from "./inputs.ts";
 import { reboundByEnabled } from "./rebound-by-enabled.ts";
@@ -53,9 +53,7 @@ export function compileLocal(e: Extract<Expr, { kind: "local" }>, context: Compi
     return compileUse(entry.argument, entry.appliedFirst, { ...context, environment: entry.environment });
   }
   const access = accessOf(entry, context);
-  return access === null
-    ? fail(context, "failConstruct", ['"E532"', JSON.stringify(`${e.name} under a prime or \\cdot`)], e)
-    : read(access, context);
+  return access === null ? failOutOfScope(`${e.name} under a prime or \\cdot`, e, context) : read(access, context);
 }
 
 /** Generates a LET definition for a mode, where it was defined; once. Values that depend on a state that is still being
@@ -185,8 +183,7 @@ export function compileApplyLocal(e: Extract<Expr, { kind: "apply-local" }>, con
     return compile(body, { ...context, environment });
   }
   const access = accessOf(entry, context);
-  if (access === null)
-    return fail(context, "failConstruct", ['"E532"', JSON.stringify(`${e.name} under a prime or \\cdot`)], e);
+  if (access === null) return failOutOfScope(`${e.name} under a prime or \\cdot`, e, context);
   const args = e.arguments.map((a) => argumentCode(a, context, false));
   const code = `${read(access, context).code}(${args.join(", ")})`;
   const generate = (): Piece => calling(code, e.name, e, context, "any");

@@ -11,42 +11,34 @@ import { claimCarried, readVariable } from "./track-reads.ts";
 /** The variable that `e` gives a value to when it stands on the left of `=` or `\in`: x' in an action, x in Init. Null
  *  for all else. */
 export function targetOf(e: Expr, context: ActionContext): VariableId | null {
-  if (e.kind === "let") return targetOf(e.body, { ...context, environment: letContext(e, context, true).environment });
-  if (context.target === "init") return variableOf(e, context.environment, context);
-  return e.kind === "prime" ? variableOf(e.body, context.environment, context) : primedName(e, context);
-}
-
-/** A name that stands for x'. */
-function primedName(e: Expr, context: ActionContext): VariableId | null {
-  const named = e.kind === "local" ? namedBy(e, context.environment) : null;
-  if (named !== null) return targetOf(named.expr, { ...context, environment: named.environment });
-  if (e.kind === "apply" && e.arguments.length === 0) {
-    const { body } = context.unit.analysis.program.definitions[e.definition];
-    if (body.kind === "prime" || body.kind === "apply")
-      return targetOf(body, { ...context, environment: emptyEnvironment });
-  }
-  return null;
+  return namedVariable(e, context, context.target !== "init");
 }
 
 export function variableOf(e: Expr, environment: Environment, context: CompileContext): VariableId | null {
+  return namedVariable(e, { ...context, environment }, false);
+}
+
+/** Returns x if `e` stands for x, or with `isPrimed` for x'. Like TLC, it looks through LET and through names. */
+function namedVariable(e: Expr, context: CompileContext, isPrimed: boolean): VariableId | null {
   switch (e.kind) {
+    case "prime":
+      return isPrimed ? namedVariable(e.body, context, false) : null;
     case "variable":
-      return e.variable;
+      return isPrimed ? null : e.variable;
     case "replaced":
-      return slotOf(e, context);
+      return isPrimed ? null : slotOf(e, context);
+    case "let":
+      return namedVariable(e.body, letContext(e, context, true), isPrimed);
     case "local": {
-      const named = namedBy(e, environment);
-      return named === null ? null : variableOf(named.expr, named.environment, context);
+      const named = namedBy(e, context.environment);
+      return named && namedVariable(named.expr, { ...context, environment: named.environment }, isPrimed);
     }
     case "apply": {
       const { program } = context.unit.analysis;
       const { body, parameters, recursive } = program.definitions[e.definition];
-      if (recursive || !isName(program, e) || !["variable", "apply", "replaced"].includes(body.kind)) return null;
-      return variableOf(
-        body,
-        inlineArguments(parameters, e.arguments, { ...context, environment }, emptyEnvironment),
-        context,
-      );
+      if (recursive || !isName(program, e)) return null;
+      const environment = inlineArguments(parameters, e.arguments, context, emptyEnvironment);
+      return namedVariable(body, { ...context, environment }, isPrimed);
     }
     default:
       return null;

@@ -205,6 +205,12 @@ export function fail(context: CompileContext, helper: string, args: readonly str
   return call(context, helper, args, e.span, "value");
 }
 
+/** Generates the failure for a construct that has a value in TLA+, but needs a scope that the generated code lacks. */
+export function failOutOfScope(construct: string, e: Expr, context: CompileContext): Piece {
+  context.unit.base.unsupported ??= construct;
+  return fail(context, "failConstruct", ['"E532"', JSON.stringify(construct)], e);
+}
+
 /** A Boolean JavaScript expression for an operand of `operator`. */
 export function condition(e: Expr, context: CompileContext, operator: string): string {
   const { unit } = context;

@@ -14,7 +14,7 @@ import {
   within,
   recursiveCall,
 } from "./context.ts";
-import { compile, compileValues, fail } from "./expr.ts";
+import { compile, compileValues, failOutOfScope } from "./expr.ts";
 import { usesRegister } from "./inputs.ts";
 import { reboundByEnabled } from "./rebound-by-enabled.ts";
 import { bindVariable, compileBounds } from "./loops.ts";
@@ -28,7 +28,7 @@ export function compileFunction(e: FunctionExpr, context: CompileContext): Piece
   const { base } = context.unit;
   // its values are memoized for one next state, and ENABLED has another
   if (e.self !== null && reboundByEnabled(context.unit.analysis.program).locals.has(e.self))
-    return fail(context, "failConstruct", ['"E532"', '"a function with primes that recurs under ENABLED"'], e);
+    return failOutOfScope("a function with primes that recurs under ENABLED", e, context);
   const self = base.fresh("f");
   if (e.self !== null) context.block.line(`let ${self};`);
   const itself: Entry = {

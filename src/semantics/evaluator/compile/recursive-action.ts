@@ -9,8 +9,9 @@ import { argumentCode, changesMeanwhile, computedAnew, namedBy, passedOn, regist
 import { targetOf, variableOf } from "./assign.ts";
 import type { Block } from "./block.ts";
 import { bind, type CompileContext, emptyEnvironment, type Entry, recursiveCall } from "./context.ts";
-import { fail } from "./expr.ts";
+import { failOutOfScope } from "./expr.ts";
 import { isUnrepeatable } from "./inputs.ts";
+import { liftArgument, type PassedArgument } from "./lift-argument.ts";
 import { mayAssign } from "./may-assign.ts";
 
 /** A recursive definition, at the top level or in a LET. */
@@ -44,14 +45,10 @@ export function recursiveAction(
   const primed = analysis.usedUnderPrime(operator.body);
   const passed = operator.parameters.flatMap((p, i) => passArgument(e.arguments[i], primed.has(p.id), context) ?? []);
   if (passed.length < operator.parameters.length) {
-    fail(
-      context,
-      "failConstruct",
-      [
-        '"E532"',
-        JSON.stringify(`the recursive action ${operator.name} with an action argument that varies between calls`),
-      ],
+    failOutOfScope(
+      `the recursive action ${operator.name} with an action argument that grows or uses a recursive or random LET`,
       e,
+      context,
     );
     return;
   }
@@ -79,20 +76,8 @@ export function recursiveAction(
   recursiveCall(operator.name, e.span, context, () => context.block.line(`${name}(${args.join(", ")});`));
 }
 
-/** How an argument is passed: inlined into the specialized function, or as JavaScript arguments. */
-interface PassedArgument {
-  /** Distinguishes the specializations. */
-  readonly key: string;
-  /** The meaning of the parameter inside the function. */
-  readonly entry: Entry;
-  /** The JavaScript parameters, and the generator of the matching arguments at a call. Both are empty if it is
-   *  inlined. */
-  readonly names: readonly string[];
-  readonly codes: () => readonly string[];
-}
-
 /** Decides how to pass an argument. `isPrimed` says that the body primes the parameter, so its next value is needed
- *  too. Returns null if the argument would have to be inlined, but depends on the scope of the call. */
+ *  too. Returns null if the argument would have to be inlined, but cannot be lifted out of its scope. */
 function passArgument(argument: Argument, isPrimed: boolean, context: ActionContext): PassedArgument | null {
   const isAction = argument.kind === "lambda" || targetOf(argument, context) !== null || mayAssign(argument, context);
   const closed = isAction || isPrimed || mayAssign(argument, context, true) ? closedForm(argument, context) : null;
@@ -103,7 +88,7 @@ function passArgument(argument: Argument, isPrimed: boolean, context: ActionCont
       names: [],
       codes: () => [],
     };
-  if (isAction) return null;
+  if (isAction) return liftArgument(argument, context.environment, context);
   const { mode } = context;
   const { base } = context.unit;
   const [current, next] = [base.fresh("p"), base.fresh("p")];

@@ -51,6 +51,8 @@ export class CodeBase {
   findsHiddenErrors = false;
   /** Present if evaluations are repeated in other orders. */
   guards: CacheGuards | null = null;
+  /** The first construct for which `failOutOfScope` has generated a failure. */
+  unsupported: string | null = null;
   readonly #constantIndex = new Map<number, number[]>();
   readonly #fieldLists = new Map<string, readonly string[]>();
   readonly #shared = new Map<object, number>();

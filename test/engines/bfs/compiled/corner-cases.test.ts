@@ -71,6 +71,9 @@ const withoutErrors: Readonly<Record<string, SmallModel>> = {
   "the name of an action in a recursive LET": withAction(
     r`LET RECURSIVE Again(_) Again(n) == Tock \/ (n > 0 /\ Again(n - 1)) IN Again(x)`,
   ),
+  "an assignment through a LET": withAction(r`x + y = 5 /\ (LET z == x IN z)' = 0 /\ ${others}`),
+  "UNCHANGED through a LET": withAction(r`x + y = 5 /\ UNCHANGED (LET z == x IN z) /\ ${others}`),
+  "an action with a bound variable in the argument of a recursion": withAction(r`\E p \in P : Pass(y, Add(p))`, pass),
   "a union of large sets of functions": evaluated(r`<<1>> \in UNION {[1..i -> 0..x] : i \in 0..20}`),
   "an EXCEPT in a function that is only applied": evaluated(r`[i \in 1..x |-> [<<1>> EXCEPT ![i] = 0]][1][1] = 0`),
   "a choice among functions": choosing("[{1, 2} -> {0, y}]"),
@@ -113,6 +116,14 @@ test.each(Object.entries(withErrors))("the compiled search finds the error of %s
 
 test.each(Object.entries(withoutErrors))("the compiled search keeps the counts of %s", async (_, { spec, config }) => {
   expect(await expectSameSearch(problemOf(spec, config))).toBeGreaterThan(0);
+});
+
+test.each([
+  ["Grow(y + 1, Tick)", r`RECURSIVE Grow(_, _) Grow(n, A) == IF n = 0 THEN A ELSE Grow(n - 1, A /\ x' # 9)`],
+  [r`Tick /\ LET IsZero(v) == v' = 0 IN ~IsZero(x)`, ""],
+])("the circuit does not pass the interpreter's limit in %s", async (action, before) => {
+  const { spec, config } = withAction(r`x + y = 5 /\ ${action}`, before);
+  expect(await expectSameSearch(problemOf(spec, config))).toBe(0);
 });
 
 // The representative has its odd node last, where the comparison does not look.

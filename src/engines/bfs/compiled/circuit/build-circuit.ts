@@ -5,6 +5,7 @@ import { mostComposites } from "../../../../../encodings/unrolling/create-machin
 import { noSpan, type Span } from "../../../../base/span.ts";
 import { checksOf } from "../../../../core/ir/checks-of.ts";
 import type { Expr, Problem } from "../../../../core/ir/ir.ts";
+import { unsupportedConstruct } from "../../../../semantics/evaluator/index.ts";
 import type { Term } from "../../../../solver/term/term-table.ts";
 import { SymbolicState } from "../../../shared/states/symbolic-state.ts";
 import { exactDifference, type FeatureHash, wordsOf } from "../feature-hash.ts";
@@ -49,6 +50,8 @@ export const keyOfAction = ({ name, span }: ActionName): string => `${name} ${sp
  */
 export function* buildCircuit(request: CircuitRequest): Generator<void, Circuit> {
   const { problem, features, sample } = request;
+  const construct = unsupportedConstruct(problem);
+  if (construct !== null) throw new Unsupported(`the explicit evaluator cannot cross-check ${construct}`, noSpan);
   const numbers = new Map<string, number>();
   const actions: ActionName[] = [];
   const numberOf = (action: ActionName): number => {
