@@ -3,7 +3,7 @@ import { Analysis } from "./compile/analysis.ts";
 import { actionSource, expressionSource } from "./compile/root.ts";
 import { CodeBase } from "./compile/unit.ts";
 
-/** Returns a construct of Next or a check at which the explicit evaluator would stop with E532, although the symbolic
+/** Returns a construct of Next or a check at which the explicit evaluator may give up, although the symbolic
  *  one may evaluate it; null if there is none. Cost: it generates their code. */
 export function unsupportedConstruct({ program, next, checks }: Problem): string | null {
   const base = new CodeBase(new Analysis(program), false, false, false);

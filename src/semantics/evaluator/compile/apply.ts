@@ -52,6 +52,8 @@ export function compileLocal(e: Extract<Expr, { kind: "local" }>, context: Compi
     invariant(entry.argument.kind !== "lambda", "an operator is applied", e.span);
     return compileUse(entry.argument, entry.appliedFirst, { ...context, environment: entry.environment });
   }
+  if (entry.kind === "parameter" && reboundByEnabled(context.unit.analysis.program).locals.has(e.id))
+    context.unit.base.unsupported ??= `the primed argument ${e.name} under ENABLED`; // it cannot be assigned there
   const access = accessOf(entry, context);
   return access === null ? failOutOfScope(`${e.name} under a prime or \\cdot`, e, context) : read(access, context);
 }

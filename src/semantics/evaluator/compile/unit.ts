@@ -51,7 +51,7 @@ export class CodeBase {
   findsHiddenErrors = false;
   /** Present if evaluations are repeated in other orders. */
   guards: CacheGuards | null = null;
-  /** The first construct for which `failOutOfScope` has generated a failure. */
+  /** The first construct whose code may fail for lack of a scope, although it has a value in TLA+. */
   unsupported: string | null = null;
   readonly #constantIndex = new Map<number, number[]>();
   readonly #fieldLists = new Map<string, readonly string[]>();

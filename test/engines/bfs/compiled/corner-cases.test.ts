@@ -121,6 +121,10 @@ test.each(Object.entries(withoutErrors))("the compiled search keeps the counts o
 test.each([
   ["Grow(y + 1, Tick)", r`RECURSIVE Grow(_, _) Grow(n, A) == IF n = 0 THEN A ELSE Grow(n - 1, A /\ x' # 9)`],
   [r`Tick /\ LET IsZero(v) == v' = 0 IN ~IsZero(x)`, ""],
+  [
+    r`(IF Can(x', y) THEN Tick ELSE Tock)`,
+    "RECURSIVE Can(_, _) Can(v, n) == IF n = 0 THEN ENABLED (v = 1) ELSE Can(v, n - 1)",
+  ],
 ])("the circuit does not pass the interpreter's limit in %s", async (action, before) => {
   const { spec, config } = withAction(r`x + y = 5 /\ ${action}`, before);
   expect(await expectSameSearch(problemOf(spec, config))).toBe(0);
