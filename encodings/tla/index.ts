@@ -18,7 +18,7 @@ export {
   locationOf,
 } from "./context.ts";
 export { type Exchange, OrderMatters } from "./actions/first-choice.ts";
-export { createMachine } from "./machine.ts";
+export { createMachine, sideMachine } from "./machine.ts";
 export { evaluate, evaluateBool } from "./evaluate.ts";
 export { type Step, initialStep, nextStep, rootContext, withState } from "./actions/step.ts";
 export {

@@ -48,3 +48,25 @@ export function createMachine(
     isOverdue: overdueTest(),
   };
 }
+
+/** Returns a machine that evaluates further predicates in the states of `main`, and knows what is feasible there. It has
+ *  its own memos, doubts and omissions, so that `main` learns of none. Once `isOverdue` is true, its evaluation throws
+ *  `Unsupported`, which leaves the shared tables intact. Precondition: those states have no total functions, Skolem
+ *  constants or fresh strings. */
+export function sideMachine(main: Machine, isOverdue: () => boolean): Machine {
+  return {
+    ...main,
+    constants: new Map(),
+    knownIn: remember((): Known => new Map(), new WeakMap<StateSym, Known>()),
+    unshared: new Set(main.unshared),
+    omissions: [],
+    exceeded: new Set(),
+    doubts: [],
+    skolems: null,
+    strings: null,
+    onPredicate: () => {},
+    profiler: null,
+    active: [],
+    isOverdue,
+  };
+}

@@ -572,6 +572,8 @@ export const tuning = {
     /** The explicit search and the engine after it each get this share of the run's work, and at least `min`. */
     share: 0.08,
     min: { search: 0.25, engine: 0.5 },
+    /** A bounded search that runs alone spends this share of its work so far on goals, and at least `min`. */
+    unrolling: { share: 0.25, min: 0.5 },
     /** Excluding a goal in all states takes about as long as a complete run did. */
     complete: { factor: 2, max: 10 },
     /** If a verdict or a listing depends on the goals. */

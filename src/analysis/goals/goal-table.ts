@@ -86,6 +86,11 @@ export class GoalTable {
     return this.#entryOf(name).goal.skipsErrors === true;
   }
 
+  /** Returns the negations of a goal as checks, which all have one name. */
+  checksOf(goal: Goal): readonly Check[] {
+    return this.#entryOf(goal).checks;
+  }
+
   obstacleOf(goal: Goal): string | null {
     return this.#entryOf(goal).obstacle;
   }

@@ -16,6 +16,8 @@ export interface Goal {
   readonly negations: readonly Negation[];
   /** The action of Next that a witness names, with closed expressions for its first arguments. */
   readonly call?: { readonly name: string; readonly arguments: readonly Expr[] };
+  /** The key of an action that labels steps. */
+  readonly label?: string | undefined;
   /** It may also be reached where the negations hold, so it is never reported as unreachable. */
   readonly isPartial?: boolean;
   /** A negation that cannot be evaluated on one step is still tried on the others, and is not reported. */

@@ -1,4 +1,5 @@
 // Antecedent failure (Beatty and Bryant, DAC 1994): `P => Q` says nothing about Q if P is never true.
+import { remember } from "../../base/remember.ts";
 import type { Span } from "../../base/span.ts";
 import { call, literal } from "../../core/ir/build.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
@@ -28,8 +29,10 @@ interface Position extends Pick<Premise, "name" | "guards" | "parent"> {
 }
 
 /** Returns the premises of all invariants and properties, outermost first. A premise counts wherever its property is
- *  evaluated: for a temporal property, only within the constraints. */
-export function premisesOf(problem: Problem): readonly Premise[] {
+ *  evaluated: for a temporal property, only within the constraints. A problem always gets the same objects. */
+export const premisesOf = remember(collectPremises, new WeakMap<Problem, readonly Premise[]>());
+
+function collectPremises(problem: Problem): readonly Premise[] {
   const safety = checksOf(problem, "required");
   const temporal = problem.liveness.map((part) => ({ ...part, about: "initial state" }) as const);
   const collector = new PremiseCollector(problem.program);

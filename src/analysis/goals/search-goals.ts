@@ -26,16 +26,20 @@ export interface GoalSearch {
 export async function searchGoals(table: GoalTable, search: GoalSearch): Promise<void> {
   const { workSeconds, seed = 1 } = search;
   const budget = search.budget.child();
-  const tools = (): SearchTools =>
-    searchTools(problemOfGoals(table.problem, table.open), { mode: "bfs", seed, shared: new SharedSearch(1) });
-  if (table.open.length === 0 || workSeconds === 0) return;
+  const tools = (checks: readonly Check[]): SearchTools =>
+    searchTools(problemOfGoals(table.problem, checks), { mode: "bfs", seed, shared: new SharedSearch(1) });
+  // the first levels of a small model show that a goal is unreachable, which says more than an exclusion up to a bound
+  const undecided = table.openWithin(Infinity);
+  if (undecided.length === 0 || workSeconds === 0) return;
   createModelValues(table.problem.program);
   try {
     const { share, max } = tuning.goals.levels;
-    const isDone = abandonAfter(Math.min(max, share * workSeconds), () => searchLevels(table, tools(), budget));
+    const isDone = abandonAfter(Math.min(max, share * workSeconds), () =>
+      searchLevels(table, tools(undecided), budget),
+    );
     if (search.isBrief === true) table.dropMinor();
     if (isDone === true || table.open.length === 0) return;
-    await (await import("./walk-to-goals.ts")).walkToGoals(table, tools(), { ...search, budget });
+    await (await import("./walk-to-goals.ts")).walkToGoals(table, tools(table.open), { ...search, budget });
   } catch (error) {
     if (!(error instanceof LimitReached)) throw error;
   }
@@ -49,7 +53,7 @@ const throwError: Tell = (_, error) => {
 function searchLevels(table: GoalTable, { problem, evaluator, facts }: SearchTools, budget: Budget): boolean {
   const levelled = { evaluator, atLevel: (level: number): void => void (facts.level = level) };
   const sources = new Map<Arrival, Arrival | null>();
-  let open = table.open;
+  let open = table.openWithin(Infinity);
   /** The goals that could not be evaluated somewhere, and may have been reached there. */
   const failed = new Set<string>();
   const excludeOpen = (depth: number): void => {

@@ -1,5 +1,5 @@
-// After a run, says what it has exercised. The goals get a search of their own, so they cannot change how the checks are
-// searched: every reduction stays on, and an error in a premise is not an error of the run.
+// After a run, says what it has exercised. The goals cannot change how the checks are searched: every reduction stays on,
+// and an error in a premise is not an error of the run. Those that the run has not decided get a search of their own.
 import { emptinessWarnings, GoalTable } from "../../analysis/goals/index.ts";
 import type { Checked } from "../answer/index.ts";
 import { isEmpty, isExact, type Scope, scopeOf } from "../answer/scope.ts";
@@ -11,6 +11,7 @@ import { actionReport } from "./goals/action-report.ts";
 import { askForEmptiness, coveredDepth, decideGoals } from "./goals/decide-goals.ts";
 import { premiseReport } from "./goals/premise-report.ts";
 import { seeksGoals } from "./goals/seeks-goals.ts";
+import { WatchedGoals } from "./goals/watched-goals.ts";
 import { type Advice, advisory } from "../runner/advisory.ts";
 import type { Query, Work } from "../runner/stage.ts";
 
@@ -20,6 +21,7 @@ export const coverage = advisory("goals", (query, { name, loadEngine }) => {
   const { coverage: listsAll = false } = options;
   if (options.findVacuous === false || !seeksGoals(query)) return null;
   let advice: Advice | null = null;
+  const watched = new WatchedGoals(listsAll);
   const after = (answer: Checked): Work | null => {
     const { model, problem } = answer;
     if (problem?.next == null || options.signal?.aborted === true || !isWorthGoals(answer, listsAll)) return null;
@@ -52,12 +54,19 @@ export const coverage = advisory("goals", (query, { name, loadEngine }) => {
     const task = { model, options, table, answer, isThorough, loadEngine };
     return async (turn) => {
       if (mayBeEmpty && reportsEmpty(await askForEmptiness(task, turn))) return;
+      watched.addTo(table, goals, depth);
       if (goals.length > 0) await decideGoals(task, turn);
       addReports();
     };
   };
   const { share, max } = tuning.stages.coverage;
-  return { reserve: listsAll ? { share } : { share, max }, after, advise: () => advice, statistic: "goalSeconds" };
+  return {
+    hints: { watchGoals: (problem) => watched.watch(problem) },
+    reserve: listsAll ? { share } : { share, max },
+    after,
+    advise: () => advice,
+    statistic: "goalSeconds",
+  };
 });
 
 /** An answer with errors keeps the problem with sorted folds, even if its other checks have passed in every order. */

@@ -7,7 +7,8 @@ import type { Checked } from "../answer/index.ts";
 import type { KeptResults } from "../../proofs/induction/result-cache.ts";
 import type { FieldRole } from "../../core/log/index.ts";
 import type { StorageOptions } from "../../engines/bfs/disk/storage.ts";
-import type { StepProgress } from "../../semantics/verdict/report.ts";
+import type { Problem } from "../../core/ir/ir.ts";
+import type { GoalWatch, StepProgress } from "../../semantics/verdict/report.ts";
 import type { StrategyEvent } from "./strategy-events.ts";
 import type { Hints, HintStore } from "./hints.ts";
 
@@ -18,6 +19,8 @@ export interface Options extends PlainOptions, StorageOptions {
   readonly signal?: AbortSignal;
   /** Called during long synchronous computations, as a chance to abort `signal`. */
   readonly poll?: () => void;
+  /** Set by the stage `coverage`: returns the goals that a bounded search of this problem decides if it runs alone. */
+  readonly watchGoals?: (problem: Problem) => GoalWatch;
   /** Called after each step, and periodically during a long one. */
   readonly onProgress?: (progress: StepProgress) => void;
   /** Called with a one-time status message. */
@@ -230,7 +233,10 @@ export type StartEngine = (
   awaited?: Promise<void>,
 ) => () => Promise<void>;
 
-type LiveOption = Exclude<keyof Options, keyof PlainOptions | `on${Capitalize<string>}` | "poll" | "elsewhere">;
+type LiveOption = Exclude<
+  keyof Options,
+  keyof PlainOptions | `on${Capitalize<string>}` | "poll" | "elsewhere" | "watchGoals"
+>;
 
 /** The options that are neither plain data nor functions. The type forces an entry for each of them. */
 const liveOptions: Readonly<Record<LiveOption, true>> = {

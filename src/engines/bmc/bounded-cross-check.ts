@@ -13,7 +13,7 @@ import {
 } from "../shared/cross-check/index.ts";
 import type { Walk } from "../shared/cross-check/probe-walk.ts";
 import { checksOf, withoutNamed } from "../../core/ir/checks-of.ts";
-import type { Problem } from "../../core/ir/ir.ts";
+import type { Check, Problem } from "../../core/ir/ir.ts";
 import type { Trace } from "../../core/trace/trace.ts";
 import { typeSuffix } from "../../core/value/type-suffix.ts";
 import { withTotals } from "../../semantics/evaluator/runtime/totals.ts";
@@ -168,8 +168,9 @@ export class BoundedCrossCheck {
 
   /** Throws `Disagreement` if the search found no error and the sample contradicts it. Returns the counts to report:
    *  the states in which the checks were evaluated, those found in the encoding, those of the longest walk, and the
-   *  compared predicates. The verdict is not about the `violated` checks. */
-  confirm(verdict: Verdict, violated: readonly string[]): Record<string, number> {
+   *  compared predicates. The verdict is not about the `violated` checks. `unreached` are the negations of the goals
+   *  that the search has excluded at every depth. */
+  confirm(verdict: Verdict, violated: readonly string[], unreached: readonly Check[]): Record<string, number> {
     if (verdict.kind !== "holds") return {};
     const { temporal, complete, depth } = verdict;
     const crossCheckedStates = this.#explicitly(() =>
@@ -181,6 +182,8 @@ export class BoundedCrossCheck {
       }),
     );
     if (this.#disagreement !== null) throw this.#disagreement;
+    if (unreached.length > 0)
+      testClaim({ ...this.#problem, checks: unreached, checkDeadlock: false }, sampleWith(this.#walks), {});
     const longestSample = Math.max(0, ...this.#walks.map(({ states }) => states.length));
     return {
       longestSample,

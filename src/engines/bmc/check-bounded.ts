@@ -43,7 +43,8 @@ export async function checkBounded(problem: Problem, options: CheckOptions, repo
   if (problem.init === null || problem.next === null)
     return report(evidenceOf([], [noBehaviours(problem)]), 0, options.solver);
   const search: DrawSearch = (posed, progress, isRewritten) => {
-    const asked = isRewritten ? { ...options, findLemmas: undefined, onFound: undefined, goesOn: undefined } : options;
+    const ofOriginal = { findLemmas: undefined, onFound: undefined, goesOn: undefined, watch: undefined };
+    const asked = isRewritten ? { ...options, ...ofOriginal } : options;
     return pastUndefined(posed, asked, (own, isFree) =>
       asked.runs === undefined || own.next === null
         ? searchAll(own, asked, progress, { isFree, runs: null })
@@ -155,25 +156,30 @@ async function searchWith(
     solver.dispose();
   }
   // the safety checks may hold while a temporal property exceeds a limit
-  const evidence = search.evidence();
+  const { result } = search;
+  const evidence = result.evidence();
   const success = verdictsOf(evidence).find(isSuccess);
   const open = verdictsOf(evidence).filter((v) => v.kind !== "holds");
   if (open.length > 0 && open.every((v) => v.kind === "unknown" && v.reason === "incomplete")) {
     const raised = raiseLimits(machine, options);
-    if (raised !== null || search.open.hasPostponed) return raised;
+    if (raised !== null || result.open.hasPostponed) return raised;
   }
   const { seconds = 0, ...counts } = solver.statistics();
+  const unreached = search.goals?.negationsWithin(result.depth) ?? [];
+  const crossChecked =
+    success === undefined ? {} : search.crossCheck?.confirm(success, result.open.violated, unreached);
+  if (search.goals !== null) options.watch?.onDecided(search.goals.progress);
   return {
     ...evidence,
-    skipped: search.skipped,
-    warnings: search.warnings,
-    details: search.isShortest ? {} : { isShortest: false },
-    depth: search.depth,
+    skipped: result.skipped,
+    warnings: result.warnings,
+    details: result.isShortest ? {} : { isShortest: false },
+    depth: result.depth,
     engine: "bmc",
     solver: solver.name,
     stats: {
       ...counts,
-      ...(success === undefined ? {} : search.crossCheck?.confirm(success, search.open.violated)),
+      ...crossChecked,
       ...(richShapes.size === 0 ? {} : { richShapes: richShapes.size }),
       solverSeconds: seconds,
       terms: machine.m.terms.size,

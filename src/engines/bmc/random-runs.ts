@@ -43,21 +43,19 @@ export class RandomRuns {
   /** Returns the step that follows `k` steps, using a random enabled action. If the run is being searched again, it
    *  repeats its earlier action. `stepOf` encodes an action, and also looks for the errors of `problem` in that step.
    *
-   *  Returns null if no action is left, and false if a callback returns false to end the search. */
+   *  Returns null if no action is left. */
   async step(
     k: number,
     problem: Problem,
-    stepOf: (action: Expr, problem: Problem) => Promise<Step | false>,
-    isEnabled: (step: Step) => Promise<"sat" | "unsat" | false>,
-  ): Promise<Step | null | false> {
+    stepOf: (action: Expr, problem: Problem) => Promise<Step>,
+    isEnabled: (step: Step) => Promise<boolean>,
+  ): Promise<Step | null> {
     const withoutDeadlock = { ...problem, checkDeadlock: false };
     if (k < this.#steps.length) return stepOf(this.#steps[k].action, withoutDeadlock);
     const current = this.#prefixAfter(k);
     for (const action of this.#sampler.shuffled([...current.open.keys()])) {
       const step = await stepOf(action, withoutDeadlock);
-      const answer = step && (await isEnabled(step));
-      if (answer === false) return false;
-      if (answer === "unsat") {
+      if (!(await isEnabled(step))) {
         current.open.delete(action);
         continue;
       }
@@ -68,8 +66,8 @@ export class RandomRuns {
       return step;
     }
     // no action was ever enabled here, so the whole of Next is searched for a deadlock
-    const mayDeadlock = current.isStuck && problem.checkDeadlock;
-    return mayDeadlock && problem.next !== null && (await stepOf(problem.next, problem)) === false ? false : null;
+    if (current.isStuck && problem.checkDeadlock && problem.next !== null) await stepOf(problem.next, problem);
+    return null;
   }
 
   /** Returns the step of `action` with an empty list of witnesses for each choice of the other actions. The replay

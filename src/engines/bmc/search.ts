@@ -1,13 +1,10 @@
-import { checksOf } from "../../core/ir/checks-of.ts";
 import { stopwatch } from "../../runtime/index.ts";
 import { InternalError } from "../../base/invariant.ts";
-import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import type { Expr, Problem } from "../../core/ir/ir.ts";
 import type { SatOptions } from "../../solver/sat-solver.ts";
 import type { Answer, Solver } from "../../solver/solver.ts";
 import {
   type Machine,
-  OrderMatters,
   type StateSym,
   type Step,
   initialStep,
@@ -20,30 +17,25 @@ import {
   stateTargets,
   stepTargets,
 } from "../../../encodings/tla/index.ts";
-import { FALSE, type Term, not } from "../../solver/term/term-table.ts";
-import type { Assignment } from "../../solver/term/assignment.ts";
+import { FALSE, type Term } from "../../solver/term/term-table.ts";
 import { withLemmas } from "./bounded-lemmas.ts";
 import { BoundedLiveness } from "./bounded-liveness.ts";
 import { trueOfAll } from "../../semantics/temporal/true-of-all.ts";
 import type { CheckOptions, Reporter } from "../../semantics/verdict/report.ts";
-import { type Verdict, unknownVerdict } from "../../semantics/verdict/verdict.ts";
 import { isStackOverflow } from "../../semantics/evaluator/runtime/failure.ts";
 import { Assertions } from "../../../encodings/unrolling/assertions.ts";
 import { EncodingCutShort, watchEncoding } from "../../../encodings/unrolling/watch-encoding.ts";
 import { BoundedCrossCheck } from "./bounded-cross-check.ts";
-import { differs } from "../../../encodings/unrolling/differs.ts";
+import { BoundedGoals } from "./bounded-goals.ts";
 import { PossibleSearch, type Witness } from "./possible.ts";
-import { emptyChecks, enabledAction, exchanges, possibility, repetition, type Subject } from "./subject.ts";
+import { emptyChecks, type Subject } from "./subject.ts";
 import { Vacuity } from "./vacuity.ts";
 import { OpenChecks } from "./open-checks.ts";
-import { raiseLimits } from "./raise-limits.ts";
+import { Queries } from "./queries.ts";
 import { type RecordEncoding, reviewRecordEncoding } from "./record-growth.ts";
-import { replayModel, TargetSearch, type Unrolling, witnessedStates } from "./target-search.ts";
-import { isAboutUndefined, type UndefinedValue } from "../../semantics/verdict/error-verdict.ts";
+import { SearchOver, SearchResult, staysAfter } from "./search-result.ts";
+import type { Unrolling } from "./target-search.ts";
 import type { RandomRuns } from "./random-runs.ts";
-import type { Omission } from "../../semantics/verdict/omission.ts";
-import { cover, idsOf, type Reach, safetyOf, untilStopped } from "../../semantics/verdict/coverage.ts";
-import { type Evidence, evidenceOf, withOmissions } from "../../semantics/verdict/evidence.ts";
 import { constraintsOf } from "../../semantics/verdict/restriction.ts";
 
 /** A solver, the options that it was created with, and the actions to unroll: null for all. */
@@ -57,23 +49,24 @@ interface SearchOptions extends CheckOptions {
   readonly records: RecordEncoding;
 }
 
-/** One run of bounded model checking: the behaviours so far as a list of guarded states, asserted step by step. */
+/** The formulas about the behaviours of exactly `k` steps. */
+interface Depth {
+  readonly k: number;
+  /** The possible errors in the last state, and in the step to it. */
+  readonly targets: readonly Target[];
+  /** The constraints hold there, so that the last state is expanded. */
+  readonly allowed: Term;
+  readonly witnesses: readonly Witness[];
+  /** Excludes the counterexamples of this depth that are known. */
+  readonly blocked: Term[];
+}
+
+/** One run of bounded model checking: the behaviours so far as a list of guarded states, asserted step by step. This
+ *  class builds the formulas, and `Queries` solves them and decodes their models. */
 export class Search {
-  /** The errors and limits that the search has met. */
-  readonly verdicts: Verdict[] = [];
-  readonly warnings: Diagnostic[] = [];
-  /** Steps that were searched completely. */
-  depth = -1;
-  /** False if the violated check was left undecided at a smaller depth. */
-  isShortest = true;
-  /** The first undefined value that the search has gone past; `verdicts` are about the behaviours without one. */
-  skipped: UndefinedValue | null = null;
-  readonly open: OpenChecks;
+  readonly result: SearchResult;
   readonly crossCheck: BoundedCrossCheck | null;
-  /** Set once the search has reached its bound, or has no behaviour left. */
-  #reach: Reach | null = null;
-  /** The construct without an encoding that ended the search. */
-  #unsupported: readonly Omission[] = [];
+  readonly goals: BoundedGoals | null;
   readonly #problem: Problem;
   readonly #machine: Machine;
   readonly #solver: Solver;
@@ -87,6 +80,7 @@ export class Search {
   readonly #liveness: BoundedLiveness | null;
   readonly #possible: PossibleSearch;
   readonly #unrolling: Unrolling;
+  readonly #queries: Queries;
 
   constructor(
     problem: Problem,
@@ -101,106 +95,172 @@ export class Search {
     this.#runs = runs;
     this.#options = options;
     this.#reporter = reporter;
+    const check: Unrolling["check"] = (...query) => this.#check(...query);
     this.#vacuity =
       options.findVacuous === true
-        ? new Vacuity(problem, machine, (assumptions, budget) => this.#check(assumptions, emptyChecks, budget))
+        ? new Vacuity(problem, machine, (assumptions, budget) => check(assumptions, emptyChecks, budget))
         : null;
     this.#assertions = new Assertions(machine, solver, sat);
     machine.skolems = { define: (t) => this.#assertions.assert(t), latest: FALSE, made: [], approximated: null };
     this.#possible = new PossibleSearch(problem, machine);
     this.#liveness = problem.liveness.length === 0 ? null : new BoundedLiveness(problem, machine, options);
     this.crossCheck = options.crossCheck === false ? null : new BoundedCrossCheck(problem, machine, solver, options);
-    this.open = new OpenChecks(problem, options.attempt ?? 0);
-    this.#unrolling = {
+    const open = new OpenChecks(problem, options.attempt ?? 0);
+    this.result = new SearchResult(problem, machine, open, this.#liveness);
+    const unrolling: Unrolling = {
       problem,
       machine,
       steps: this.#steps,
       assertions: this.#assertions,
-      open: this.open,
+      open,
       length: options.length,
       mayRaise: options.unwinds !== false,
-      check: withLemmas((...query) => this.#check(...query), machine, this.#steps, solver, options),
+      check: withLemmas(check, machine, this.#steps, solver, options),
       onPhase: (phase) => this.#progress(Math.max(0, this.#steps.length - 1), phase),
     };
+    this.#unrolling = unrolling;
+    this.goals = options.watch === undefined ? null : new BoundedGoals(options.watch.goals, unrolling, options.budget);
+    const onExhausted = (depth: number): void => this.#finish(depth, true);
+    this.#queries = new Queries({ unrolling, result: this.result, options, solver, check, onExhausted });
   }
 
   /** Searches up to the bound, or until an error, a limit or a construct without an encoding ends the search. */
   async run(): Promise<void> {
+    const { result } = this;
     const watch = watchEncoding(this.#machine, this.#options.budget);
     try {
-      await this.#unroll();
+      await this.#search();
     } catch (error) {
-      if (error instanceof EncodingCutShort) this.#stop({ kind: "unknown", reason: error.limit, detail: "" });
-      else if (isUnsupported(error)) this.#giveUp({ detail: error.message, ...locationOf(error) });
-      else if (isStackOverflow(error)) this.#giveUp({ detail: "an expression or value is nested too deeply" });
-      else throw error;
+      if (error instanceof EncodingCutShort) result.addLimit({ kind: "unknown", reason: error.limit, detail: "" });
+      else if (isUnsupported(error)) result.addUnsupported({ detail: error.message, ...locationOf(error) });
+      else if (isStackOverflow(error)) result.addUnsupported({ detail: "an expression or value is nested too deeply" });
+      else if (!(error instanceof SearchOver)) throw error;
     } finally {
       watch.stop();
     }
-    this.warnings.push(...this.open.unconfirmed, ...(this.#liveness?.warnings() ?? []));
-    const [first] = this.verdicts;
+    result.warnings.push(...result.open.unconfirmed, ...(this.#liveness?.warnings() ?? []));
+    const [first] = result.verdicts;
     const bottleneck = first?.kind === "unknown" && first.reason !== "incomplete" ? watch.bottleneck() : null;
     if (first?.kind === "unknown" && bottleneck !== null)
-      this.verdicts[0] = { ...first, ...bottleneck, cause: "encoding" };
+      result.verdicts[0] = { ...first, ...bottleneck, cause: "encoding" };
   }
 
-  async #unroll(): Promise<void> {
+  /** As in TLC, all states after `k` steps are checked before one is expanded: where one is bad, Next is not needed. */
+  async #search(): Promise<void> {
     const { init, next } = this.#problem;
     if (init === null || next === null) throw new InternalError("there is something to unroll");
-    this.#progress(0, "unroll");
-    let step = this.#restricted(initialStep(this.#machine, init));
-    if (!(await this.#enumerate(0, expansionTargets(this.#machine, this.#problem, step, true), [], step))) return;
+    let step = await this.#start(init);
     for (let k = 0; ; k++) {
-      const expands = k < this.#options.length;
-      const pruned = expands || k === 0 || this.#liveness !== null;
-      step = this.#append(step, pruned);
-      const possible = step.taken !== FALSE;
-      if (!possible && k > 0) return this.#finish(k - 1, true);
-      await this.crossCheck?.reached(this.#unrolling);
-      const targets = this.open.encode((one) => stateTargets(this.#machine, one, step.state, k === 0));
-      const started = (await this.#vacuity?.reached(step, targets, k === 0, pruned)) ?? possible;
-      if (!started) return this.#finish(-1, true);
-      if (k > 0)
-        targets.push(...this.open.encode((one) => stepTargets(this.#machine, one, this.#state(k - 1), step.state)));
-      const isConstrained = expands || this.#liveness !== null || !this.#possible.isEmpty;
-      const ofConstraints: Target[] = [];
-      const allowed = isConstrained ? this.#constraint(k, ofConstraints) : FALSE;
-      targets.unshift(...ofConstraints); // TLC asks CONSTRAINTs of a state before its invariants
-      const wanted = this.#possible.wanted(
-        this.#steps.map((s) => s.state),
-        allowed,
-        targets,
-      );
-      const blocked: Term[] = [];
-      // As in TLC, all states after k steps are looked at before one is expanded: where one is bad, Next is not needed.
-      if (!(await this.#enumerate(k, targets, blocked))) return;
-      const following = expands ? await this.#expand(k, next, allowed, blocked) : null;
-      if (following === false) return;
-      if (!(await this.#repetitions(allowed))) return this.#safetyFirst(k, following, allowed);
-      if (!(await this.#witnesses(wanted))) return;
-      if (this.open.isEmpty) await this.crossCheck?.unrolled(this.#steps.map((s) => s.state));
-      if (this.#missed().length === 0 && this.#runs === null) this.depth = k;
-      this.#progress(k, "solve", this.depth === k);
-      if (following === null) return this.#finish(k, expands); // below the bound: nothing is expanded any more
-      this.#assertions.assert(allowed);
+      const depth = await this.#unroll(k, step);
+      if (depth === null) return this.#finish(k - 1, true);
+      await this.#queries.findErrors(k, depth.targets, depth.blocked, null);
+      const following = await this.#expand(depth, next);
+      await this.#findLassos(depth, following);
+      await this.#queries.findWitnesses(this.#possible, depth.witnesses);
+      await this.#completeDepth(k);
+      if (following === null) return this.#finish(k, k < this.#options.length);
+      this.#assertions.assert(depth.allowed);
       step = following;
     }
   }
 
-  /** The step after `k` steps, from the states that are expanded; null if there are none, false if the search is over. */
-  async #expand(k: number, next: Expr, allowed: Term, blocked: Term[]): Promise<Step | null | false> {
+  /** Returns the step to the initial states, after a search for errors in evaluating Init. */
+  async #start(init: Expr): Promise<Step> {
+    this.#progress(0, "unroll");
+    const step = this.#restricted(initialStep(this.#machine, init));
+    await this.#queries.findErrors(0, expansionTargets(this.#machine, this.#problem, step, true), [], step);
+    return step;
+  }
+
+  /** Asserts step `k`, and encodes the checks after it. Returns null if no behaviour takes it. */
+  async #unroll(k: number, step: Step): Promise<Depth | null> {
+    const [machine, { open }] = [this.#machine, this.result];
+    const isNeededLater = k < this.#options.length || this.#liveness !== null;
+    const pruned = isNeededLater || k === 0;
+    const taken = this.#append(step, pruned);
+    const isPossible = taken.taken !== FALSE;
+    if (!isPossible && k > 0) return null;
+    await this.crossCheck?.reached(this.#unrolling);
+    const targets = open.encode((one) => stateTargets(machine, one, taken.state, k === 0));
+    if (!((await this.#vacuity?.reached(taken, targets, k === 0, pruned)) ?? isPossible)) return null;
+    if (k > 0) targets.push(...open.encode((one) => stepTargets(machine, one, this.#state(k - 1), taken.state)));
+    const ofConstraints: Target[] = [];
+    const allowed = isNeededLater || !this.#possible.isEmpty ? this.#constraint(k, ofConstraints) : FALSE;
+    targets.unshift(...ofConstraints); // TLC asks CONSTRAINTs of a state before its invariants
+    const states = this.#steps.map((s) => s.state);
+    return { k, targets, allowed, witnesses: this.#possible.wanted(states, allowed, targets), blocked: [] };
+  }
+
+  /** Returns the following step, after a search for deadlocks and for errors in evaluating Next. Returns null at the
+   *  bound, and if no state is expanded. */
+  async #expand({ k, allowed, blocked }: Depth, next: Expr): Promise<Step | null> {
+    if (k >= this.#options.length) return null;
     if ((await this.#vacuity?.expanding(k, allowed)) === false || allowed === FALSE) return null;
     this.#progress(k, "unroll");
-    const stepOf = async (action: Expr, problem: Problem): Promise<Step | false> => {
+    const stepOf = async (action: Expr, problem: Problem): Promise<Step> => {
       const own = this.#restricted(nextStep(this.#machine, action, this.#state(k), this.#steps[k].chosenBefore));
       const step = this.#runs?.withOtherChoices(action, own) ?? own;
-      return (await this.#enumerate(k, this.#targetsOfExpansion(problem, step, allowed), blocked, step)) && step;
+      await this.#queries.findErrors(k, this.#targetsOfExpansion(problem, step, allowed), blocked, step);
+      return step;
     };
-    if (this.#runs === null) return stepOf(next, this.open.rest);
-    return this.#runs.step(k, this.open.rest, stepOf, async ({ taken }) => {
-      const answer = taken === FALSE ? null : await this.#check([allowed, taken], enabledAction);
-      return answer?.kind === "unknown" ? this.#stop(answer) : (answer?.kind ?? "unsat");
-    });
+    const { rest } = this.result.open;
+    if (this.#runs === null) return stepOf(next, rest);
+    return this.#runs.step(k, rest, stepOf, (step) => this.#queries.isEnabled(step, allowed));
+  }
+
+  async #findLassos(depth: Depth, following: Step | null): Promise<void> {
+    if (this.#liveness === null) return;
+    try {
+      await this.#queries.findLassos(this.#liveness, depth.allowed);
+    } catch (error) {
+      if (error instanceof SearchOver && following !== null) await this.#safetyFirst(depth, following);
+      throw error;
+    }
+  }
+
+  /** After a violation by a behaviour that stays in its last state: looks for an error after as many steps, counting the
+   *  one that changes nothing, which is then reported instead, as by TLC. */
+  async #safetyFirst({ k, allowed }: Depth, following: Step): Promise<void> {
+    const found = this.result.verdicts.at(-1);
+    if (found === undefined || !staysAfter(found, k)) return;
+    this.#assertions.assert(allowed);
+    const { state } = this.#append(following, false);
+    try {
+      const targets = [
+        ...stateTargets(this.#machine, this.#problem, state, false),
+        ...stepTargets(this.#machine, this.#problem, this.#state(k), state),
+      ];
+      await this.#queries.findErrors(k + 1, targets, [], null);
+    } catch (error) {
+      if (!(error instanceof SearchOver || isUnsupported(error))) throw error;
+    }
+    this.result.verdicts.splice(this.#options.maxErrors);
+  }
+
+  /** Cross-checks and reports depth `k`, and tries the goals there. The next step would exclude the behaviours that end
+   *  here. */
+  async #completeDepth(k: number): Promise<void> {
+    const { result } = this;
+    if (result.open.isEmpty) await this.crossCheck?.unrolled(this.#steps.map((s) => s.state));
+    if (result.missed().length === 0 && this.#runs === null) result.depth = k;
+    this.#progress(k, "solve", result.depth === k);
+    if (result.depth === k && result.verdicts.length === 0) await this.goals?.decide(k);
+  }
+
+  /** Concludes a search of `depth` steps. `complete`: no behaviour is longer. */
+  #finish(depth: number, complete: boolean): void {
+    const { result } = this;
+    if (result.open.isEmpty && result.skipped === null && this.#runs === null) result.depth = depth;
+    if (result.verdicts.length > 0) return;
+    result.reach = { extent: complete ? "all" : "bound", depth, within: constraintsOf(this.#problem) };
+    if (result.missed().length > 0) return;
+    if (complete) this.goals?.exhausted(depth);
+    result.verdicts.push(...this.#possible.verdicts(Math.max(0, depth), complete));
+    result.warnings.push(
+      ...trueOfAll(this.#problem),
+      ...(complete ? (this.#liveness?.findings() ?? []) : []),
+      ...(this.#vacuity?.findings(depth, complete) ?? []),
+    );
   }
 
   #targetsOfExpansion(problem: Problem, step: Step, allowed: Term): readonly Target[] {
@@ -219,7 +279,7 @@ export class Search {
     const taken = this.#assertions.take(step, pruned);
     this.#steps.push(taken);
     this.#machine.levels.set(taken.state, this.#steps.length);
-    if (pruned && this.verdicts.length === 0)
+    if (pruned && this.result.verdicts.length === 0)
       reviewRecordEncoding(this.#machine, this.#steps, this.#options.records, this.#options.length);
     return taken;
   }
@@ -227,47 +287,6 @@ export class Search {
   #restricted(step: Step): Step {
     this.#assertions.assert(...step.inputs);
     return step;
-  }
-
-  #finish(depth: number, complete: boolean): void {
-    if (this.open.isEmpty && this.skipped === null && this.#runs === null) this.depth = depth;
-    if (this.verdicts.length > 0) return;
-    this.#reach = { extent: complete ? "all" : "bound", depth, within: constraintsOf(this.#problem) };
-    if (this.#missed().length > 0) return;
-    this.verdicts.push(...this.#possible.verdicts(Math.max(0, depth), complete));
-    this.warnings.push(
-      ...trueOfAll(this.#problem),
-      ...(complete ? (this.#liveness?.findings() ?? []) : []),
-      ...(this.#vacuity?.findings(depth, complete) ?? []),
-    );
-  }
-
-  /** Ends the search at a construct without an encoding. */
-  #giveUp(where: Pick<Omission, "detail" | "span">): void {
-    this.#unsupported = [{ reason: "unsupported", ...where, depth: this.depth }];
-    this.verdicts.push({ kind: "unknown", depth: this.depth, reason: "incomplete", ...where });
-  }
-
-  /** Returns the search's findings, coverage and omissions. Precondition: it has ended, or found an error. */
-  evidence(): Evidence {
-    const [problem, reach, missed] = [this.#problem, this.#reach, this.#missed()];
-    if (reach === null) return withOmissions(evidenceOf(this.verdicts, untilStopped(problem, this.verdicts)), missed);
-    const temporal = (this.#liveness?.names ?? []).map((name) => ({ kind: "temporal", name }) as const);
-    const witnessed = this.verdicts.length === 0 ? idsOf("possible", checksOf(problem, "possible")) : [];
-    const covered = cover([...safetyOf(problem), ...temporal, ...witnessed], reach);
-    const finished = evidenceOf(this.verdicts, [{ ...covered, isSymbolic: true }]);
-    return withOmissions(finished, missed.length > 0 ? missed : (this.#liveness?.omissions(reach.depth) ?? []));
-  }
-
-  /** Returns the omissions so far that may hide an error of any check. */
-  #missed(): readonly Omission[] {
-    const skipped = this.skipped?.diagnostic;
-    return [
-      ...this.open.omissions(this.depth, this.#reach?.depth ?? -1),
-      ...this.#machine.omissions,
-      ...(skipped === undefined ? [] : [{ reason: "undefined", detail: skipped.message, span: skipped.span } as const]),
-      ...this.#unsupported,
-    ];
   }
 
   #state(k: number): StateSym {
@@ -283,145 +302,6 @@ export class Search {
     return machine.m.terms.all(all.flatMap((r) => r.holds));
   }
 
-  /** Finds counterexamples after `k` steps until there are none, or enough; `blocked` excludes those that are known.
-   *  False if the search is over. */
-  async #enumerate(
-    k: number,
-    targets: readonly Target[],
-    blocked: Term[],
-    following: Step | null = null,
-  ): Promise<boolean> {
-    const [skipped, others] = [true, undefined].map((isSkipped) => targets.filter((t) => t.isSkipped === isSkipped));
-    const isFree = this.#machine.freeChoices !== null;
-    if (!isFree && !(await this.#findSkipped(k, skipped, following))) return false;
-    const search = new TargetSearch(this.#unrolling, isFree ? targets : others, following);
-    for (;;) {
-      const found = await search.next(blocked);
-      if (found.kind === "unknown") return this.#stop(found);
-      if (found.kind !== "counterexample")
-        return found.kind === "empty" || this.#ends ? this.#noBehaviour(k) : this.#settleDoubts();
-      if (this.#goesOn(found.verdict, found.isShortest)) continue;
-      this.isShortest &&= found.isShortest;
-      this.#add(k, found.verdict);
-      if (this.#hasEnough()) return false;
-      const states = this.#steps.map((s) => s.state);
-      blocked.push(differs(this.#machine, this.#options.view, states, found.trace));
-    }
-  }
-
-  /** Whether the search goes on without the check that this counterexample violates. */
-  #goesOn(verdict: Verdict, isShortest: boolean): boolean {
-    if (verdict.kind !== "violated") return false;
-    const found = { ...evidenceOf([verdict]), engine: "bmc", solver: this.#solver.name, details: { isShortest } };
-    if (this.#options.goesOn?.(found) !== true) return false;
-    this.open.dropViolated(verdict.property);
-    return true;
-  }
-
-  /** Whether `OpenChecks` ends the search, or a search with higher limits may decide a check that is open. */
-  get #ends(): boolean {
-    const restarts =
-      !this.open.isEmpty && this.verdicts.length === 0 && raiseLimits(this.#machine, this.#options) !== null;
-    return restarts || this.open.endsSearch;
-  }
-
-  /** Looks for the first undefined value, past which the search goes on. False if the search is over. */
-  async #findSkipped(k: number, targets: readonly Target[], following: Step | null): Promise<boolean> {
-    if (targets.length === 0 || this.skipped !== null) return true;
-    const found = await new TargetSearch(this.#unrolling, targets, following).next([]);
-    if (found.kind === "unknown") return this.#stop(found);
-    if (found.kind !== "counterexample") return true;
-    if (isAboutUndefined(found.verdict)) this.skipped = found.verdict;
-    else this.#add(k, found.verdict);
-    return this.skipped !== null;
-  }
-
-  /** Makes sure that the values which were exchanged so far may be. Throws OrderMatters if not. False if that is not
-   *  known. */
-  async #settleDoubts(): Promise<boolean> {
-    const doubts = this.#machine.doubts.splice(0);
-    const matters = this.#machine.m.terms.any(doubts.map(({ when }) => when));
-    if (matters === FALSE) return true;
-    const answer = await this.#check([matters], exchanges);
-    if (answer.kind === "unknown") return this.#stop(answer);
-    if (answer.kind === "sat") throw new OrderMatters([...new Set(doubts.flatMap((d) => d.exchanges))]);
-    this.#assertions.assert(not(matters));
-    return true;
-  }
-
-  /** Finds lassos and bad prefixes that end with the last step. False if the search is over. */
-  async #repetitions(allowed: Term): Promise<boolean> {
-    const liveness = this.#liveness;
-    if (liveness === null) return true;
-    const unrolled = {
-      states: this.#steps.map((s) => s.state),
-      allowed,
-      check: (query: readonly Term[], workSeconds?: number) => this.#check(query, repetition, workSeconds),
-      decode: (model: Assignment) => witnessedStates(this.#unrolling, model),
-    };
-    for (;;) {
-      const found = await liveness.look(unrolled);
-      if (found === null) return this.#settleDoubts();
-      if (found.kind === "unknown" && !("depth" in found)) return this.#stop(found);
-      if (found.kind === "violated") this.verdicts.push(found);
-      if (this.#hasEnough()) return false;
-    }
-  }
-
-  /** After a violation by a behaviour that stays in its last state: looks for an error after as many steps, counting the
-   *  one that changes nothing, which is then reported instead, as by TLC. */
-  async #safetyFirst(k: number, following: Step | null, allowed: Term): Promise<void> {
-    const found = this.verdicts.at(-1);
-    if (following === null || found === undefined || !staysAfter(found, k)) return;
-    this.#assertions.assert(allowed);
-    const { state } = this.#append(following, false);
-    try {
-      const targets = [
-        ...stateTargets(this.#machine, this.#problem, state, false),
-        ...stepTargets(this.#machine, this.#problem, this.#state(k), state),
-      ];
-      await this.#enumerate(k + 1, targets, []);
-    } catch (error) {
-      if (!isUnsupported(error)) throw error;
-    }
-    this.verdicts.splice(this.#options.maxErrors);
-  }
-
-  /** Whether no more counterexamples are wanted. Reports those so far, so that they survive a later limit. */
-  #hasEnough(): boolean {
-    const { verdicts, warnings, depth } = this;
-    const stats = { solverSeconds: 0, terms: this.#machine.m.terms.size };
-    const { onFound, solver, maxErrors } = this.#options;
-    if (verdicts.length > 0)
-      onFound?.({ ...this.evidence(), warnings, depth, stats, engine: "bmc", solver, details: {} });
-    return verdicts.length >= maxErrors;
-  }
-
-  /** Adds an error after `k` steps, before behaviours that stay in a state from then on. */
-  #add(k: number, verdict: Verdict): void {
-    const late = this.verdicts.findIndex((v) => staysAfter(v, k - 1));
-    this.verdicts.splice(late < 0 ? this.verdicts.length : late, 0, verdict);
-  }
-
-  /** Finds behaviours of the current length that make true what should be possible. False if the search is over. */
-  async #witnesses(wanted: readonly Witness[]): Promise<boolean> {
-    for (const { property, target } of wanted) {
-      const answer = await this.#check([target.term], possibility);
-      if (answer.kind === "unknown") return this.#stop(answer);
-      const found = answer.kind === "sat" ? replayModel(this.#unrolling, target, answer.model, null) : null;
-      if (found?.kind === "violated") this.#possible.found(property);
-      else if (found?.kind === "unknown") return this.#stop(found);
-    }
-    return true;
-  }
-
-  /** The behaviours asserted so far contradict each other without anything bad: none has `k` steps. Also ends a search
-   *  that `OpenChecks` ends. */
-  #noBehaviour(k: number): false {
-    this.#finish(Math.max(0, k - 1), true);
-    return false;
-  }
-
   async #check(assumptions: readonly Term[], { about, span }: Subject, workSeconds?: number): Promise<Answer> {
     const { profiler } = this.#options;
     const answer = (): Promise<Answer> => this.#answer(assumptions, workSeconds);
@@ -434,12 +314,6 @@ export class Search {
     return reason === null ? this.#solver.check(assumptions, { budget, workSeconds }) : { kind: "unknown", reason };
   }
 
-  #stop(answer: Extract<Answer, { kind: "unknown" }>): false {
-    if (this.verdicts.length === 0)
-      this.verdicts.push(unknownVerdict(answer.detail ?? "the solver gave no answer", this.depth, answer.reason));
-    return false;
-  }
-
   #progress(depth: number, phase: string, done = false): void {
     this.#reporter.step({
       depth,
@@ -450,9 +324,4 @@ export class Search {
       solver: this.#solver.name,
     });
   }
-}
-
-/** Whether the verdict has a behaviour that takes `k` steps and then stays in its last state. */
-function staysAfter(verdict: Verdict, k: number): boolean {
-  return verdict.kind === "violated" && verdict.trace.loop === k && verdict.trace.states.length === k + 1;
 }

@@ -32,4 +32,5 @@ export const repetition: Subject = { about: "lasso-shaped counterexamples", span
 export const emptyChecks: Subject = { about: "whether the check is vacuous", span: null };
 export const exchanges: Subject = { about: "whether the values are symmetric", span: null };
 export const possibility: Subject = { about: "_POSSIBLE", span: null };
+export const goal: Subject = { about: "whether premises and actions are reached", span: null };
 export const enabledAction: Subject = { about: "whether an action is enabled", span: null };

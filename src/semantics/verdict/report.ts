@@ -1,5 +1,5 @@
 import type { Budget } from "../../runtime/index.ts";
-import type { Expr, NamedExpr, Program } from "../../core/ir/ir.ts";
+import type { Check, Expr, NamedExpr, Program } from "../../core/ir/ir.ts";
 import type { Profiler } from "../../core/profile/index.ts";
 import type { WalkCoverage } from "./walk-coverage.ts";
 import type { Evidence } from "./evidence.ts";
@@ -53,6 +53,29 @@ export interface CheckOptions {
   readonly prefixes?: "report" | "warn";
   /** Measures what expressions cost; absent: nothing does. */
   readonly profiler?: Profiler;
+  /** Goals to decide beside the checks. They have no effect on the evidence. */
+  readonly watch?: GoalWatch | undefined;
+}
+
+/** Reachability goals for a bounded search. */
+export interface GoalWatch {
+  readonly goals: readonly WatchedGoal[];
+  /** Takes the results at the end of a search. A goal is absent if nothing is known about it. */
+  readonly onDecided: (progress: ReadonlyMap<WatchedGoal, GoalProgress>) => void;
+}
+
+/** A goal that is reached where one of its negations is violated. Precondition: they have no effects. */
+export interface WatchedGoal {
+  readonly negations: readonly Check[];
+  /** The key of the label that the steps which reach it have, and no others. */
+  readonly label?: string | undefined;
+}
+
+/** "reached": a replayed behaviour of `depth` steps reaches the goal, and no shorter one does. "excluded": no behaviour of
+ *  up to `depth` steps does, which may be `Infinity`. */
+export interface GoalProgress {
+  readonly status: "reached" | "excluded";
+  readonly depth: number;
 }
 
 /** Predicates that hold in every state that a search checks, from a module that extends the spec. */

@@ -53,11 +53,16 @@ async function search({ model, posed, problem, options, run, emit, goesOn }: Tas
       const confirmed = (found: Evidence): Evidence => confirmGenerated(found, posed.strict);
       if ("found" in ranged) return confirmed(ranged.found);
       const onFound = (partial: Evidence): void => emit(withoutHistory(confirmed(partial)));
+      // the goals are about all behaviours of the posed problem, and their queries are cheap only in the embedded solver
+      const isWhole =
+        ranged.problem === problem && !hasHistory && runs === undefined && !problem.program.skipsUndefined;
+      const watchesGoals = isWhole && findVacuous && solver === "auto" && options.besideOthers !== true;
       const found = await checkBounded(
         hasHistory ? { ...ranged.problem, liveness: [] } : ranged.problem,
         {
           ...checkOptions,
           ...(maxErrors > 1 && { onFound }),
+          watch: watchesGoals ? options.watchGoals?.(problem) : undefined,
           // without its trace invariants, a new search has no history, and finds lassos
           goesOn: goesOn && !hasHistory ? (found) => goesOn(confirmed(found)) : undefined,
         },

@@ -26,8 +26,9 @@ export function actionReport({ answer, problem, depth, listsAll }: GoalSubject):
   for (const action of [...labels, ...inner]) {
     const steps = stepsByKey.get(keyOf(action));
     const isListed = listsAll && shown.some(({ key }) => key === action.key);
+    const isLabel = labels.includes(action);
     if (isListed ? steps !== Infinity : steps !== undefined && steps < depth)
-      goals.set(action, { ...actionGoal(problem, action), isMinor: !labels.includes(action) });
+      goals.set(action, { ...actionGoal(problem, action), isMinor: !isLabel, ...(isLabel && { label: action.key }) });
   }
   const resultOf = (action: Named, table: GoalTable): GoalResult => {
     const goal = goals.get(action);

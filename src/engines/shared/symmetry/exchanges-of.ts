@@ -1,6 +1,6 @@
 import { noSpan } from "../../../base/span.ts";
 import { Asymmetry, createEvaluator, EvaluationError, type Interchange } from "../../../semantics/evaluator/index.ts";
-import type { Problem } from "../../../core/ir/ir.ts";
+import type { Check, Problem } from "../../../core/ir/ir.ts";
 import type { Exchange } from "../../../../encodings/tla/index.ts";
 import { equalValues } from "../../../core/value/compare.ts";
 import type { ModelValue, Value } from "../../../core/value/value.ts";
@@ -34,6 +34,15 @@ export function exchangesOf(problem: Problem): readonly Exchange[] {
       const changes = (value: Value): boolean => swaps.some((s) => !equalValues(permute(value, s), value));
       return [{ values, moves: (value) => interchange.moves(value), changes }];
     });
+}
+
+/** Returns a test of further checks for the static part of the precondition under which `exchanges` were found. */
+export function areSymmetric(problem: Problem, exchanges: readonly Exchange[]): (checks: readonly Check[]) => boolean {
+  const swaps = exchanges.flatMap(({ values: [first, ...others] }) => others.map((v) => swap(first, v)));
+  if (swaps.length === 0) return () => true;
+  const evaluator = createEvaluator(problem.program);
+  const empty = { ...problem, init: null, next: null, view: null, liveness: [], postcondition: null };
+  return (checks) => asymmetricConstant({ ...empty, checks }, evaluator, swaps) === null;
 }
 
 /**
