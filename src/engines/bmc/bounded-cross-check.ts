@@ -13,12 +13,12 @@ import {
 } from "../shared/cross-check/index.ts";
 import type { Walk } from "../shared/cross-check/probe-walk.ts";
 import { checksOf, withoutNamed } from "../../core/ir/checks-of.ts";
-import type { Check, Problem } from "../../core/ir/ir.ts";
+import type { Problem } from "../../core/ir/ir.ts";
 import type { Trace } from "../../core/trace/trace.ts";
 import { typeSuffix } from "../../core/value/type-suffix.ts";
 import { withTotals } from "../../semantics/evaluator/runtime/totals.ts";
 import type { EncodedPredicate, Machine, StateSym } from "../../../encodings/tla/index.ts";
-import type { CheckOptions } from "../../semantics/verdict/report.ts";
+import type { CheckOptions, WatchedGoal } from "../../semantics/verdict/report.ts";
 import type { Verdict } from "../../semantics/verdict/verdict.ts";
 import { tuning } from "../../runtime/index.ts";
 import { knowsIntegers } from "../../solver/names.ts";
@@ -168,9 +168,9 @@ export class BoundedCrossCheck {
 
   /** Throws `Disagreement` if the search found no error and the sample contradicts it. Returns the counts to report:
    *  the states in which the checks were evaluated, those found in the encoding, those of the longest walk, and the
-   *  compared predicates. The verdict is not about the `violated` checks. `unreached` are the negations of the goals
-   *  that the search has excluded at every depth. */
-  confirm(verdict: Verdict, violated: readonly string[], unreached: readonly Check[]): Record<string, number> {
+   *  compared predicates. The verdict is not about the `violated` checks. `unreached` are the goals that the search
+   *  has excluded at every depth. */
+  confirm(verdict: Verdict, violated: readonly string[], unreached: readonly WatchedGoal[]): Record<string, number> {
     if (verdict.kind !== "holds") return {};
     const { temporal, complete, depth } = verdict;
     const crossCheckedStates = this.#explicitly(() =>
@@ -182,8 +182,7 @@ export class BoundedCrossCheck {
       }),
     );
     if (this.#disagreement !== null) throw this.#disagreement;
-    if (unreached.length > 0)
-      testClaim({ ...this.#problem, checks: unreached, checkDeadlock: false }, sampleWith(this.#walks), {});
+    if (unreached.length > 0) this.#testUnreached(unreached);
     const longestSample = Math.max(0, ...this.#walks.map(({ states }) => states.length));
     return {
       longestSample,
@@ -191,6 +190,13 @@ export class BoundedCrossCheck {
       admittedStates: this.#admittedStates,
       comparedPredicates: this.#observations,
     };
+  }
+
+  /** Throws `Disagreement` if a walk reaches one of these goals. */
+  #testUnreached(goals: readonly WatchedGoal[]): void {
+    const checks = goals.flatMap(({ negations, label }) => (label === undefined ? negations : []));
+    const untaken = goals.flatMap(({ label }) => (label === undefined ? [] : [{ ...label, steps: null }]));
+    testClaim({ ...this.#problem, checks, checkDeadlock: false }, sampleWith(this.#walks), { untaken });
   }
 }
 

@@ -9,10 +9,12 @@ import {
   sideMachine,
 } from "../../../encodings/tla/index.ts";
 import type { Check } from "../../core/ir/ir.ts";
-import { type Budget, every, tuning, workwatch } from "../../runtime/index.ts";
+import { abandonAfter, type Budget, every, tuning, workwatch } from "../../runtime/index.ts";
 import { keyOf } from "../../semantics/actions/index.ts";
 import { isStackOverflow } from "../../semantics/evaluator/runtime/failure.ts";
 import type { GoalProgress, WatchedGoal } from "../../semantics/verdict/report.ts";
+import { ReplayRefused } from "../../semantics/verdict/confirm.ts";
+import type { Assignment } from "../../solver/term/assignment.ts";
 import { FALSE, not, type Term } from "../../solver/term/term-table.ts";
 import { areSymmetric } from "../shared/symmetry/exchanges-of.ts";
 import { goal as subject } from "./subject.ts";
@@ -78,32 +80,43 @@ export class BoundedGoals {
       if (this.progress.get(goal)?.depth === depth) this.progress.set(goal, { status: "excluded", depth: Infinity });
   }
 
-  /** Returns the negations that hold in all behaviours of up to `depth` steps. */
-  negationsWithin(depth: number): readonly Check[] {
-    return [...this.progress].flatMap(([goal, own]) =>
-      own.status === "excluded" && own.depth >= depth ? goal.negations : [],
-    );
+  /** Returns the goals that no behaviour of up to `depth` steps reaches. */
+  unreachedWithin(depth: number): readonly WatchedGoal[] {
+    return [...this.progress].flatMap(([goal, own]) => (own.status === "excluded" && own.depth >= depth ? [goal] : []));
   }
 
   async #decideGoal(goal: WatchedGoal, k: number): Promise<GoalProgress["status"] | "unknown"> {
     const { machine, check } = this.#unrolling;
     for (const negation of goal.negations) {
       if (negation.about === (k === 0 ? "step" : "initial state")) continue;
-      const encoded = goal.label === undefined ? this.#encode(negation, k) : this.#labelled(negation, goal.label, k);
+      const encoded =
+        goal.label === undefined ? this.#encode(negation, k) : this.#labelled(negation, keyOf(goal.label), k);
       if (encoded === null || !this.#isPlain || this.#isOverBudget) return "unknown";
       const term = machine.m.terms.or(encoded.violated, encoded.unclear);
       if (term !== FALSE && machine.feasible([term], true)) {
-        const answer = await check([term], subject, Math.max(0, this.#end - this.#worked()));
+        const answer = await check([term], subject, this.#secondsLeft);
         if (answer.kind === "unknown") return "unknown";
-        if (answer.kind === "sat") {
-          if (answer.model.truth(encoded.unclear)) return "unknown";
-          const target = { claim: { kind: "violated", check: encoded.check }, term } as const;
-          return replayModel(this.#unrolling, target, answer.model, null).kind === "violated" ? "reached" : "unknown";
-        }
+        if (answer.kind === "sat")
+          return !answer.model.truth(encoded.unclear) && this.#replays(goal, encoded, answer.model)
+            ? "reached"
+            : "unknown";
       }
       if (goal.label === undefined) this.#machine.doubts.length = 0; // they are refuted
     }
     return "excluded";
+  }
+
+  /** Whether the explicit evaluator confirms, within the budget, that the behaviour in a model reaches the goal. */
+  #replays({ label }: WatchedGoal, { check, violated }: Encoded, model: Assignment): boolean {
+    const target = { claim: { kind: "violated", check }, term: violated } as const;
+    try {
+      const verdict = abandonAfter(this.#secondsLeft, () => replayModel(this.#unrolling, target, model, null));
+      return verdict?.kind === "violated";
+    } catch (error) {
+      // the formula of an action was not encoded, and may have no value as a predicate
+      if (error instanceof ReplayRefused && label !== undefined) return false;
+      throw error;
+    }
   }
 
   /** An action needs no evaluation: the step has a condition for each label. */
@@ -138,8 +151,12 @@ export class BoundedGoals {
     });
   }
 
+  get #secondsLeft(): number {
+    return Math.max(0, this.#end - this.#worked());
+  }
+
   get #isOverBudget(): boolean {
-    return this.#worked() >= this.#end || this.#budget.spent() !== null;
+    return this.#secondsLeft === 0 || this.#budget.spent() !== null;
   }
 
   /** Whether the unrolling is propositional, and has no value that only its own machine can evaluate. */

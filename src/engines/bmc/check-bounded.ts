@@ -165,7 +165,7 @@ async function searchWith(
     if (raised !== null || result.open.hasPostponed) return raised;
   }
   const { seconds = 0, ...counts } = solver.statistics();
-  const unreached = search.goals?.negationsWithin(result.depth) ?? [];
+  const unreached = search.goals?.unreachedWithin(result.depth) ?? [];
   const crossChecked =
     success === undefined ? {} : search.crossCheck?.confirm(success, result.open.violated, unreached);
   if (search.goals !== null) options.watch?.onDecided(search.goals.progress);

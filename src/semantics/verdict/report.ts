@@ -2,6 +2,7 @@ import type { Budget } from "../../runtime/index.ts";
 import type { Check, Expr, NamedExpr, Program } from "../../core/ir/ir.ts";
 import type { Profiler } from "../../core/profile/index.ts";
 import type { WalkCoverage } from "./walk-coverage.ts";
+import type { Untaken } from "./untaken.ts";
 import type { Evidence } from "./evidence.ts";
 import type { HintPath } from "../../core/trace/hint-path.ts";
 
@@ -67,8 +68,8 @@ export interface GoalWatch {
 /** A goal that is reached where one of its negations is violated. Precondition: they have no effects. */
 export interface WatchedGoal {
   readonly negations: readonly Check[];
-  /** The key of the label that the steps which reach it have, and no others. */
-  readonly label?: string | undefined;
+  /** The label that the steps which reach it have, and no others. */
+  readonly label?: Pick<Untaken, "name" | "span"> | undefined;
 }
 
 /** "reached": a replayed behaviour of `depth` steps reaches the goal, and no shorter one does. "excluded": no behaviour of

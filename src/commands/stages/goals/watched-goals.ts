@@ -26,9 +26,11 @@ export class WatchedGoals {
     const goals = [...actions, ...premises];
     const table = new GoalTable(problem, goals);
     const watched = new Map<WatchedGoal, Goal>();
-    for (const goal of goals)
-      if (table.isSearchable(goal) && goal.negations.some(({ about }) => about !== "initial state"))
-        watched.set({ negations: table.checksOf(goal), label: goal.label }, goal);
+    for (const goal of goals) {
+      const isAboutInit = goal.negations.every(({ about }) => about === "initial state");
+      if (!table.isSearchable(goal) || goal.isPartial === true || isAboutInit) continue;
+      watched.set({ negations: table.checksOf(goal), label: goal.label === undefined ? undefined : goal }, goal);
+    }
     const onDecided: GoalWatch["onDecided"] = (progress) => {
       const results = new Map<Goal | string, GoalProgress>();
       for (const [one, goal] of watched) {
