@@ -17,6 +17,7 @@ import { bindVariable } from "../bindings.ts";
 import { evaluate, evaluateBool, evaluateSet, primed } from "../evaluate.ts";
 import { type ElementOrder, elementsIn } from "./element-order.ts";
 import { wideChoices } from "./wide-choices.ts";
+import { NestedBranches } from "./nested-branches.ts";
 import { isOnlyData } from "./is-only-data.ts";
 import { type Inputs, type LabelSym, type Outcome, joinOutcomes, turn } from "./outcome.ts";
 import { assume } from "../path.ts";
@@ -47,7 +48,7 @@ export interface ActionContext {
   readonly wideChoices?: ReturnType<typeof wideChoices>;
   readonly around?: Around;
   /** Inside an \E over a set in the state: the branches that such choices have made in it so far. */
-  readonly nested?: { branches: number };
+  readonly nested?: NestedBranches;
 }
 
 type Walk = (ax: ActionContext, e: Expr, start: Outcome) => readonly Outcome[];
@@ -247,7 +248,9 @@ function branch(
     const { variable, set } = bindings[i];
     const { known, picked } = sets[i];
     const dependsOnState = known?.kind === "set" && known.cells.length > 1;
-    const within = dependsOnState && inside.nested === undefined ? { ...inside, nested: { branches: 0 } } : inside;
+    const isOutermost = dependsOnState && inside.nested === undefined;
+    const { nestedBranches } = ax.cx.machine.limits;
+    const within = isOutermost ? { ...inside, nested: new NestedBranches(nestedBranches, known.cells.length) } : inside;
     const bound = (value: Sym, before: Outcome): readonly Outcome[] => {
       const from = ax.underAll === true ? before : afterChoice(ax.cx, before, value);
       if (from === null) return [];
@@ -260,13 +263,13 @@ function branch(
       return descend({ ...within, cx, label }, i + 1, from);
     };
     const choose = ({ value, guard }: Guarded<Sym>, before: Outcome): readonly Outcome[] => {
+      if (isOutermost) within.nested?.nextElement();
       const path = assume(inside.cx.m.terms, before.path, guard);
       return path === null ? [] : bound(value, { ...before, path });
     };
     if (known === null) return choose(picked, o);
-    if (dependsOnState && inside.nested !== undefined) inside.nested.branches += known.cells.length;
-    const isCostly = (): boolean =>
-      dependsOnState && joins(inside) && (within.nested?.branches ?? 0) > ax.cx.machine.limits.nestedBranches;
+    if (dependsOnState) inside.nested?.add(known.cells.length);
+    const isCostly = (): boolean => dependsOnState && joins(inside) && within.nested?.areTooMany === true;
     const isWide = isCostly() || (joins(inside) && inside.wideChoices?.has(variable.id) === true);
     const isListed = inputs === null || !(isWide || wantsPick(ax.cx, known, inputs));
     if (inputs !== null && (!isListed || (joins(inside) && isOnlyData(inside.cx, known, variable.id, body)))) {

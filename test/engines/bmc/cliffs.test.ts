@@ -323,5 +323,5 @@ Next == \E a \in legs : \E b \in legs : \E c \in legs :
 Inv == sold \subseteq ${ports}`;
   const spent = workwatch();
   expect((await search(lines, "", { length: 1 })).summary).toBe(expected);
-  expect(spent()).toBeLessThan(1.5);
+  expect(spent()).toBeLessThan(0.4);
 });
