@@ -53,16 +53,13 @@ async function search({ model, posed, problem, options, run, emit, goesOn }: Tas
       const confirmed = (found: Evidence): Evidence => confirmGenerated(found, posed.strict);
       if ("found" in ranged) return confirmed(ranged.found);
       const onFound = (partial: Evidence): void => emit(withoutHistory(confirmed(partial)));
-      // the goals are about all behaviours of the posed problem, and their queries are cheap only in the embedded solver
-      const isWhole =
-        ranged.problem === problem && !hasHistory && runs === undefined && !problem.program.skipsUndefined;
-      const watchesGoals = isWhole && findVacuous && solver === "auto" && options.besideOthers !== true;
+      const isWhole = ranged.problem === problem && !hasHistory && problem.program.skipsUndefined !== true;
       const found = await checkBounded(
         hasHistory ? { ...ranged.problem, liveness: [] } : ranged.problem,
         {
           ...checkOptions,
           ...(maxErrors > 1 && { onFound }),
-          watch: watchesGoals ? options.watchGoals?.(problem) : undefined,
+          watch: isWhole && mayWatchGoals(options) ? options.watchGoals?.(problem) : undefined,
           // without its trace invariants, a new search has no history, and finds lassos
           goesOn: goesOn && !hasHistory ? (found) => goesOn(confirmed(found)) : undefined,
         },
@@ -81,6 +78,12 @@ async function search({ model, posed, problem, options, run, emit, goesOn }: Tas
   } finally {
     await lemmas?.stop();
   }
+}
+
+/** Whether the search has the time and the solver for goals. A profile shows the cost of the checks alone. */
+function mayWatchGoals({ findVacuous, besideOthers, solver = "auto", symbolicRuns, profile }: Options): boolean {
+  const isAlone = besideOthers !== true && findVacuous !== false;
+  return isAlone && solver === "auto" && symbolicRuns === undefined && profile !== true;
 }
 
 /** Starts Houdini and Spacer as a side task that finds lemmas, on a share of the bounded search's work. */
