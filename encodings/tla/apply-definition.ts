@@ -6,6 +6,7 @@ import {
   type Context,
   type Failure,
   type Known,
+  derive,
   fewUnfoldings,
   isUnsupported,
   serves,
@@ -50,7 +51,8 @@ function valuesOf(cx: Context, args: readonly Argument[]): readonly Sym[] | null
   const unfoldings = cx.machine.limits.unfoldings === Infinity ? cx.unfoldings : 0;
   for (const argument of args) {
     const failures: Failure[] = [];
-    const value = argument.kind === "lambda" ? null : read({ cx: { ...cx, failures, unfoldings }, expr: argument });
+    const value =
+      argument.kind === "lambda" ? null : read({ cx: derive(cx, { failures, unfoldings }), expr: argument });
     if (value === null || failures.length > 0) return null;
     values.push(value);
   }
@@ -132,8 +134,7 @@ function shared(cx: Context, definition: Definition, values: readonly Sym[], spa
     : Math.min(cx.unfoldings, fewUnfoldings) - ownUnfolding;
   const reusable = entries.find((entry) => serves({ machine, applied: cx.applied, unfoldings }, entry));
   if (reusable !== undefined) return reusable;
-  const inside = {
-    ...cx,
+  const inside = derive(cx, {
     env: bindValues(null, definition.parameters, values),
     state,
     next: null,
@@ -141,7 +142,7 @@ function shared(cx: Context, definition: Definition, values: readonly Sym[], spa
     depth: cx.depth + 1,
     caller: null,
     unfoldings,
-  };
+  });
   const computed = compute(inside, definition.body, span);
   if (hasNoArguments || computed.failures.every((f) => f.kind !== "endless")) memo.set(key, [...entries, computed]);
   else if (cx.unfoldings >= fewUnfoldings) {

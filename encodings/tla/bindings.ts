@@ -5,7 +5,7 @@ import type { Span } from "../../src/base/span.ts";
 import type { Binding as BoundIn, BoundVariable } from "../../src/core/ir/ir.ts";
 import { FALSE, TRUE, type Term, not } from "../../src/solver/term/term-table.ts";
 import { cellsOfFunction } from "./values/cells.ts";
-import { type Context, fail, under } from "./context.ts";
+import { type Context, derive, fail, under } from "./context.ts";
 import { bind, bindDefinitions, lookup } from "./environment.ts";
 import { elementsOf } from "./values/expand.ts";
 import { isFunction, keyValue, partsOf } from "./values/parts.ts";
@@ -43,7 +43,7 @@ export function forEachBinding(
  *  failure. */
 export function bindVariable(cx: Context, variable: BoundVariable, value: Sym, span: Span): Context {
   const env = bind(cx.env, variable.id, { kind: "value", value });
-  if (variable.tuple === null) return { ...cx, env };
+  if (variable.tuple === null) return derive(cx, { env });
   const size = variable.tuple.length;
   for (const part of partsOf(listed(cx, value, span))) {
     if (!isFunction(part.value)) fail(cx, part.guard, "kind", span);
@@ -57,7 +57,7 @@ export function bindVariable(cx: Context, variable: BoundVariable, value: Sym, s
       fail(cx, cx.m.terms.and(part.guard, not(isTupleOfSize)), "kind", span);
     }
   }
-  return { ...cx, env: bindDefinitions(env, variable.tuple, cx) };
+  return derive(cx, { env: bindDefinitions(env, variable.tuple, cx) });
 }
 
 const isIndexUpTo = (key: Value | undefined, size: number): boolean =>

@@ -229,7 +229,28 @@ export interface Context {
   /** Where the thunk that is being computed was asked for. */
   readonly caller: Caller | null;
   /** Bound variables of the action that are chosen by inputs rather than eliminated, so that a replay has witnesses. */
-  readonly prefersWitness?: ReadonlySet<LocalId>;
+  readonly prefersWitness: ReadonlySet<LocalId> | null;
+}
+
+/** Returns `{ ...cx, ...changes }`. V8 gives the result of each spread a shape of its own, and with so many shapes the
+ *  evaluator would spend a fifth of its time copying and reading contexts. */
+export function derive(cx: Context, changes: Partial<Context>): Context {
+  const copy: Context = {
+    machine: cx.machine,
+    m: cx.m,
+    path: cx.path,
+    env: cx.env,
+    state: cx.state,
+    next: cx.next,
+    level: cx.level,
+    failures: cx.failures,
+    depth: cx.depth,
+    unfoldings: cx.unfoldings,
+    applied: cx.applied,
+    caller: cx.caller,
+    prefersWitness: cx.prefersWitness,
+  };
+  return Object.assign(copy, changes);
 }
 
 /** The initial `Context.unfoldings`. Constants and initial states have no limit, because all of them are real. */
@@ -320,7 +341,7 @@ export function mayFail(cx: Context, failures: readonly Failure[]): boolean {
 /** The context inside a branch that is taken where `t` holds; null if it is surely never taken. */
 export function under(cx: Context, t: Term): Context | null {
   const path = assume(cx.m.terms, cx.path, t);
-  return path === null ? null : path === cx.path ? cx : { ...cx, path };
+  return path === null ? null : path === cx.path ? cx : derive(cx, { path });
 }
 
 /** Talus cannot evaluate this symbolically (too large, or infinite): the verdict becomes `unknown`, with this as the

@@ -12,7 +12,17 @@ import { evaluateFunction, evaluateSelect } from "./operators/application.ts";
 import { operators } from "./operators/builtins.ts";
 import { visitBranches } from "./operators/branches.ts";
 import { chooseWhere } from "./operators/choose.ts";
-import { type Context, type Failure, Unsupported, fail, inOrder, isUnsupported, locate, under } from "./context.ts";
+import {
+  type Context,
+  type Failure,
+  Unsupported,
+  derive,
+  fail,
+  inOrder,
+  isUnsupported,
+  locate,
+  under,
+} from "./context.ts";
 import type { Value } from "../../src/core/value/value.ts";
 import { bind, bindDefinitions } from "./environment.ts";
 import { enabled } from "./actions/enabled.ts";
@@ -157,7 +167,7 @@ function valueOf(cx: Context, e: Expr): Sym {
     case "case":
       return evaluateBranches(cx, e);
     case "let":
-      return evaluate({ ...cx, env: bindDefinitions(cx.env, e.definitions, cx) }, e.body);
+      return evaluate(derive(cx, { env: bindDefinitions(cx.env, e.definitions, cx) }), e.body);
     case "prime":
       return evaluate(primed(cx, e.span), e.body);
     case "unbounded":
@@ -247,7 +257,7 @@ function conditionOf(cx: Context, e: Expr): Term {
         : parts.reduceRight((rest, { taken, truth }) => terms.ite(taken, truth, rest), last.truth);
     }
     case "let":
-      return evaluateBool({ ...cx, env: bindDefinitions(cx.env, e.definitions, cx) }, e.body);
+      return evaluateBool(derive(cx, { env: bindDefinitions(cx.env, e.definitions, cx) }), e.body);
     case "prime":
       return evaluateBool(primed(cx, e.span), e.body);
     default:
@@ -278,7 +288,7 @@ export function truth(cx: Context, s: Sym, span: Span): Term {
 /** The context in which the next state is the current one. */
 export function primed(cx: Context, span: Span): Context {
   if (cx.next === null) throw new InternalError("a primed expression is evaluated with a next state", span);
-  return { ...cx, state: cx.next, next: null, level: null };
+  return derive(cx, { state: cx.next, next: null, level: null });
 }
 
 export function evaluateJunction(cx: Context, items: readonly Expr[], conjunction: boolean): Term {
@@ -310,7 +320,7 @@ function componentsOf(cx: Context, e: Expr): readonly Scoped[] {
   if (e.kind === "tuple") return e.elements.flatMap((x) => componentsOf(cx, x));
   if (e.kind === "apply" && e.arguments.length === 0) {
     const { body, parameters } = cx.machine.program.definitions[e.definition];
-    if (body.kind === "tuple" && parameters.length === 0) return componentsOf({ ...cx, env: null }, body);
+    if (body.kind === "tuple" && parameters.length === 0) return componentsOf(derive(cx, { env: null }), body);
   }
   return [{ cx, expr: e }];
 }
@@ -339,7 +349,7 @@ const fewCandidates = 64;
  *  listed. */
 function takesEmptySet(cx: Context, holds: (inside: Context, x: Sym) => Term): boolean {
   const failures: Failure[] = [];
-  return holds({ ...cx, failures }, cx.m.set([])) === TRUE && failures.length === 0;
+  return holds(derive(cx, { failures }), cx.m.set([])) === TRUE && failures.length === 0;
 }
 
 function evaluateExcept(cx: Context, e: Extract<Expr, { kind: "except" }>): Sym {
@@ -351,7 +361,7 @@ function evaluateExcept(cx: Context, e: Extract<Expr, { kind: "except" }>): Sym 
       usesOld: freeLocals(update.value).has(update.at),
       value: (inside, old) => {
         hits.push(inside.path.term);
-        return evaluate({ ...inside, env: bind(cx.env, update.at, { kind: "value", value: old }) }, update.value);
+        return evaluate(derive(inside, { env: bind(cx.env, update.at, { kind: "value", value: old }) }), update.value);
       },
     });
     if (cx.machine.mayWarn(update.span)) fail(cx, not(cx.m.terms.any(hits)), "except", update.span);

@@ -10,6 +10,7 @@ import {
   type Context,
   type Failure,
   cutsAlike,
+  derive,
   fail,
   joinFailures,
   onlyWhere,
@@ -75,7 +76,7 @@ export function readLocal(cx: Context, e: Extract<Expr, { kind: "local" }>): Sym
  *  guard may be evaluated twice with the same thunks: as one test, and then branch by branch. */
 function force(use: Context, thunk: Thunk, span: Span): Sym {
   // Under a limit, recursion counts from where the thunk was made, which no memo can change: NOTE(recursion limit).
-  const cx = use.machine.limits.unfoldings === Infinity ? use : { ...use, unfoldings: thunk.unfoldings };
+  const cx = use.machine.limits.unfoldings === Infinity ? use : derive(use, { unfoldings: thunk.unfoldings });
   const recursive = reachesRecursion(cx.machine.program, thunk.expr);
   const path = recursive ? cx.path : thunk.path;
   let usable: ThunkMemo | null = null;
@@ -88,7 +89,7 @@ function force(use: Context, thunk: Thunk, span: Span): Sym {
   }
   if (usable === null) {
     const caller = { path: cx.path, caller: cx.caller };
-    const inside = { ...cx, env: thunk.env, path, depth: cx.depth + 1, caller };
+    const inside = derive(cx, { env: thunk.env, path, depth: cx.depth + 1, caller });
     usable = { state: cx.state, next: cx.next, path, computed: compute(inside, thunk.expr, span), usedFirst: FALSE };
     thunk.memo.push(usable);
   }
@@ -119,7 +120,7 @@ export function compute(cx: Context, e: Expr, span: Span): Computed {
   if (!mayDescend(cx, span)) return { value: cx.m.noValue, failures: [], anywhere: true, applied, unfoldings };
   const failures: Failure[] = [];
   const { unmade } = cx.m;
-  const value = evaluate({ ...cx, failures }, e);
+  const value = evaluate(derive(cx, { failures }), e);
   const anywhere = cx.m.unmade === unmade;
   return { value, failures: joinFailures(cx.m.terms, failures), anywhere, applied, unfoldings };
 }
@@ -149,10 +150,10 @@ export function enter(
   span: Span,
 ): Context | null {
   if (!mayDescend(cx, span)) return null;
-  const inside = { ...cx, env, depth: cx.depth + 1 };
+  const inside = derive(cx, { env, depth: cx.depth + 1 });
   if (!recursive) return inside;
   if (!possible(cx)) return null;
-  if (cx.unfoldings > 0) return { ...inside, unfoldings: cx.unfoldings - 1 };
+  if (cx.unfoldings > 0) return derive(inside, { unfoldings: cx.unfoldings - 1 });
   fail(cx, TRUE, "endless", span);
   return null;
 }
@@ -174,5 +175,5 @@ function applyClosure(cx: Context, closure: Closure, args: readonly Argument[], 
 export function callOperator(cx: Context, operator: Argument, values: readonly Sym[]): Sym {
   if (operator.kind !== "lambda") throw new InternalError("an operator was expected", operator.span);
   const env = bindValues(cx.env, operator.parameters, values);
-  return evaluate({ ...cx, env, depth: cx.depth + 1 }, operator.body);
+  return evaluate(derive(cx, { env, depth: cx.depth + 1 }), operator.body);
 }

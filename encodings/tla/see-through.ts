@@ -2,7 +2,7 @@
 // turned instances, their substitutions and overrides into definitions, so these need no case of their own.
 import { freeLocals } from "../../src/core/ir/free-locals.ts";
 import type { Expr, LocalId, Program } from "../../src/core/ir/ir.ts";
-import type { Context } from "./context.ts";
+import { type Context, derive } from "./context.ts";
 import { type Binding, type Environment, bind, bindArguments, bindDefinitions, lookup } from "./environment.ts";
 
 /** An expression, with the context in which its locals have their meaning. */
@@ -24,10 +24,13 @@ export function seeThrough(cx: Context, e: Expr): Scoped {
 /** One step of `seeThrough`; null if there is none. */
 export function unfold({ cx, expr: e }: Scoped): Scoped | null {
   if (cx.depth > cx.machine.limits.recursion) return null; // a name may stand for itself
-  const inside = (env: Environment | null, expr: Expr): Scoped => ({ cx: { ...cx, env, depth: cx.depth + 1 }, expr });
+  const inside = (env: Environment | null, expr: Expr): Scoped => ({
+    cx: derive(cx, { env, depth: cx.depth + 1 }),
+    expr,
+  });
   switch (e.kind) {
     case "let":
-      return { cx: { ...cx, env: bindDefinitions(cx.env, e.definitions, cx) }, expr: e.body };
+      return { cx: derive(cx, { env: bindDefinitions(cx.env, e.definitions, cx) }), expr: e.body };
     case "apply": {
       const { parameters, body, recursive } = cx.machine.program.definitions[e.definition];
       return recursive ? null : inside(bindArguments(null, parameters, e.arguments, cx.env, cx), body);
@@ -104,7 +107,7 @@ export function openBody(cx: Context, variable: LocalId, body: Expr): OpenBody {
   let env = bind(cx.env, variable, own);
   for (const id of freeLocals(body).keys()) if (boundTo(id, env) === null) env = bind(env, id, other);
   return {
-    cx: { ...cx, env },
+    cx: derive(cx, { env }),
     expr: body,
     isVariable: (e) => {
       const seen = seeThrough(e.cx, e.expr);

@@ -2,7 +2,7 @@
 // each possible error to `cx.failures`, with the guard under which it occurs. A failure is either about an undefined
 // value, and may be excused, or fatal.
 import { FALSE, type Term, type TermTable, not } from "../../src/solver/term/term-table.ts";
-import { type Context, type Failure, type FailureKind, joinFailures, under } from "./context.ts";
+import { type Context, type Failure, type FailureKind, derive, joinFailures, under } from "./context.ts";
 import type { Outcome } from "./actions/outcome.ts";
 import { assume } from "./path.ts";
 
@@ -66,7 +66,7 @@ export function excuse(cx: Context, failures: readonly Failure[], decided: Term)
 export function anyDefined(cx: Context, operands: readonly ((inside: Context) => Term)[]): Term {
   const { terms } = cx.m;
   const parts: Term[] = [];
-  let inside: Context | null = { ...cx, failures: [] };
+  let inside: Context | null = derive(cx, { failures: [] });
   const { failures } = inside;
   for (const operand of operands) {
     const firstFailure = failures.length;

@@ -8,7 +8,7 @@ import { bindVariable } from "../bindings.ts";
 import { hasOpenOrder } from "./fresh-strings.ts";
 import { inOrder } from "../operators/choose.ts";
 import { areOrdered } from "../operators/combinations.ts";
-import { type Context, type Failure, mayFail } from "../context.ts";
+import { type Context, type Failure, derive, mayFail } from "../context.ts";
 import { evaluate } from "../evaluate.ts";
 import { elementsOf } from "../values/expand.ts";
 import { doubt, refuseOrder, reorders } from "./first-choice.ts";
@@ -37,8 +37,8 @@ export function forEach(
         return path === null ? [] : [{ ...outcome, path }];
       });
     const contextOf = (cell: Guarded<Sym>): Context => {
-      const { env } = bindVariable({ ...at(inside, start), failures: [] }, variable, cell.value, set.span);
-      return { ...inside.cx, env };
+      const { env } = bindVariable(derive(at(inside, start), { failures: [] }), variable, cell.value, set.span);
+      return derive(inside.cx, { env });
     };
     // the failures (evaluation errors) that this element would cause if it were visited first
     const failuresAsFirst = (cell: Guarded<Sym>): readonly Failure[] => {

@@ -1,7 +1,7 @@
 import type { Expr } from "../../../src/core/ir/ir.ts";
 import { type Term, not } from "../../../src/solver/term/term-table.ts";
 import { type ActionContext, at, explore, guard } from "./action.ts";
-import { type Context, fail, under } from "../context.ts";
+import { type Context, derive, fail, under } from "../context.ts";
 import { type Environment, lookup } from "../environment.ts";
 import { bindVariable } from "../bindings.ts";
 import { evaluate } from "../evaluate.ts";
@@ -22,7 +22,7 @@ export function selection(ax: ActionContext, e: Extract<Expr, { kind: "select" }
   const path = assume(ax.cx.m.terms, start.path, body.inDomain);
   return path === null
     ? []
-    : explore({ ...ax, cx: { ...ax.cx, env: body.env, depth: ax.cx.depth + 1 } }, body.expr, { ...start, path });
+    : explore({ ...ax, cx: derive(ax.cx, { env: body.env, depth: ax.cx.depth + 1 }) }, body.expr, { ...start, path });
 }
 
 /** The body of the function in f[x] with its variables bound, and when x is an argument of it; null if f is not written
@@ -35,8 +35,8 @@ export function appliedBody(
   if (f === null) return null;
   const { bindings, body } = f.expr;
   const x = evaluate(cx, e.argument);
-  const lazy = lazyFunction({ ...cx, env: f.env }, f.expr);
-  const outer: Context = { ...cx, env: lazy.env };
+  const lazy = lazyFunction(derive(cx, { env: f.env }), f.expr);
+  const outer: Context = derive(cx, { env: lazy.env });
   const components = bindings.map(
     (_, i): Sym => (bindings.length === 1 ? x : apply(cx, x, cx.m.ground(i + 1), e.span)),
   );
@@ -56,10 +56,10 @@ export function functionBehind(
   if (e.kind === "function") return { expr: e, env: cx.env };
   if (e.kind === "apply" && e.arguments.length === 0) {
     const { body, recursive } = cx.machine.program.definitions[e.definition];
-    return recursive ? null : functionBehind({ ...cx, env: null }, body);
+    return recursive ? null : functionBehind(derive(cx, { env: null }), body);
   }
   if (e.kind !== "local") return null;
   const binding = lookup(cx.env, e.id, e.name);
   if (binding.kind === "lazy-function") return { expr: binding.expr, env: binding.env };
-  return binding.kind === "thunk" ? functionBehind({ ...cx, env: binding.env }, binding.expr) : null;
+  return binding.kind === "thunk" ? functionBehind(derive(cx, { env: binding.env }), binding.expr) : null;
 }

@@ -7,7 +7,7 @@ import { mentionsPrime } from "../../../src/core/ir/mentions-prime.ts";
 import { testOfAssigned } from "./action-test.ts";
 import { type ActionContext, at, passing, walkBranches } from "./action.ts";
 import { pickable, pickElement } from "./pick-element.ts";
-import { type Context, type Failure, mayFail, Unsupported } from "../context.ts";
+import { type Context, type Failure, derive, mayFail, Unsupported } from "../context.ts";
 import type { Inputs, Outcome } from "./outcome.ts";
 import { leadsTo } from "../see-through.ts";
 import { mentionsVariable } from "../static.ts";
@@ -52,7 +52,7 @@ function hasAllValues(ax: ActionContext, e: Expr, { values }: Outcome): boolean 
 export function pickDefined(cx: Context, inputs: Inputs, e: Expr): Guarded<Sym> {
   if (cx.machine.program.skipsUndefined !== true || !pickable(cx, e, inputs)) return pickElement(cx, inputs, e);
   const failures: Failure[] = [];
-  const picked = pickElement({ ...cx, failures }, inputs, e);
+  const picked = pickElement(derive(cx, { failures }), inputs, e);
   for (const failure of failures) cx.failures.push(isUndefined(failure) ? { ...failure, kind: "element" } : failure);
   return picked;
 }

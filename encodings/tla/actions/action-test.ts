@@ -4,7 +4,7 @@ import { perProgram } from "../../../src/core/ir/per-program.ts";
 import { TRUE, type Term, not } from "../../../src/solver/term/term-table.ts";
 import { appliedBody } from "./action-select.ts";
 import { visitBranches } from "../operators/branches.ts";
-import { type Context, type Failure, type StateSym, Unsupported, joinFailures, under } from "../context.ts";
+import { type Context, type Failure, type StateSym, Unsupported, derive, joinFailures, under } from "../context.ts";
 import { type Binding, bindArguments, bindDefinitions, lookup } from "../environment.ts";
 import { evaluateBool } from "../evaluate.ts";
 import { enter } from "../names.ts";
@@ -43,7 +43,7 @@ export function testOfAction(cx: Context, e: Expr): Term {
     case "builtin":
       return testOfImplication(cx, e);
     case "let":
-      return testOfAction({ ...cx, env: bindDefinitions(cx.env, e.definitions, cx) }, e.body);
+      return testOfAction(derive(cx, { env: bindDefinitions(cx.env, e.definitions, cx) }), e.body);
     case "apply":
       return testOfDefinition(cx, e);
     case "local":
@@ -54,7 +54,7 @@ export function testOfAction(cx: Context, e: Expr): Term {
       return body === null || !branches(cx.machine.program, body.expr)
         ? evaluateBool(cx, e)
         : where(cx, body.inDomain, (inside) =>
-            testOfAction({ ...inside, env: body.env, depth: cx.depth + 1 }, body.expr),
+            testOfAction(derive(inside, { env: body.env, depth: cx.depth + 1 }), body.expr),
           );
     }
     default:
@@ -67,7 +67,7 @@ export function testOfAction(cx: Context, e: Expr): Term {
 export function testOfAssigned(cx: Context, e: Expr): Term | null {
   const failures: Failure[] = [];
   try {
-    const test = evaluateBool({ ...cx, failures }, e);
+    const test = evaluateBool(derive(cx, { failures }), e);
     if (failures.some((f) => f.kind === "infinite")) return null;
     cx.failures.push(...failures);
     return test;
@@ -111,14 +111,14 @@ const tests = new WeakMap<StateSym, Map<Definition, Tested>>();
 
 /** A definition without parameters is asked once for each state. */
 function remembered(cx: Context, definition: Definition): Term {
-  if (cx.state === null) return testOfAction({ ...cx, env: null }, definition.body);
+  if (cx.state === null) return testOfAction(derive(cx, { env: null }), definition.body);
   const memo = tests.get(cx.state) ?? new Map<Definition, Tested>();
   tests.set(cx.state, memo);
   let known = memo.get(definition);
   if (known === undefined) {
     const failures: Failure[] = [];
     const test = testOfAction(
-      { ...cx, env: null, next: null, path: emptyPath, failures, depth: cx.depth + 1 },
+      derive(cx, { env: null, next: null, path: emptyPath, failures, depth: cx.depth + 1 }),
       definition.body,
     );
     known = { test, failures: joinFailures(cx.m.terms, failures) };
@@ -132,7 +132,7 @@ function testOfLocal(cx: Context, e: Extract<Expr, { kind: "local" | "apply-loca
   const binding: Binding = lookup(cx.env, e.id, e.name);
   const args: readonly Argument[] = e.kind === "local" ? [] : e.arguments;
   if (binding.kind === "thunk" && branches(cx.machine.program, binding.expr))
-    return testOfAction({ ...cx, env: binding.env, depth: cx.depth + 1 }, binding.expr);
+    return testOfAction(derive(cx, { env: binding.env, depth: cx.depth + 1 }), binding.expr);
   if (binding.kind !== "closure") return evaluateBool(cx, e);
   const inside = enter(cx, binding, bindArguments(binding.env, binding.parameters, args, cx.env, cx), e.span);
   return inside === null ? TRUE : testOfAction(inside, binding.body);

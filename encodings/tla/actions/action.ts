@@ -6,7 +6,7 @@ import { selection } from "./action-select.ts";
 import { branches, testOfAction, testOfAssigned } from "./action-test.ts";
 import { type VisitBranch, visitBranches } from "../operators/branches.ts";
 import { composition } from "./compose.ts";
-import { type Context, type Failure, NeedsWitness, Unsupported, tooDeep, whileEncoding } from "../context.ts";
+import { type Context, type Failure, NeedsWitness, Unsupported, derive, tooDeep, whileEncoding } from "../context.ts";
 import { type Environment, bindArguments, bindDefinitions, lookup } from "../environment.ts";
 import { equal } from "../values/equal.ts";
 import { leadsTo } from "../see-through.ts";
@@ -110,10 +110,9 @@ export function walkBranches(ax: ActionContext, e: Expr, start: Outcome): readon
       return explore(
         {
           ...ax,
-          cx: {
-            ...at(ax, start),
+          cx: derive(at(ax, start), {
             env: bindDefinitions(ax.cx.env, e.definitions, { path: start.path, unfoldings: ax.cx.unfoldings }),
-          },
+          }),
         },
         e.body,
         start,
@@ -155,8 +154,10 @@ export function walkBranches(ax: ActionContext, e: Expr, start: Outcome): readon
 
 /** The context of `ax` at an outcome. */
 export function at(ax: ActionContext, o: Outcome): Context {
-  const cx = ax.trail === undefined ? ax.cx : { ...ax.cx, failures: stretch(ax.trail, o.turns ?? []) };
-  return ax.init ? { ...cx, path: o.path, state: o.values, next: null } : { ...cx, path: o.path, next: o.values };
+  const cx = ax.trail === undefined ? ax.cx : derive(ax.cx, { failures: stretch(ax.trail, o.turns ?? []) });
+  return ax.init
+    ? derive(cx, { path: o.path, state: o.values, next: null })
+    : derive(cx, { path: o.path, next: o.values });
 }
 
 function stretch(trail: FailureScope[], turns: readonly number[]): Failure[] {
@@ -174,7 +175,7 @@ export const mayAssign = (ax: ActionContext, e: Expr): boolean =>
 function branchOrderMatters(ax: ActionContext, e: Expr, start: Outcome): boolean {
   if (ax.trail === undefined || !branches(ax.cx.machine.program, e)) return false;
   const failures: Failure[] = [];
-  testOfAction({ ...at(ax, start), failures }, e);
+  testOfAction(derive(at(ax, start), { failures }), e);
   return failures.length > 0;
 }
 
@@ -319,7 +320,7 @@ function application(ax: ActionContext, e: Extract<Expr, { kind: "apply" }>, sta
     ax.label === undefined
       ? undefined
       : { name: definition.name, span: definition.body.span, arguments: labelArguments(cx, e, definition.parameters) };
-  return explore({ ...ax, cx: { ...ax.cx, env, depth: cx.depth + 1 }, label }, definition.body, start);
+  return explore({ ...ax, cx: derive(ax.cx, { env, depth: cx.depth + 1 }), label }, definition.body, start);
 }
 
 /** The arguments that are values; actions and operators are not shown. */
@@ -332,7 +333,7 @@ function labelArguments(
   e.arguments.forEach((argument, i) => {
     if (argument.kind === "lambda" || mentionsPrime(cx.machine.program, argument)) return;
     try {
-      const inside = { ...cx, failures: [] };
+      const inside = derive(cx, { failures: [] });
       shown.push({ name: parameters[i].name, value: listedInside(inside, evaluate(inside, argument), argument.span) });
     } catch (error) {
       if (!(error instanceof Unsupported)) throw error; // an argument that cannot be shown is left out
@@ -349,14 +350,14 @@ function applicationOfLocal(
   const binding = lookup(ax.cx.env, e.id, e.name);
   const depth = ax.cx.depth + 1;
   if (binding.kind === "thunk")
-    return explore({ ...ax, cx: { ...ax.cx, env: binding.env, depth } }, binding.expr, start);
+    return explore({ ...ax, cx: derive(ax.cx, { env: binding.env, depth }) }, binding.expr, start);
   if (binding.kind !== "closure") return guard(ax, e, start);
   if (depth > ax.cx.machine.limits.recursion) throw tooDeep(ax.cx, e.span);
   const env = bindArguments(binding.env, binding.parameters, e.kind === "local" ? [] : e.arguments, ax.cx.env, {
     path: start.path,
     unfoldings: ax.cx.unfoldings,
   });
-  return explore({ ...ax, cx: { ...ax.cx, env, depth } }, binding.body, start);
+  return explore({ ...ax, cx: derive(ax.cx, { env, depth }) }, binding.body, start);
 }
 
 /** `x' = e`, `x' \in S` and `x' \subseteq S` where x is not assigned yet; anything else is a guard. */
@@ -428,13 +429,12 @@ function unchanged(ax: ActionContext, e: Expr, start: Outcome, span: Span): read
     return unchanged(
       {
         ...ax,
-        cx: {
-          ...ax.cx,
+        cx: derive(ax.cx, {
           env: bindArguments(null, parameters, e.arguments, ax.cx.env, {
             path: start.path,
             unfoldings: ax.cx.unfoldings,
           }),
-        },
+        }),
       },
       body,
       start,
@@ -444,7 +444,7 @@ function unchanged(ax: ActionContext, e: Expr, start: Outcome, span: Span): read
   if (e.kind === "local") {
     const binding = lookup(ax.cx.env, e.id, e.name);
     if (binding.kind === "thunk")
-      return unchanged({ ...ax, cx: { ...ax.cx, env: binding.env } }, binding.expr, start, span);
+      return unchanged({ ...ax, cx: derive(ax.cx, { env: binding.env }) }, binding.expr, start, span);
   }
   const o = named(ax, start);
   const cx = at(ax, o);

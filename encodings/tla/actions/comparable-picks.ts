@@ -1,5 +1,5 @@
 import type { Span } from "../../../src/base/span.ts";
-import { type Context, type Failure, mayFail, Unsupported, under } from "../context.ts";
+import { type Context, type Failure, derive, mayFail, Unsupported, under } from "../context.ts";
 import { equal } from "../values/equal.ts";
 import { mayBeMixed } from "../values/mixed.ts";
 import type { Guarded, Sym } from "../values/sym.ts";
@@ -9,7 +9,7 @@ import type { Guarded, Sym } from "../values/sym.ts";
 export function requireComparablePicks(cx: Context, a: Guarded<Sym>, b: Guarded<Sym>, span: Span): void {
   if (!mayBeMixed([a, b])) return;
   const failures: Failure[] = [];
-  const both = under({ ...cx, failures }, cx.m.terms.and(a.guard, b.guard));
+  const both = under(derive(cx, { failures }), cx.m.terms.and(a.guard, b.guard));
   if (both !== null) equal(both, a.value, b.value, span);
   if (mayFail(cx, failures))
     throw new Unsupported("a set is not enumerated, and its elements may be of different kinds", span);

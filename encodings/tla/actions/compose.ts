@@ -1,7 +1,7 @@
 import type { Expr } from "../../../src/core/ir/ir.ts";
 import { FALSE, TRUE, type Term, not } from "../../../src/solver/term/term-table.ts";
 import { type ActionContext, at, explore, guard } from "./action.ts";
-import { type Context, under } from "../context.ts";
+import { type Context, derive, under } from "../context.ts";
 import { evaluateBool } from "../evaluate.ts";
 import { type Inputs, type Outcome, joinOutcomes } from "./outcome.ts";
 import { ofAllBranches } from "../undefined-values.ts";
@@ -19,7 +19,7 @@ export function composition(ax: ActionContext, e: Builtin, start: Outcome): read
   // All states between are found before B is looked at, so that what fails in A is met in any case.
   const before: ActionContext = { cx: at(ax, start), inputs: ax.inputs, init: false, underAll: ax.underAll === true };
   return few(ax, explore(before, first, { ...start, values: unassigned, labels: [] })).flatMap((between) =>
-    explore({ ...inside, cx: { ...ax.cx, state: between.values, level: null } }, second, {
+    explore({ ...inside, cx: derive(ax.cx, { state: between.values, level: null }) }, second, {
       ...between,
       values: start.values,
       labels,
@@ -40,14 +40,14 @@ function few(ax: ActionContext, outcomes: readonly Outcome[]): readonly Outcome[
 export function composed(cx: Context, first: Expr, second: Expr): Term {
   const { terms } = cx.m;
   const values = cx.machine.program.variables.map(() => null);
-  const ax: ActionContext = { cx: { ...cx, next: values }, inputs: null, init: false };
+  const ax: ActionContext = { cx: derive(cx, { next: values }), inputs: null, init: false };
   const found: Term[] = [];
   const before = cx.failures.length;
   const outcomes = explore(ax, first, { path: cx.path, values, labels: [] });
   if (cx.machine.program.skipsUndefined === true) cx.failures.push(...ofAllBranches(cx.failures.splice(before)));
   for (const between of outcomes) {
     const here = under(
-      { ...at(ax, between), state: between.values, next: cx.next, level: null },
+      derive(at(ax, between), { state: between.values, next: cx.next, level: null }),
       not(terms.any(found)),
     );
     if (here === null) continue;

@@ -3,7 +3,7 @@ import { isName } from "../../../src/core/ir/is-name.ts";
 import { type Term, not } from "../../../src/solver/term/term-table.ts";
 import { ageOf } from "../../../src/solver/term/younger.ts";
 import { type ActionContext, type FailureScope, assigned, explore, guard } from "./action.ts";
-import { type Context, mayFail } from "../context.ts";
+import { type Context, derive, mayFail } from "../context.ts";
 import { bindArguments, lookup } from "../environment.ts";
 import { canEliminate, eliminate } from "./eliminate.ts";
 import { Inputs, type Outcome } from "./outcome.ts";
@@ -39,8 +39,8 @@ function waysThrough(cx: Context, e: Expr, inputs: Inputs | null, sorts = false)
   const trail: FailureScope[] = [];
   const order = { sorts, isArbitrary: false };
   if (cx.machine.program.skipsUndefined === true)
-    return definedWays({ cx: { ...cx, next: values, failures: [] }, inputs, init: false }, e, values);
-  const ax: ActionContext = { cx: { ...cx, next: values }, inputs, init: false, trail, order };
+    return definedWays({ cx: derive(cx, { next: values, failures: [] }), inputs, init: false }, e, values);
+  const ax: ActionContext = { cx: derive(cx, { next: values }), inputs, init: false, trail, order };
   const start: Outcome = { path: cx.path, values, labels: [], turns: [] };
   const outcomes = e.kind === "angle-action" ? changingSteps(ax, e, start) : explore(ax, e, start);
   const failures = order.isArbitrary ? trail.flatMap((scope) => scope.failures) : [];
@@ -92,7 +92,7 @@ function variablesIn(ax: ActionContext, e: Expr): readonly VariableId[] {
   const variable = assigned(ax, e, ax.cx.env, false);
   if (variable !== null) return [variable];
   const inside = (expr: Expr, env: Context["env"]): readonly VariableId[] =>
-    variablesIn({ ...ax, cx: { ...ax.cx, env } }, expr);
+    variablesIn({ ...ax, cx: derive(ax.cx, { env }) }, expr);
   if (e.kind === "tuple") return e.elements.flatMap((part) => variablesIn(ax, part));
   if (e.kind === "apply" && isName(program, e) && !program.definitions[e.definition].recursive) {
     const { body, parameters } = program.definitions[e.definition];

@@ -3,7 +3,7 @@
 import type { Expr } from "../../../src/core/ir/ir.ts";
 import { FALSE, type Term, TRUE, not } from "../../../src/solver/term/term-table.ts";
 import { bindVariable } from "../bindings.ts";
-import { type Context, type Failure, isUnsupported, mayFail, Unsupported, under } from "../context.ts";
+import { type Context, type Failure, derive, isUnsupported, mayFail, Unsupported, under } from "../context.ts";
 import { evaluate, evaluateBool, evaluateSet } from "../evaluate.ts";
 import { boundedFilter } from "../operators/bounded-filter.ts";
 import { type Comprehension, comprehensionOf } from "../operators/comprehension.ts";
@@ -26,7 +26,8 @@ export function pickable(cx: Context, e: Expr, inputs: Inputs | null): boolean {
   if (written === null) return hasHugeComprehension(cx, e, inputs);
   return written.bindings.some(
     (b) =>
-      pickable(written.cx, b.set, inputs) || wantsPick(cx, evaluate({ ...written.cx, failures: [] }, b.set), inputs),
+      pickable(written.cx, b.set, inputs) ||
+      wantsPick(cx, evaluate(derive(written.cx, { failures: [] }), b.set), inputs),
   );
 }
 
@@ -40,7 +41,7 @@ export function pickElement(cx: Context, inputs: Inputs, e: Expr): Guarded<Sym> 
   if (small !== null) return pick(cx, inputs, small, e.span);
   const picked = pickByBindings(cx, inputs, written, e);
   if (written.kind === "map" && mayBeMixed([picked])) {
-    const again = { ...written, cx: { ...written.cx, failures: [] } };
+    const again = { ...written, cx: derive(written.cx, { failures: [] }) };
     requireComparablePicks(cx, picked, pickByBindings(cx, new Inputs(cx.m), again, e), e.span);
   }
   return picked;
@@ -83,7 +84,7 @@ function setOperandsOf(e: Expr): readonly Expr[] {
 
 /** Whether `written` is, or is built from, a comprehension that is neither enumerable nor a lazy set. */
 function hasHugeComprehension(outer: Context, written: Expr, inputs: Inputs): boolean {
-  const seen = seeThrough({ ...outer, failures: [] }, written);
+  const seen = seeThrough(derive(outer, { failures: [] }), written);
   const comprehension = comprehensionOf(seen.cx, seen.expr);
   if (comprehension === null) return setOperandsOf(seen.expr).some((e) => hasHugeComprehension(seen.cx, e, inputs));
   const { cx, kind, bindings, body } = comprehension;
@@ -113,7 +114,7 @@ function valueOrNull(cx: Context, e: Expr): Sym | null {
  *  `Unsupported` otherwise. */
 function pickNested(outer: Context, inputs: Inputs, written: Expr): Guarded<Sym> {
   const failures: Failure[] = [];
-  const { cx, expr } = seeThrough({ ...outer, failures }, written);
+  const { cx, expr } = seeThrough(derive(outer, { failures }), written);
   const picked = pickByOperands(cx, inputs, expr);
   if (mayFail(outer, failures))
     throw new Unsupported("a set is too large to enumerate, and some of its elements may be undefined", expr.span);

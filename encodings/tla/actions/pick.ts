@@ -3,7 +3,7 @@ import type { Span } from "../../../src/base/span.ts";
 import { FALSE, TRUE, type Term, type TermTable, not } from "../../../src/solver/term/term-table.ts";
 import { areFew } from "../operators/bounded-filter.ts";
 import { cardinality } from "../operators/cardinality.ts";
-import { type Context, Unsupported, fail, under } from "../context.ts";
+import { type Context, Unsupported, derive, fail, under } from "../context.ts";
 import { elementsOf, listed, setOfCells } from "../values/expand.ts";
 import { functionOf } from "../operators/functions.ts";
 import { isInfinite } from "../values/infinite.ts";
@@ -194,7 +194,7 @@ function hasTooManyRecords(cx: Context, s: Sym, span: Span): boolean {
   const isProduct = s.kind === "lazy" && (s.set.kind === "records" || s.set.kind === "product");
   if (!isProduct || mostElements(cx.m, s) <= cx.machine.limits.enumeration) return false;
   try {
-    elementsOf({ ...cx, failures: [] }, s, span);
+    elementsOf(derive(cx, { failures: [] }), s, span);
     return false;
   } catch (error) {
     if (!(error instanceof Unsupported)) throw error;

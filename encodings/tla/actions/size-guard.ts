@@ -2,7 +2,7 @@
 // chosen value.
 import type { Expr, LocalId } from "../../../src/core/ir/ir.ts";
 import { mentionsPrime } from "../../../src/core/ir/mentions-prime.ts";
-import type { Context, Failure } from "../context.ts";
+import { type Context, type Failure, derive } from "../context.ts";
 import { evaluate } from "../evaluate.ts";
 import { measuredBy } from "../operators/bounded-filter.ts";
 import { type OpenBody, type Scoped, conjunctsOf, leadsTo, openBody, operandsOf } from "../see-through.ts";
@@ -55,6 +55,6 @@ function numberOf({ isOpen }: OpenBody, e: Scoped): number | null {
   if (isOpen(e) || [mentionsVariable, mentionsPrime, readsRegisters].some((test) => leadsTo(e.cx, e.expr, test)))
     return null;
   const failures: Failure[] = [];
-  const value = evaluate({ ...e.cx, failures }, e.expr);
+  const value = evaluate(derive(e.cx, { failures }), e.expr);
   return failures.length === 0 && value.kind === "ground" && typeof value.value === "number" ? value.value : null;
 }

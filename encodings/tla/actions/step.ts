@@ -10,6 +10,7 @@ import {
   type Machine,
   type StateSym,
   Unsupported,
+  derive,
   fail,
   possible,
   unfoldingsIn,
@@ -78,6 +79,7 @@ export function rootContext(machine: Machine, state: StateSym | null, next: Stat
     unfoldings: unfoldingsIn(machine, state),
     applied: false,
     caller: null,
+    prefersWitness: null,
   };
 }
 
@@ -173,7 +175,7 @@ function waysThrough(machine: Machine, e: Expr, state: StateSym | null, before: 
   const age = ageOf(m.terms);
   const inputs = new Inputs(m);
   const unassigned = program.variables.map((): null => null);
-  const cx = { ...rootContext(machine, state, unassigned), prefersWitness: positiveBinders(program, e) };
+  const cx = derive(rootContext(machine, state, unassigned), { prefersWitness: positiveBinders(program, e) });
   const all = explore({ cx, inputs, init: state === null, label: { name: "Next", span: e.span, arguments: [] } }, e, {
     path: emptyPath,
     values: unassigned,
@@ -193,7 +195,7 @@ function waysThrough(machine: Machine, e: Expr, state: StateSym | null, before: 
 
 /** As in TLC, the values of variables are listed, and a value that cannot be is an error. */
 function listedOutcome(cx: Context, o: Outcome, span: Span): Outcome {
-  const inside = { ...cx, path: o.path };
+  const inside = derive(cx, { path: o.path });
   const values = o.values.map((v) => (v === null ? v : listedInside(inside, v, span)));
   fail(inside, cx.m.terms.any(values.map((v) => (v === null ? FALSE : unstorableIn(cx.m, v)))), "infinite", span);
   return values.every((v, i) => v === o.values[i]) ? o : { ...o, values };

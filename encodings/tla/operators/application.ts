@@ -5,7 +5,7 @@ import type { Expr } from "../../../src/core/ir/ir.ts";
 import { FALSE, TRUE, type Term } from "../../../src/solver/term/term-table.ts";
 import { alternativesOf } from "../values/alternatives.ts";
 import { forEachBinding, keyOf } from "../bindings.ts";
-import { type Context, type Failure, Unsupported, joinFailures } from "../context.ts";
+import { type Context, type Failure, Unsupported, derive, joinFailures } from "../context.ts";
 import { evaluate } from "../evaluate.ts";
 import { apply, functionOf } from "./functions.ts";
 import { isInfinite } from "../values/infinite.ts";
@@ -19,7 +19,7 @@ import { isWideDomain, requireDefined } from "./total-functions.ts";
  *  NOTE(applied). */
 export function evaluateSelect(cx: Context, e: Extract<Expr, { kind: "select" }>): Sym {
   const { function: f, argument, span } = e;
-  const inside = cx.applied || e.isField === true ? cx : { ...cx, applied: true };
+  const inside = cx.applied || e.isField === true ? cx : derive(cx, { applied: true });
   if (f.kind !== "function") return apply(cx, evaluate(inside, f), evaluate(cx, argument), span);
   const argumentValue = evaluate(cx, argument);
   if (
@@ -37,7 +37,7 @@ export function evaluateSelect(cx: Context, e: Extract<Expr, { kind: "select" }>
  *  recursive, or if some value has an error that is raised only when that value is read. */
 export function evaluateFunction(cx: Context, e: Extract<Expr, { kind: "function" }>): Sym {
   if (e.self !== null) return pointwise(cx, lazyFunction(cx, e));
-  const domains = e.bindings.map((b) => (isListed(b.set) ? null : evaluate({ ...cx, failures: [] }, b.set)));
+  const domains = e.bindings.map((b) => (isListed(b.set) ? null : evaluate(derive(cx, { failures: [] }), b.set)));
   if (domains.some((s) => s !== null && isInfinite(s))) return pointwise(cx, lazyFunction(cx, e));
   if (domains.some((s) => s !== null && isWideDomain(cx, s)))
     return requireDefined(cx, pointwise(cx, lazyFunction(cx, e)), e.span);
@@ -48,7 +48,7 @@ export function evaluateFunction(cx: Context, e: Extract<Expr, { kind: "function
   forEachBinding(cx, e.bindings, TRUE, (inside, when) => {
     const failures: Failure[] = [];
     const key = keyOf(inside, e.bindings);
-    entries.push({ key, guard: when, value: evaluate({ ...inside, failures }, e.body) });
+    entries.push({ key, guard: when, value: evaluate(derive(inside, { failures }), e.body) });
     if (failures.length > 0) deferred.push({ when, key, failures: joinFailures(cx.m.terms, failures) });
   });
   const f = functionOf(cx, entries, e.span);

@@ -1,5 +1,5 @@
 import type { Binding, Expr } from "../../../src/core/ir/ir.ts";
-import type { Context, Failure } from "../context.ts";
+import { type Context, type Failure, derive } from "../context.ts";
 import { evaluate } from "../evaluate.ts";
 import { type OpenBody, type Scoped, openBody, operandsOf } from "../see-through.ts";
 import { isInfinite } from "../values/infinite.ts";
@@ -15,9 +15,9 @@ export function boundedFilter(cx: Context, binding: Binding, body: Expr, isGener
   const kind = size === undefined ? null : measuredBy(open, size);
   if (kind === null || open.isOpen(bound)) return null;
   const failures: Failure[] = [];
-  const set = evaluate({ ...cx, failures }, binding.set);
+  const set = evaluate(derive(cx, { failures }), binding.set);
   if (set.kind !== "lazy" || set.set.kind !== kind) return null;
-  const most = evaluate({ ...bound.cx, failures }, bound.expr);
+  const most = evaluate(derive(bound.cx, { failures }), bound.expr);
   if (failures.length > 0 || most.kind !== "ground" || typeof most.value !== "number" || most.value < 0) return null;
   const elements = mostElements(cx.m, set.set.base);
   const isLarge = areFew(most.value, elements) || (isGenerated && 2 ** elements > cx.machine.limits.expansion);

@@ -2,7 +2,7 @@
 // expression is evaluated; a branch whose path is contradictory is not visited.
 import type { Expr } from "../../../src/core/ir/ir.ts";
 import { TRUE, type Term, not } from "../../../src/solver/term/term-table.ts";
-import { type Context, fail } from "../context.ts";
+import { type Context, derive, fail } from "../context.ts";
 import { evaluateBool } from "../evaluate.ts";
 import { assume, type Path } from "../path.ts";
 
@@ -16,7 +16,7 @@ export function visitBranches(
   cx: Context,
   e: Extract<Expr, { kind: "if" | "case" }>,
   visit: VisitBranch,
-  contextAt: (path: Path) => Context = (path) => (path === cx.path ? cx : { ...cx, path }),
+  contextAt: (path: Path) => Context = (path) => (path === cx.path ? cx : derive(cx, { path })),
 ): void {
   const { terms } = cx.m;
   const arms = e.kind === "if" ? [{ guard: e.condition, value: e.then }] : e.arms;

@@ -6,7 +6,7 @@ import { exactText, printValue } from "../../../src/core/value/print.ts";
 import { alternativesOf } from "../values/alternatives.ts";
 import { addBags, bagCardinality, bagOfAll, bagToSet, bagUnion, copiesIn, setToBag, subtractBags } from "./bags.ts";
 import { cardinality } from "./cardinality.ts";
-import { type Context, type Failure, Unsupported, fail } from "../context.ts";
+import { type Context, type Failure, Unsupported, derive, fail } from "../context.ts";
 import { evaluate, evaluateSet, imageCells, truth } from "../evaluate.ts";
 import { elementsOf, setOfCells } from "../values/expand.ts";
 import { foldSet } from "./fold-set.ts";
@@ -208,7 +208,7 @@ function register(cx: Context, name: Sym, span: Span): Sym {
 
 function toText(cx: Context, value: Sym, span: Span): Sym {
   const failures: Failure[] = [];
-  const s = listedInside({ ...cx, failures }, value, span);
+  const s = listedInside(derive(cx, { failures }), value, span);
   if (failures.length > 0)
     throw new Unsupported("ToString of a function that may have undefined values is not supported", span);
   const alternatives = alternativesOf(cx, s, cx.machine.limits.expansion);

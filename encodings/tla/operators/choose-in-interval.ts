@@ -5,7 +5,7 @@ import type { Expr } from "../../../src/core/ir/ir.ts";
 import { FALSE, TRUE, type Term, not } from "../../../src/solver/term/term-table.ts";
 import { type Age, ageOf, dependsOnYounger } from "../../../src/solver/term/younger.ts";
 import { bindVariable } from "../bindings.ts";
-import { type Context, type Failure, type Machine, Unsupported, fail, mayFail, under } from "../context.ts";
+import { type Context, type Failure, type Machine, Unsupported, derive, fail, mayFail, under } from "../context.ts";
 import { eliminate } from "../actions/eliminate.ts";
 import { isEnumerable } from "../values/enumerate-interval.ts";
 import { equal } from "../values/equal.ts";
@@ -168,7 +168,7 @@ class IntervalSearch {
     const [cx, { variable, span }] = [this.#cx, this.#e];
     const failures: Failure[] = [];
     const isInside = this.#has(x);
-    const inside = under({ ...cx, failures }, isInside);
+    const inside = under(derive(cx, { failures }), isInside);
     if (inside === null) return FALSE;
     const truth = evaluateBool(bindVariable(inside, variable, x, span), condition);
     return mayFail(cx, failures) ? null : cx.m.terms.and(isInside, truth);

@@ -1,6 +1,6 @@
 import type { Span } from "../../../src/base/span.ts";
 import { FALSE, TRUE, type Term, not } from "../../../src/solver/term/term-table.ts";
-import { type Context, type Failure, fail, under } from "../context.ts";
+import { type Context, type Failure, derive, fail, under } from "../context.ts";
 import { identical } from "../values/equal.ts";
 import { listed, setOfCells } from "../values/expand.ts";
 import { doubt, refuseOrder, reorders } from "../actions/first-choice.ts";
@@ -23,7 +23,7 @@ export function chooseWhere(
   const failures: Failure[] = [];
   const found: Guarded<Sym>[] = [];
   for (const cell of cells) {
-    const inside = under({ ...cx, failures }, cell.guard);
+    const inside = under(derive(cx, { failures }), cell.guard);
     if (inside !== null)
       found.push({ value: cell.value, guard: cx.m.terms.and(cell.guard, holds(inside, cell.value)) });
   }

@@ -2,7 +2,7 @@ import type { Binding } from "../../../src/core/ir/ir.ts";
 import { TRUE, type Term } from "../../../src/solver/term/term-table.ts";
 import { compareValues } from "../../../src/core/value/compare.ts";
 import { inOrder } from "./choose.ts";
-import { type Context, under } from "../context.ts";
+import { type Context, derive, under } from "../context.ts";
 import { bindVariable } from "../bindings.ts";
 import { elementsOf } from "../values/expand.ts";
 import { possibleCells } from "../values/possible-cells.ts";
@@ -42,7 +42,7 @@ export function forEachCombination(
 ): void {
   const descend = (inside: Context, i: number, sofar: Term, elements: readonly Sym[]): void => {
     if (i < 0) {
-      let there: Context = { ...inside, failures: [] };
+      let there: Context = derive(inside, { failures: [] });
       for (const [k, b] of bindings.entries()) there = bindVariable(there, b.variable, elements[k], b.set.span);
       return visit(there, sofar);
     }

@@ -1,6 +1,6 @@
 import type { Expr } from "../../../src/core/ir/ir.ts";
 import { boundedFilter } from "./bounded-filter.ts";
-import { type Context, under } from "../context.ts";
+import { type Context, derive, under } from "../context.ts";
 import { bindVariable } from "../bindings.ts";
 import { evaluate, evaluateBool } from "../evaluate.ts";
 import { elementsOf } from "../values/expand.ts";
@@ -48,6 +48,6 @@ function lazyFilter(cx: Context, e: Filter, base: Sym): Sym {
     kind: "filter",
     base,
     test: ({ path, failures }, x) =>
-      evaluateBool(bindVariable({ ...cx, path, failures }, variable, x, set.span), e.body),
+      evaluateBool(bindVariable(derive(cx, { path, failures }), variable, x, set.span), e.body),
   });
 }

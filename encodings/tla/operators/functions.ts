@@ -2,7 +2,7 @@ import type { Span } from "../../../src/base/span.ts";
 import { FALSE, TRUE, type Term, not } from "../../../src/solver/term/term-table.ts";
 import { alternativesOf } from "../values/alternatives.ts";
 import { cellsOfFunction } from "../values/cells.ts";
-import { type Context, Unsupported, fail, onlyWhere, under } from "../context.ts";
+import { type Context, Unsupported, derive, fail, onlyWhere, under } from "../context.ts";
 import { equalElements, identical } from "../values/equal.ts";
 import { expand, requireComparable } from "../values/expand.ts";
 import { isInfinite } from "../values/infinite.ts";
@@ -117,7 +117,10 @@ function keyHit(cx: Context, x: Sym, cell: FunctionCell, span: Span): Term {
   const isInteger = x.kind === "integer" || cell.key.kind === "integer";
   const inside = !isInteger && partsOf(x).every((p) => isScalar(p.value)) ? null : under(cx, cell.guard);
   if (inside === null) return FALSE;
-  return cx.m.terms.and(cell.guard, identical(isInteger ? { ...inside, failures: [] } : inside, x, cell.key, span));
+  return cx.m.terms.and(
+    cell.guard,
+    identical(isInteger ? derive(inside, { failures: [] }) : inside, x, cell.key, span),
+  );
 }
 
 /** A choice is surely inside where each of its alternatives hits a cell that is always there. */

@@ -11,6 +11,7 @@ import {
   type Context,
   type Failure,
   Unsupported,
+  derive,
   fail,
   joinFailures,
   serves,
@@ -103,9 +104,9 @@ function applyToAny(cx: Context, f: LazyFunction, x: Sym, span: Span): Sym {
 function bodyAt(cx: Context, f: LazyFunction, x: Sym, span: Span): Sym {
   const isKey = member(cx, x, domainOfLazy(cx, f), span);
   fail(cx, not(isKey), "apply", span);
-  let inside = under({ ...cx, env: f.env, depth: cx.depth + 1 }, isKey);
+  let inside = under(derive(cx, { env: f.env, depth: cx.depth + 1 }), isKey);
   if (inside !== null && f.expr.self !== null)
-    inside = enter({ ...inside, depth: cx.depth }, { recursive: true }, f.env, span);
+    inside = enter(derive(inside, { depth: cx.depth }), { recursive: true }, f.env, span);
   if (inside === null) return cx.m.noValue;
   for (const [i, binding] of f.expr.bindings.entries()) {
     inside = bindVariable(
@@ -123,14 +124,14 @@ export function listFunction(cx: Context, f: LazyFunction): KnownForm {
   const entries: { key: Sym; guard: Term; value: Sym }[] = [];
   const deferred: DeferredFailure[] = [];
   const { span, bindings } = f.expr;
-  forEachBinding({ ...cx, env: f.env }, bindings, TRUE, (inside, guard) => {
+  forEachBinding(derive(cx, { env: f.env }), bindings, TRUE, (inside, guard) => {
     const keys = alternativesOf(cx, keyOf(inside, bindings), cx.machine.limits.enumeration);
     if (keys === null) throw new Unsupported("the domain of a recursive function has too many possible elements", span);
     for (const { value: key, guard: isKey } of keys) {
       const when = cx.m.terms.and(guard, isKey);
       if (when === FALSE) continue;
       const failures: Failure[] = [];
-      entries.push({ key, guard: when, value: valueAt({ ...inside, failures }, f, key, span) });
+      entries.push({ key, guard: when, value: valueAt(derive(inside, { failures }), f, key, span) });
       if (failures.length > 0) deferred.push({ when, key, failures: joinFailures(cx.m.terms, failures) });
     }
   });
@@ -154,7 +155,7 @@ function componentsOf(cx: Context, key: Ground, count: number): readonly Sym[] |
 /** Returns the context in which the value of `f` at a key is computed. */
 export function insideOf(cx: Context, f: LazyFunction, key: Ground, span: Span): Context {
   const components = f.expr.bindings.length === 1 ? [key] : (componentsOf(cx, key, f.expr.bindings.length) ?? []);
-  let inside: Context = { ...cx, env: f.env, depth: cx.depth + 1 };
+  let inside: Context = derive(cx, { env: f.env, depth: cx.depth + 1 });
   f.expr.bindings.forEach((binding, i) => {
     inside = bindVariable(inside, binding.variable, components[i], span);
   });
@@ -166,7 +167,7 @@ export function insideOf(cx: Context, f: LazyFunction, key: Ground, span: Span):
 function valueAt(cx: Context, f: LazyFunction, key: Ground, span: Span): Sym {
   const known = f.memo.get(key)?.find((entry) => serves(cx, entry));
   if (known !== undefined) return used(cx, known);
-  const inside = { ...insideOf(cx, f, key, span), path: f.path, caller: { path: cx.path, caller: cx.caller } };
+  const inside = derive(insideOf(cx, f, key, span), { path: f.path, caller: { path: cx.path, caller: cx.caller } });
   const active = f.active.get(key);
   if (active !== undefined) return activeValue(inside, f, active, span);
   f.active.set(key, { f: null });

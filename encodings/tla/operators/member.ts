@@ -4,7 +4,7 @@ import { FALSE, TRUE, type Term, not } from "../../../src/solver/term/term-table
 import { cellsOfFunction, cellsOfSet } from "../values/cells.ts";
 import { cardinality } from "./cardinality.ts";
 import { inOrder as ascending } from "./choose.ts";
-import { type Context, type Failure, fail, inOrder, onlyWhere, under } from "../context.ts";
+import { type Context, type Failure, derive, fail, inOrder, onlyWhere, under } from "../context.ts";
 import { equal, equalElements, within } from "../values/equal.ts";
 import { expand } from "../values/expand.ts";
 import { isInfinite } from "../values/infinite.ts";
@@ -253,7 +253,7 @@ function subsetPart(cx: Context, p: PlainSym, s: Sym, span: Span): Term {
   }
   const cells = cellsOfSet(cx.m, p.kind === "lazy" ? expand(cx, p, span) : p);
   const failures: Failure[] = [];
-  const found = within({ ...cx, failures }, cells, s, span);
+  const found = within(derive(cx, { failures }), cells, s, span);
   if (failures.length > 0 && cells.length > 1 && cells.some((c) => c.value.kind !== "ground"))
     return within(cx, ascending(cx, cells, span), s, span); // TLC stops at the first that is not an element
   cx.failures.push(...failures);

@@ -6,7 +6,7 @@ import { domainList, isFunction, rangeList } from "../../../src/core/value/apply
 import { makeFunction, makeSet } from "../../../src/core/value/construct.ts";
 import type { Value } from "../../../src/core/value/value.ts";
 import { TRUE, type Term, not } from "../../../src/solver/term/term-table.ts";
-import { type Context, type Failure, type Machine, Unsupported } from "../context.ts";
+import { type Context, type Failure, type Machine, Unsupported, derive } from "../context.ts";
 import { evaluate } from "../evaluate.ts";
 import { type Scoped, operandsOf } from "../see-through.ts";
 import { integerOf } from "../values/integer-of.ts";
@@ -46,7 +46,7 @@ export function numberedString(cx: Context, e: BuiltinExpr): Sym | null {
   const failures: Failure[] = [];
   const values = pieces
     .flatMap((piece, i) => (i === numberIndex ? (operandsOf(piece, "ToString") ?? []) : [piece]))
-    .map((piece) => evaluate({ ...piece.cx, failures }, piece.expr));
+    .map((piece) => evaluate(derive(piece.cx, { failures }), piece.expr));
   const [prefix, argument, suffix] = [
     textOf(values.slice(0, numberIndex)),
     values[numberIndex],

@@ -2,7 +2,7 @@
 import { InternalError } from "../../../src/base/invariant.ts";
 import type { Span } from "../../../src/base/span.ts";
 import type { Argument, Expr } from "../../../src/core/ir/ir.ts";
-import type { Context } from "../context.ts";
+import { type Context, derive } from "../context.ts";
 import { evaluate } from "../evaluate.ts";
 import { callOperator } from "../names.ts";
 import type { Sym } from "../values/sym.ts";
@@ -27,7 +27,7 @@ export const valueOf = (cx: Context, e: BuiltinExpr, i: number): Sym => evaluate
 export const called =
   (cx: Context, e: BuiltinExpr, i: number) =>
   (inside: Context, ...values: Sym[]): Sym =>
-    callOperator({ ...inside, env: cx.env }, e.arguments[i], values);
+    callOperator(derive(inside, { env: cx.env }), e.arguments[i], values);
 
 // Each of the following turns a function of symbolic values into a rule, which evaluates the operands from left to
 // right.

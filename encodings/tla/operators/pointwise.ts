@@ -1,6 +1,6 @@
 import type { Span } from "../../../src/base/span.ts";
 import { FALSE, TRUE, type Term, not } from "../../../src/solver/term/term-table.ts";
-import { type Context, fail, under } from "../context.ts";
+import { type Context, derive, fail, under } from "../context.ts";
 import type { LazyFunction } from "../environment.ts";
 import { type Update, apply, domainOf, except } from "./functions.ts";
 import { identical } from "../values/equal.ts";
@@ -18,7 +18,7 @@ export function pointwise(cx: Context, f: LazyFunction): Pointwise {
 
 /** The context in which the values of a function are computed that is applied in `cx`. */
 function origin(cx: Context, { state, next, level }: Extract<PointwiseForm, { kind: "computed" }>): Context {
-  return { ...cx, state, next, level };
+  return derive(cx, { state, next, level });
 }
 
 /** DOMAIN f */
@@ -39,7 +39,7 @@ export function applyPointwise(cx: Context, p: Pointwise, x: Sym, span: Span): S
   if (form.kind === "computed") return applyLazy(origin(cx, form), form.f, x, span);
   if (form.kind === "known") {
     for (const l of form.late) {
-      const inside = under({ ...cx, failures: [] }, l.when);
+      const inside = under(derive(cx, { failures: [] }), l.when);
       if (inside !== null) meet(cx, l, identical(inside, x, l.key, span));
     }
     return apply(cx, form.f, x, span);
@@ -93,7 +93,7 @@ function listedPart(cx: Context, p: PlainSym, span: Span): Sym {
   switch (form.kind) {
     case "computed": {
       if (form.f.isTotal) return p;
-      const { f, late } = listFunction({ ...origin(cx, form), applied: true }, form.f);
+      const { f, late } = listFunction(derive(origin(cx, form), { applied: true }), form.f);
       for (const l of late) meet(cx, l, TRUE);
       return f;
     }

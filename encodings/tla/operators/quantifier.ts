@@ -1,7 +1,7 @@
 import type { Expr } from "../../../src/core/ir/ir.ts";
 import { FALSE, TRUE, type Term, not } from "../../../src/solver/term/term-table.ts";
 import { type Domains, areOrdered, domainsOf, forEachCombination, ordered } from "./combinations.ts";
-import { type Context, type Failure, NeedsWitness, Unsupported, mayFail, possible } from "../context.ts";
+import { type Context, type Failure, NeedsWitness, Unsupported, derive, mayFail, possible } from "../context.ts";
 import { pickable } from "../actions/pick-element.ts";
 import { bindVariable } from "../bindings.ts";
 import { evaluate, evaluateBool } from "../evaluate.ts";
@@ -199,7 +199,7 @@ function answersOfSubsets(
   const [{ variable, set }] = e.bindings;
   const answers: Answer[] = [];
   for (const subset of subsets) {
-    const inside = bindVariable({ ...cx, failures: [] }, variable, subset, set.span);
+    const inside = bindVariable(derive(cx, { failures: [] }), variable, subset, set.span);
     const body = test(inside);
     const decides = e.kind === "forall" ? not(body) : body;
     if (decides !== FALSE || inside.failures.length > 0)

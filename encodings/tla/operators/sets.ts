@@ -1,6 +1,6 @@
 import type { Span } from "../../../src/base/span.ts";
 import { FALSE, TRUE, type Term, not } from "../../../src/solver/term/term-table.ts";
-import { type Context, fail, under } from "../context.ts";
+import { type Context, derive, fail, under } from "../context.ts";
 import { elementsOf, keep, setOfCells } from "../values/expand.ts";
 import { member } from "./member.ts";
 import { isInfinite } from "../values/infinite.ts";
@@ -74,7 +74,7 @@ function differenceOfTwo(cx: Context, a: Sym, b: Sym, span: Span): Sym {
   else if (isHuge(cx.m, a) && hasLazy(cx, b)) cx.machine.omitsErrors = true;
   if (hasLazy(cx, a)) {
     requireSet(cx, a, span);
-    const removes = (x: Sym): Term => member({ ...cx, path: emptyPath, failures: [] }, x, b, span);
+    const removes = (x: Sym): Term => member(derive(cx, { path: emptyPath, failures: [] }), x, b, span);
     return cx.m.lazy({ kind: "difference", left: a, right: b, removes });
   }
   return keep(cx, a, span, (inside, c) => not(member(inside, c.value, b, span)));

@@ -4,7 +4,7 @@ import { FALSE, type Term, not } from "../../../src/solver/term/term-table.ts";
 import { ageOf } from "../../../src/solver/term/younger.ts";
 import { pickElement } from "../actions/pick-element.ts";
 import { bindVariable } from "../bindings.ts";
-import { type Context, mayFail, under } from "../context.ts";
+import { type Context, derive, mayFail, under } from "../context.ts";
 import { canEliminate, eliminate, instanceOf } from "../actions/eliminate.ts";
 import { evaluateBool } from "../evaluate.ts";
 import { Inputs } from "../actions/outcome.ts";
@@ -26,7 +26,7 @@ export function someChoice(
   const { terms } = cx.m;
   const age = ageOf(terms); // all variables made from here on are eliminated
   const inputs = new Inputs(cx.m);
-  const isolated: Context = { ...cx, failures: [] };
+  const isolated: Context = derive(cx, { failures: [] });
   // all sets are evaluated, also after an empty one
   const picked = e.bindings.map(({ set }) => pickElement(isolated, inputs, set));
   const areInSets = terms.all(picked.map((p) => p.guard));

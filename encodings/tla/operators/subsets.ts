@@ -2,7 +2,7 @@ import { TRUE } from "../../../src/solver/term/term-table.ts";
 import { setOfSorted } from "../../../src/core/value/construct.ts";
 import type { Value } from "../../../src/core/value/value.ts";
 import { cellsOfSet } from "../values/cells.ts";
-import type { Context, Failure } from "../context.ts";
+import { type Context, type Failure, derive } from "../context.ts";
 import { elementsOf } from "../values/expand.ts";
 import { isInfinite } from "../values/infinite.ts";
 import { isSet } from "../values/parts.ts";
@@ -22,7 +22,7 @@ export function subsetsInOrder(cx: Context, s: Sym, span: Span): Iterable<Ground
     base.kind === "ground" && isSet(base)
       ? cellsOfSet(cx.m, base)
       : base.kind === "lazy"
-        ? elementsOf({ ...cx, failures }, base, span)
+        ? elementsOf(derive(cx, { failures }), base, span)
         : [];
   const count = 2 ** cells.length;
   if (failures.length > 0 || count <= cx.machine.limits.enumeration || count > mostSubsets) return null;

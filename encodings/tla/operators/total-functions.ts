@@ -4,7 +4,7 @@
 import type { Span } from "../../../src/base/span.ts";
 import { FALSE, TRUE, type Term, not } from "../../../src/solver/term/term-table.ts";
 import { ageOf } from "../../../src/solver/term/younger.ts";
-import { type Context, Unsupported, mayFail, under } from "../context.ts";
+import { type Context, Unsupported, derive, mayFail, under } from "../context.ts";
 import { canEliminate, eliminate } from "../actions/eliminate.ts";
 import { equal } from "../values/equal.ts";
 import { unlistedIn } from "../values/infinite.ts";
@@ -32,7 +32,7 @@ export function isWideDomain({ m, machine }: Context, domain: Sym): boolean {
 /** Returns `f`, whose domain is finite. Throws `Unsupported` if some value may fail: TLC computes them all, whereas the
  *  encoding would notice only those that are read. */
 export function requireDefined(cx: Context, f: Pointwise, span: Span): Pointwise {
-  const isolated: Context = { ...cx, failures: [] };
+  const isolated: Context = derive(cx, { failures: [] });
   const key = pick(isolated, new Inputs(cx.m), domainOfPointwise(cx, f, span), span);
   const inside = under(isolated, key.guard);
   if (inside !== null) listedInside(inside, applyPointwise(inside, f, key.value, span), span);
@@ -105,7 +105,7 @@ function forUpdatedKeys(cx: Context, history: readonly Pointwise[], test: Test):
 function forAllKeys(cx: Context, domain: Sym, test: Test, span: Span): Term {
   const { terms } = cx.m;
   const [age, inputs] = [ageOf(terms), new Inputs(cx.m)];
-  const isolated: Context = { ...cx, failures: [] };
+  const isolated: Context = derive(cx, { failures: [] });
   const key = pick(isolated, inputs, domain, span);
   const inside = under(isolated, key.guard);
   const conditions = inside === null ? [] : [terms.and(key.guard, not(test(inside, key.value)))];

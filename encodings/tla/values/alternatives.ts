@@ -6,7 +6,7 @@ import { integerOf } from "./integer-of.ts";
 import { isFunction, isScalar, isSet, partsOf } from "./parts.ts";
 import { scalarsOf } from "./merge.ts";
 import { noSpan } from "../../../src/base/span.ts";
-import { type Context, type Failure, type Machine, possible } from "../context.ts";
+import { type Context, type Failure, type Machine, derive, possible } from "../context.ts";
 import { listed } from "../operators/pointwise.ts";
 import type { Ground, Guarded, PlainSym, Sym } from "./sym.ts";
 import { type SymTable, fromBigInt } from "./sym-table.ts";
@@ -47,7 +47,7 @@ function alternativesOfPart(cx: Context, p: PlainSym, limit: number, where: Term
   if (p.kind !== "lazy" && isSet(p)) return once(cx, p, limit, where, setsOf);
   if (p.kind !== "pointwise") return null;
   const failures: Failure[] = [];
-  const f = listed({ ...cx, failures }, p, noSpan);
+  const f = listed(derive(cx, { failures }), p, noSpan);
   return f.kind === "pointwise" || failures.length > 0 ? null : alternativesOf(cx, f, limit, where);
 }
 

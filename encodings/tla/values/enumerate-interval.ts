@@ -2,7 +2,7 @@
 // with the guard under which it is present.
 import type { Span } from "../../../src/base/span.ts";
 import { count } from "../../../src/solver/term/interval.ts";
-import { type Context, Unsupported, fail } from "../context.ts";
+import { type Context, Unsupported, derive, fail } from "../context.ts";
 import { setOfCells } from "./expand.ts";
 import { arithmetic, lessOrEqual } from "../operators/integers.ts";
 import { type Bounds, hullOf, isHuge, rangeOf } from "../operators/intervals.ts";
@@ -52,7 +52,7 @@ export function isEnumerable(cx: Context, candidate: Sym, span: Span): boolean {
  *  null if neither applies. */
 function offsetCount(cx: Context, { low, high }: Bounds, span: Span): number | null {
   const { expansion } = cx.machine.limits;
-  const width = rangeOf(cx.m, arithmetic({ ...cx, failures: [] }, "-", high, low, span)); // `..` has checked the bounds
+  const width = rangeOf(cx.m, arithmetic(derive(cx, { failures: [] }), "-", high, low, span)); // `..` has checked the bounds
   if (width === undefined || (width.low !== null && width.low >= expansion)) return null;
   if (width.high !== null && width.high < expansion) return Math.max(0, Number(width.high) + 1);
   const limit = unwindingLimit(cx);

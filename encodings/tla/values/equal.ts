@@ -2,7 +2,7 @@ import { spend, ticks } from "../../../src/runtime/index.ts";
 import type { Span } from "../../../src/base/span.ts";
 import { FALSE, TRUE, type Term, not } from "../../../src/solver/term/term-table.ts";
 import { cellsOfFunction, cellsOfSet } from "./cells.ts";
-import { type Context, dropFailures, fail, inOrder, onlyWhere, under } from "../context.ts";
+import { type Context, derive, dropFailures, fail, inOrder, onlyWhere, under } from "../context.ts";
 import { decided } from "../path.ts";
 import { expand } from "./expand.ts";
 import { incomparableIn, isInfinite, unlistedIn } from "./infinite.ts";
@@ -311,7 +311,7 @@ function equalByKeys(cx: Context, a: PlainSym, b: PlainSym, span: Span): Term {
     ...right.map((d, j) => terms.implies(d.guard, terms.any(met.map((row) => row[j])))),
   ];
   const rows = left.map((c, i) => {
-    const own: Context = { ...cx, failures: [] };
+    const own: Context = derive(cx, { failures: [] });
     const agree = right.flatMap((d, j) => {
       const inside = met[i][j] === FALSE ? null : under(own, met[i][j]);
       return inside === null ? [] : [terms.implies(met[i][j], equal(inside, c.value, d.value, span))];

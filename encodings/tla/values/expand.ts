@@ -4,7 +4,7 @@ import { FALSE, TRUE, type Term, not } from "../../../src/solver/term/term-table
 import { alternativesOf } from "./alternatives.ts";
 import { cardinality } from "../operators/cardinality.ts";
 import { cellsOfSet } from "./cells.ts";
-import { type Context, type Failure, Unsupported, fail, possible, under } from "../context.ts";
+import { type Context, type Failure, Unsupported, derive, fail, possible, under } from "../context.ts";
 import type { LazySet } from "./lazy-set.ts";
 import { enumerateInterval } from "./enumerate-interval.ts";
 import { equal } from "./equal.ts";
@@ -66,7 +66,7 @@ export function listed(cx: Context, cells: readonly Guarded<Sym>[], most: number
   if (cells.every((c) => c.value.kind === "ground")) return cells;
   const { machine } = cx;
   const limits = { ...machine.limits, expansion: most, composites: most, richShapes: new Set<string>() };
-  const set = setOfCells({ ...cx, machine: { ...machine, limits } }, cells, span);
+  const set = setOfCells(derive(cx, { machine: { ...machine, limits } }), cells, span);
   return partsOf(set).flatMap((p) => cellsOfSet(cx.m, p.value));
 }
 
@@ -150,7 +150,7 @@ export function expand(cx: Context, lazy: Lazy, span: Span): PlainSym {
   if (known === undefined) {
     const failures: Failure[] = [];
     // under no path, so that the result serves every use
-    known = { part: expandForm({ ...cx, path: emptyPath, failures }, lazy.set, span), failures };
+    known = { part: expandForm(derive(cx, { path: emptyPath, failures }), lazy.set, span), failures };
     expanded.set(lazy, known);
   }
   for (const f of known.failures) fail(cx, f.guard, f.kind, span);

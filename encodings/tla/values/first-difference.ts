@@ -5,7 +5,7 @@ import { FALSE, type Term, not } from "../../../src/solver/term/term-table.ts";
 import { refuseOrder } from "../actions/first-choice.ts";
 import { orderStrings } from "../actions/fresh-strings.ts";
 import { everyOrder } from "../../../src/core/value/every-order.ts";
-import { type Context, type Failure, under } from "../context.ts";
+import { type Context, type Failure, derive, under } from "../context.ts";
 import { cardinality } from "../operators/cardinality.ts";
 import { member } from "../operators/member.ts";
 import { cellsOfSet } from "./cells.ts";
@@ -26,7 +26,7 @@ export function compareAtFirstDifference(cx: Context, a: PlainSym, b: PlainSym, 
   );
   if (clashes.length === 0) return;
   if (everyOrder.isOn) for (const { failure } of clashes) cx.failures.push(failure); // see NOTE(every-order)
-  const quiet: Context = { ...cx, failures: [] };
+  const quiet: Context = derive(cx, { failures: [] });
   const leastOutside = (cells: readonly Guarded<Sym>[], other: PlainSym): readonly Term[] =>
     leastOf(
       cx,
@@ -42,7 +42,7 @@ export function compareAtFirstDifference(cx: Context, a: PlainSym, b: PlainSym, 
 }
 
 function mismatchesOf(cx: Context, x: Guarded<Sym>, y: Guarded<Sym>, span: Span): readonly Failure[] {
-  const inside = under({ ...cx, failures: [] }, cx.m.terms.and(x.guard, y.guard));
+  const inside = under(derive(cx, { failures: [] }), cx.m.terms.and(x.guard, y.guard));
   if (inside === null) return [];
   equal(inside, x.value, y.value, span);
   return inside.failures.filter(isMismatch);

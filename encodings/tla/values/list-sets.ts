@@ -1,5 +1,5 @@
 import { noSpan } from "../../../src/base/span.ts";
-import { type Context, type Failure, type Machine, type StateSym, isUnsupported } from "../context.ts";
+import { type Context, type Failure, type Machine, type StateSym, derive, isUnsupported } from "../context.ts";
 import { expand } from "./expand.ts";
 import { isInfinite } from "./infinite.ts";
 import { mergeAll } from "./merge.ts";
@@ -37,7 +37,7 @@ function listed(cx: Context, s: Sym, isWanted: (set: Sym) => boolean): Sym {
       if (isInfinite(s) || !isWanted(s)) return s;
       const failures: Failure[] = [];
       try {
-        const part = expand({ ...cx, failures }, s, noSpan);
+        const part = expand(derive(cx, { failures }), s, noSpan);
         return failures.length === 0 ? part : s;
       } catch (error) {
         if (isUnsupported(error)) return s;

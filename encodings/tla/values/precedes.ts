@@ -7,7 +7,7 @@ import type { Value } from "../../../src/core/value/value.ts";
 import { FALSE, TRUE, type Term, not } from "../../../src/solver/term/term-table.ts";
 import { cardinality, countTrue } from "../operators/cardinality.ts";
 import { cellsOfFunction, cellsOfSet } from "./cells.ts";
-import { type Context, Unsupported } from "../context.ts";
+import { type Context, Unsupported, derive } from "../context.ts";
 import { equal } from "./equal.ts";
 import { domainOf } from "../operators/functions.ts";
 import { less } from "../operators/integers.ts";
@@ -22,7 +22,7 @@ import { isLimit } from "../unwinding.ts";
 export function precedes(cx: Context, a: Sym, b: Sym, span: Span): Term {
   if (a === b) return FALSE;
   const { terms } = cx.m;
-  const quiet: Context = { ...cx, failures: [] };
+  const quiet: Context = derive(cx, { failures: [] });
   const cases = casesOf(quiet, a, span).flatMap((part) =>
     casesOf(quiet, b, span).map((otherPart) =>
       terms.all([part.guard, otherPart.guard, precedesCase(quiet, part.value, otherPart.value, span)]),

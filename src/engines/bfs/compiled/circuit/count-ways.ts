@@ -2,7 +2,7 @@
 // where both a and b hold. The state is found once, but `generated` and the coverage count both.
 import { appliedBody, functionBehind } from "../../../../../encodings/tla/actions/action-select.ts";
 import { branches } from "../../../../../encodings/tla/actions/action-test.ts";
-import { type Context, type Failure, Unsupported, under } from "../../../../../encodings/tla/context.ts";
+import { type Context, type Failure, Unsupported, derive, under } from "../../../../../encodings/tla/context.ts";
 import { bindArguments, bindDefinitions, lookup } from "../../../../../encodings/tla/environment.ts";
 import { evaluate, evaluateBool } from "../../../../../encodings/tla/evaluate.ts";
 import { enter } from "../../../../../encodings/tla/names.ts";
@@ -49,7 +49,7 @@ export function countWays(cx: Context, e: Expr): Count {
       return exclusiveSum(cx, [[not(holds)], countIf(cx, holds, conclusion)]);
     }
     case "let":
-      return countWays({ ...cx, env: bindDefinitions(cx.env, e.definitions, cx) }, e.body);
+      return countWays(derive(cx, { env: bindDefinitions(cx.env, e.definitions, cx) }), e.body);
     case "apply": {
       const definition = program.definitions[e.definition];
       const inside = enter(cx, definition, bindArguments(null, definition.parameters, e.arguments, cx.env, cx), e.span);
@@ -61,7 +61,7 @@ export function countWays(cx: Context, e: Expr): Count {
     case "select": {
       const body = appliesConstant(cx, e) ? null : appliedBody(cx, e);
       if (body === null) return truth(cx, e);
-      const ways = countIf({ ...cx, env: body.env, depth: cx.depth + 1 }, body.inDomain, body.expr);
+      const ways = countIf(derive(cx, { env: body.env, depth: cx.depth + 1 }), body.inDomain, body.expr);
       if (e.function.kind === "local") doubtWays(cx, e, ways);
       return ways;
     }
@@ -89,7 +89,7 @@ export function mayHaveWays(cx: Context, e: Expr): boolean {
 export function doubtWays(cx: Context, e: Expr, ways: Count): void {
   const { terms } = cx.m;
   const failures: Failure[] = [];
-  evaluate({ ...cx, failures }, e);
+  evaluate(derive(cx, { failures }), e);
   const when = terms.any([terms.and(cx.path.term, terms.any(ways.slice(1))), ...failures.map(({ guard }) => guard)]);
   if (when !== FALSE) cx.machine.doubts.push({ when, exchanges: [] });
 }
@@ -105,7 +105,7 @@ export function doubtArguments(cx: Context, e: Expr): void {
   if (!callsRecursive(cx, e)) return;
   for (const argument of e.arguments)
     if (argument.kind !== "lambda" && branches(cx.machine.program, argument) && !leadsTo(cx, argument, mentionsPrime))
-      doubtWays(cx, argument, countWays({ ...cx, failures: [] }, argument));
+      doubtWays(cx, argument, countWays(derive(cx, { failures: [] }), argument));
 }
 
 const truth = (cx: Context, e: Expr): Count => where(cx.m.terms, evaluateBool(cx, e), one);
@@ -147,7 +147,7 @@ function countQuantified(cx: Context, e: Extract<Expr, { kind: "forall" | "exist
 function countLocal(cx: Context, e: Extract<Expr, { kind: "local" | "apply-local" }>): Count {
   const binding = lookup(cx.env, e.id, e.name);
   if (binding.kind === "thunk" && branches(cx.machine.program, binding.expr))
-    return countWays({ ...cx, env: binding.env, depth: cx.depth + 1 }, binding.expr);
+    return countWays(derive(cx, { env: binding.env, depth: cx.depth + 1 }), binding.expr);
   if (binding.kind !== "closure") return truth(cx, e);
   const env = bindArguments(binding.env, binding.parameters, e.kind === "local" ? [] : e.arguments, cx.env, cx);
   const inside = enter(cx, binding, env, e.span);

@@ -1,4 +1,5 @@
 // Encodes Next, the action properties and the action constraints as guarded updates of features.
+import { derive } from "../../../../../encodings/tla/context.ts";
 import type { Outcome } from "../../../../../encodings/tla/actions/outcome.ts";
 import { listSets, type Machine, rootContext, type Sym, Unsupported } from "../../../../../encodings/tla/index.ts";
 import { listedInside } from "../../../../../encodings/tla/operators/pointwise.ts";
@@ -80,7 +81,7 @@ export class StepEncoder {
   #addStep({ path, values, labels, ways = [] }: Outcome): void {
     const machine = this.#machine;
     const current = this.#state.values;
-    const cx = { ...rootContext(machine, current, null), path };
+    const cx = derive(rootContext(machine, current, null), { path });
     const action = labels[0].value;
     if (action === null || values.includes(null)) throw new Unsupported("a variable is not assigned", noSpan);
     const changed = values.map((value, i) => (value === null || value === current[i] ? null : value));

@@ -1,5 +1,6 @@
 // Lists the steps of Next from an arbitrary state. The symbolic evaluator walks the action; this file makes that walk
 // enumerate as the explicit evaluator does: in its order, under its names of actions, and with its repetitions.
+import { derive } from "../../../../../encodings/tla/context.ts";
 import {
   type ActionContext,
   type Around,
@@ -137,7 +138,7 @@ function lastGuard(ax: ActionContext, e: Expr, start: Outcome): readonly Outcome
   const cx = at(ax, start);
   if (mayHaveWays(cx, e)) {
     testOfAction(cx, e); // for its failures as an action
-    doubtWays(cx, e, countWays({ ...cx, failures: [] }, e));
+    doubtWays(cx, e, countWays(derive(cx, { failures: [] }), e));
   }
   return guard(ax, e, start);
 }
@@ -145,6 +146,6 @@ function lastGuard(ax: ActionContext, e: Expr, start: Outcome): readonly Outcome
 /** Multiplies the ways of an outcome by those of the guard `e`, which it has just passed. */
 function withWays(ax: ActionContext, e: Expr, start: Outcome, passed: Outcome): Outcome {
   if (!mayHaveWays(ax.cx, e)) return passed;
-  const ways = countWays({ ...at(ax, start), failures: [] }, e);
+  const ways = countWays(derive(at(ax, start), { failures: [] }), e);
   return ways.length <= 1 ? passed : { ...passed, ways: times(ax.cx.m.terms, passed.ways ?? one, ways) };
 }
