@@ -574,8 +574,9 @@ export const tuning = {
     min: { search: 0.25, engine: 0.5 },
     /** A bounded search that runs alone spends this share of its work so far on goals, and at least `min`. */
     unrolling: { share: 0.25, min: 0.5 },
-    /** Excluding a goal in all states takes about as long as a complete run did. */
-    complete: { factor: 2, max: 10 },
+    /** Excluding a goal in all states takes about as long as a complete run did. After a run under a VIEW, it is tried
+     *  only if that took at most `maxWithView`. */
+    complete: { factor: 2, max: 10, maxWithView: 2 },
     /** If a verdict or a listing depends on the goals. */
     thorough: { factor: 8, min: 10 },
     /** The explicit search's part of the time that the run has left. */
