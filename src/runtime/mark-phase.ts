@@ -7,9 +7,11 @@
  * - "idle": a helper waits for a round, and reads it.
  * - "serial": the coordinator has all replies, and works alone.
  * - "grow", "grown": the coordinator interrupts its phase to make room for fingerprints, while all helpers wait.
+ * - "kernel", "host": a thread of the compiled search runs the kernel on a batch, and does its other work.
  * - "end": the search and the check of its temporal properties are over.
  */
-export type Phase = "level" | "round" | "batch" | "reply" | "idle" | "serial" | "grow" | "grown" | "end";
+export type Phase =
+  "level" | "round" | "batch" | "reply" | "idle" | "serial" | "grow" | "grown" | "kernel" | "host" | "end";
 
 export type MarkPhase = (phase: Phase, ...values: readonly number[]) => void;
 

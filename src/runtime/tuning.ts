@@ -353,7 +353,7 @@ export const tuning = {
   compiled: {
     /** The interpreter lends it `share` of the work that it expects to need, and at most `maxFactor` times its work so far.
      *  It lends nothing before `delay`, which is a few seconds while the code is cold. */
-    loan: { delay: 1.2, share: 0.2, maxFactor: 4 },
+    loan: { delay: 1, share: 0.2, maxFactor: 2 },
     /** A state of the kernel earns this share of the interpreter's work for one, so it has to be twice as fast. */
     earnedShare: 0.5,
     /** The least work of a turn. With less than `first`, hardly any spec gets a circuit. */
@@ -380,7 +380,7 @@ export const tuning = {
      *  limited by the allowance, within `minPart` and `maxPart`. A term takes `bytesPerTerm` of the memory budget. */
     encoding: { whole: 0.1, minPart: 0.5, maxPart: 30, bytesPerTerm: 1000 },
     /** The explicit evaluator compares states for this share of the kernel's work, and at least one state in `oneIn`. */
-    crossCheck: { share: 0.04, oneIn: 100_000 },
+    crossCheck: { share: 0.015, oneIn: 100_000 },
   },
 
   /** The forecast of a search's total size, from the sizes of its levels so far. */

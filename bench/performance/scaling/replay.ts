@@ -40,28 +40,35 @@ export function replay(marks: readonly Mark[], cores: number): readonly Point[] 
   const clocks = new Map<number, number>();
   let shares = new Map<number, Share>();
   let isGrowing = false;
-  let [predicted, serial, alone, allBefore] = [0, 0, 0, 0];
+  let [predicted, serial, alone, allBefore, steps] = [0, 0, 0, 0, 0];
+  let [ownKernel, isKernelShared] = [0, false];
   for (const mark of marks) {
     const { thread, phase, own, all, wall, values } = mark;
     const isCoordinator = thread === coordinator;
     const [last, seconds] = [phases.get(thread), own - (clocks.get(thread) ?? 0)];
     clocks.set(thread, own);
-    if (isCoordinator && (isGrowing || (last?.phase !== "round" && last?.phase !== "batch"))) alone += seconds;
+    if (last?.phase === "kernel" && isCoordinator) ownKernel += seconds;
+    else if (last?.phase === "kernel") isKernelShared = true;
+    else if (isCoordinator && (isGrowing || (last?.phase !== "round" && last?.phase !== "batch"))) alone += seconds;
     else if (last !== undefined) charge(shares, last, seconds);
     if (isCoordinator) isGrowing = phase === "grow";
     if (phase !== "grow" && phase !== "grown") phases.set(thread, mark);
     if (!isCoordinator || !["serial", "level", "end"].includes(phase)) continue;
     const round = makespan([...shares.values()]);
+    // the helpers run the kernel while the coordinator inserts, so its shared time counts only through the processor time
+    if (!isKernelShared) alone += ownKernel;
+    [ownKernel, isKernelShared] = [0, false];
     // V8's own threads need cores too
     predicted += Math.max(alone + round, (all - allBefore) / cores);
     serial += alone + (shares.size > 1 ? 0 : round);
     [shares, alone, allBefore] = [new Map(), 0, all];
     if (phase === "serial") continue;
-    const generated = phase === "level" ? values[1] : (points.pop()?.generated ?? 0);
-    if (phase === "level" && values[0] === 0) points.length = 0; // the search has restarted
-    points.push({ generated, processor: all, measured: wall, predicted, serial });
+    // a restart or the compiled search passes a level again, and the search that ends has the last word
+    if (phase === "level") steps = values[0];
+    const generated = phase === "level" ? values[1] : (points[steps]?.generated ?? 0);
+    points[steps] = { generated, processor: all, measured: wall, predicted, serial };
   }
-  return points;
+  return points.slice(0, steps + 1);
 }
 
 /** Adds the time of a phase to the share of its thread. */

@@ -188,12 +188,13 @@ export class BreadthFirstSearch {
   /** A forecast of the work that is left within the depth. */
   get secondsLeft(): number {
     const levelsLeft = (this.#settings.depth ?? Infinity) - this.#steps;
-    const { current } = this.#store;
+    // during a round, the store lacks the states of that round
+    const inLevel = Math.max(1, this.#store.current.size, this.#levelEnd - this.expanded);
+    const queued = Math.max(inLevel, this.tools.facts.shared.distinct - this.expanded);
     // as if the levels went on growing as they do
-    const within =
-      levelsLeft === 1 ? current.size : levelsLeft * this.#store.queued * Math.max(1, this.growth) ** (levelsLeft - 1);
+    const within = levelsLeft === 1 ? inLevel : levelsLeft * queued * Math.max(1.01, this.growth) ** (levelsLeft - 1);
     const forecast = (this.#levels.forecast()?.states ?? 0) - this.expanded;
-    return Math.max(current.size, Math.min(forecast, within)) * this.secondsPerState;
+    return Math.max(inLevel, Math.min(forecast, within)) * this.secondsPerState;
   }
 
   /** Returns up to so many states from the front of the interpreter's queue, evenly spread. */

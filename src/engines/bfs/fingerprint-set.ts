@@ -14,6 +14,8 @@ export interface SetMemory {
 const minSlots = 1 << 12;
 const maxSlots = 1 << 18;
 const maxLoad = 0.7;
+/** So many fingerprints are worth a `prefetch`, and stay in the first cache until their lookups. */
+export const prefetchCount = 64;
 
 /** A set of 64-bit fingerprints that all threads of a search share: open addressing with linear probing, 12 to 23 bytes
  *  a state. A slot is written once: the first word by compare-and-exchange, then the second; a thread that meets a first
@@ -105,11 +107,23 @@ export class FingerprintSet {
   /** Loads the slots of some fingerprints into the processor's cache. They start at every `stride`-th word from `from` to
    *  `to`. These loads do not wait for each other, as lookups do. */
   prefetch(words: Int32Array, from: number, to: number, stride: number): void {
+    // the shorter the loop, the more loads the processor has in flight
+    const shards = this.#shards;
+    const shift = this.#shift;
     const mask = this.#mask;
     let sum = 0;
     for (let at = from, end = Math.min(to, words.length); at < end; at += stride)
-      sum ^= this.#shardOf(words[at + 1])[(words[at] << 1) & mask];
+      sum ^= shards[(words[at + 1] >>> 1) >>> shift][(words[at] << 1) & mask];
     this.prefetched = sum;
+  }
+
+  /** Sets each byte of `found` to whether `isInTable` finds the fingerprint at the start of a record of `stride` words. */
+  findAll(records: Int32Array, stride: number, found: Uint8Array): void {
+    for (let first = 0; first < found.length; first += prefetchCount) {
+      const end = Math.min(first + prefetchCount, found.length);
+      this.prefetch(records, first * stride, end * stride, stride);
+      for (let i = first; i < end; i++) found[i] = Number(this.isInTable(records[i * stride], records[i * stride + 1]));
+    }
   }
 
   /** Whether the table has a fingerprint. It may miss one while another thread changes the table. */

@@ -6,6 +6,7 @@ import { Expander, type State, type Visitor } from "../../shared/states/expander
 import type { Claim, Finding } from "../../shared/states/finding.ts";
 import type { SearchTools } from "../../shared/states/search-tools.ts";
 import { countsOf, emptyTally, type Tally } from "../../shared/states/tally.ts";
+import { prefetchCount } from "../fingerprint-set.ts";
 import type { QueuedBatch } from "../state-batches.ts";
 import type { StateStore } from "../state-store.ts";
 import type { Violation } from "../violations.ts";
@@ -13,9 +14,8 @@ import type { Circuit } from "./circuit/build-circuit.ts";
 import { type FeatureHash, fingerprintOf, type Hashes } from "./feature-hash.ts";
 import type { Features, Row } from "./features.ts";
 import * as format from "./format.ts";
-import { prefetchWords } from "./hand-over.ts";
 import type { Expanded } from "./kernel.ts";
-import { RowWriter } from "./row-batches.ts";
+import { RowReader, RowWriter } from "./row-batches.ts";
 
 export interface CommitParts {
   readonly tools: SearchTools;
@@ -45,8 +45,9 @@ export class Commit {
   #circuit: Circuit | null = null;
   #earlier: readonly Counts[] = [];
   #batch: QueuedBatch = { first: -1, count: 0, bytes: new Uint8Array(0) };
+  #reader = new RowReader(this.#batch, 0);
   /** The state that the explicit evaluator expands, and the successor that it has entered last. */
-  #source: { readonly state: State; readonly hashes: Hashes };
+  #source: { readonly state: State; readonly row: Row; readonly hashes: Hashes };
   #entered: { readonly flips: Row; readonly low: number; readonly high: number } = { flips: [], low: 0, high: 0 };
 
   constructor(parts: CommitParts) {
@@ -57,7 +58,7 @@ export class Commit {
       (states) => store.add(states),
     );
     this.#expander = new Expander(tools, this.#visitor(), look);
-    this.#source = { state: features.origin, hashes: hash.origin };
+    this.#source = { state: features.origin, row: [], hashes: hash.origin };
   }
 
   get counts(): readonly Counts[] {
@@ -75,7 +76,7 @@ export class Commit {
 
   /** The row of the current state. */
   get row(): Row {
-    return this.#writer.predecessor;
+    return this.#reader.rowAt(this.index);
   }
 
   /** Queues the initial states. */
@@ -84,7 +85,7 @@ export class Commit {
   }
 
   /** Makes the first state of a batch the current one. */
-  open(batch: QueuedBatch, circuit: Circuit): void {
+  open(batch: QueuedBatch, { differences }: Expanded, circuit: Circuit): void {
     if (circuit !== this.#circuit) {
       this.#earlier = [addCounts(this.counts.slice(1))];
       this.#tally = emptyTally(0);
@@ -94,51 +95,60 @@ export class Commit {
     }
     this.#batch = batch;
     this.index = this.firstCandidate = 0;
-    this.#writer.open(batch);
-    this.#writer.advance();
+    this.#reader = new RowReader(batch, this.#parts.features.all.length);
+    this.#writer.open(differences);
   }
 
   /** Takes the kernel's successors of the states before the index `end`, up to the first that is trapped. */
-  accept({ generated, candidates, flips }: Expanded, end: number): void {
+  accept({ generated, candidates }: Expanded, end: number): void {
+    const tally = this.#tally;
+    let [stop, sum] = [this.index, 0];
+    for (; stop < end && generated[stop] !== format.trapped; stop++) sum += generated[stop];
+    tally.generated += sum;
+    // `#insert` moves a state to the next degree with each new successor
+    tally.degrees[0] = (tally.degrees[0] ?? 0) + stop - this.index;
+    this.#insert(candidates, stop);
+    this.index = stop;
+  }
+
+  /** Queues the new candidates of the states before the index `stop`. */
+  #insert(candidates: Int32Array, stop: number): void {
     const { set } = this.#parts.store;
-    const [writer, tally, { first, count }] = [this.#writer, this.#tally, this.#batch];
-    let at = this.firstCandidate;
-    let index = this.index;
-    for (; index < end && generated[index] !== format.trapped; index++) {
-      let degree = 0;
-      for (; at < candidates.length && candidates[at + format.candidateParent] === index; at += format.candidateWords) {
-        if (at % prefetchWords === 0)
-          set.prefetch(candidates, at + format.candidateLow, at + prefetchWords, format.candidateWords);
-        if (candidates[at + format.candidateAction] === format.dropped) continue;
-        const low = candidates[at + format.candidateLow];
-        const high = candidates[at + format.candidateHigh];
-        const isNew = set.insertAlone(low, high);
-        if (set.isFull) this.#parts.room();
-        if (!isNew) continue;
-        const from = candidates[at + format.candidateFrom];
-        writer.write(flips, from, candidates[at + format.candidateTo], low, high, first + index);
-        tally.found[candidates[at + format.candidateAction]]++;
-        degree++;
+    const [writer, tally, { first }] = [this.#writer, this.#tally, this.#batch];
+    const { degrees, found } = tally;
+    let [at, prefetched] = [this.firstCandidate, 0];
+    let [lastParent, degree] = [-1, 0];
+    for (; at < candidates.length && candidates[at + format.candidateParent] < stop; at += format.candidateWords) {
+      if (at >= prefetched) {
+        prefetched = at + prefetchCount * format.candidateWords;
+        set.prefetch(candidates, at, prefetched, format.candidateWords);
       }
-      tally.generated += generated[index];
-      tally.distinct += degree;
-      while (tally.degrees.length <= degree) tally.degrees.push(0);
-      tally.degrees[degree]++;
-      if (index + 1 < count) writer.advance();
+      const low = candidates[at + format.candidateLow];
+      const high = candidates[at + format.candidateHigh];
+      const isNew = set.insertAlone(low, high);
+      if (set.isFull) this.#parts.room();
+      writer.advance();
+      if (!isNew) continue;
+      const parent = candidates[at + format.candidateParent];
+      writer.write(low, high, first + parent);
+      found[candidates[at + format.candidateAction]]++;
+      tally.distinct++;
+      degree = parent === lastParent ? degree + 1 : 1;
+      lastParent = parent;
+      if (degree === degrees.length) degrees.push(0);
+      degrees[degree - 1]--;
+      degrees[degree]++;
     }
-    this.index = index;
     this.firstCandidate = at;
   }
 
   /** Expands the current state with the explicit evaluator, and moves on. `level` counts from 1. */
-  interpret({ candidates }: Expanded, row: Row, level: number): Finding | null {
+  interpret(row: Row, level: number): Finding | null {
     const { features, hash } = this.#parts;
     const state = features.decode(row);
-    this.#source = { state, hashes: hash.after(hash.origin, row) };
+    this.#source = { state, row, hashes: hash.after(hash.origin, row) };
     const finding = this.#finding(() => this.#expander.expand(state, level));
-    while (candidates[this.firstCandidate + format.candidateParent] === this.index)
-      this.firstCandidate += format.candidateWords;
-    if (++this.index < this.#batch.count) this.#writer.advance();
+    this.index++;
     return finding;
   }
 
@@ -185,7 +195,7 @@ export class Commit {
       },
       keep: () => {
         const { flips, low, high } = this.#entered;
-        this.#writer.write(Uint16Array.from(flips), 0, flips.length, low, high, this.#position);
+        this.#writer.writeRow([...this.#source.row, ...flips], low, high, this.#position);
       },
       dropsCheck: (check) => {
         if (dropsChecks) this.violations.push({ parent: this.#position, claim: { kind: "violated", check } });

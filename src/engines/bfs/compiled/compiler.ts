@@ -22,6 +22,8 @@ export interface Turn {
   /** Its work so far, and the work that it may have done by now. */
   readonly worked: () => number;
   readonly allowance: () => number;
+  /** Throws `NoCircuit` if it has used up its share of the time limit, and is still behind. */
+  readonly requireTime: () => void;
   /** Waits for its next turn. */
   readonly pass: () => Promise<void>;
   /** The interpreter, whose queue has deeper states at first. */

@@ -22,8 +22,9 @@ export class FeatureHash {
   readonly permutations: readonly Permutation[];
   /** The hashes of the state without features. */
   readonly origin: Hashes;
+  /** The variables that a VIEW hides. */
+  readonly hidden: ReadonlySet<VariableId>;
   readonly #features: Features;
-  readonly #hidden: ReadonlySet<VariableId>;
   readonly #keys: Hashes[] = [];
   /** The hashes of each slot's path. */
   readonly #paths = new Map<Slot, Hashes>();
@@ -33,7 +34,7 @@ export class FeatureHash {
     const identity: Permutation = new Map();
     this.permutations = [identity, ...symmetry, ...(symmetry.length % 2 === 0 ? [identity] : [])];
     this.#features = features;
-    this.#hidden = hidden;
+    this.hidden = hidden;
     this.origin = new Int32Array(2 * this.permutations.length);
     // the first label of a later slot is `absent`, which has no key
     for (const slot of features.domains.slots) this.#addKey(this.origin, slot, slot.labels[0]);
@@ -74,12 +75,12 @@ export class FeatureHash {
       for (const [i, member] of keys.entries()) add(member, values[i], first, second);
     };
     for (const { variable } of this.#features.domains.roots)
-      if (!this.#hidden.has(variable.id)) add(variable.id, state[variable.id], 0, 0);
+      if (!this.hidden.has(variable.id)) add(variable.id, state[variable.id], 0, 0);
     return [low, high];
   }
 
   #addKey(into: Hashes, slot: Slot, label: Label): void {
-    if (label === absent || this.#hidden.has(slot.variable.id)) return;
+    if (label === absent || this.hidden.has(slot.variable.id)) return;
     const path = this.#pathOf(slot);
     spend(this.permutations.length * ticks.slot);
     for (const [i, permutation] of this.permutations.entries()) {

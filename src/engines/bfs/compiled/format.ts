@@ -22,7 +22,9 @@ export const exactKeysAtField = 6;
 /** The program that finds the steps of a state, and the one that checks a successor. */
 export const stepsAtField = 7;
 export const checksAtField = 8;
-export const headerWords = 9;
+/** Whether a candidate needs the checks even if the table has its fingerprint. */
+export const checksKnownField = 9;
+export const headerWords = 10;
 
 // An instruction is an opcode and the words that its comment lists. An *operand* is the byte offset of a register, plus
 // 1 if it is negated. Register 0 is TRUE, and register f + 1 holds feature f.
@@ -54,14 +56,11 @@ export const candidateLow = 0;
 export const candidateHigh = 1;
 /** The index of its predecessor in the batch. */
 export const candidateParent = 2;
-/** Its action, or `dropped`. */
 export const candidateAction = 3;
 /** The start and the end of its features in the list of flips: those in which it differs from its predecessor. */
 export const candidateFrom = 4;
 export const candidateTo = 5;
 export const candidateWords = 6;
 
-/** In place of an action: the candidate is outside the constraints, or known. */
-export const dropped = -1;
 /** In place of a state's number of successors: the explicit evaluator has to expand it. */
 export const trapped = -1;

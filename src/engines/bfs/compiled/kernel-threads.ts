@@ -1,4 +1,4 @@
-// NOTE(one order): threads only run the kernel, whose result depends on the batch alone. One thread inserts the
+// NOTE(one order): threads only run the kernel, and look up candidates. One thread inserts the
 // candidates, in the order of the queue. So the states, their representatives under a VIEW, the counts and the trace
 // are those of the interpreter with one worker, however many threads there are.
 import { type ThreadGrant, tuning } from "../../../runtime/index.ts";
@@ -95,13 +95,14 @@ export class KernelThreads {
       const result = this.#results.get(this.#firstId);
       if (result !== undefined) {
         this.#inUse.push(result.buffer);
-        this.#finishFirst();
-        return result;
+        const batch = this.#finishFirst();
+        // the table may have gained the failed candidate since, and the traps must not depend on timing
+        return result.hasFailedCheck ? this.expandHere(batch) : result;
       }
       if (!this.#helpers.some(({ pending }) => pending.has(this.#firstId))) return this.expandHere(this.#finishFirst());
       if (this.#mayHandOut && this.#settings.eagerThreads !== true) {
         const expanded = this.expandHere(this.#batches[this.#nextId - this.#firstId]);
-        this.#results.set(this.#nextId++, handOver(expanded, this.#set, this.#spares.pop()));
+        this.#results.set(this.#nextId++, handOver(expanded, this.#spares.pop()));
       } else await this.#anyReply();
     }
   }
@@ -115,7 +116,7 @@ export class KernelThreads {
   /** Expands a batch in this thread, with the circuit of the round. */
   expandHere(batch: Batch): Expanded {
     if (this.#own === null) throw new RangeError("a round has begun");
-    return this.#own.kernel.expand(batch);
+    return this.#own.kernel.expand(batch, this.#set);
   }
 
   async end(): Promise<void> {

@@ -14,7 +14,7 @@ serveTasks<{ readonly port: MessagePort }>(({ port }) => {
     if (request.kind === "circuit") kernel = new Kernel(request.code, request.words);
     else if (request.kind === "table") set.attach(request.memory);
     else if (kernel !== undefined) {
-      const result = handOver(kernel.expand(request.batch), set, request.spare);
+      const result = handOver(kernel.expand(request.batch, set), request.spare);
       port.postMessage({ kind: "expanded", id: request.id, result, bytes: kernel.bytes } satisfies KernelReply);
     }
   };

@@ -1,24 +1,30 @@
 // The host's side of the kernel, which is in `kernel/`.
 import { kernelBase64 } from "../../../../generated/kernel-code.ts";
+import { markPhase } from "../../../runtime/mark-phase.ts";
+import type { FingerprintSet } from "../fingerprint-set.ts";
 import type { Batch } from "../state-batches.ts";
 import { NoCircuit } from "./failures.ts";
-import { actionsField, candidateWords } from "./format.ts";
+import { actionsField, candidateWords, checksAtField, lanes } from "./format.ts";
 
 /** The successors of a batch. Plain data; `format.ts` and `kernel/expand.ts` describe the arrays. */
 export interface Expanded {
   /** For each state. */
   readonly generated: Int32Array;
   readonly checksums: BigUint64Array;
-  /** In the order of the explicit evaluator. */
+  /** In the order of the explicit evaluator, without those that are excluded, in the table, or of a trapped state. */
   readonly candidates: Int32Array;
   readonly flips: Uint16Array;
+  /** The same candidates, in the format of a batch. */
+  readonly differences: Uint16Array;
   /** For each action. */
   readonly taken: Float64Array;
   readonly witnesses: Int32Array;
   readonly isCut: boolean;
-  /** The work that it took: the gates that were evaluated, and the candidates before any were removed. */
+  /** Whether a candidate has trapped its predecessor. */
+  readonly hasFailedCheck: boolean;
+  /** The work that it took, whatever the table had: the evaluated gates, and the candidates before any were removed. */
   readonly gates: number;
-  readonly checked: number;
+  readonly hashed: number;
 }
 
 /** The part of the WebAssembly API that is used. Node's types do not declare it. */
@@ -31,16 +37,18 @@ declare const WebAssembly: {
 export type KernelCode = object;
 
 type Getter =
-  | `${"generated" | "checksums" | "candidates" | "flips" | "taken" | "witnesses"}At`
-  | `${"candidate" | "flip" | "gate"}Count`
+  | `${"generated" | "checksums" | "known" | "flips" | "differences" | "taken" | "witnesses"}At`
+  | `${"candidate" | "flip" | "difference" | "gate"}Count`
   | "isCut";
 
 interface Exports extends Readonly<Record<Getter, () => number>> {
   readonly memory: { readonly buffer: ArrayBuffer };
   allocate(bytes: number): number;
   openCircuit(at: number): void;
-  reserveBatch(bytes: number): number;
-  expand(count: number): void;
+  openBatch(bytes: number, count: number): number;
+  expand(): void;
+  check(): number;
+  candidateAt(index: number): number;
 }
 
 /** The platform may lack SIMD or address space, and a batch may need more than 4 GiB. */
@@ -62,14 +70,19 @@ export function kernelCode(): KernelCode {
   });
 }
 
+const wordsPerGate = 3;
+
 /** An instance of the kernel with one circuit, in a memory of its own. All methods throw `NoCircuit`. */
 export class Kernel {
   readonly #exports: Exports;
   readonly #actions: number;
+  /** An estimate, since the candidates that are checked depend on the timing of threads. */
+  readonly #checkGatesPerState: number;
 
   constructor(code: KernelCode, circuit: Int32Array) {
     this.#exports = orUnavailable(() => new WebAssembly.Instance(code).exports);
     this.#actions = circuit[actionsField];
+    this.#checkGatesPerState = (circuit.length - circuit[checksAtField]) / wordsPerGate / lanes;
     orUnavailable(() => {
       const at = this.#exports.allocate(circuit.byteLength) >>> 0;
       new Int32Array(this.#exports.memory.buffer, at).set(circuit);
@@ -81,27 +94,44 @@ export class Kernel {
     return this.#exports.memory.buffer.byteLength;
   }
 
-  /** Expands the first `count` states of a batch. The arrays are views of the kernel's memory, until the next call. */
-  expand({ bytes, count }: Batch): Expanded {
+  /** Expands the first `count` states of a batch. The arrays are views of the kernel's memory, until the next call.
+   *  Another thread may be changing the table: a missed fingerprint only leaves a candidate to that thread. */
+  expand({ bytes, count }: Batch, table: FingerprintSet): Expanded {
     const kernel = this.#exports;
+    markPhase?.("kernel");
     const gatesBefore = kernel.gateCount();
     orUnavailable(() => {
-      const at = kernel.reserveBatch(bytes.length) >>> 0;
+      const at = kernel.openBatch(bytes.length, count) >>> 0;
       new Uint8Array(kernel.memory.buffer, at).set(bytes);
-      kernel.expand(count);
+      kernel.expand();
     });
+    const gates = kernel.gateCount() - gatesBefore + count * this.#checkGatesPerState;
+    const hashed = kernel.candidateCount();
+    table.findAll(
+      this.#candidates,
+      candidateWords,
+      new Uint8Array(kernel.memory.buffer, kernel.knownAt() >>> 0, hashed),
+    );
+    const hasFailedCheck = orUnavailable(() => kernel.check()) !== 0;
+    markPhase?.("host");
     const { buffer } = kernel.memory;
-    const checked = kernel.candidateCount();
     return {
       generated: new Int32Array(buffer, kernel.generatedAt() >>> 0, count),
       checksums: new BigUint64Array(buffer, kernel.checksumsAt() >>> 0, count),
-      candidates: new Int32Array(buffer, kernel.candidatesAt() >>> 0, candidateWords * checked),
+      candidates: this.#candidates,
       flips: new Uint16Array(buffer, kernel.flipsAt() >>> 0, kernel.flipCount()),
+      differences: new Uint16Array(buffer, kernel.differencesAt() >>> 0, kernel.differenceCount()),
       taken: new Float64Array(buffer, kernel.takenAt() >>> 0, this.#actions),
       witnesses: new Int32Array(buffer, kernel.witnessesAt() >>> 0, this.#actions),
       isCut: kernel.isCut() !== 0,
-      gates: kernel.gateCount() - gatesBefore,
-      checked,
+      hasFailedCheck,
+      gates,
+      hashed,
     };
+  }
+
+  get #candidates(): Int32Array {
+    const kernel = this.#exports;
+    return new Int32Array(kernel.memory.buffer, kernel.candidateAt(0) >>> 0, candidateWords * kernel.candidateCount());
   }
 }

@@ -43,6 +43,10 @@ export class Race {
   /** As of the interpreter's last turn: the work that it lends in all, and its own work for a state. */
   #loan = 0;
   #secondsPerState = 0;
+  /** The compiled search's share of the time limit, less its finished turns; and when the running turn exhausts it. Both
+   *  are milliseconds, the latter before the limit. */
+  #timeLoan: number;
+  #cutOff = 0;
   #lastProgress: StepProgress | null = null;
 
   /** `observe` is called after each level of the leader. */
@@ -56,6 +60,7 @@ export class Race {
     this.#reporter = reporter;
     this.#observe = (search) => (search === this.#leader ? observe(search) : Promise.resolve(null));
     this.#isForced = settings.compile === "always";
+    this.#timeLoan = tuning.compiled.loan.share * settings.budget.millisecondsLeft();
     const rival = { isDue: () => this.#isTurnDue(), takeTurn: () => this.#lendTurn() };
     const own = this.#reporterOf(() => this.#interpreter);
     this.#interpreter = new BreadthFirstSearch(tools, { ...this.#settings, rival }, own);
@@ -87,6 +92,12 @@ export class Race {
 
   get #isDiscarded(): boolean {
     return this.#running !== null && this.#compiled === null;
+  }
+
+  /** Counted work underrates code that has not run before, so under a time limit the clock bounds the loan too. In a
+   *  portfolio, the clock would also count the turns of other engines. */
+  get #isTimed(): boolean {
+    return this.#timeLoan < Infinity && this.#settings.grant === undefined;
   }
 
   /** A share of the work that the kernel has saved the interpreter. */
@@ -123,10 +134,12 @@ export class Race {
     this.#loan = loan;
     this.#secondsPerState = this.#interpreter.secondsPerState;
     this.#inTurn = workwatch();
+    if (this.#isTimed) this.#cutOff = this.#settings.budget.millisecondsLeft() - this.#timeLoan;
     const passed = this.#passTurn();
     this.#running ??= this.#runCompiled();
     await Promise.race([passed, this.#running]);
     this.#lent += this.#inTurn();
+    if (this.#isTimed) this.#timeLoan = this.#settings.budget.millisecondsLeft() - this.#cutOff;
     this.#inTurn = () => 0;
     if (this.#winner !== null) throw new Overtaken();
   }
@@ -148,6 +161,10 @@ export class Race {
     const turn: Turn = {
       worked,
       allowance: () => this.#allowance,
+      requireTime: () => {
+        if (this.#isTimed && this.#leader === this.#interpreter && budget.millisecondsLeft() < this.#cutOff)
+          throw new NoCircuit("compiling has taken its share of the time limit");
+      },
       pass: async () => {
         await this.#passTurn();
         if (this.#isOver) throw new Overtaken();

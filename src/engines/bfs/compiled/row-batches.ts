@@ -9,7 +9,7 @@ import type { Row } from "./features.ts";
 import { endOfState } from "./format.ts";
 
 /** Returns the contents of a batch. One from a file may start at an odd address. */
-export function differencesOf({ bytes }: Batch): Uint16Array {
+function differencesOf({ bytes }: Batch): Uint16Array {
   const aligned = bytes.byteOffset % 2 === 0 ? bytes : bytes.slice();
   return new Uint16Array(aligned.buffer, aligned.byteOffset, aligned.length / 2);
 }
@@ -22,105 +22,139 @@ function rowIn(bits: Uint8Array, count: number): number[] {
   return row;
 }
 
-/** Appends states to the queue. It has a current state, the *predecessor*, and takes the others by their differences
- *  from that. */
+/** Reads the rows of a batch, in ascending order of their indices. */
+export class RowReader {
+  readonly #differences: Uint16Array;
+  readonly #bits: Uint8Array;
+  /** The number of states that have been passed, and the offset of the following one. */
+  #passed = 0;
+  #at = 0;
+
+  constructor(batch: Batch, featureCount: number) {
+    this.#differences = differencesOf(batch);
+    this.#bits = new Uint8Array(featureCount);
+  }
+
+  rowAt(index: number): Row {
+    const [differences, bits] = [this.#differences, this.#bits];
+    let at = this.#at;
+    for (let passed = this.#passed; passed <= index; passed++, at++)
+      for (; differences[at] !== endOfState; at++) bits[differences[at]] ^= 1;
+    this.#passed = index + 1;
+    this.#at = at;
+    return rowIn(bits, bits.length);
+  }
+}
+
+/** Appends states to the queue. It moves through the candidates of the kernel, and queues some of them. */
 export class RowWriter {
   /** The number of features so far. */
   readonly #featureCount: () => number;
   readonly #onBatch: (states: NewStates) => void;
-  /** The predecessor and the state that was written last, with a byte for each feature. */
-  readonly #current = new Uint8Array(endOfState);
-  readonly #written = new Uint8Array(endOfState);
-  /** A list, with repetitions, of all features in which these two may differ. */
-  #touched: Uint16Array = new Uint16Array(0);
-  #touchedCount = 0;
+  /** The `differences` of the candidates, the offset of the next one, and the last one with a byte for each feature. */
+  #source: Uint16Array = new Uint16Array(0);
+  #sourceAt = 0;
+  readonly #candidate = new Uint8Array(endOfState);
+  /** The batch. From `#entry` on, it has the way from its last state to the candidate, in so many moves. */
   #output: Uint16Array = new Uint16Array(0);
   #outputCount = 0;
+  #entry = 0;
+  #moves = 0;
+  readonly #isOdd = new Uint8Array(endOfState);
   #states = 0;
   readonly #batchStates = tuning.compiled.batchStates;
   readonly #links = new DataView(new ArrayBuffer(this.#batchStates * linkBytes));
-  /** The batch of the predecessor, and the offset of its following state. */
-  #source: Uint16Array = new Uint16Array(0);
-  #sourceAt = 0;
 
   constructor(featureCount: () => number, onBatch: (states: NewStates) => void) {
     this.#featureCount = featureCount;
     this.#onBatch = onBatch;
   }
 
-  /** The row of the predecessor. */
-  get predecessor(): Row {
-    return rowIn(this.#current, this.#featureCount());
-  }
-
-  /** Takes the following predecessors from this batch. */
-  open(batch: Batch): void {
-    this.#source = differencesOf(batch);
+  /** Takes the following candidates from these `differences`. */
+  open(differences: Uint16Array): void {
+    this.#move(this.#row);
+    this.#candidate.fill(0, 0, this.#featureCount());
+    this.#source = differences;
     this.#sourceAt = 0;
-    const row = this.predecessor;
-    this.#flip(Uint16Array.from(row), 0, row.length);
   }
 
-  /** Makes the next state of the open batch the predecessor. */
+  /** Moves on to the next candidate. */
   advance(): void {
     const source = this.#source;
-    let end = this.#sourceAt;
-    while (source[end] !== endOfState) end++;
-    this.#flip(source, this.#sourceAt, end);
-    this.#sourceAt = end + 1;
+    const candidate = this.#candidate;
+    let from = this.#sourceAt;
+    let to = this.#outputCount;
+    if (to + endOfState >= this.#output.length) this.#output = grown(this.#output, endOfState);
+    const output = this.#output;
+    for (let feature = source[from++]; feature !== endOfState; feature = source[from++]) {
+      candidate[feature] ^= 1;
+      output[to++] = feature;
+    }
+    this.#sourceAt = from;
+    this.#outputCount = to;
+    this.#moves++;
   }
 
-  /** Queues the state that differs from the predecessor in the features from `flips[from]` to before `flips[to]`. `low`
-   *  and `high` are its fingerprint, and `parent` is the position of the predecessor. */
-  write(flips: Uint16Array, from: number, to: number, low: number, high: number, parent: number): void {
-    this.#flip(flips, from, to);
-    const count = this.#touchedCount;
-    if (this.#outputCount + count >= this.#output.length) this.#output = grown(this.#output, count + 1);
-    const touched = this.#touched;
-    const current = this.#current;
-    const written = this.#written;
-    const output = this.#output;
-    let at = this.#outputCount;
-    for (let i = 0; i < count; i++) {
-      // without a branch, which the processor could not predict
-      const feature = touched[i];
-      output[at] = feature;
-      at += current[feature] ^ written[feature];
-      written[feature] = current[feature];
-    }
-    output[at] = endOfState;
-    this.#outputCount = at + 1;
-    this.#touchedCount = 0;
-    this.#flip(flips, from, to);
-    setLink(this.#links, this.#states, low, high, parent);
-    if (++this.#states >= this.#batchStates) this.flush();
+  /** Queues the candidate. `low` and `high` are its fingerprint, and `parent` is the position of its predecessor. */
+  write(low: number, high: number, parent: number): void {
+    this.#close(low, high, parent);
+    if (this.#states >= this.#batchStates) this.flush();
+  }
+
+  /** Like `write`, for a state that is not a candidate. `row` may have a feature twice, which cancels out. */
+  writeRow(row: Row, low: number, high: number, parent: number): void {
+    const detour = [...this.#row, ...row];
+    this.#move(detour);
+    this.#close(low, high, parent);
+    this.#move(detour);
+    if (this.#states >= this.#batchStates) this.flush();
   }
 
   /** Ends the batch that is being written. */
   flush(): void {
     if (this.#states === 0) return;
-    const bytes = new Uint8Array(this.#output.slice(0, this.#outputCount).buffer);
+    const bytes = new Uint8Array(this.#output.slice(0, this.#entry).buffer);
     const links = new Uint8Array(this.#links.buffer, 0, this.#states * linkBytes);
     this.#onBatch({ batches: [{ bytes, count: this.#states }], links });
-    this.#states = this.#outputCount = 0;
-    this.#written.fill(0, 0, this.#featureCount());
-    const row = this.predecessor;
-    if (row.length > this.#touched.length) this.#touched = grown(this.#touched, row.length);
-    this.#touched.set(row);
-    this.#touchedCount = row.length;
+    this.#states = this.#outputCount = this.#entry = 0;
+    this.#move(this.#row);
   }
 
-  #flip(features: Uint16Array, from: number, to: number): void {
-    if (this.#touchedCount + to - from > this.#touched.length) this.#touched = grown(this.#touched, to - from);
-    const touched = this.#touched;
-    const current = this.#current;
-    let at = this.#touchedCount;
-    for (let i = from; i < to; i++) {
-      const feature = features[i];
-      current[feature] ^= 1;
-      touched[at++] = feature;
+  get #row(): Row {
+    return rowIn(this.#candidate, this.#featureCount());
+  }
+
+  #move(features: Row): void {
+    if (this.#outputCount + features.length >= this.#output.length)
+      this.#output = grown(this.#output, features.length + 1);
+    this.#output.set(features, this.#outputCount);
+    this.#outputCount += features.length;
+    this.#cancelPairs();
+    this.#moves = 1;
+  }
+
+  #close(low: number, high: number, parent: number): void {
+    if (this.#moves > 1) this.#cancelPairs();
+    this.#output[this.#outputCount++] = endOfState;
+    this.#entry = this.#outputCount;
+    this.#moves = 0;
+    setLink(this.#links, this.#states++, low, high, parent);
+  }
+
+  #cancelPairs(): void {
+    const output = this.#output;
+    const isOdd = this.#isOdd;
+    const end = this.#outputCount;
+    let kept = this.#entry;
+    for (let at = kept; at < end; at++) isOdd[output[at]] ^= 1;
+    for (let at = kept; at < end; at++) {
+      // without a branch, which the processor could not predict
+      const feature = output[at];
+      output[kept] = feature;
+      kept += isOdd[feature];
+      isOdd[feature] = 0;
     }
-    this.#touchedCount = at;
+    this.#outputCount = kept;
   }
 }
 
@@ -132,12 +166,6 @@ function grown(list: Uint16Array, by: number): Uint16Array {
 
 /** Returns the rows of every `stride`-th state of a batch. */
 export function rowsOf(batch: Batch, featureCount: number, stride: number): readonly Row[] {
-  const bits = new Uint8Array(featureCount);
-  const rows: Row[] = [];
-  let index = 0;
-  for (const feature of differencesOf(batch)) {
-    if (feature !== endOfState) bits[feature] ^= 1;
-    else if (index++ % stride === 0) rows.push(rowIn(bits, featureCount));
-  }
-  return rows;
+  const reader = new RowReader(batch, featureCount);
+  return Array.from({ length: Math.ceil(batch.count / stride) }, (_, i) => reader.rowAt(i * stride));
 }

@@ -27,6 +27,16 @@ export const guarded = (guard: string, before = ""): SmallModel =>
   model(r`${before}
 Next == Usual \/ (${guard} /\ x' = 0 /\ UNCHANGED <<y, s>>)`);
 
+/** The invariant is false only in an excluded state, which has the view of the initial one. */
+const returnsToView = (constraint: string): SmallModel =>
+  model(
+    r`Next == Tick \/ (x = 3 /\ x' = 0 /\ y' = 1 /\ s' = s)
+V == <<x, s>>
+I == y = 0
+A == y' = 0`,
+    `VIEW V INVARIANT I ${constraint}`,
+  );
+
 const checked = (formula: string, section: string): SmallModel =>
   model(`Next == Usual\nF == ${formula}`, `${section} F`);
 
@@ -134,6 +144,8 @@ C == x < 4
 I == y < 2`,
     "VIEW V CONSTRAINT C INVARIANT I",
   ),
+  "a known view outside a constraint": returnsToView("CONSTRAINT I"),
+  "a known view outside an action constraint": returnsToView("ACTION_CONSTRAINT A"),
   SYMMETRY: symmetric("FALSE"),
   "SYMMETRY with a unique CHOOSE": symmetric(r`Cardinality(s) = 1 /\ Raise(CHOOSE p \in s : TRUE)`),
   "SYMMETRY with a CHOOSE whose order does not matter": symmetric(

@@ -58,8 +58,8 @@ async function searchWithFault(file: string, right: string, wrong: string) {
 test.each([
   ["kernel/run.ts", "const rightSign = signOf(word(at, 2));", "const rightSign = signOf(0);", "a constraint"],
   ["kernel/steps.ts", "weight *= 2", "weight += 2", "a product of ways"],
-  ["kernel/candidates.ts", "if (step.isExcluded) exclude(candidate);", "", "an action constraint"],
-  ["kernel/candidates.ts", "exactHash ^= exactKey(feature);", "", "plain steps"],
+  ["kernel/candidates.ts", "if (step.isExcluded) exclude(", "if (false) exclude(", "an action constraint"],
+  ["kernel/candidates.ts", "exactHash = hash;", "", "plain steps"],
   ["kernel/fingerprint.ts", "least = i32x4.min_u(least, pair);", "least = pair;", "SYMMETRY"],
   ["kernel/expand.ts", "if (checksDeadlock)", "if (false)", "a deadlock"],
   ["circuit/encode-checks.ts", "wrong.push(fails, not(holds));", "wrong.push(fails);", "a violated invariant"],
@@ -68,7 +68,9 @@ test.each([
   ["circuit/encode-steps.ts", "(term === TRUE) !== (label === known)", "term === TRUE", "a program counter"],
   ["circuit/write-program.ts", "a.order <= b.order ? a : b", "a.order <= b.order ? b : a", "a bag of messages"],
   ["feature-hash.ts", "permute(keyOf(slot), permutation)", "keyOf(slot)", "SYMMETRY"],
-  ["row-batches.ts", "written[feature] = current[feature];", "written[feature] = 0;", "plain steps"],
+  ["kernel/differences.ts", "passed = predecessorEnd;", "", "plain steps"],
+  ["row-batches.ts", "this.#move(this.#row);\n    this.#candidate.fill", "this.#candidate.fill", "plain steps"],
+  ["circuit/build-circuit.ts", "hidden.has(e.variable)", "false", "a known view outside a constraint"],
 ])("a fault in %s is caught: %s", async (file, right, wrong, name) => {
   const search = await searchWithFault(file, right, wrong);
   vi.stubEnv("TALUS_FAIL_ON_CONTRADICTION", undefined);

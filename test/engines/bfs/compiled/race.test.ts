@@ -81,6 +81,30 @@ test("a search in which every state traps costs only its share", async () => {
   expect(raced.work / alone.work).toBeLessThan(1.5);
 });
 
+test("a compiled search that is still behind after a fifth of the time limit is given up", async () => {
+  const overrides = { ...early, "scheduler.slice": 0.002 };
+  const timed = () => search(counters(), { budget: new Budget({ timeoutSeconds: 1000 }) }, overrides);
+  const compiled = await timed();
+  // the share is taken from the first reading of the clock
+  const clock = vi.spyOn(Budget.prototype, "millisecondsLeft").mockReturnValueOnce(0);
+  onTestFinished(() => clock.mockRestore());
+  const givenUp = await timed();
+  expect([compiled.byKernel, givenUp.byKernel]).toEqual([expect.any(Number), undefined]);
+  expect(visible(givenUp.result)).toEqual(visible(compiled.result));
+});
+
+test("the compiled search gets its first turn within a long level", async () => {
+  const spec = String.raw`---- MODULE Spec ----
+EXTENDS Integers
+VARIABLES a, b, c, d
+Init == a \in 1..15 /\ b \in 1..15 /\ c \in 1..15 /\ d = 1
+Next == \E i, j \in 1..15 : a + i > b + j /\ a' = i /\ b' = j /\ UNCHANGED <<c, d>>
+====`;
+  const problem = problemOf(spec, "INIT Init NEXT Next CHECK_DEADLOCK FALSE");
+  const { result, byKernel } = await search(problem, {}, { ...early, "scheduler.slice": 0.002 });
+  expect([result.stats.searchDepth, byKernel]).toEqual([1, 15 ** 3]);
+});
+
 test("the interpreter goes on where a variable outgrows the circuit", async () => {
   const problem = counters(
     String.raw`Next == Raise /\ n' = IF c[1] + c[2] + c[3] + c[4] > 18 THEN 6 * c[5] + c[6] ELSE 0`,

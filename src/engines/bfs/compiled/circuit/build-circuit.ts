@@ -4,8 +4,9 @@ import { type Exchange, type Machine, Unsupported } from "../../../../../encodin
 import { mostComposites } from "../../../../../encodings/unrolling/create-machine.ts";
 import { noSpan, type Span } from "../../../../base/span.ts";
 import { checksOf } from "../../../../core/ir/checks-of.ts";
-import type { Expr, Problem } from "../../../../core/ir/ir.ts";
 import { unsupportedConstruct } from "../../../../semantics/evaluator/index.ts";
+import type { Expr, Problem, VariableId } from "../../../../core/ir/ir.ts";
+import { reaches } from "../../../../core/ir/reaches.ts";
 import type { Term } from "../../../../solver/term/term-table.ts";
 import { SymbolicState } from "../../../shared/states/symbolic-state.ts";
 import { exactDifference, type FeatureHash, wordsOf } from "../feature-hash.ts";
@@ -107,6 +108,15 @@ function requireUsable({ m, omitsErrors, omissions }: Machine, maxTerms: number)
   if (m.terms.size > maxTerms) throw new Unsupported("its circuit is too large", noSpan);
 }
 
+/** A state whose fingerprint is in the table is within the constraints, and so needs no check; unless a constraint reads a
+ *  variable that the fingerprint ignores. */
+function constrainsHidden(problem: Problem, hidden: ReadonlySet<VariableId>): boolean {
+  const readsHidden = reaches((e) => e.kind === "variable" && hidden.has(e.variable));
+  return (
+    hidden.size > 0 && checksOf(problem, "restriction", "state").some(({ expr }) => readsHidden(problem.program, expr))
+  );
+}
+
 function assemble(
   { problem, features, hash }: CircuitRequest,
   actions: number,
@@ -123,6 +133,7 @@ function assemble(
   words[format.registersField] = Math.max(steps.registers, checks.registers);
   words[format.actionsField] = actions;
   words[format.checksDeadlockField] = Number(problem.checkDeadlock);
+  words[format.checksKnownField] = Number(constrainsHidden(problem, hash.hidden));
   words[format.keyBytesField] = 4 * keyWords;
   words[format.keysAtField] = format.headerWords;
   words[format.exactKeysAtField] = exactKeysAt;

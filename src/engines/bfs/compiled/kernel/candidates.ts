@@ -1,5 +1,5 @@
-// Turns steps into candidates for the queue, and runs the checks on them. Most duplicates in a breadth-first search
-// are successors of neighbours, so a small cache removes them before they cost a fingerprint or a lookup in the table.
+// Turns steps into candidates for the queue. Most duplicates in a breadth-first search are successors of neighbours, so
+// a small cache removes them before they cost a fingerprint or a lookup in the table.
 import {
   candidateAction,
   candidateFrom,
@@ -7,31 +7,27 @@ import {
   candidateParent,
   candidateTo,
   candidateWords,
-  dropped,
   endOfState,
-  lanes,
   stepAction,
   stepFlips,
   stepWords,
-  trapped,
 } from "../format.ts";
-import { checksProgram, exactKey, features, word } from "./circuit.ts";
+import { isTrapped, setEnd } from "./batch.ts";
+import { exactKeys, features, word } from "./circuit.ts";
 import { fingerprintOf, flipInPredecessor, resetPredecessor } from "./fingerprint.ts";
-import { broadcast, flipFrom, flipIn } from "./lanes.ts";
-import { excludedLanes, listedLane, listLanes, trappedLanes } from "./masks.ts";
 import { Region } from "./region.ts";
-import { run } from "./run.ts";
-import { flipAt, Step } from "./steps.ts";
+import { firstStepOf, Flip, recordedFlips, recordedSteps, recordsAt, Step } from "./steps.ts";
 
-const candidateBytes = 4 * candidateWords;
+export const candidateBytes: u32 = 4 * candidateWords;
 const candidates = new Region();
 const flips = new Region();
-/** The number of candidates at the end that are not checked yet. They are in the first lanes. */
-let unchecked: u32 = 0;
+/** A byte for each candidate, which the host sets to 1 if its table has the fingerprint. */
+const known = new Region();
+/** In place of an action: a constraint excludes the candidate. */
+const excluded: u32 = 0xffffffff;
 let hasExcluded: bool = false;
 
-/** The predecessor, with a byte for each feature, and its exact hash. */
-const row = memory.data(endOfState);
+/** The exact hash of the predecessor. */
 let exactHash: u64 = 0;
 
 /** The exact hashes of this batch's candidates, each in the slot of its top bits. An equal hash means an equal state,
@@ -39,12 +35,12 @@ let exactHash: u64 = 0;
 const cacheBits = 15;
 const cache = memory.data(8 << cacheBits, 8);
 
-export function candidatesAt(): usize {
-  return candidates.start;
+export function candidateAt(index: u32): usize {
+  return candidates.start + index * candidateBytes;
 }
 
-export function candidateCount(): usize {
-  return candidates.used / candidateBytes;
+export function candidateCount(): u32 {
+  return u32(candidates.used) / candidateBytes;
 }
 
 export function flipsAt(): usize {
@@ -53,6 +49,10 @@ export function flipsAt(): usize {
 
 export function flipCount(): usize {
   return flips.used / 2;
+}
+
+export function knownAt(): usize {
+  return known.start;
 }
 
 /** Whether a constraint has excluded a successor. */
@@ -64,79 +64,105 @@ export function clearCandidates(): void {
   candidates.used = 0;
   flips.used = 0;
   hasExcluded = false;
-  memory.fill(row, 0, features);
   memory.fill(cache, 0, 8 << cacheBits);
   exactHash = 1; // an empty slot of the cache is 0
   resetPredecessor();
 }
 
-/** Takes over the registers after the program of the steps. */
-export function beginCandidates(): void {
-  broadcast(row);
+export function exclude(candidate: usize): void {
+  store<u32>(candidate, excluded, 4 * candidateAction);
+  hasExcluded = true;
+}
+
+/** Appends the successors of the recorded steps. The `size` lanes hold the states from this address and index on. */
+export function addCandidates(states: usize, first: u32, size: u32): void {
+  candidates.reserve(recordedSteps * candidateBytes);
+  flips.reserve(2 * recordedFlips);
+  for (let lane: u32 = 0, at = states; lane < size; lane++) {
+    at = nextPredecessor(at);
+    setEnd(first + lane, at);
+    if (!isTrapped(first + lane)) addSuccessors(lane, first + lane);
+  }
+  known.reserve(candidateCount());
+}
+
+/** Removes the candidates of trapped states, and those of the other kinds that are not kept. Returns the number that is
+ *  left. It has no branch, which the processor could not predict. */
+export function keepCandidates(keepsKnown: bool, keepsExcluded: bool): u32 {
+  const first = candidates.start;
+  const marks = known.start;
+  const count = candidateCount();
+  let kept: u32 = 0;
+  for (let i: u32 = 0; i < count; i++) {
+    const candidate = first + i * candidateBytes;
+    const isKnown = load<u8>(marks + i);
+    const isExcluded = word(candidate, candidateAction) === excluded;
+    const isWanted = select<u32>(keepsExcluded, u32(keepsKnown) | (isKnown ^ 1), isExcluded);
+    const isKept = isWanted & u32(!isTrapped(word(candidate, candidateParent)));
+    v128.store(first + kept * candidateBytes, v128.load(candidate));
+    store<u64>(first + kept * candidateBytes, load<u64>(candidate, 16), 16);
+    store<u8>(marks + kept, isKnown);
+    kept += isKept;
+  }
+  candidates.used = kept * candidateBytes;
+  return kept;
 }
 
 /** Makes the state at this address of the batch the predecessor, and returns the address of the following one. */
-export function nextPredecessor(state: usize): usize {
-  let at = state;
-  for (; load<u16>(at) !== endOfState; at += 2) {
-    const feature: u32 = load<u16>(at);
-    if (feature >= features) continue;
-    store<u8>(row + feature, load<u8>(row + feature) ^ 1);
-    exactHash ^= exactKey(feature);
-    flipFrom(feature, unchecked);
-    flipInPredecessor(feature);
+function nextPredecessor(state: usize): usize {
+  const count = features;
+  const keys = exactKeys;
+  let hash = exactHash;
+  let end = state;
+  for (let feature: u32 = load<u16>(end); feature !== endOfState; feature = load<u16>(end)) {
+    if (feature < count) hash ^= load<u64>(keys + 8 * feature);
+    end += 2;
   }
-  return at + 2;
+  exactHash = hash;
+  flipInPredecessor(state, end);
+  return end + 2;
 }
 
-/** Whether a step leads to the predecessor itself or to an earlier candidate. If not, its successor is remembered. */
-export function isRepeated(step: Step): bool {
-  // a state that only an excluded step has reached is not in the queue
-  if (step.isExcluded) return false;
-  const hash = exactHash ^ step.difference;
+function addSuccessors(lane: u32, parent: u32): void {
+  const records = recordsAt();
+  const predecessor = exactHash;
+  for (let offset = firstStepOf(lane); offset !== 0; ) {
+    const step = changetype<Step>(records + offset);
+    offset = step.next;
+    // a state that only an excluded step has reached is not in the queue
+    if (step.isExcluded) exclude(addCandidate(step, parent, records));
+    else if (step.difference !== 0 && !isRepeated(predecessor ^ step.difference)) addCandidate(step, parent, records);
+  }
+}
+
+/** Whether an earlier candidate has this exact hash. It is remembered. */
+function isRepeated(hash: u64): bool {
   const slot = cache + 8 * usize(hash >> (64 - cacheBits));
-  if (step.difference === 0 || load<u64>(slot) === hash) return true;
+  const earlier = load<u64>(slot);
   store<u64>(slot, hash);
-  return false;
+  return earlier === hash;
 }
 
-/** Appends the successor of a step. Returns whether all lanes are taken, so that `checkCandidates` is due. */
-export function addCandidate(step: Step, parent: u32): bool {
-  flips.reserve(2 * features);
-  candidates.reserve(candidateBytes);
+/** Appends the successor of a step, and returns its address. */
+function addCandidate(step: Step, parent: u32, records: usize): usize {
   const instruction = step.instruction;
-  const from = flips.used;
-  for (let i: u32 = 0; i < word(instruction, stepFlips); i++) addFlip(word(instruction, stepWords + i));
-  for (let at = step.flips; at !== 0; at = flipAt(at).next) addFlip(flipAt(at).feature);
+  const start = flips.start;
+  const from = start + flips.used;
+  const fixedEnd = instruction + 4 * (stepWords + word(instruction, stepFlips));
+  let to = from;
+  for (let at = instruction + 4 * stepWords; at < fixedEnd; at += 4, to += 2) store<u16>(to, load<u32>(at));
+  for (let offset = step.flips; offset !== 0; to += 2) {
+    const flip = changetype<Flip>(records + offset);
+    offset = flip.next;
+    store<u16>(to, flip.feature);
+  }
   const candidate = candidates.start + candidates.used;
-  store<u64>(candidate, fingerprintOf(flips.start + from, flips.start + flips.used), 4 * candidateLow);
+  flips.used = to - start;
+  candidates.used += candidateBytes;
+  store<u64>(candidate, fingerprintOf(from, to), 4 * candidateLow);
   store<u32>(candidate, parent, 4 * candidateParent);
   store<u32>(candidate, word(instruction, stepAction), 4 * candidateAction);
-  store<u32>(candidate, from / 2, 4 * candidateFrom);
-  store<u32>(candidate, flips.used / 2, 4 * candidateTo);
-  if (step.isExcluded) exclude(candidate);
-  candidates.used += candidateBytes;
-  return ++unchecked === lanes;
-}
-
-/** Checks the latest candidates. A failure traps the predecessor, in `generated`, which has a word for each state. */
-export function checkCandidates(generated: usize): void {
-  const first = candidates.start + candidates.used - unchecked * candidateBytes;
-  run(checksProgram, unchecked);
-  for (let i = listLanes(trappedLanes); i > 0; i--)
-    store<i32>(generated + 4 * word(first + listedLane(i - 1) * candidateBytes, candidateParent), trapped);
-  for (let i = listLanes(excludedLanes); i > 0; i--) exclude(first + listedLane(i - 1) * candidateBytes);
-  unchecked = 0;
-  broadcast(row);
-}
-
-function addFlip(feature: u32): void {
-  store<u16>(flips.start + flips.used, feature);
-  flips.used += 2;
-  flipIn(feature, unchecked);
-}
-
-function exclude(candidate: usize): void {
-  store<i32>(candidate, dropped, 4 * candidateAction);
-  hasExcluded = true;
+  store<u32>(candidate, (from - start) / 2, 4 * candidateFrom);
+  store<u32>(candidate, (to - start) / 2, 4 * candidateTo);
+  return candidate;
 }

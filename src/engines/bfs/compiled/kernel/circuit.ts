@@ -3,6 +3,7 @@ import {
   actionsField,
   checksAtField,
   checksDeadlockField,
+  checksKnownField,
   exactKeysAtField,
   featuresField,
   keyBytesField,
@@ -16,6 +17,7 @@ import {
 export let features: u32 = 0;
 export let actions: u32 = 0;
 export let checksDeadlock: bool = false;
+export let checksKnown: bool = false;
 export let keyBytes: usize = 0;
 // addresses
 export let keys: usize = 0;
@@ -38,6 +40,7 @@ export function openCircuit(at: usize): void {
   features = word(at, featuresField);
   actions = word(at, actionsField);
   checksDeadlock = word(at, checksDeadlockField) !== 0;
+  checksKnown = word(at, checksKnownField) !== 0;
   keyBytes = word(at, keyBytesField);
   keys = at + 4 * word(at, keysAtField);
   exactKeys = at + 4 * word(at, exactKeysAtField);

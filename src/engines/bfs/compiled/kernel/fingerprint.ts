@@ -1,5 +1,5 @@
 // The fingerprints of successors; `../feature-hash.ts` defines them, and computes the same in JavaScript.
-import { keyBytes, keys } from "./circuit.ts";
+import { features, keyBytes, keys } from "./circuit.ts";
 import { Region } from "./region.ts";
 
 /** The hashes of the predecessor, one for each permutation. */
@@ -10,11 +10,19 @@ export function resetPredecessor(): void {
   memory.copy(hashes.zeros(keyBytes), keys, keyBytes);
 }
 
-export function flipInPredecessor(feature: u32): void {
-  const key = keys + usize(feature + 1) * keyBytes;
-  const start = hashes.start;
-  for (let k: usize = 0; k < keyBytes; k += 16)
-    v128.store(start + k, v128.xor(v128.load(start + k), v128.load(key + k)));
+/** Flips the features between two addresses, except those that the circuit does not know. */
+export function flipInPredecessor(from: usize, to: usize): void {
+  const stride = keyBytes;
+  const count = features;
+  for (let k: usize = 0; k < stride; k += 16) {
+    let pair = v128.load(hashes.start + k);
+    const column = keys + stride + k;
+    for (let at = from; at < to; at += 2) {
+      const feature: u32 = load<u16>(at);
+      if (feature < count) pair = v128.xor(pair, v128.load(column + feature * stride));
+    }
+    v128.store(hashes.start + k, pair);
+  }
 }
 
 /** Returns the fingerprint of the state that differs from the predecessor in the features between two addresses. */

@@ -4,8 +4,10 @@
 // The technique is bit slicing (Biham, FSE 1997). A register holds one bit of 512 states, so four SIMD instructions
 // evaluate a gate for all of them. Start reading at `expand.ts`.
 export { openCircuit } from "./circuit.ts";
-export { candidatesAt, candidateCount, flipsAt, flipCount, isCut } from "./candidates.ts";
-export { checksumsAt, expand, generatedAt, reserveBatch, takenAt, witnessesAt } from "./expand.ts";
+export { checksumsAt, generatedAt, openBatch, takenAt, witnessesAt } from "./batch.ts";
+export { candidateAt, candidateCount, flipCount, flipsAt, isCut, knownAt } from "./candidates.ts";
+export { differenceCount, differencesAt } from "./differences.ts";
+export { check, expand } from "./expand.ts";
 export { gateCount } from "./run.ts";
 
 /** Returns the address of so many bytes, into which the host copies the circuit. */

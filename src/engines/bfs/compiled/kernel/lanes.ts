@@ -8,16 +8,13 @@ const suffixes = memory.data((lanes + 1) * registerBytes, registerBytes);
 for (let first = 0; first < lanes; first++)
   for (let lane = first; lane < lanes; lane++) invertBit(suffixes + first * registerBytes, lane);
 
-/** The features whose lanes may differ from each other: as a list, and with a byte for each feature. */
-const uneven = memory.data(2 * endOfState, 2);
-const isUneven = memory.data(endOfState);
-let unevenCount: u32 = 0;
+/** The lanes whose states have a feature that the circuit does not know. */
+export const unknownLanes = memory.data(registerBytes, registerBytes);
+/** For each such feature, whether the last state has it; and how many it has. */
+const hasUnknown = memory.data(endOfState);
+let unknownCount: i32 = 0;
 
-export function hasBit(mask: usize, lane: u32): bool {
-  return ((load<u8>(mask + (lane >> 3)) >> u8(lane & 7)) & 1) !== 0;
-}
-
-export function invertBit(mask: usize, lane: u32): void {
+function invertBit(mask: usize, lane: u32): void {
   store<u8>(mask + (lane >> 3), load<u8>(mask + (lane >> 3)) ^ (1 << u8(lane & 7)));
 }
 
@@ -27,43 +24,49 @@ export function writePrefix(mask: usize, count: u32): void {
     v128.store(mask + k, v128.not(v128.load(suffixes + count * registerBytes + k)));
 }
 
-/** Makes every feature false in all lanes. */
-export function clearFeatures(): void {
+/** Prepares for the first states of a batch. */
+export function clearLanes(): void {
   memory.fill(registers + registerBytes, 0, features * registerBytes);
+  if (unknownCount > 0) memory.fill(hasUnknown, 0, endOfState);
+  unknownCount = 0;
 }
 
-/** Inverts a feature in one lane. */
-export function flipIn(feature: u32, lane: u32): void {
-  invertBit(unevenRegister(feature), lane);
-}
-
-/** Inverts a feature in a lane and all later ones. */
-export function flipFrom(feature: u32, lane: u32): void {
-  const register = unevenRegister(feature);
-  const suffix = suffixes + lane * registerBytes;
-  v128.store(register, v128.xor(v128.load(register), v128.load(suffix)));
-  v128.store(register, v128.xor(v128.load(register, 16), v128.load(suffix, 16)), 16);
-  v128.store(register, v128.xor(v128.load(register, 32), v128.load(suffix, 32)), 32);
-  v128.store(register, v128.xor(v128.load(register, 48), v128.load(suffix, 48)), 48);
-}
-
-/** Puts one state into all lanes. `row` has a byte for each feature, 0 or 1. Precondition: it differs from the state
- *  of the last call only in features that were flipped since. */
-export function broadcast(row: usize): void {
-  for (let i: u32 = 0; i < unevenCount; i++) {
-    const feature: u32 = load<u16>(uneven + 2 * i);
-    const register = registers + (feature + 1) * registerBytes;
-    const bits = i32x4.splat(-i32(load<u8>(row + feature)));
-    for (let k = 0; k < registerBytes; k += 16) v128.store(register + k, bits);
-    store<u8>(isUneven + feature, 0);
+/** Loads the next `count` states of a batch from this address, and returns the address after them. */
+export function loadLanes(states: usize, count: u32): usize {
+  const known = features;
+  const first = registers + registerBytes;
+  for (let feature: u32 = 0; feature < known; feature++) spreadLastLane(first + feature * registerBytes);
+  memory.fill(unknownLanes, 0, registerBytes);
+  let at = states;
+  for (let lane: u32 = 0; lane < count; lane++, at += 2) {
+    const suffix = suffixes + lane * registerBytes;
+    for (let feature: u32 = load<u16>(at); feature !== endOfState; feature = load<u16>(at)) {
+      if (feature < known) invert(first + feature * registerBytes, suffix);
+      else flipUnknown(feature);
+      at += 2;
+    }
+    if (unknownCount > 0) invertBit(unknownLanes, lane);
   }
-  unevenCount = 0;
+  return at;
 }
 
-function unevenRegister(feature: u32): usize {
-  if (load<u8>(isUneven + feature) === 0) {
-    store<u8>(isUneven + feature, 1);
-    store<u16>(uneven + 2 * unevenCount++, feature);
-  }
-  return registers + (feature + 1) * registerBytes;
+function spreadLastLane(register: usize): void {
+  const bits = i32x4.splat(load<i32>(register, registerBytes - 4) >> 31);
+  v128.store(register, bits);
+  v128.store(register, bits, 16);
+  v128.store(register, bits, 32);
+  v128.store(register, bits, 48);
+}
+
+function invert(register: usize, mask: usize): void {
+  v128.store(register, v128.xor(v128.load(register), v128.load(mask)));
+  v128.store(register, v128.xor(v128.load(register, 16), v128.load(mask, 16)), 16);
+  v128.store(register, v128.xor(v128.load(register, 32), v128.load(mask, 32)), 32);
+  v128.store(register, v128.xor(v128.load(register, 48), v128.load(mask, 48)), 48);
+}
+
+function flipUnknown(feature: u32): void {
+  const has = load<u8>(hasUnknown + feature) ^ 1;
+  store<u8>(hasUnknown + feature, has);
+  unknownCount += has === 1 ? 1 : -1;
 }

@@ -44,6 +44,12 @@ export function addLanes(to: usize, mask: usize): void {
   for (let k = 0; k < registerBytes; k += 16) v128.store(to + k, v128.or(v128.load(to + k), v128.load(mask + k)));
 }
 
+export function countLanes(mask: usize): u32 {
+  let count: u64 = 0;
+  for (let k = 0; k < registerBytes; k += 8) count += popcnt(load<u64>(mask + k));
+  return u32(count);
+}
+
 /** The lanes that `listLanes` has listed last, in 16 bits each. */
 const listed = memory.data(16 * registerBytes, 2);
 

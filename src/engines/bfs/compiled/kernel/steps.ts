@@ -12,7 +12,7 @@ import {
   stepWrites,
 } from "../format.ts";
 import { exactKey, registers, word } from "./circuit.ts";
-import { lanesUnlike, lanesWhere, listedLane, listLanes, liveLanes } from "./masks.ts";
+import { countLanes, lanesUnlike, lanesWhere, listedLane, listLanes, liveLanes } from "./masks.ts";
 import { Region } from "./region.ts";
 
 /** One step of one state. It is a view of `records`, and never constructed. */
@@ -44,12 +44,17 @@ const lasts = memory.data(4 * lanes, 4);
 const enabled = memory.data(registerBytes, registerBytes);
 const selected = memory.data(registerBytes, registerBytes);
 
-export function stepAt(offset: u32): Step {
-  return changetype<Step>(records.start + offset);
+/** The number of steps, and that of all their flips. */
+export let recordedSteps: u32 = 0;
+export let recordedFlips: usize = 0;
+
+/** Returns the address from which the offsets count. */
+export function recordsAt(): usize {
+  return records.start;
 }
 
-export function flipAt(offset: u32): Flip {
-  return changetype<Flip>(records.start + offset);
+function stepAt(offset: u32): Step {
+  return changetype<Step>(records.start + offset);
 }
 
 /** Returns the offset of a lane's first step, or 0. */
@@ -60,6 +65,8 @@ export function firstStepOf(lane: u32): u32 {
 export function clearSteps(): void {
   records.zeros(lanes * stepBytes);
   records.used = lanes * stepBytes;
+  recordedSteps = 0;
+  recordedFlips = 0;
   for (let lane = 0; lane < lanes; lane++) store<u32>(lasts + 4 * lane, lane * stepBytes);
 }
 
@@ -91,38 +98,45 @@ function listEnabled(operand: u32): u32 {
 }
 
 function appendSteps(instruction: usize, ways: u16): void {
-  const count = listLanes(enabled);
+  const count = countLanes(enabled);
   records.reserve(count * stepBytes);
+  recordedSteps += count;
+  recordedFlips += count * word(instruction, stepFlips);
+  const start = records.start;
   const difference = load<u64>(instruction + 4 * stepKey);
   let offset = u32(records.used);
-  for (let i: u32 = 0; i < count; i++, offset += stepBytes) {
-    const lane = listedLane(i);
-    const step = stepAt(offset);
-    step.difference = difference;
-    step.next = 0;
-    step.instruction = instruction;
-    step.flips = 0;
-    step.ways = ways;
-    step.isExcluded = false;
-    lastStepOf(lane).next = offset;
-    store<u32>(lasts + 4 * lane, offset);
-  }
+  for (let k = 0; k < registerBytes; k += 8)
+    for (let bits = load<u64>(enabled + k); bits !== 0; bits &= bits - 1, offset += stepBytes) {
+      const last = lasts + 4 * (8 * k + u32(ctz(bits)));
+      const step = changetype<Step>(start + offset);
+      step.difference = difference;
+      step.next = 0;
+      step.instruction = instruction;
+      step.flips = 0;
+      step.ways = ways;
+      step.isExcluded = false;
+      changetype<Step>(start + load<u32>(last)).next = offset;
+      store<u32>(last, offset);
+    }
   records.used = offset;
 }
 
 /** Flips a feature in the last step of each selected lane. */
 function appendFlips(feature: u32): void {
-  const count = listLanes(selected);
+  const count = countLanes(selected);
   records.reserve(count * flipBytes);
+  recordedFlips += count;
+  const start = records.start;
   const key = exactKey(feature);
   let offset = u32(records.used);
-  for (let i: u32 = 0; i < count; i++, offset += flipBytes) {
-    const step = lastStepOf(listedLane(i));
-    const flip = flipAt(offset);
-    flip.feature = feature;
-    flip.next = step.flips;
-    step.flips = offset;
-    step.difference ^= key;
-  }
+  for (let k = 0; k < registerBytes; k += 8)
+    for (let bits = load<u64>(selected + k); bits !== 0; bits &= bits - 1, offset += flipBytes) {
+      const step = changetype<Step>(start + word(lasts, 8 * k + u32(ctz(bits))));
+      const flip = changetype<Flip>(start + offset);
+      flip.feature = feature;
+      flip.next = step.flips;
+      step.flips = offset;
+      step.difference ^= key;
+    }
   records.used = offset;
 }
