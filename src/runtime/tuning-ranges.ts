@@ -33,7 +33,7 @@ const rows: readonly (readonly [names: RegExp, range: (usual: number) => TuningR
   // A factor of 1 would repeat the same attempt forever.
   [/[gG]rowth$|^bounded\.recordRetryFactor$|^guided\.growth\.(factor|resolution)$/, (usual) => real(1.001, 4 * usual)],
   [/^stages\.(reserve|before\.share)$/, (usual) => real(usual / 100, 0.5)],
-  [/^goals\.witnesses\.work$/, (usual) => real(0, headroom * usual)],
+  [/^goals\.(witnesses\.work|complete\.maxWithView)$/, (usual) => real(0, headroom * usual)],
   [/^scheduler\./, (usual) => real(usual / 10, 10 * usual)],
   // Work seconds, though their defaults may be whole numbers.
   [

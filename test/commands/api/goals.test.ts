@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import { type Checked, exitCodeOf } from "../../../src/commands/answer/index.ts";
 import { check, dfs, explore, prove, tests } from "../../../src/commands/api/index.ts";
 import { toJson, toText } from "../../../src/commands/report/index.ts";
+import { withTuning } from "../../override-tuning.ts";
 import { modelOfLines } from "../../soundness/model-of-lines.ts";
 
 const inner = `---- MODULE Inner ----
@@ -70,6 +71,15 @@ test("a proof excludes a premise and an action in an infinite state space", asyn
   const answer = await prove(modelOfLines([...lines, "P == x < -3 => x < 0"], "INIT Init NEXT Next INVARIANT P"));
   expect(marks(answer)).toEqual(["W612 x < -3"]);
   expect(answer.details.untaken).toMatchObject([{ name: "Odd", steps: null }]);
+});
+
+test("a long search is repeated for a premise only if it has no VIEW", async () => {
+  const allRunsAreLong = { "goals.complete.maxWithView": 0, "goals.min.search": 0.003, "goals.min.engine": 0.005 };
+  const marksWith = async (config: string) => {
+    const model = counter(["P == x = 20001 => x > 0", "V == x"], `INVARIANT P ${config}`, 20000);
+    return marks(await withTuning(allRunsAreLong, () => explore(model, { workers: 1 })));
+  };
+  expect([await marksWith(""), await marksWith("VIEW V")]).toEqual([["W612 x = 20001"], []]);
 });
 
 test("the engine decides premises beyond the reach of walks", async () => {

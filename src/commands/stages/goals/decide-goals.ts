@@ -99,7 +99,7 @@ export function workFor(answer: Checked, isThorough: boolean): Record<"search" |
   const run = Math.max(stats.workSeconds ?? 0, ...(details.engines ?? []).map(({ seconds }) => seconds));
   if (isThorough) return { search: Math.max(thorough.min, run), engine: Math.max(thorough.min, thorough.factor * run) };
   // the search for goals ignores a VIEW, and so has far more states
-  const isOutOfReach = answer.model.problem?.view != null && run > complete.maxWithView;
+  const isOutOfReach = answer.model.config?.view != null && run > complete.maxWithView;
   const isRepeated = coveredDepth(answer) === Infinity && !isOutOfReach;
   const repetition = isRepeated ? Math.min(complete.max, complete.factor * run) : 0;
   return { search: Math.max(min.search, share * run), engine: Math.max(min.engine, share * run, repetition) };
