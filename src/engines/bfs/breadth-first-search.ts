@@ -97,7 +97,7 @@ export class BreadthFirstSearch {
     );
     const checkPeriodic = settings.periodic && periodicCheck(settings.periodic, tools);
     const hooks: SearchHooks = {
-      bytes: () => this.bytes,
+      bytes: () => this.bytes + (settings.rival?.bytes() ?? 0),
       progress: () => this.#tell(false),
       betweenStates: () => {
         const failure = checkPeriodic?.() ?? null;

@@ -107,6 +107,10 @@ export interface BreadthFirstSettings extends ExploreOptions {
   readonly onViolation?: () => void;
   /** The names of the checks that `goesOn` has dropped, if another search shares them. */
   readonly dropped?: string[];
-  /** Another search of the same states, which gets turns between two rounds. */
-  readonly rival?: { readonly isDue: () => boolean; readonly takeTurn: () => Promise<void> };
+  /** Another search of the same states, which gets turns between two rounds, and shares the memory budget. */
+  readonly rival?: {
+    readonly isDue: () => boolean;
+    readonly takeTurn: () => Promise<void>;
+    readonly bytes: () => number;
+  };
 }

@@ -47,6 +47,8 @@ export class Race {
    *  are milliseconds, the latter before the limit. */
   #timeLoan: number;
   #cutOff = 0;
+  /** The search that was heard last, and the states that it had expanded then. */
+  #heard: { readonly search: BreadthFirstSearch; readonly expanded: number } | null = null;
   #lastProgress: StepProgress | null = null;
 
   /** `observe` is called after each level of the leader. */
@@ -58,10 +60,14 @@ export class Race {
     this.#tools = tools;
     this.#settings = { ...settings, onInitialStates, dropped: [] };
     this.#reporter = reporter;
-    this.#observe = (search) => (search === this.#leader ? observe(search) : Promise.resolve(null));
+    this.#observe = (search) => (this.#hears(search) ? observe(search) : Promise.resolve(null));
     this.#isForced = settings.compile === "always";
     this.#timeLoan = tuning.compiled.loan.share * settings.budget.millisecondsLeft();
-    const rival = { isDue: () => this.#isTurnDue(), takeTurn: () => this.#lendTurn() };
+    const rival = {
+      isDue: () => this.#isTurnDue(),
+      takeTurn: () => this.#lendTurn(),
+      bytes: () => this.#compiled?.bytes ?? 0,
+    };
     const own = this.#reporterOf(() => this.#interpreter);
     this.#interpreter = new BreadthFirstSearch(tools, { ...this.#settings, rival }, own);
   }
@@ -88,6 +94,16 @@ export class Race {
     const compiled = this.#compiled;
     const leads = compiled !== null && (this.#isForced || compiled.expanded > this.#interpreter.expanded);
     return leads ? compiled : this.#interpreter;
+  }
+
+  /** Whether a report of this search counts now. A new leader first has to pass the old one, so that no level is
+   *  reported twice. */
+  #hears(search: BreadthFirstSearch): boolean {
+    const [heard, { expanded }] = [this.#heard, search];
+    if (search !== this.#leader || (heard !== null && heard.search !== search && expanded <= heard.expanded))
+      return false;
+    this.#heard = { search, expanded };
+    return true;
   }
 
   get #isDiscarded(): boolean {
@@ -205,6 +221,7 @@ export class Race {
       const warning = engineDiagnostic("W630", { problem: failure.message }, noSpan);
       if (globalThis.process?.env.TALUS_FAIL_ON_CONTRADICTION !== undefined) throw new InternalError(warning.message);
       this.#tools.warn(warning);
+      this.#heard = null; // its reports were unreliable
     } else if (this.#isForced && (this.#compiled?.compiledStates ?? 0) === 0)
       this.#reporter.note(`The spec is not compiled: ${failure.message}.`);
     else if (this.#leader !== this.#interpreter)
@@ -215,7 +232,7 @@ export class Race {
   #reporterOf(searchOf: () => BreadthFirstSearch): Reporter {
     const step = (progress: StepProgress): void => {
       const search = searchOf();
-      if (search === this.#leader) {
+      if (this.#hears(search)) {
         this.#lastProgress = progress;
         this.#reporter.step(progress);
       } else if (this.#lastProgress?.states !== undefined && progress.done !== true) {

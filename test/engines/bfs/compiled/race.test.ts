@@ -113,6 +113,8 @@ test("the interpreter goes on where a variable outgrows the circuit", async () =
   const raced = await search(problem, {}, { ...early, "compiled.maxLabels": 20, "compiled.walks.maxSteps": 1 });
   expect(visible(raced.result)).toEqual(visible((await interpreted(problem)).result));
   expect(raced.notes).toEqual(["The interpreter takes over from the compiled search: n has too many values."]);
+  const levels = raced.progress.filter(({ done }) => done).map(({ depth }) => depth);
+  expect(levels).toEqual([...new Set(levels)]);
 });
 
 test("each violated check is reported once, by the search that finds it", async () => {
