@@ -80,6 +80,12 @@ export class Predecessors {
     return path.reverse();
   }
 
+  /** Returns the two words of the fingerprint of the state at `position`. */
+  fingerprintAt(position: number, disk?: Disk): readonly [low: number, high: number] {
+    const link = this.#linkAt(position * linkBytes - this.#spilledBytes, disk);
+    return [link.word(), link.word()];
+  }
+
   /** `offset` counts from the first byte in memory, so it is negative for the files. */
   #linkAt(offset: number, disk: Disk | undefined): ByteReader {
     if (offset >= 0 || disk === undefined)

@@ -103,6 +103,10 @@ export class StateStore {
     return this.predecessors.pathTo(position, this.#disk);
   }
 
+  fingerprintAt(position: number): readonly [low: number, high: number] {
+    return this.predecessors.fingerprintAt(position, this.#disk);
+  }
+
   /** Spills the queue and the predecessors if they exceed their share. */
   trim(): void {
     if (this.#disk === undefined || this.#queueBytes <= this.#budget * tuning.disk.shares.queue) return;

@@ -79,7 +79,7 @@ test("a long search is repeated for a premise only if it has no VIEW", async () 
     const model = counter(["P == x = 20001 => x > 0", "V == x"], `INVARIANT P ${config}`, 20000);
     return marks(await withTuning(allRunsAreLong, () => explore(model, { workers: 1 })));
   };
-  expect([await marksWith(""), await marksWith("VIEW V")]).toEqual([["W612 x = 20001"], []]);
+  expect([await marksWith(""), await marksWith("VIEW V")]).toEqual([["W612 x = 20001"], ["N614 x = 20001"]]);
 });
 
 test("the engine decides premises beyond the reach of walks", async () => {

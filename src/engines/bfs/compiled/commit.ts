@@ -79,6 +79,11 @@ export class Commit {
     return this.#reader.rowAt(this.index);
   }
 
+  /** The position of the current state in the store. */
+  get position(): number {
+    return this.#batch.first + this.index;
+  }
+
   /** Queues the initial states. */
   start(): Finding | null {
     return this.#finding(() => this.#expander.start());
@@ -167,12 +172,8 @@ export class Commit {
     this.#writer.flush();
   }
 
-  get #position(): number {
-    return this.#batch.first + this.index;
-  }
-
   #finding(search: () => Claim | null): Finding | null {
-    const parent = this.#position;
+    const parent = this.position;
     try {
       const claim = search();
       return claim === null ? null : { parent, claim };
@@ -195,10 +196,10 @@ export class Commit {
       },
       keep: () => {
         const { flips, low, high } = this.#entered;
-        this.#writer.writeRow([...this.#source.row, ...flips], low, high, this.#position);
+        this.#writer.writeRow([...this.#source.row, ...flips], low, high, this.position);
       },
       dropsCheck: (check) => {
-        if (dropsChecks) this.violations.push({ parent: this.#position, claim: { kind: "violated", check } });
+        if (dropsChecks) this.violations.push({ parent: this.position, claim: { kind: "violated", check } });
         return dropsChecks;
       },
       way: () => [], // only an effect reads it

@@ -75,15 +75,16 @@ export class CrossCheck {
     return chosen;
   }
 
-  /** Compares the state at `index` of a batch, whose candidates start at the word `first`. Throws `Disagreement`.
+  /** Compares the state at `index` of a batch, whose candidates start at the word `first`. It was queued with the
+   *  fingerprint `queued`. Throws `Disagreement`.
    *  Precondition: it is not trapped, and the table has the successors of all earlier states, but not yet its own. */
-  compare(row: Row, expanded: Expanded, index: number, first: number): void {
+  compare(row: Row, queued: Kept["fingerprint"], expanded: Expanded, index: number, first: number): void {
     const { tools, features, hash, dropped, next } = this.#parts;
     const { evaluator } = tools;
     for (const name of dropped) this.#judge.drop(name);
     const state = features.decode(row);
     const hashes = hash.after(hash.origin, row);
-    if (!this.#isKnown(fingerprintOf(hashes))) disagree("a state in the queue");
+    if (fingerprintOf(hashes).join() !== queued.join() || !this.#isKnown(queued)) disagree("a state in the queue");
     this.#compareImage(state, hashes);
     const steps: { readonly successor: State; readonly label: number }[] = [];
     try {

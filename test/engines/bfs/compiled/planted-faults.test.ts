@@ -69,7 +69,7 @@ test.each([
   ["circuit/write-program.ts", "a.order <= b.order ? a : b", "a.order <= b.order ? b : a", "a bag of messages"],
   ["feature-hash.ts", "permute(keyOf(slot), permutation)", "keyOf(slot)", "SYMMETRY"],
   ["kernel/differences.ts", "passed = predecessorEnd;", "", "plain steps"],
-  ["row-batches.ts", "this.#candidate.fill(0, 0, this.#featureCount());", "", "plain steps"],
+  ["row-batches.ts", "this.#sourceAt = from;", "", "plain steps"],
   ["circuit/build-circuit.ts", "hidden.has(e.variable)", "false", "a known view outside a constraint"],
 ])("a fault in %s is caught: %s", async (file, right, wrong, name) => {
   const search = await searchWithFault(file, right, wrong);
