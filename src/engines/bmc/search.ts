@@ -133,8 +133,10 @@ export class Search {
     } catch (error) {
       if (error instanceof EncodingCutShort) result.addLimit({ kind: "unknown", reason: error.limit, detail: "" });
       else if (isUnsupported(error)) result.addUnsupported({ detail: error.message, ...locationOf(error) });
-      else if (isStackOverflow(error)) result.addUnsupported({ detail: "an expression or value is nested too deeply" });
-      else if (!(error instanceof SearchOver)) throw error;
+      else if (isStackOverflow(error)) {
+        this.#machine.isTooDeep = true; // the stack may end before `Limits.recursion` does
+        result.addUnsupported({ detail: "an expression or value is nested too deeply" });
+      } else if (!(error instanceof SearchOver)) throw error;
     } finally {
       watch.stop();
     }
