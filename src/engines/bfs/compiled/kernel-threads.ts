@@ -1,6 +1,6 @@
-// NOTE(one order): threads only run the kernel, and look up candidates. One thread inserts the
-// candidates, in the order of the queue. So the states, their representatives under a VIEW, the counts and the trace
-// are those of the interpreter with one worker, however many threads there are.
+// NOTE(one order): threads only run the kernel, and look up candidates. One thread inserts the candidates, in the order
+// of the queue. So the states, their representatives under a VIEW, the counts and the trace are those of the interpreter
+// with one worker, however many threads there are.
 import { type ThreadGrant, tuning } from "../../../runtime/index.ts";
 import { threadsAtOnce } from "../../../runtime/threads-at-once.node.ts";
 import type { FingerprintSet, SetMemory } from "../fingerprint-set.ts";
@@ -83,7 +83,7 @@ export class KernelThreads {
     this.#results.clear();
   }
 
-  /** Returns the successors of the next batch. They are valid until the next call of this method or `expandHere`. */
+  /** Returns the successors of the next batch. They are valid until the next call of this method or of `kernel`. */
   async next(): Promise<Expanded> {
     await this.#startHelpers();
     this.#spares.push(...this.#inUse.splice(0));
@@ -97,11 +97,12 @@ export class KernelThreads {
         this.#inUse.push(result.buffer);
         const batch = this.#finishFirst();
         // the table may have gained the failed candidate since, and the traps must not depend on timing
-        return result.hasFailedCheck ? this.expandHere(batch) : result;
+        return result.hasFailedCheck ? this.#expandHere(batch) : result;
       }
-      if (!this.#helpers.some(({ pending }) => pending.has(this.#firstId))) return this.expandHere(this.#finishFirst());
+      if (!this.#helpers.some(({ pending }) => pending.has(this.#firstId)))
+        return this.#expandHere(this.#finishFirst());
       if (this.#mayHandOut && this.#settings.eagerThreads !== true) {
-        const expanded = this.expandHere(this.#batches[this.#nextId - this.#firstId]);
+        const expanded = this.#expandHere(this.#batches[this.#nextId - this.#firstId]);
         this.#results.set(this.#nextId++, handOver(expanded, this.#spares.pop()));
       } else await this.#anyReply();
     }
@@ -113,10 +114,14 @@ export class KernelThreads {
     return this.#batches.splice(0, 1)[0];
   }
 
-  /** Expands a batch in this thread, with the circuit of the round. */
-  expandHere(batch: Batch): Expanded {
+  /** The kernel of this thread, with the circuit of the round. */
+  get kernel(): Kernel {
     if (this.#own === null) throw new RangeError("a round has begun");
-    return this.#own.kernel.expand(batch, this.#set);
+    return this.#own.kernel;
+  }
+
+  #expandHere(batch: Batch): Expanded {
+    return this.kernel.expand(batch, this.#set);
   }
 
   async end(): Promise<void> {

@@ -48,6 +48,7 @@ interface Exports extends Readonly<Record<Getter, () => number>> {
   openBatch(bytes: number, count: number): number;
   expand(): void;
   check(): number;
+  countAgain(): void;
   candidateAt(index: number): number;
 }
 
@@ -128,6 +129,16 @@ export class Kernel {
       gates,
       hashed,
     };
+  }
+
+  /** Returns the counts of the first states of a batch that was expanded before, with the traps in `generated`. The table
+   *  has gained their successors since, so the checks would not trap them again. */
+  countFirst(batch: Batch, generated: Int32Array, table: FingerprintSet): Expanded {
+    const earlier = generated.slice(0, batch.count);
+    const expanded = this.expand(batch, table);
+    expanded.generated.set(earlier);
+    orUnavailable(() => this.#exports.countAgain());
+    return expanded;
   }
 
   get #candidates(): Int32Array {

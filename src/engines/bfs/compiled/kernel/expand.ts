@@ -34,8 +34,13 @@ export function check(): bool {
     for (let i = listLanes(excludedLanes); i > 0; i--) exclude(candidateAt(first + listedLane(i - 1)));
   }
   if (keepCandidates(false, false) < count) listDifferences();
-  if (hasFailed) visitSteps(false); // the explicit evaluator counts the steps of a trapped state
+  if (hasFailed) countAgain();
   return hasFailed;
+}
+
+/** Leaves the states that were trapped since `expand` out of the counts: the explicit evaluator counts their steps. */
+export function countAgain(): void {
+  visitSteps(false);
 }
 
 function visitSteps(addsCandidates: bool): void {
