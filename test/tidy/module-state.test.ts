@@ -31,7 +31,10 @@ const harmless: Readonly<Record<string, readonly string[]>> = {
     "semantics/evaluator/compile/context.ts: emptyEnvironment",
     "encodings/first-order/lifter.ts: noLocals",
   ],
-  "a cache that saves no counted work": ["core/diagnostic/position.ts: known"],
+  "a cache that saves no counted work": [
+    "core/diagnostic/position.ts: known",
+    "frontend/module/parse-or-recall.ts: libraryTrees",
+  ],
   "a counter of unique ids": [
     "core/value/nodes.ts: #count",
     "engines/shared/symmetry/legacy-symmetric-hash.ts: #nextId",

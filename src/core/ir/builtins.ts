@@ -148,11 +148,11 @@ export const builtin = (name: BuiltinName): Builtin => builtins[name];
 export const isBuiltin = (name: string): name is BuiltinName => Object.hasOwn(builtins, name);
 export const isPredicate = (name: BuiltinName): name is PredicateName => builtin(name).gives.kind === "boolean";
 
+const builtinNames = Object.keys(builtins).filter(isBuiltin);
+
 /** The names of the operators that a module exports, null: those of the language, without those that it has as text. */
 export const builtinsOf = (module: string | null): readonly BuiltinName[] =>
-  Object.keys(builtins)
-    .filter(isBuiltin)
-    .filter((name) => builtin(name).module === module);
+  builtinNames.filter((name) => builtin(name).module === module);
 
 /** The name by which TLCExt's Trace asks TLCGet for the behaviour so far. */
 export const behaviourName = "TLCExt!Trace";

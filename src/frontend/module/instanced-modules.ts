@@ -1,8 +1,11 @@
+import { remember } from "../../base/remember.ts";
 import type { InstanceNode, ModuleNode, Name } from "../syntax/tree.ts";
 
 /** The modules that INSTANCE names in `module`, LETs included, in the order of the text; not those of the modules
  *  nested in it. */
-export function instancedModules(module: ModuleNode): readonly Name[] {
+export const instancedModules: (module: ModuleNode) => readonly Name[] = remember(findInstanced, new WeakMap());
+
+function findInstanced(module: ModuleNode): readonly Name[] {
   const found: Name[] = [];
   const work: unknown[] = [...module.units].reverse(); // a stack of our own: expressions may be nested deeply
   while (work.length > 0) {

@@ -12,7 +12,8 @@ import { libraryModules } from "./library/index.ts";
 import { type FileHost, isThere, type LoadResult, type ParseFile } from "./loaded.ts";
 import { outsideOf } from "./outside-of.ts";
 import { overriddenOperators } from "./overridden-operators.ts";
-import { type Divergence, parseFile, type TextChoice } from "./parse-file.ts";
+import type { Divergence, TextChoice } from "./parse-file.ts";
+import { parseOrRecall } from "./parse-or-recall.ts";
 import { isAlwaysBuiltIn, standardModules } from "./standard-modules.ts";
 
 /** Reads the module of `rootPath` and all that it reaches. A module is looked for among the modules nested around,
@@ -30,7 +31,7 @@ export function load(
     readonly systemProperties?: readonly string[] | undefined;
   } = {},
 ): LoadResult {
-  const { libraryPaths = [], parse = parseFile, choice } = options;
+  const { libraryPaths = [], parse = parseOrRecall, choice } = options;
   const loader = new Loader(host, [directoryOf(rootPath), ...libraryPaths], (text, file) => parse(text, file, choice));
   const root = loader.loadRoot(rootPath);
   loader.ignoreUnusedText();

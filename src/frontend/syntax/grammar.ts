@@ -27,6 +27,12 @@ export class Grammar extends ProofGrammar {
     this.performSelfAnalysis();
   }
 
+  /** Chevrotain asks this after each rule that `run` calls, and otherwise builds an error, with its stack trace, about
+   *  the remaining tokens. Those are the next units. */
+  protected isAtEndOfInput(): boolean {
+    return true;
+  }
+
   readonly moduleHeader: Rule<{ name: Name; extended: readonly Name[] }> = this.RULE("moduleHeader", () => {
     this.CONSUME(t.ModuleStart);
     const name = this.CONSUME(t.Identifier);
