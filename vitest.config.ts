@@ -1,6 +1,7 @@
 import { defineConfig } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
 import { readdirSync, readFileSync } from "node:fs";
+import { availableParallelism } from "node:os";
 import { fileURLToPath } from "node:url";
 import { fileTimes } from "./test/file-times.ts";
 
@@ -96,7 +97,9 @@ export default defineConfig(({ mode }) => ({
     testTimeout: 600_000, // only ends a test that hangs, also on a busy machine
     hookTimeout: 600_000,
     expect: { poll: { timeout: 60_000 } },
-    maxWorkers: 3, // on two cores: many tests wait for a time limit, a server or a child process
+    // Each process loads and optimizes the sources again. A third on two cores pays only where many tests wait for a
+    // time limit, a server or a child process.
+    maxWorkers: mode === "quick" ? Math.min(3, availableParallelism()) : 3,
     isolate: false, // importing the source again for each file takes longer than most tests
     ...(mode === "debug" ? {} : nativeSources),
     experimental: { fsModuleCache: true },

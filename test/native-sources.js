@@ -12,6 +12,17 @@ const loaders = { ts: "ts", tla: "text" };
 const cache = new URL("../node_modules/.cache/native-sources/", import.meta.url);
 mkdirSync(cache, { recursive: true });
 
+/** Chevrotain's entry imports over 600 files of lodash; its own bundle is one file. */
+const chevrotain = new URL("../node_modules/chevrotain/lib/chevrotain.mjs", import.meta.url).href;
+
+/** A source names another by its path, so Node need not ask the file system about each of thousands of imports. */
+export function resolve(specifier, context, next) {
+  if (!context.parentURL?.endsWith(".ts")) return next(specifier, context);
+  if (specifier === "chevrotain") return { url: chevrotain, format: "module", shortCircuit: true };
+  if (!/^\.\.?\/.*\.(?:ts|tla)$/.test(specifier)) return next(specifier, context);
+  return { url: new URL(specifier, context.parentURL).href, shortCircuit: true };
+}
+
 export async function load(url, context, next) {
   const loader = loaders[url.slice(url.lastIndexOf(".") + 1)];
   if (loader === undefined) return next(url, context);
