@@ -4,6 +4,7 @@ import { doubleChecked } from "../../src/solver/external/double-checked.ts";
 import { isProgram, satSolver, type Answer, type CheckLimits, type Solver } from "../../src/solver/index.ts";
 import { FALSE, type Term, TermTable } from "../../src/solver/term/term-table.ts";
 import { Evaluator } from "../../src/solver/term/evaluate.ts";
+import { withTuning } from "../override-tuning.ts";
 import { pigeonhole } from "./circuits.ts";
 
 /** A fake external solver that answers every query with `answer`. */
@@ -70,7 +71,7 @@ test("once a confirmation takes too long, the external solver is trusted", async
   const table = new TermTable();
   const solver = doubleChecked(fakeSolver(unsat), satSolver(table));
   solver.assert(pigeonhole(table, 12)); // unsatisfiable, but too hard to confirm within the budget
-  expect((await solver.check([])).kind).toBe("unsat");
+  expect((await withTuning({ "budgets.margin": 0.1 }, () => solver.check([]))).kind).toBe("unsat");
   expect([solver.name, isProgram(solver.name)]).toEqual(["cadical", true]);
   // later answers are no longer checked
   expect((await solver.check([table.fresh("a")])).kind).toBe("unsat");

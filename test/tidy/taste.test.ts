@@ -45,7 +45,8 @@ test("no module waits while it is loaded", async () => {
       () => [],
       (error: Error) => [`${path}: ${error.message}`],
     );
-  expect((await Promise.all(code.map(waits))).flat()).toEqual([]);
+  const withAwait = code.filter(({ raw }) => raw.some((line) => /\bawait\b/.test(line)));
+  expect((await Promise.all(withAwait.map(waits))).flat()).toEqual([]);
 });
 
 test("engines do not speak of the command line", () => {

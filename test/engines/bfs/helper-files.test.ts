@@ -13,14 +13,14 @@ const invariants = {
   "a file that is read late": 'step < 20 \\/ JsonDeserialize("late.json")[1] = "memory"',
 };
 
-/** A model with levels of 6000 states, which are large enough to be shared with a helper. */
+/** With `eagerThreads`, a helper expands a part of each level of this model. */
 const files = (invariant: string): Readonly<Record<string, string>> => ({
   "Spec.tla": [
     "---- MODULE Spec ----",
     "EXTENDS Integers, IOUtils, Json",
     "VARIABLES start, step",
-    "Init == start \\in 1..6000 /\\ step = 0",
-    "Next == step < 60 /\\ step' = step + 1 /\\ UNCHANGED start",
+    "Init == start \\in 1..200 /\\ step = 0",
+    "Next == step < 25 /\\ step' = step + 1 /\\ UNCHANGED start",
     `Inv == ${invariant}`,
     "====",
   ].join("\n"),
@@ -39,6 +39,6 @@ test.each(
   ),
 )("all threads read %s from a host %s", async (_, __, host) => {
   const model = readModel({ spec: "Spec.tla" }, { ...host, environment: new Map([["PLACE", "memory"]]) });
-  const answer = await explore(model, { workers: 2 });
+  const answer = await explore(model, { workers: 2, eagerThreads: true });
   expect(exitCodeOf(answer), toText(answer, { color: false, width: 100 })).toBe(0);
 });

@@ -5,6 +5,7 @@ import { pose } from "../../../src/frontend/model/index.ts";
 import { check } from "../../../src/index.ts";
 import { createEvaluator, EvaluationError } from "../../../src/semantics/evaluator/index.ts";
 import { definitionOf } from "../../core/ir/lowered-program.ts";
+import { withTuning } from "../../override-tuning.ts";
 import { modelOfLines } from "../../soundness/model-of-lines.ts";
 
 const r = String.raw;
@@ -36,7 +37,9 @@ test.each([
 
 test("any other guard leaves the trace unconfirmed, and names the quantifier", async () => {
   const guard = r`(level + d <= 2 * Most \/ level < 0)`;
-  const { verdict, warnings, model } = await checkTank(guard, `INVARIANT HasRoom ${unchecked}`);
+  const { verdict, warnings, model } = await withTuning({ "integers.replay": 1 }, () =>
+    checkTank(guard, `INVARIANT HasRoom ${unchecked}`),
+  );
   const span = (verdict.kind === "unknown" ? verdict.span : undefined) ?? expect.unreachable();
   expect(model.sources.get(span.file)?.slice(span.start, span.end)).toBe("1..Most");
   expect(warnings).toMatchObject([{ code: "W618", message: expect.stringContaining("level = 2000000000"), span }]);

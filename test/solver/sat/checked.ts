@@ -44,8 +44,9 @@ export class CheckedSat {
 
   #checkCore(assumptions: readonly number[]): void {
     const core = this.sat.core();
+    const assumed = new Set(assumptions);
     expect(
-      core.every((literal) => assumptions.includes(literal)),
+      core.every((literal) => assumed.has(literal)),
       "the core is a subset of the assumptions",
     ).toBe(true);
     expect(this.#checker.implies(core.map((literal) => -literal)), "the negated core is implied").toBe(true);
