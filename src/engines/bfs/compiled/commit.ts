@@ -16,6 +16,7 @@ import type { Features, Row } from "./features.ts";
 import * as format from "./format.ts";
 import type { Expanded } from "./kernel.ts";
 import { differencesOf, RowReader, RowWriter } from "./row-batches.ts";
+import { evaluateView } from "./view.ts";
 
 export interface CommitParts {
   readonly tools: SearchTools;
@@ -185,9 +186,10 @@ export class Commit {
   }
 
   #visitor(): Visitor {
-    const { store, features, hash, room, dropsChecks } = this.#parts;
+    const { tools, store, features, hash, room, dropsChecks } = this.#parts;
     return {
       enter: (state) => {
+        evaluateView(tools, state);
         const flips = features.difference(this.#source.state, state);
         const [low, high] = fingerprintOf(hash.after(this.#source.hashes, flips));
         this.#entered = { flips, low, high };

@@ -14,6 +14,7 @@ import { exactDifference, type FeatureHash, fingerprintOf, type Hashes } from ".
 import type { Features, Row } from "./features.ts";
 import * as format from "./format.ts";
 import type { Expanded } from "./kernel.ts";
+import { evaluateView } from "./view.ts";
 
 export interface CrossCheckParts {
   readonly tools: SearchTools;
@@ -105,6 +106,7 @@ export class CrossCheck {
       checksum += exactDifference(flips) * BigInt(2 * action + 1);
       const isKept = this.#judge.allowsState(successor, failed) && this.#judge.allowsStep(state, successor, failed);
       if (!isKept && !expanded.isCut) disagree("a constraint");
+      if (isKept) this.#requireView(successor);
       if (!isKept || !this.#isKnown(fingerprint)) this.#judge.state(successor, failed);
       this.#judge.step(state, successor, failed);
       return isKept ? [{ action, flips, fingerprint }] : [];
@@ -114,12 +116,22 @@ export class CrossCheck {
     this.states++;
   }
 
+  #requireView(state: State): void {
+    try {
+      evaluateView(this.#parts.tools, state);
+    } catch (error) {
+      if (error instanceof EvaluationError) disagree(`an error in the VIEW (${error.diagnostic.message})`);
+      throw error;
+    }
+  }
+
   /** The keys must give a state, under a permutation, the hash that its image has without one. */
   #compareImage(state: State, hashes: Hashes): void {
     const { permutations } = this.#parts.hash;
     const index = Math.floor(this.#random() * permutations.length);
     const permutation: Permutation = permutations[index];
-    const [low, high] = this.#parts.hash.ofValues(state.map((value) => permute(value, permutation)));
+    const image = this.#parts.features.view.extend(state).map((value) => permute(value, permutation));
+    const [low, high] = this.#parts.hash.ofValues(image);
     if (low !== hashes[2 * index] || high !== hashes[2 * index + 1]) disagree("a fingerprint");
   }
 

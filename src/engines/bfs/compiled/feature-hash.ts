@@ -4,7 +4,6 @@
 // Under symmetry reduction, a state has one hash for each permutation: that of its image. Symmetric states have the same
 // set of hashes. The least of them would be a fingerprint, but among n hashes it has about log n bits too few. So the
 // fingerprint mixes four words: the least and the greatest low word, and the same of the high words.
-import type { VariableId } from "../../../core/ir/ir.ts";
 import { hashEntry, hashValue, secondWord } from "../../../core/value/hash.ts";
 import type { Value } from "../../../core/value/value.ts";
 import { spend, ticks } from "../../../runtime/index.ts";
@@ -22,19 +21,16 @@ export class FeatureHash {
   readonly permutations: readonly Permutation[];
   /** The hashes of the state without features. */
   readonly origin: Hashes;
-  /** The variables that a VIEW hides. */
-  readonly hidden: ReadonlySet<VariableId>;
   readonly #features: Features;
   readonly #keys: Hashes[] = [];
   /** The hashes of each slot's path. */
   readonly #paths = new Map<Slot, Hashes>();
 
   /** `symmetry` is the group without the identity. */
-  constructor(features: Features, symmetry: readonly Permutation[], hidden: ReadonlySet<VariableId>) {
+  constructor(features: Features, symmetry: readonly Permutation[]) {
     const identity: Permutation = new Map();
     this.permutations = [identity, ...symmetry, ...(symmetry.length % 2 === 0 ? [identity] : [])];
     this.#features = features;
-    this.hidden = hidden;
     this.origin = new Int32Array(2 * this.permutations.length);
     // the first label of a later slot is `absent`, which has no key
     for (const slot of features.domains.slots) this.#addKey(this.origin, slot, slot.labels[0]);
@@ -63,7 +59,8 @@ export class FeatureHash {
     return result;
   }
 
-  /** Returns the hash of a state under the identity, from its values and without any features. */
+  /** Returns the hash of a state under the identity, from its values and without any features. They include those
+   *  of the derived variables. */
   ofValues(state: State): readonly [low: number, high: number] {
     let [low, high] = [0, 0];
     const add = (key: Value, value: Value, parentFirst: number, parentSecond: number): void => {
@@ -75,12 +72,12 @@ export class FeatureHash {
       for (const [i, member] of keys.entries()) add(member, values[i], first, second);
     };
     for (const { variable } of this.#features.domains.roots)
-      if (!this.hidden.has(variable.id)) add(variable.id, state[variable.id], 0, 0);
+      if (!this.#features.view.hidden.has(variable.id)) add(variable.id, state[variable.id], 0, 0);
     return [low, high];
   }
 
   #addKey(into: Hashes, slot: Slot, label: Label): void {
-    if (label === absent || this.hidden.has(slot.variable.id)) return;
+    if (label === absent || this.#features.view.hidden.has(slot.variable.id)) return;
     const path = this.#pathOf(slot);
     spend(this.permutations.length * ticks.slot);
     for (const [i, permutation] of this.permutations.entries()) {

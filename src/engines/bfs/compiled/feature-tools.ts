@@ -1,15 +1,14 @@
 // The tools of the compiled search: the interpreter's evaluator, with features, fingerprints and totals of its own.
-import type { VariableId } from "../../../core/ir/ir.ts";
 import { tuning } from "../../../runtime/index.ts";
 import { EvaluationError } from "../../../semantics/evaluator/index.ts";
 import type { State } from "../../shared/states/expander.ts";
 import type { SearchTools } from "../../shared/states/search-tools.ts";
 import { SharedSearch } from "../../shared/states/shared-search.ts";
 import { StateIdentity } from "../../shared/states/state-identity.ts";
-import type { Shape } from "../../shared/states/view-shape.ts";
 import { NoCircuit } from "./failures.ts";
 import { FeatureHash, fingerprintOf } from "./feature-hash.ts";
 import { Features } from "./features.ts";
+import { evaluateView, View } from "./view.ts";
 
 export interface FeatureTools extends SearchTools {
   readonly features: Features;
@@ -18,18 +17,13 @@ export interface FeatureTools extends SearchTools {
 
 /** Throws `NoCircuit` if there is no initial state, or the group is too large. */
 export function featureTools(tools: SearchTools): FeatureTools {
-  const { problem, symmetry, identity, facts } = tools;
+  const { problem, symmetry, facts } = tools;
   if (symmetry.length >= tuning.compiled.maxPermutations) throw new NoCircuit("the symmetry group is too large");
-  const seen = new Set(variablesIn(identity.shape));
-  const hidden = new Set<VariableId>(problem.program.variables.flatMap(({ id }) => (seen.has(id) ? [] : id)));
-  const features = new Features(problem.program.variables, firstState(tools));
-  const hash = new FeatureHash(features, symmetry, hidden);
+  const features = new Features(problem.program.variables, new View(problem), firstState(tools));
+  const hash = new FeatureHash(features, symmetry);
   const own = { ...facts, diameter: 1, shared: new SharedSearch(1) };
   return { ...tools, features, hash, facts: own, identity: new FeatureIdentity(tools, features, hash) };
 }
-
-const variablesIn = (shape: Shape): readonly number[] =>
-  typeof shape === "number" ? [shape] : shape.flatMap(variablesIn);
 
 /** Ends the enumeration of Init. */
 class Found {
@@ -54,16 +48,19 @@ function firstState({ problem: { init }, evaluator }: SearchTools): State {
 
 /** Identifies states by NOTE(feature hash), so that a trace can be rebuilt from the fingerprints of the kernel. */
 class FeatureIdentity extends StateIdentity {
+  readonly #tools: SearchTools;
   readonly #features: Features;
   readonly #hash: FeatureHash;
 
-  constructor({ evaluator, problem }: SearchTools, features: Features, hash: FeatureHash) {
-    super(evaluator, problem.view, []);
+  constructor(tools: SearchTools, features: Features, hash: FeatureHash) {
+    super(tools.evaluator, tools.problem.view, []);
+    this.#tools = tools;
     this.#features = features;
     this.#hash = hash;
   }
 
   override of(values: State): void {
+    evaluateView(this.#tools, values);
     this.words.set(fingerprintOf(this.#hash.after(this.#hash.origin, this.#features.rowOf(values))));
   }
 }

@@ -4,7 +4,6 @@ import type { Problem } from "../../../core/ir/ir.ts";
 import { mayCreateModelValue } from "../../../core/ir/may-create-model-value.ts";
 import { reaches } from "../../../core/ir/reaches.ts";
 import { searchedExpressions } from "../../shared/states/aspect.ts";
-import { viewShape } from "../../shared/states/view-shape.ts";
 import type { BreadthFirstSettings } from "../explore-options.ts";
 
 /** A failed Assert traps like any error, and files and the environment stay the same during a run. */
@@ -13,7 +12,7 @@ const composes = reaches((e) => e.kind === "builtin" && e.operator === "\\cdot")
 
 /** Returns why only the interpreter can run this search, or null. This is the precondition of the compiled search. */
 export function obstacleToCompiling(problem: Problem, settings: BreadthFirstSettings): string | null {
-  const { program, view } = problem;
+  const { program } = problem;
   const searched = searchedExpressions(problem);
   const { checkpoints, maxViolations, onState, onLeftOut, profiler, periodic } = settings;
   const obstacles: readonly (readonly [applies: boolean, reason: string])[] = [
@@ -25,7 +24,6 @@ export function obstacleToCompiling(problem: Problem, settings: BreadthFirstSett
     [[onState, onLeftOut, profiler].some((observer) => observer !== undefined), "each state is observed"],
     [periodic !== undefined || checksOf(problem, "possible").length > 0, "the model has _PERIODIC or _POSSIBLE"],
     [program.skipsUndefined === true, "undefined values are skipped"],
-    [view !== null && viewShape(program, view.expr) === null, "the VIEW is not a tuple of variables"],
     [searched.some((e) => composes(program, e)), "the spec composes actions"],
     [
       searched.some((e) => hasEffect(program, e) || mayCreateModelValue(program, e)),

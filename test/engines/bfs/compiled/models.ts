@@ -27,6 +27,9 @@ export const guarded = (guard: string, before = ""): SmallModel =>
   model(r`${before}
 Next == Usual \/ (${guard} /\ x' = 0 /\ UNCHANGED <<y, s>>)`);
 
+const viewed = (view: string, sections = ""): SmallModel =>
+  model(`Next == Usual\nC == x < 3\nV == ${view}`, `VIEW V ${sections}`);
+
 /** The invariant is false only in an excluded state, which has the view of the initial one. */
 const returnsToView = (constraint: string): SmallModel =>
   model(
@@ -168,6 +171,23 @@ V == <<x, s>>
 C == x < 4
 I == y < 2`,
     "VIEW V CONSTRAINT C INVARIANT I",
+  ),
+  "a VIEW that is an expression": viewed("((x + y) % 4) + 4 * Cardinality(s)"),
+  "a VIEW that is a record with a LET": viewed(
+    "LET least == Min({x, y}) IN [s |-> s, lead |-> <<x - least, y - least>>, x |-> x, again |-> x, one |-> 1]",
+  ),
+  "a VIEW with sets and functions": viewed(r`<<[p \in s |-> x % 2], {n \in 0..3 : n # y}, SUBSET s, 1..x>>`),
+  "a VIEW with ENABLED": viewed(r`<<x, s, ENABLED (y < 2 /\ y' = y)>>`),
+  "a VIEW that fails": viewed(r`<<x, y, s, 1 \div (7 - x - y - Cardinality(s))>>`),
+  "a VIEW that warns": viewed("<<x, y, s, [<<1, 2, 3, 4, 5>> EXCEPT ![1 + x + y] = 0][1]>>"),
+  "a VIEW that fails only outside a constraint": viewed(r`<<y, s, 6 \div (3 - x)>>`, "CONSTRAINT C"),
+  "SYMMETRY and a VIEW that is an expression": viewed(
+    r`<<x, y, [p \in P |-> p \in s /\ y > 0], s = P>>`,
+    "SYMMETRY Sym",
+  ),
+  "SYMMETRY and a VIEW whose order matters": viewed(
+    r`<<x, y, s, x + y = 4 /\ (CHOOSE p \in P : TRUE) \in s>>`,
+    "SYMMETRY Sym",
   ),
   "a known view outside a constraint": returnsToView("CONSTRAINT I"),
   "a known view outside an action constraint": returnsToView("ACTION_CONSTRAINT A"),

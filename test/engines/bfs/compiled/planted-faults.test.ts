@@ -71,6 +71,7 @@ test.each([
   ["kernel/differences.ts", "passed = predecessorEnd;", "", "plain steps"],
   ["row-batches.ts", "this.#sourceAt = from;", "", "plain steps"],
   ["circuit/build-circuit.ts", "hidden.has(e.variable)", "false", "a known view outside a constraint"],
+  ["circuit/encode-steps.ts", "reads.every(", "reads.some(", "a VIEW that is an expression"],
 ])("a fault in %s is caught: %s", async (file, right, wrong, name) => {
   const search = await searchWithFault(file, right, wrong);
   vi.stubEnv("TALUS_FAIL_ON_CONTRADICTION", undefined);

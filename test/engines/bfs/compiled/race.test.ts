@@ -180,7 +180,7 @@ test("without WebAssembly, the interpreter answers", async () => {
 test.each([
   ["I == PrintT(n)", "INVARIANT I", {}, "the spec has an effect"],
   ['C == TLCGet("level") < 3', "CONSTRAINT C", {}, "the spec has an effect"],
-  ["V == c[1] + c[2]", "VIEW V", {}, "the VIEW is not a tuple of variables"],
+  ['V == <<c, TLCGet("level")>>', "VIEW V", {}, "the spec has an effect"],
   [String.raw`Next == Plain \cdot Plain`, "NEXT Next", {}, "the spec composes actions"],
   ["P == <>(n = 0)", "PROPERTY P", {}, "a temporal property needs the state graph"],
   ["", "", { maxViolations: 2 }, "the search reports every violation"],

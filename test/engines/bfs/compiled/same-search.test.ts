@@ -52,6 +52,7 @@ Divides == \E i \in 0..K : i = 0 \/ 1 \div (5 - u - v) >= 0
 Step == u < 3 /\ u' = u + 1 /\ v' = v
 CanStep == \E i \in 0..K : ENABLED (Step /\ v > i) \/ u = i
 Low == v < 2
+Seen == [u |-> u, sum |-> (u + v + K) % 2]
 Live == ENABLED Step \/ Low
 ====`;
 
@@ -84,8 +85,17 @@ F == I(1)!Low`,
   expect(await expectSameSearch(problem, {}, name, rarelyCrossChecks)).toBeGreaterThan(0);
 });
 
+test.each(["I(1)!Seen", "<<Swapped!Seen, x>>", "I(x)!Seen"])("the VIEW %s may come from an INSTANCE", async (view) => {
+  expect(await expectSameSearch(withInstances(`Next == Usual\nV == <<${view}, s>>`, "VIEW V"))).toBeGreaterThan(10);
+});
+
 test.each([2, 8])("%i workers change nothing", async (workers) => {
-  for (const name of ["SYMMETRY and a VIEW", "a violated invariant", "a bag of messages"]) {
+  for (const name of [
+    "SYMMETRY and a VIEW",
+    "a VIEW with sets and functions",
+    "a violated invariant",
+    "a bag of messages",
+  ]) {
     const problem = problemOf(models[name].spec, models[name].config);
     expect(await expectSameSearch(problem, { workers }, name, { "compiled.batchStates": 3 })).toBeGreaterThan(20);
   }

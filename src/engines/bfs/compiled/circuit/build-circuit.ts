@@ -14,9 +14,9 @@ import { exactDifference, type FeatureHash, wordsOf } from "../feature-hash.ts";
 import type { Features, Row } from "../features.ts";
 import * as format from "../format.ts";
 import { type EncodedChecks, encodeChecks } from "./encode-checks.ts";
-import { StepEncoder } from "./encode-steps.ts";
+import { StepEncoder, variablesOf } from "./encode-steps.ts";
 import { type Gates, gatesOf } from "./gates.ts";
-import { isRefusal } from "./is-refusal.ts";
+import { unlessRefused } from "./is-refusal.ts";
 import type { ActionName } from "./list-steps.ts";
 import { type Statement, statementsOf } from "./statements.ts";
 import { Witnesses } from "./witnesses.ts";
@@ -140,7 +140,7 @@ function* encodeStateChecks(
   const encoder = newEncoder(request);
   const { machine, state } = encoder;
   const encode = (invariants: readonly Check[], constraints: readonly Check[]): EncodedChecks => {
-    const encoded = encodeChecks(machine, invariants, constraints, state.values, null);
+    const encoded = encodeChecks(machine, invariants, constraints, variablesOf(machine, state), null);
     requireUsable(machine, maxTerms);
     return encoded;
   };
@@ -159,15 +159,6 @@ function* encodeStateChecks(
   return { encoder, isExcluded, isWrong: machine.m.terms.any(wrong) };
 }
 
-function unlessRefused<T>(encode: () => T): T | undefined {
-  try {
-    return encode();
-  } catch (error) {
-    if (isRefusal(error)) return undefined;
-    throw error;
-  }
-}
-
 function assemble(
   { problem, features, hash, interpreted }: CircuitRequest,
   actions: number,
@@ -184,7 +175,7 @@ function assemble(
   words[format.registersField] = Math.max(steps.registers, checks.registers);
   words[format.actionsField] = actions;
   words[format.checksDeadlockField] = Number(problem.checkDeadlock);
-  words[format.checksKnownField] = Number(constrainsHidden(problem, hash.hidden));
+  words[format.checksKnownField] = Number(constrainsHidden(problem, features.view.hidden));
   words[format.keepsExcludedField] = Number(interpreted.size > 0);
   words[format.keyBytesField] = 4 * keyWords;
   words[format.keysAtField] = format.headerWords;

@@ -1,7 +1,15 @@
 // Encodes Next, the action properties and the action constraints as guarded updates of features.
-import { derive } from "../../../../../encodings/tla/context.ts";
+import { type Context, derive } from "../../../../../encodings/tla/context.ts";
 import type { Outcome } from "../../../../../encodings/tla/actions/outcome.ts";
-import { listSets, type Machine, rootContext, type Sym, Unsupported } from "../../../../../encodings/tla/index.ts";
+import {
+  evaluate,
+  listSets,
+  type Machine,
+  rootContext,
+  type StateSym,
+  type Sym,
+  Unsupported,
+} from "../../../../../encodings/tla/index.ts";
 import { listedInside } from "../../../../../encodings/tla/operators/pointwise.ts";
 import { decided, emptyPath, type Path } from "../../../../../encodings/tla/path.ts";
 import { noSpan } from "../../../../base/span.ts";
@@ -33,6 +41,10 @@ export interface GuardedStep {
 /** Returns when a step to the successor is excluded, and when it traps. */
 type StepChecks = (successor: Update["writes"]) => readonly Term[];
 
+/** Returns the values of the spec's variables, without the derived ones. */
+export const variablesOf = ({ program }: Machine, { values }: SymbolicState): readonly Sym[] =>
+  values.slice(0, program.variables.length);
+
 /** Collects the steps of Next, one instance of an action at a time. */
 export class StepEncoder {
   /** In the order of the explicit evaluator. */
@@ -40,6 +52,7 @@ export class StepEncoder {
   readonly instances: readonly Instance[];
   readonly #machine: Machine;
   readonly #state: SymbolicState;
+  readonly #current: readonly Sym[];
   readonly #features: Features;
   readonly #lister: StepLister;
   readonly #checks: StepChecks;
@@ -54,10 +67,11 @@ export class StepEncoder {
   ) {
     this.#machine = machine;
     this.#state = state;
+    this.#current = variablesOf(machine, state);
     this.#features = features;
     this.#checks = this.#encodeStepChecks(problem);
     this.#traps = this.#misshapen().map((term) => ({ path: emptyPath, term }));
-    this.#lister = new StepLister(machine, state.values, isWanted);
+    this.#lister = new StepLister(machine, this.#current, isWanted);
     this.instances = this.#lister.instancesOf(problem.next);
   }
 
@@ -81,22 +95,37 @@ export class StepEncoder {
 
   #addStep({ path, values, labels, ways = [] }: Outcome): void {
     const machine = this.#machine;
-    const current = this.#state.values;
+    const current = this.#current;
     const cx = derive(rootContext(machine, current, null), { path });
     const action = labels[0].value;
     if (action === null || values.includes(null)) throw new Unsupported("a variable is not assigned", noSpan);
-    const changed = values.map((value, i) => (value === null || value === current[i] ? null : value));
-    const listed = listSets(
-      machine,
-      changed.map((value) => value && listedInside(cx, value, noSpan)),
-    );
-    const { writes, overflows } = this.#state.updateTo(listed.map((value, i): Sym => value ?? current[i]));
+    const next = this.#listed(cx, values, current);
+    const { writes, overflows } = this.#state.updateTo([...next, ...this.#derivedIn(cx, next)]);
     const [isExcluded, isWrong] = this.#checks(writes);
     const failures = cx.failures.map(({ guard }) => guard);
     const term = machine.m.terms.any([...overflows, ...failures, isWrong, ways[maxBits] ?? FALSE]);
     this.#traps.push({ path, term });
     if (term !== TRUE)
       this.steps.push({ path, action, isExcluded, ways: ways.slice(0, maxBits), ...this.#changes(path, writes) });
+  }
+
+  /** Returns the values with the elements of their sets and functions listed. Null stands for the value `before`. */
+  #listed(cx: Context, values: StateSym, before: readonly Sym[]): readonly Sym[] {
+    const changed = values.map((value, i) => (value === null || value === before[i] ? null : value));
+    const listed = listSets(
+      this.#machine,
+      changed.map((value) => value && listedInside(cx, value, noSpan)),
+    );
+    return listed.map((value, i) => value ?? before[i]);
+  }
+
+  /** Returns the values of NOTE(derived variables) in a successor, and adds their failures to those of `cx`. */
+  #derivedIn(cx: Context, next: readonly Sym[]): readonly Sym[] {
+    const inNext = derive(rootContext(this.#machine, next, null), { path: cx.path, failures: cx.failures });
+    const values = this.#features.view.derived.map(({ expr, reads }) =>
+      reads.every((id) => next[id] === this.#current[id]) ? null : evaluate(inNext, expr),
+    );
+    return this.#listed(inNext, values, this.#state.values.slice(next.length));
   }
 
   /** A guard such as `pc = "a"` often settles which features `pc' = "b"` flips. */
@@ -123,7 +152,13 @@ export class StepEncoder {
     if (properties.length + constraints.length === 0) return () => [FALSE, FALSE];
     const [machine, state] = [this.#machine, this.#state];
     const next = new SymbolicState(machine, this.#features.domains);
-    const { isExcluded, isWrong } = encodeChecks(machine, properties, constraints, state.values, next.values);
+    const { isExcluded, isWrong } = encodeChecks(
+      machine,
+      properties,
+      constraints,
+      this.#current,
+      variablesOf(machine, next),
+    );
     const substitute = substitution(machine.m.terms, [isExcluded, isWrong], next.atoms);
     // Next may reuse a memoized value of the current state, whose doubt must stay
     const ofCurrent = machine.doubts.filter(({ when }) => !substitute.dependsOnAtoms(when));

@@ -14,7 +14,7 @@ import { remember } from "../../../../base/remember.ts";
 import { freeLocals, type LocalReference } from "../../../../core/ir/free-locals.ts";
 import type { Expr } from "../../../../core/ir/ir.ts";
 import { mentionsPrime } from "../../../../core/ir/mentions-prime.ts";
-import { isRefusal } from "./is-refusal.ts";
+import { unlessRefused } from "./is-refusal.ts";
 import type { Test } from "./tests.ts";
 
 interface Shared {
@@ -57,13 +57,9 @@ export function sharedTest(cx: Context, e: Expr, encode: (cx: Context) => Test):
 
 function withoutPath(cx: Context, encode: (cx: Context) => Test): Shared | "needs path" {
   const failures: Failure[] = [];
-  try {
-    const test = encode(derive(cx, { path: emptyPath, caller: null, failures }));
-    return { test, failures: joinFailures(cx.m.terms, failures) };
-  } catch (error) {
-    if (isRefusal(error)) return "needs path"; // the path may end a recursion
-    throw error;
-  }
+  const test = unlessRefused(() => encode(derive(cx, { path: emptyPath, caller: null, failures })));
+  // the path may end a recursion
+  return test === undefined ? "needs path" : { test, failures: joinFailures(cx.m.terms, failures) };
 }
 
 /** Binds the free locals of `e` to their values. Returns null unless those and the current state determine the test. */
