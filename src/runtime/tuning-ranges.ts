@@ -37,7 +37,7 @@ const rows: readonly (readonly [names: RegExp, range: (usual: number) => TuningR
   [/[gG]rowth$|^bounded\.recordRetryFactor$|^guided\.growth\.(factor|resolution)$/, (usual) => real(1.001, 4 * usual)],
   [/^stages\.(reserve|before\.share)$/, (usual) => real(usual / 100, 0.5)],
   [/^goals\.(witnesses\.work|complete\.maxWithView)$/, (usual) => real(0, headroom * usual)],
-  [/^compiled\.encoding\.maxInvariant$/, (usual) => real(0, headroom * usual)],
+  [/^compiled\.encoding\.(maxInvariant|whole)$/, (usual) => real(0, headroom * usual)],
   [/^scheduler\./, (usual) => real(usual / 10, 10 * usual)],
   // Work seconds, though their defaults may be whole numbers.
   [

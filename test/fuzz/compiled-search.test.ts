@@ -57,11 +57,13 @@ test.each(Object.entries(sources))("the compiled search equals the interpreter o
       workerCounts,
       fc.constantFrom(2, 2048),
       fc.constantFrom(1, 1, 0),
-      async ({ problem, text }, workers, batchStates, maxInvariant) => {
+      fc.constantFrom(0.1, 0),
+      async ({ problem, text }, workers, batchStates, maxInvariant, whole) => {
         if (problem === undefined) return;
         byKernel += await expectSameSearch(problem, { depth: 4, workers }, text, {
           "compiled.batchStates": batchStates,
           "compiled.encoding.maxInvariant": maxInvariant,
+          "compiled.encoding.whole": whole,
         });
       },
     ),

@@ -43,6 +43,27 @@ test.each([
   expect(await expectSameSearch(problemOf(spec, config), {}, name, rarelyCrossChecks)).toBeGreaterThan(0);
 });
 
+/** The first circuit knows only the initial states, and stays for long. */
+const smallSamples = { "compiled.trapDelay": 1, "compiled.walks.maxSteps": 1 };
+
+test.each([
+  ["a deeper recursion", "Size(s)"],
+  ["an error in a deeper recursion", String.raw`6 \div (3 - Size(s))`],
+  ["another element of a set of sets", String.raw`Cardinality(CHOOSE t \in {s, P} : TRUE)`],
+  ["a choice under ENABLED", String.raw`IF ENABLED (s' \in SUBSET s /\ Size(s') = 2) THEN 1 ELSE 0`],
+])("a state traps if the sample lacks %s", async (name, value) => {
+  const { spec, config } = model(
+    String.raw`Size(u) ==
+  LET RECURSIVE Count(_)
+      Count(t) == IF t = {} THEN 0 ELSE 1 + Count(t \ {CHOOSE p \in t : TRUE})
+  IN Count(u)
+Next == (\E p \in P : Add(p)) \/ (x' = (${value}) % 2 /\ UNCHANGED <<y, s>>)`,
+    "",
+    String.raw`x \in 0..1 /\ y = 0 /\ s = {}`,
+  );
+  expect(await expectSameSearch(problemOf(spec, config), {}, name, smallSamples)).toBeGreaterThan(0);
+});
+
 const inner = String.raw`---- MODULE Inner ----
 EXTENDS Integers
 CONSTANT K

@@ -1,6 +1,7 @@
 // The compiler's passes in order: encode the checks and Next, arrange the statements, and write the kernel's data.
 import { proofMachine } from "../../../../../encodings/finite-domains/proof-machine.ts";
 import { type Exchange, type Machine, Unsupported } from "../../../../../encodings/tla/index.ts";
+import { emptyPath } from "../../../../../encodings/tla/path.ts";
 import { mostComposites } from "../../../../../encodings/unrolling/create-machine.ts";
 import { noSpan, type Span } from "../../../../base/span.ts";
 import { checksOf } from "../../../../core/ir/checks-of.ts";
@@ -91,6 +92,7 @@ export function* buildCircuit(request: CircuitRequest): Generator<Instances, Cir
   const ofNext = newEncoder(request);
   const { terms } = ofNext.machine.m;
   const witnesses = sample && new Witnesses(terms, ofNext.state, features, sample);
+  if (witnesses !== null) ofNext.machine.feasible = witnesses.feasibility(ofNext.machine.feasible);
   const isWanted = ({ term }: { readonly term: Term }): boolean => witnesses?.isPossible(term) ?? true;
   const encoder = new StepEncoder(problem, ofNext.machine, ofNext.state, features, isWanted);
   for (const [done, instance] of encoder.instances.entries()) {
@@ -98,7 +100,8 @@ export function* buildCircuit(request: CircuitRequest): Generator<Instances, Cir
     encoder.add(instance);
     requireUsable(ofNext.machine, request.maxTerms);
   }
-  const steps = programOf(ofNext, statementsOf(terms, encoder.steps, encoder.traps));
+  const unseen = [...(witnesses?.assumedFalse ?? [])].map((term) => ({ path: emptyPath, term }));
+  const steps = programOf(ofNext, statementsOf(terms, encoder.steps, [...encoder.traps, ...unseen]));
   const words = assemble(request, actions.length, steps, checks);
   return { words, actions, witnesses: witnesses?.needed ?? [], interpreted: [...request.interpreted] };
 }

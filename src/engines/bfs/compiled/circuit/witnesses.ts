@@ -1,5 +1,6 @@
 // Most branches of Next are impossible in reachable states, although the domains allow them: a server handles a message
 // that is addressed to another. Encoding only those that a known state takes is far cheaper, and the others trap.
+import type { Machine } from "../../../../../encodings/tla/index.ts";
 import { spend } from "../../../../runtime/index.ts";
 import { nodeKind, type Term, type TermTable } from "../../../../solver/term/term-table.ts";
 import type { SymbolicState } from "../../../shared/states/symbolic-state.ts";
@@ -8,6 +9,8 @@ import { operandsOf } from "./cone.ts";
 
 /** Evaluates terms in a sample of states, with one bit for each state. */
 export class Witnesses {
+  /** The conditions that the encoding has taken to be false. A state in which one holds has to trap. */
+  readonly assumedFalse = new Set<Term>();
   readonly #terms: TermTable;
   readonly #atoms: SymbolicState["atoms"];
   readonly #features: Features;
@@ -15,6 +18,8 @@ export class Witnesses {
   /** The states that have each feature, and those in which each node is true. */
   readonly #columns: Int32Array[] = [];
   readonly #values = new Map<number, Int32Array>();
+  /** The nodes that depend on a variable which is not part of the state, such as a choice under ENABLED. */
+  readonly #open = new Set<number>();
   /** For each term that was asked, the first state in which it holds, or -1. */
   readonly #found = new Map<Term, number>();
 
@@ -50,6 +55,18 @@ export class Witnesses {
     return first >= 0;
   }
 
+  /** Returns a `Machine.feasible` for which a condition on the state is impossible unless the sample has it. That prunes
+   *  far more than `solver` can, which knows only the domains: a recursion ends at the depth that real states need. */
+  feasibility(solver: Machine["feasible"]): Machine["feasible"] {
+    return (conditions, matters) => {
+      const term = this.#terms.all(conditions);
+      if (this.isPossible(term)) return true;
+      if (this.#open.has(term >> 1)) return solver(conditions, matters);
+      this.assumedFalse.add(term);
+      return false;
+    };
+  }
+
   /** Uses a stack of its own, since terms can be deeper than that of JavaScript. */
   #valuesOf(root: number): Int32Array {
     for (const stack = [root]; ; ) {
@@ -63,6 +80,7 @@ export class Witnesses {
       else {
         if (!this.#values.has(node))
           this.#values.set(node, operands.length === 0 ? this.#ofVariable(node) : this.#ofGate(node, operands, values));
+        if (operands.some((operand) => this.#open.has(operand >> 1))) this.#open.add(node);
         stack.pop();
       }
     }
@@ -82,7 +100,10 @@ export class Witnesses {
   #ofVariable(node: number): Int32Array {
     const result = new Int32Array(this.#rows.length / 32);
     const atom = this.#atoms.get(node);
-    if (atom === undefined) return result;
+    if (atom === undefined) {
+      this.#open.add(node);
+      return result;
+    }
     const { slot, value } = atom;
     // a slot has its first label where it has no other
     const labels = value > 0 ? [value] : [...slot.labels.keys()].slice(1);
