@@ -16,7 +16,6 @@ import type { Features, Row } from "./features.ts";
 import * as format from "./format.ts";
 import type { Expanded } from "./kernel.ts";
 import { differencesOf, RowReader, RowWriter } from "./row-batches.ts";
-import { evaluateView } from "./view.ts";
 
 export interface CommitParts {
   readonly tools: SearchTools;
@@ -154,7 +153,7 @@ export class Commit {
     const { features, hash } = this.#parts;
     const state = features.decode(row);
     this.#source = { state, row, hashes: hash.after(hash.origin, row) };
-    const finding = this.#finding(() => this.#expander.expand(state, level));
+    const finding = this.#finding(() => this.#expander.expand(features.view.restrict(state), level));
     this.index++;
     return finding;
   }
@@ -186,11 +185,10 @@ export class Commit {
   }
 
   #visitor(): Visitor {
-    const { tools, store, features, hash, room, dropsChecks } = this.#parts;
+    const { store, features, hash, room, dropsChecks } = this.#parts;
     return {
       enter: (state) => {
-        evaluateView(tools, state);
-        const flips = features.difference(this.#source.state, state);
+        const flips = features.difference(this.#source.state, features.view.extendKept(state));
         const [low, high] = fingerprintOf(hash.after(this.#source.hashes, flips));
         this.#entered = { flips, low, high };
         const isNew = store.set.insertAlone(low, high);

@@ -101,8 +101,8 @@ export class Compiler {
     const started = turn.worked();
     const known = [...this.#trapped, ...queued];
     const drawn = Array.from({ length: tuning.compiled.sample.starts }, () => this.#draw(known));
-    const starts = [...deeper, ...[...new Set(drawn)].map((row): Start => ({ state: features.decode(row), steps }))];
-    const walked = await this.#walk(starts);
+    const starts = [...new Set(drawn)].map((row): Start => ({ state: features.decode(row), steps }));
+    const walked = await this.#walk([...deeper, ...starts]);
     const sample = [...(this.circuit?.witnesses ?? []), ...known, ...deeper.map(({ state }) => features.rowOf(state))];
     const encodingStarted = turn.worked();
     const circuit = await this.#encode([...sample, ...walked]);

@@ -2,7 +2,7 @@
 // a sample of the states too, and must find the same steps, the same results of the checks, and the same new states.
 import type { Expr } from "../../../core/ir/ir.ts";
 import { tuning } from "../../../runtime/index.ts";
-import { EvaluationError, Judge, type Tell } from "../../../semantics/evaluator/index.ts";
+import { EvaluationError, isAbandoned, Judge, type Tell } from "../../../semantics/evaluator/index.ts";
 import { randomFrom } from "../../../semantics/evaluator/runtime/random.ts";
 import type { State } from "../../shared/states/expander.ts";
 import type { SearchTools } from "../../shared/states/search-tools.ts";
@@ -14,7 +14,6 @@ import { exactDifference, type FeatureHash, fingerprintOf, type Hashes } from ".
 import type { Features, Row } from "./features.ts";
 import * as format from "./format.ts";
 import type { Expanded } from "./kernel.ts";
-import { evaluateView } from "./view.ts";
 
 export interface CrossCheckParts {
   readonly tools: SearchTools;
@@ -37,7 +36,10 @@ const disagree = (subject: string): never => {
   throw new Disagreement(`the circuit and the explicit evaluator disagree about ${subject}`);
 };
 
-const failed: Tell = ({ name }) => disagree(name);
+const failed: Tell = ({ name }, error) => {
+  if (error !== null) throw error;
+  disagree(name);
+};
 
 export class CrossCheck {
   /** The number of states that were compared. */
@@ -80,49 +82,46 @@ export class CrossCheck {
    *  fingerprint `queued`. Throws `Disagreement`.
    *  Precondition: it is not trapped, and the table has the successors of all earlier states, but not yet its own. */
   compare(row: Row, queued: Kept["fingerprint"], expanded: Expanded, index: number, first: number): void {
+    try {
+      this.#compare(row, queued, expanded, index, first);
+      this.states++;
+    } catch (error) {
+      if (!(error instanceof EvaluationError)) throw error;
+      // a limit of the run is no disagreement, and ends the search at its next pause
+      if (!isAbandoned(error.diagnostic)) disagree(`an evaluation error (${error.diagnostic.message})`);
+    }
+  }
+
+  #compare(row: Row, queued: Kept["fingerprint"], expanded: Expanded, index: number, first: number): void {
     const { tools, features, hash, dropped, next } = this.#parts;
+    const { view } = features;
     const { evaluator } = tools;
     for (const name of dropped) this.#judge.drop(name);
-    const state = features.decode(row);
+    const extended = features.decode(row);
+    const state = view.restrict(extended);
     const hashes = hash.after(hash.origin, row);
     if (fingerprintOf(hashes).join() !== queued.join() || !this.#isKnown(queued)) disagree("a state in the queue");
-    this.#compareImage(state, hashes);
+    this.#compareImage(view.extendKept(state), hashes);
     const steps: { readonly successor: State; readonly label: number }[] = [];
-    try {
-      evaluator.visitSuccessors(next, state, (successor, label) => steps.push({ successor: successor.slice(), label }));
-    } catch (error) {
-      if (error instanceof EvaluationError) disagree(`an evaluation error (${error.diagnostic.message})`);
-      throw error;
-    }
+    evaluator.visitSuccessors(next, state, (successor, label) => steps.push({ successor: successor.slice(), label }));
     if (steps.length !== expanded.generated[index]) disagree("the number of successors");
     if (steps.length === 0 && tools.problem.checkDeadlock) disagree("a deadlock");
     let checksum = 0n;
     const kept = steps.flatMap(({ successor, label }): readonly Kept[] => {
       const { name, defined: span } = evaluator.labels[label];
       const action = this.#numbers.get(keyOfAction({ name, span })) ?? disagree(`the action ${name}`);
-      const flips = features.difference(state, successor);
+      const isKept = this.#judge.allowsState(successor, failed) && this.#judge.allowsStep(state, successor, failed);
+      const flips = features.difference(extended, isKept ? view.extendKept(successor) : view.extend(successor));
       const fingerprint = fingerprintOf(hash.after(hashes, flips));
       this.#unchecked.delete(action);
       checksum += exactDifference(flips) * BigInt(2 * action + 1);
-      const isKept = this.#judge.allowsState(successor, failed) && this.#judge.allowsStep(state, successor, failed);
       if (!isKept && !expanded.isCut) disagree("a constraint");
-      if (isKept) this.#requireView(successor);
       if (!isKept || !this.#isKnown(fingerprint)) this.#judge.state(successor, failed);
       this.#judge.step(state, successor, failed);
       return isKept ? [{ action, flips, fingerprint }] : [];
     });
     if (BigInt.asUintN(64, checksum) !== expanded.checksums[index]) disagree("the successors");
     if (this.#textOfNew(kept) !== this.#textOfNew(candidatesOf(expanded, index, first))) disagree("the new states");
-    this.states++;
-  }
-
-  #requireView(state: State): void {
-    try {
-      evaluateView(this.#parts.tools, state);
-    } catch (error) {
-      if (error instanceof EvaluationError) disagree(`an error in the VIEW (${error.diagnostic.message})`);
-      throw error;
-    }
   }
 
   /** The keys must give a state, under a permutation, the hash that its image has without one. */
@@ -130,7 +129,7 @@ export class CrossCheck {
     const { permutations } = this.#parts.hash;
     const index = Math.floor(this.#random() * permutations.length);
     const permutation: Permutation = permutations[index];
-    const image = this.#parts.features.view.extend(state).map((value) => permute(value, permutation));
+    const image = state.map((value) => permute(value, permutation));
     const [low, high] = this.#parts.hash.ofValues(image);
     if (low !== hashes[2 * index] || high !== hashes[2 * index + 1]) disagree("a fingerprint");
   }

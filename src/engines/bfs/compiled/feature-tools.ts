@@ -8,7 +8,7 @@ import { StateIdentity } from "../../shared/states/state-identity.ts";
 import { NoCircuit } from "./failures.ts";
 import { FeatureHash, fingerprintOf } from "./feature-hash.ts";
 import { Features } from "./features.ts";
-import { evaluateView, View } from "./view.ts";
+import { View } from "./view.ts";
 
 export interface FeatureTools extends SearchTools {
   readonly features: Features;
@@ -19,7 +19,7 @@ export interface FeatureTools extends SearchTools {
 export function featureTools(tools: SearchTools): FeatureTools {
   const { problem, symmetry, facts } = tools;
   if (symmetry.length >= tuning.compiled.maxPermutations) throw new NoCircuit("the symmetry group is too large");
-  const features = new Features(problem.program.variables, new View(problem), firstState(tools));
+  const features = new Features(problem.program.variables, new View(tools), firstState(tools));
   const hash = new FeatureHash(features, symmetry);
   const own = { ...facts, diameter: 1, shared: new SharedSearch(1) };
   return { ...tools, features, hash, facts: own, identity: new FeatureIdentity(tools, features, hash) };
@@ -48,19 +48,19 @@ function firstState({ problem: { init }, evaluator }: SearchTools): State {
 
 /** Identifies states by NOTE(feature hash), so that a trace can be rebuilt from the fingerprints of the kernel. */
 class FeatureIdentity extends StateIdentity {
-  readonly #tools: SearchTools;
   readonly #features: Features;
   readonly #hash: FeatureHash;
 
-  constructor(tools: SearchTools, features: Features, hash: FeatureHash) {
-    super(tools.evaluator, tools.problem.view, []);
-    this.#tools = tools;
+  constructor({ evaluator, problem }: SearchTools, features: Features, hash: FeatureHash) {
+    super(evaluator, problem.view, []);
     this.#features = features;
     this.#hash = hash;
   }
 
   override of(values: State): void {
-    evaluateView(this.#tools, values);
-    this.words.set(fingerprintOf(this.#hash.after(this.#hash.origin, this.#features.rowOf(values))));
+    const { view } = this.#features;
+    view.evaluate(values);
+    const row = this.#features.rowOf(view.extend(values));
+    this.words.set(fingerprintOf(this.#hash.after(this.#hash.origin, row)));
   }
 }

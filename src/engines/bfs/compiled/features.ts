@@ -35,7 +35,7 @@ const noMembers: ReturnType<typeof split> = { label: absent, keys: [], values: [
 
 /**
  * Numbers the features of the states that it is shown. A new value only appends features, and earlier states lack them,
- * so widening the domains changes no row, no fingerprint and nothing in the queue.
+ * so widening the domains changes no row, no fingerprint and nothing in the queue. All its states are extended by the `View`.
  */
 export class Features {
   readonly domains: Domains;
@@ -43,10 +43,6 @@ export class Features {
   /** The state without features. */
   readonly origin: State;
   readonly view: View;
-  /** The slots of the spec's variables; those of the derived ones follow them in the domains. */
-  readonly #variables: readonly Slot[];
-  /** The state whose successors are being compared with it, and that state with its derived variables. */
-  #source: { readonly state: State; readonly extended: State } | null = null;
   /** For each slot, the feature of each label; -1 for the first. */
   readonly #numbers: number[][] = [];
   /** The row that was decoded last: the label of each slot, and its value unless that must be built again. */
@@ -55,13 +51,12 @@ export class Features {
   readonly #decodedValues: (Value | undefined | null)[] = [];
   readonly #sortedMembers = new Map<Composite, readonly Slot[]>();
 
-  constructor(variables: readonly Variable[], view: View, origin: State) {
+  constructor(variables: readonly Variable[], view: View, first: State) {
     const limits = { maxLabels: tuning.compiled.maxLabels, maxSlots: endOfState };
     this.domains = new Domains([...variables, ...view.derived], limits);
-    this.origin = origin;
     this.view = view;
-    this.#variables = this.domains.roots.slice(0, variables.length);
-    this.#widen(view.extend(origin));
+    this.origin = view.extend(first);
+    this.#widen(this.origin);
   }
 
   /** Precondition: the label is not the first. */
@@ -69,11 +64,9 @@ export class Features {
     return this.#numbers[slot.id][label];
   }
 
-  /** Returns the features that exactly one of two states has. It widens the domains if they do not cover
-   *  `successor`, and may throw `NoCircuit`. Precondition: they cover `state`, which is never changed. */
-  difference(state: State, successor: State): number[] {
-    if (this.#source?.state !== state) this.#source = { state, extended: this.view.extend(state) };
-    const [from, to] = [this.#source.extended, this.view.extend(successor)];
+  /** Returns the features that exactly one of two states has. It widens the domains if they do not cover `to`, and may
+   *  throw `NoCircuit`. Precondition: they cover `from`. */
+  difference(from: State, to: State): number[] {
     const flips: number[] = [];
     if (this.domains.roots.every((root, i) => this.#compare(root, from[i], to[i], flips))) return flips;
     this.#widen(to);
@@ -93,7 +86,7 @@ export class Features {
     for (const feature of this.#decodedRow) if (!kept.has(feature)) this.#relabel(this.all[feature].slot, 0);
     for (const feature of row) this.#relabel(this.all[feature].slot, this.all[feature].label);
     this.#decodedRow = row;
-    return this.#variables.map((root) => this.#valueOf(root) ?? false); // a variable is never absent
+    return this.domains.roots.map((root) => this.#valueOf(root) ?? false); // a variable is never absent
   }
 
   #widen(state: State): void {

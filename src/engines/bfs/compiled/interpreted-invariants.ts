@@ -52,7 +52,7 @@ export class InterpretedInvariants {
       if (!isExcluded && set.isInTable(candidates[at + format.candidateLow], candidates[at + format.candidateHigh]))
         continue;
       if (memos.every((memo) => memo.hasHeld)) continue;
-      const state = tools.features.decode(reader.rowAt(index));
+      const state = tools.features.view.restrict(tools.features.decode(reader.rowAt(index)));
       for (const [i, memo] of memos.entries()) {
         if (!memo.hasHeld && !this.#holds(invariants[i], state)) return false;
         memo.remember();

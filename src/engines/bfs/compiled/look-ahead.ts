@@ -6,7 +6,7 @@ import { spend, ticks } from "../../../runtime/index.ts";
 import type { State } from "../../shared/states/expander.ts";
 import type { Features, Row } from "./features.ts";
 
-/** A state from which walks of so many steps start. */
+/** An extended state from which walks of so many steps start. */
 export interface Start {
   readonly state: State;
   readonly steps: number;
@@ -49,16 +49,18 @@ export class LookAhead {
 
   /** Returns the successors from which a walk can go on, and those of them that have widened the domains. */
   #expand({ state, steps }: Start): { readonly moves: readonly Start[]; readonly discoveries: readonly Start[] } {
-    const { domains } = this.#features;
+    const { domains, view } = this.#features;
+    const source = view.restrict(state);
     const moves: Start[] = [];
     const discoveries: Start[] = [];
     const ignore = (): void => {};
-    for (const successor of this.#successors(state)) {
+    for (const successor of this.#successors(source)) {
       spend(ticks.state + successor.length * ticks.variable);
       const { version } = domains;
-      if (this.#features.difference(state, successor).length === 0 || steps === 1) continue;
-      if (!this.#judge.allowsState(successor, ignore) || !this.#judge.allowsStep(state, successor, ignore)) continue;
-      const move = { state: successor, steps: steps - 1 };
+      const extended = view.extend(successor);
+      if (this.#features.difference(state, extended).length === 0 || steps === 1) continue;
+      if (!this.#judge.allowsState(successor, ignore) || !this.#judge.allowsStep(source, successor, ignore)) continue;
+      const move = { state: extended, steps: steps - 1 };
       moves.push(move);
       if (domains.version !== version) discoveries.push(move);
     }

@@ -110,6 +110,17 @@ test.each(["I(1)!Seen", "<<Swapped!Seen, x>>", "I(x)!Seen"])("the VIEW %s may co
   expect(await expectSameSearch(withInstances(`Next == Usual\nV == <<${view}, s>>`, "VIEW V"))).toBeGreaterThan(10);
 });
 
+test.each([
+  String.raw`LET r == [f |-> [i \in 0..1 |-> 1 \div i], n |-> x] IN <<r.f[1], r.n>>`,
+  String.raw`Both([f |-> [i \in 0..1 |-> 1 \div i], n |-> x])`,
+  String.raw`LET f == [i \in 0..1 |-> 1 \div i] IN <<x, y = 2 \/ f[1] = 1, DOMAIN f, y>>`,
+  String.raw`LET f == [i \in 0..1 |-> 1 \div (i + 2 - y)] IN <<x, y, f[1], DOMAIN f>>`,
+])("the interpreter answers if a component of the VIEW %s fails on its own", async (view) => {
+  const definitions = `Next == Usual\nBoth(r) == <<r.f[1], r.n>>\nV == ${view}\nI == x + y < 5`;
+  const { spec, config } = model(definitions, "VIEW V INVARIANT I");
+  await expectSameSearch(problemOf(spec, config), {}, view, rarelyCrossChecks);
+});
+
 test.each([2, 8])("%i workers change nothing", async (workers) => {
   for (const name of [
     "SYMMETRY and a VIEW",
