@@ -69,6 +69,15 @@ test("ill-typed expressions over a wide integer fail in both evaluators or in ne
   });
 }, 1_200_000);
 
+test.each([
+  r`([k |-> wide, v |-> 1] :> 1) \in [{wide :> 2} -> Nat]`,
+  r`((wide :> 2) :> 1) \in [{[k |-> wide, v |-> 1]} -> Nat]`,
+  r`([k |-> i, v |-> 1] :> 1) \in [{i :> 2} -> Nat]`,
+  r`((i :> 2) :> 1) \in [{[k |-> i, v |-> 1]} -> Nat]`,
+])("the domain of a set of functions is the left side of its comparison: %s", async (text) => {
+  expect(await disagreement(text)).toBe(null);
+});
+
 test("the bounded search finds a type error in a spec over a wide integer if the explicit search does", async () => {
   const updates = oneOf(r`s \union {$1} ;; s \ {$1} ;; IF $1 \in s THEN {} ELSE s ;; IF s = {$1} THEN {} ELSE s
     DOMAIN [[e \in s |-> 0] EXCEPT ![$1] = 1] ;; DOMAIN (($1 :> 0) @@ [e \in s |-> 0])`);

@@ -263,7 +263,7 @@ function subsetPart(cx: Context, p: PlainSym, s: Sym, span: Span): Term {
 function memberOfFunctions(cx: Context, f: PlainSym, domain: Sym, range: Sym, span: Span): Term {
   const cells = cellsOfFunction(cx.m, f);
   const keys = cx.m.set(cells.map((c) => ({ guard: c.guard, value: c.key })));
-  return hasValuesIn(cx, equal(cx, keys, domain, span), cells, range, span, (c) => c.key);
+  return hasValuesIn(cx, equal(cx, domain, keys, span), cells, range, span, (c) => c.key);
 }
 
 /** When a function has the right domain and its values are in `range`. They are tested only for such a domain. */
