@@ -156,7 +156,8 @@ export class PowerSet extends LazySet {
   protected *walk(site: Site): Iterable<Value> {
     const base = listOf(this.base, site);
     for (let size = 0; size <= base.length; size++) {
-      const chosen = Array.from({ length: size }, (_, i) => i);
+      const chosen: number[] = [];
+      for (let i = 0; i < size; i++) chosen.push(i); // `Array.from` would cost more than the few subsets of a small set
       for (;;) {
         yield setOfSorted(chosen.map((i) => base[i]));
         let at = size - 1;

@@ -19,20 +19,31 @@ export const maxSetSize = 2 ** 22;
 /** A set that is not a list of its elements (yet). `walk` yields them strictly ascending unless `ordered` is false;
  *  then there may also be repetitions. */
 export abstract class LazySet {
-  readonly kind = "lazy-set";
-  #expanded: SetValue | null = null;
-  #walks = 0;
+  // The constructor assigns these: V8 defines fields slowly in a class with so many subclasses, above all private ones.
+  declare readonly kind: "lazy-set";
+  declare private expanded: SetValue | null;
+  declare private walks: number;
   /** Known members by their hash; before that, the number of membership tests. */
-  #members: (Value | undefined)[] | number = 0;
+  declare private members: (Value | undefined)[] | number;
   /** Counts the membership tests that have evaluated a predicate of the spec. */
   protected static predicateTests = 0;
 
   /** Number of elements, at most; Infinity where `walk` must not be used. */
   abstract readonly size: number;
-  readonly ordered: boolean = true;
+  declare readonly ordered: boolean;
   /** Whether there are `size` elements, not fewer: then a large set need not be walked through to know that it is too
    *  large. */
-  readonly exact: boolean = true;
+  declare readonly exact: boolean;
+
+  constructor() {
+    this.kind = "lazy-set";
+    this.expanded = null;
+    this.walks = 0;
+    this.members = 0;
+    this.ordered = true;
+    this.exact = true;
+  }
+
   /** As the user would write it. */
   abstract text(): string;
   /** Membership, with TLC's errors for values of a kind that no element has. */
@@ -44,15 +55,15 @@ export abstract class LazySet {
   hasCached(value: Value, site: Site): boolean {
     const hash = knownHash(value);
     if (hash === 0) return this.has(value, site);
-    if (typeof this.#members === "number") {
-      if (++this.#members < tuning.memo.members / 4) return this.has(value, site);
-      this.#members = new Array<Value | undefined>(tuning.memo.members).fill(undefined);
+    if (typeof this.members === "number") {
+      if (++this.members < tuning.memo.members / 4) return this.has(value, site);
+      this.members = new Array<Value | undefined>(tuning.memo.members).fill(undefined);
     }
-    const slot = hash & (this.#members.length - 1);
-    if (this.#members[slot] === value) return true;
+    const slot = hash & (this.members.length - 1);
+    if (this.members[slot] === value) return true;
     const { predicateTests } = LazySet;
     const isMember = this.has(value, site);
-    if (isMember && predicateTests === LazySet.predicateTests) this.#members[slot] = value;
+    if (isMember && predicateTests === LazySet.predicateTests) this.members[slot] = value;
     return isMember;
   }
 
@@ -87,15 +98,15 @@ export abstract class LazySet {
   }
 
   elements(site: Site): Iterable<Value> {
-    if (this.#expanded !== null) return this.#expanded.elements;
+    if (this.expanded !== null) return this.expanded.elements;
     if (!this.finite) throw new Failure(site, (span) => evaluationDiagnostic("E514", { set: this.text() }, span));
     // A set that is gone through again and again, such as a constant one, is worth listing. An error in an element that
     // nobody came to does not count.
-    if (++this.#walks <= 1 || this.size > 65536) return this.walk(site);
+    if (++this.walks <= 1 || this.size > 65536) return this.walk(site);
     return attempt<Iterable<Value>>(
       () => this.expand(site).elements,
       () => {
-        this.#walks = -Infinity; // it would fail again
+        this.walks = -Infinity; // it would fail again
         return this.walk(site);
       },
     );
@@ -103,7 +114,7 @@ export abstract class LazySet {
 
   /** All elements as one value. */
   expand(site: Site): SetValue {
-    if (this.#expanded !== null) return this.#expanded;
+    if (this.expanded !== null) return this.expanded;
     const list: Value[] = [];
     if (this.finite && this.ordered && this.exact && this.size > maxSetSize) failSize(this.text(), this.size, site);
     if (!this.finite) throw new Failure(site, (span) => evaluationDiagnostic("E514", { set: this.text() }, span));
@@ -113,8 +124,8 @@ export abstract class LazySet {
       if (list.length > maxSetSize) failSize(this.text(), this.size, site);
     }
     if (!this.ordered) comparing(site, () => sortDistinctStrict(list));
-    this.#expanded = list.length === 0 ? emptySet : setOfSorted(list);
-    return this.#expanded;
+    this.expanded = list.length === 0 ? emptySet : setOfSorted(list);
+    return this.expanded;
   }
 }
 
