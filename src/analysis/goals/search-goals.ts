@@ -14,6 +14,8 @@ import type { GoalTable } from "./goal-table.ts";
 export interface GoalSearch {
   readonly budget: Budget;
   readonly workSeconds: number;
+  /** The work of the guided search, if it is to be less than `workSeconds`. */
+  readonly walkSeconds?: number;
   readonly seed?: number | undefined;
   /** Minimize the behaviours that the guided search finds. */
   readonly shortens?: boolean;
@@ -39,7 +41,8 @@ export async function searchGoals(table: GoalTable, search: GoalSearch): Promise
     );
     if (search.isBrief === true) table.dropMinor();
     if (isDone === true || table.open.length === 0) return;
-    await (await import("./walk-to-goals.ts")).walkToGoals(table, tools(table.open), { ...search, budget });
+    const { walkToGoals } = await import("./walk-to-goals.ts");
+    await walkToGoals(table, tools(table.open), { ...search, budget, workSeconds: search.walkSeconds ?? workSeconds });
   } catch (error) {
     if (!(error instanceof LimitReached)) throw error;
   }

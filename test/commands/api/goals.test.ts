@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import { type Checked, exitCodeOf } from "../../../src/commands/answer/index.ts";
 import { check, dfs, explore, prove, tests } from "../../../src/commands/api/index.ts";
 import { toJson, toText } from "../../../src/commands/report/index.ts";
+import { workwatch } from "../../../src/runtime/index.ts";
 import { withTuning } from "../../override-tuning.ts";
 import { modelOfLines } from "../../soundness/model-of-lines.ts";
 
@@ -80,6 +81,17 @@ test("a long search is repeated for a premise only if it has no VIEW", async () 
     return marks(await withTuning(allRunsAreLong, () => explore(model, { workers: 1 })));
   };
   expect([await marksWith(""), await marksWith("VIEW V")]).toEqual([["W612 x = 20001"], ["N614 x = 20001"]]);
+});
+
+test("after a short complete search, walks are brief unless a reduction makes its repetition costly", async () => {
+  const workWith = async (config: string): Promise<number> => {
+    const model = counter(["P == x < 0 => x > 0  Whole == x"], `INVARIANT P ${config}`, 5000);
+    const worked = workwatch();
+    const answer = await withTuning({ "goals.minWalks": 3000 }, () => explore(model, { workers: 1 }));
+    expect(marks(answer)).toEqual(["W612 x < 0"]);
+    return worked();
+  };
+  expect(await workWith("")).toBeLessThan((await workWith("VIEW Whole")) / 2);
 });
 
 test("the engine decides premises beyond the reach of walks", async () => {

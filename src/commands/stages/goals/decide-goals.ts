@@ -26,8 +26,19 @@ export async function decideGoals(task: GoalTask, turn: Turn): Promise<void> {
   const { table, answer, options, isThorough } = task;
   const budget = turn.budget.child({ timeShare: tuning.goals.searchShare });
   const workSeconds = workFor(answer, isThorough).search;
-  await searchGoals(table, { budget, seed: options.seed, workSeconds, shortens: isThorough, isBrief: !isThorough });
+  const walkSeconds = isThorough ? workSeconds : Math.min(workSeconds, worthOfWalks(task));
+  const effort = { workSeconds, walkSeconds, shortens: isThorough, isBrief: !isThorough };
+  await searchGoals(table, { budget, seed: options.seed, ...effort });
   await askAnsweringEngine(task, turn);
+}
+
+/** Returns the most work that walks are worth. After a complete explicit search without reductions, a second one decides
+ *  all goals in about the same time, and walks can only save that. */
+function worthOfWalks({ answer, loadEngine }: GoalTask): number {
+  const { view, symmetry } = answer.model.config ?? {};
+  const isExplicit = loadEngine !== undefined && engineOf(answer, true) === "explore";
+  const isRepeatable = isExplicit && coveredDepth(answer) === Infinity && view == null && symmetry == null;
+  return isRepeatable ? tuning.goals.share * workOf(answer) : Infinity;
 }
 
 /** Gives the open goals to the engine that has given the answer, which is the most likely to exclude them. */
@@ -92,11 +103,13 @@ export function coveredDepth({ covered, verdict }: Checked): number {
   return coverage === undefined || (coverage.depth === 0 && verdict.kind === "unknown") ? -1 : coverage.depth;
 }
 
+const workOf = ({ stats, details }: Checked): number =>
+  Math.max(stats.workSeconds ?? 0, ...(details.engines ?? []).map(({ seconds }) => seconds));
+
 /** Returns the work seconds of the explicit search for goals, and of the engine after it. */
 export function workFor(answer: Checked, isThorough: boolean): Record<"search" | "engine", number> {
-  const { stats, details } = answer;
   const { share, min, complete, thorough } = tuning.goals;
-  const run = Math.max(stats.workSeconds ?? 0, ...(details.engines ?? []).map(({ seconds }) => seconds));
+  const run = workOf(answer);
   if (isThorough) return { search: Math.max(thorough.min, run), engine: Math.max(thorough.min, thorough.factor * run) };
   // the search for goals ignores a VIEW, and so has far more states
   const isOutOfReach = answer.model.config?.view != null && run > complete.maxWithView;
