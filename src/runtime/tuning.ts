@@ -1075,6 +1075,9 @@ export const tuning = {
      *  times its work so far. Until it has done `trusted` work, it is promising whatever its forecast. That earns it
      *  nothing before the second `evenStart`. */
     forecast: { inReach: 600, soon: 8, trusted: 2, evenStart: 2 },
+    /** The work of a bounded search grows about as this power of its depth, from `minDepth` on. It is promising if it is
+     *  forecast to cover the default bound with `inReach` in all, and finishing if at most `soon` of that is left. */
+    bounded: { exponent: 4, minDepth: 4, inReach: 3, soon: 1 },
     /** The second up to which an undecided run waits: for guided search or diagrams that grow, for IC3 or a search in
      *  reach, and for a search whose levels shrink. For Houdini, it is `renewal` times the run so far. */
     patience: { sample: 55, search: 90, converging: 1200, renewal: 2.5 },

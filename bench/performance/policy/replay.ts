@@ -6,6 +6,7 @@ import { hasResult } from "../../../src/commands/portfolio/attempt.ts";
 import { runCheckPortfolio } from "../../../src/commands/portfolio/check-portfolio.ts";
 import type { StrategyExecutor } from "../../../src/commands/portfolio/executors.ts";
 import { ranked } from "../../../src/commands/portfolio/join-attempts.ts";
+import { outlookOfBounded } from "../../../src/commands/portfolio/outlook.ts";
 import { required } from "../../../src/commands/task/list-obligations.ts";
 import { requestOf } from "../../../src/commands/portfolio/plan-check.ts";
 import { strengthOf } from "../../../src/commands/portfolio/rank.ts";
@@ -39,9 +40,12 @@ export interface Replayed {
   readonly seconds: number;
   /** The engine that gave a complete answer or the best counterexample, if any did. */
   readonly winner: string | undefined;
+  /** When a run that went on got its first result, such as "no error up to the bound". */
+  readonly firstResult?: number | undefined;
 }
 
 interface Worker {
+  readonly name: string;
   readonly stream: Stream;
   readonly listener: Listener<StrategyEvent>;
   /** The index of its next event. */
@@ -109,7 +113,7 @@ export async function replay(
     if (name === "explore" && events.some(isLast)) return replayTrial(events, listener);
     const recorded = (isEngine(name) && streams[name]) || search;
     const stream = { ...recorded, events: options.length === undefined ? eventsOf(recorded) : [] }; // a restart is not recorded
-    const worker = { stream, listener, next: 0, processorSeconds: 0, threads: 0 };
+    const worker = { name, stream, listener, next: 0, processorSeconds: 0, threads: 0 };
     workers.add(worker);
     const allow = (work: number, threads = 1): void => {
       worker.threads = work > 0 ? threads : 0;
@@ -119,12 +123,16 @@ export async function replay(
     return { isInline: false, allow, stop: async () => void workers.delete(worker) };
   };
   const objective = { options: {}, obligations: isTemporal === 1 ? [required("temporal", "P")] : [] };
+  let firstResult: number | undefined;
   const attempts = await runCheckPortfolio({
     requests: engineNames.filter((name) => streams[name] !== undefined).map((name) => requestOf(name, objective)),
     objective,
     hidesStates: hidesStates === 1,
     executor,
     workers: cores,
+    onResult: (all) => {
+      if (all.some(hasResult)) firstResult ??= seconds;
+    },
     run: {
       budget: new Budget({ signal: linkedSignal(stop.signal, stop.signal, async () => {}) }),
       reporter: silentReporter,
@@ -133,19 +141,24 @@ export async function replay(
   const best = ranked(attempts).find(hasResult);
   return {
     seconds,
+    firstResult,
     winner: best?.answer != null && decides({ kind: "answer", answer: best.answer }) ? best.engine : undefined,
   };
 }
 
 /** Gives a worker processor time, and emits the events that it reaches. Returns whether it has ended. */
 function advance(worker: Worker, processorSeconds: number, cores: number): boolean {
-  const { stream, listener } = worker;
+  const { name, stream, listener } = worker;
   worker.processorSeconds += processorSeconds;
   const work = along(stream.costs, 1, worker.processorSeconds);
   while (worker.next < stream.events.length && stream.events[worker.next][0] < work) {
     const entry = stream.events[worker.next++];
     const event = eventOf(entry, cores);
     listener.emit(event, entry[0]);
+    // this outlook follows from the depths, so it is not recorded
+    const isBoundedStep = name === "bounded" && event.kind === "progress";
+    const outlook = isBoundedStep ? outlookOfBounded(event.progress, entry[0], { trend: "open" }) : undefined;
+    if (outlook !== undefined) listener.emit({ kind: "outlook", outlook }, entry[0]);
     if (!isLast(event)) continue;
     listener.ended();
     return true;

@@ -9,7 +9,7 @@ import { runInWorker } from "../../runtime/run-in-worker.node.ts";
 import { type Body, runInline } from "../../runtime/run-inline.ts";
 import { runOnOpenChecks } from "./keep-going.ts";
 import { withoutFailed } from "../task/list-obligations.ts";
-import type { PlainOptions } from "../task/options.ts";
+import type { Options, PlainOptions } from "../task/options.ts";
 import type { Outlook } from "../task/strategy-events.ts";
 import type { Allotment } from "./policy.ts";
 import { revived } from "./revive-evidence.ts";
@@ -83,7 +83,7 @@ export function bodyOf(
         posed,
         problem: posed.problem,
         options,
-        run: { ...run, budget: run.budget.child({ signal }), reporter: reporterOf(strategy, emit, workSpent) },
+        run: { ...run, budget: run.budget.child({ signal }), reporter: reporterOf(strategy, options, emit, workSpent) },
         emit: (partial) => emit({ kind: "bound", answer: partial }),
         reportsBound: true,
       };
@@ -106,12 +106,12 @@ async function runAsEngine(strategy: Strategy, task: Task): Promise<Result> {
 }
 
 /** Returns a reporter that emits each report as an event, followed by the strategy's outlook if that has changed. */
-function reporterOf(strategy: Strategy, emit: Emit, workSpent: () => number): Reporter {
+function reporterOf(strategy: Strategy, options: Options, emit: Emit, workSpent: () => number): Reporter {
   let outlook: Outlook = { trend: "open" };
   return {
     step: (progress) => {
       emit({ kind: "progress", progress });
-      const changed = strategy.outlook?.(progress, workSpent(), outlook);
+      const changed = strategy.outlook?.(progress, workSpent(), outlook, options);
       if (changed === undefined) return;
       outlook = changed;
       emit({ kind: "outlook", outlook });

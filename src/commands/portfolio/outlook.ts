@@ -1,11 +1,18 @@
 // How each strategy judges its own prospects, since only it knows its levels, frames or nodes. An outlook must follow
 // from counted work alone, never from timing.
 import type { StepProgress } from "../../semantics/verdict/report.ts";
+import { asksForAll, defaultLength, type Options } from "../task/options.ts";
 import type { Outlook } from "../task/strategy-events.ts";
 import { tuning } from "../../runtime/index.ts";
 
-/** Returns the outlook after a report at `spent` work seconds; undefined if the report says nothing new. */
-export type OutlookEstimator = (progress: StepProgress, spent: number, before: Outlook) => Outlook | undefined;
+/** Returns the outlook after a report at `spent` work seconds; undefined if the report says nothing new. `options` are
+ *  those of the strategy. */
+export type OutlookEstimator = (
+  progress: StepProgress,
+  spent: number,
+  before: Outlook,
+  options?: Options,
+) => Outlook | undefined;
 
 /** The explicit search goes by its forecast. While its levels grow, a finite model looks like an infinite one. */
 export const outlookOfSearch: OutlookEstimator = ({ forecast, depth }, spent) => {
@@ -21,6 +28,17 @@ export const outlookOfSearch: OutlookEstimator = ({ forecast, depth }, spent) =>
   // A guard may yet cut off steeply growing levels. The others decide most of their models in the first seconds.
   if (isInReach || spent < limits.trusted) return { trend: "promising", openUntil: limits.evenStart, until, threads };
   return { trend: "stalled", threads };
+};
+
+/** The bounded search is promising if it is about to cover the default bound: the run then has an answer, and the search
+ *  frees its share. With a given length, its weight is high anyway. */
+export const outlookOfBounded: OutlookEstimator = ({ depth, done }, spent, _, options = {}) => {
+  const { inReach, soon, exponent, minDepth } = tuning.policy.bounded;
+  const isAmidCheapStep = done !== true && spent <= inReach;
+  if (!asksForAll(options) || depth < minDepth || isAmidCheapStep) return undefined;
+  const total = spent * Math.max(1, defaultLength / depth) ** exponent;
+  if (total > inReach) return { trend: "open" };
+  return { trend: total - spent <= soon ? "finishing" : "promising", openUntil: tuning.policy.forecast.evenStart };
 };
 
 /** Guided search makes progress while it finds new kinds of states. */

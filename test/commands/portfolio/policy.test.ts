@@ -1,7 +1,7 @@
 // The policy, and the outlooks that it acts on.
 import { expect, test } from "vitest";
 import type { Trend } from "../../../src/semantics/verdict/report.ts";
-import { outlookOfSearch } from "../../../src/commands/portfolio/outlook.ts";
+import { outlookOfBounded, outlookOfSearch } from "../../../src/commands/portfolio/outlook.ts";
 import { decide, type Runner } from "../../../src/commands/portfolio/policy.ts";
 
 const runner = (name: string, more: Partial<Runner> = {}): Runner => ({
@@ -60,4 +60,17 @@ test.each<[Trend, number, number, string]>([
 ])("levels that are %s with %d work seconds left, after %d: %s", (trend, seconds, spent, expected) => {
   const progress = { depth: 5, seconds: 0, terms: 0, forecast: { states: 1, seconds, trend, threads: 2 } };
   expect(outlookOfSearch(progress, spent, { trend: "open" })?.trend).toBe(expected);
+});
+
+test.each<[string, number, boolean, number, number | undefined, string | undefined]>([
+  ["says nothing after its first steps", 3, true, 0.001, undefined, undefined],
+  ["is promising if the bound is in reach", 5, true, 0.15, undefined, "promising"],
+  ["is finishing if little is left", 9, true, 1.5, undefined, "finishing"],
+  ["stays open if its steps are costly", 5, true, 0.5, undefined, "open"],
+  ["keeps its outlook within a step", 10, false, 2, undefined, undefined],
+  ["loses it in a step that takes long", 10, false, 4, undefined, "open"],
+  ["has none with a given length", 9, true, 1.5, 10, undefined],
+])("the bounded search %s", (_, depth, done, spent, length, expected) => {
+  const progress = { depth, done, seconds: 0, terms: 0 };
+  expect(outlookOfBounded(progress, spent, { trend: "open" }, { length })?.trend).toBe(expected);
 });

@@ -18,3 +18,9 @@ test.each([
   expect(score.mean).toBeLessThan(mean);
   expect(score.worst).toBeLessThan(worst);
 });
+
+// No engine completes these models, and the bounded search alone covers ten steps in under 5 processor seconds.
+test.each([54, 61])("on one core, the bounded search soon gives model %i an answer", async (model) => {
+  const [recording] = readRecordings(".").filter((one) => one.model === model);
+  expect((await replay(recording, 1, 40)).firstResult).toBeLessThan(30);
+});

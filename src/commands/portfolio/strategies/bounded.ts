@@ -14,6 +14,7 @@ import { confirmGenerated } from "./confirm-generated.ts";
 import type { Run } from "../../task/run.ts";
 import { withinRanges } from "./within-ranges.ts";
 import { defaultLength, type Options, plainOptions } from "../../task/options.ts";
+import { outlookOfBounded } from "../outlook.ts";
 import { rejection, type Strategy, type Task } from "../strategy.ts";
 import type { Result } from "../../task/strategy-events.ts";
 import { cover, safetyOf } from "../../../semantics/verdict/coverage.ts";
@@ -29,6 +30,7 @@ export const bounded: Strategy = {
     return pose(model, can, view === undefined ? [] : [view]);
   },
   run: search,
+  outlook: outlookOfBounded,
 };
 
 /** Runs the engine, and qualifies its result by the checks that it does not support. */
