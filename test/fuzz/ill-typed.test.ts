@@ -74,7 +74,11 @@ test.each([
   r`((wide :> 2) :> 1) \in [{[k |-> wide, v |-> 1]} -> Nat]`,
   r`([k |-> i, v |-> 1] :> 1) \in [{i :> 2} -> Nat]`,
   r`((i :> 2) :> 1) \in [{[k |-> i, v |-> 1]} -> Nat]`,
-])("the domain of a set of functions is the left side of its comparison: %s", async (text) => {
+  r`{<<wide, 1>>, [k |-> wide]} \subseteq {[k |-> IF wide = 1 THEN "b" ELSE 2]}`,
+  r`{wide :> 1, [k |-> wide, v |-> 1]} = {wide :> 1, <<wide>>}`,
+  r`{[k |-> wide], <<wide, 1>>} = {[k |-> wide], <<wide>>}`,
+  r`{<<wide, 1, 1>>, <<wide>>} \in SUBSET {<<"b">>}`,
+])("the operands are compared in TLC's order: %s", async (text) => {
   expect(await disagreement(text)).toBe(null);
 });
 

@@ -254,8 +254,10 @@ function subsetPart(cx: Context, p: PlainSym, s: Sym, span: Span): Term {
   const cells = cellsOfSet(cx.m, p.kind === "lazy" ? expand(cx, p, span) : p);
   const failures: Failure[] = [];
   const found = within(derive(cx, { failures }), cells, s, span);
-  if (failures.length > 0 && cells.length > 1 && cells.some((c) => c.value.kind !== "ground"))
-    return within(cx, ascending(cx, cells, span), s, span); // TLC stops at the first that is not an element
+  const isUnsorted = cells.length > 1 && cells.some((c) => c.value.kind !== "ground");
+  // that walk ends at a cell which is surely missing, although a later cell may come first and fail
+  if (isUnsorted && found === FALSE) for (const cell of cells) within(derive(cx, { failures }), [cell], s, span);
+  if (isUnsorted && failures.length > 0) return within(cx, ascending(cx, cells, span), s, span); // TLC stops at the first that is not an element
   cx.failures.push(...failures);
   return found;
 }

@@ -14,8 +14,8 @@ import { isMismatch, mayBeMixed } from "./mixed.ts";
 import { precedes } from "./precedes.ts";
 import type { Guarded, PlainSym, Sym } from "./sym.ts";
 
-/** Fails where two enumerated sets have one size, and their first difference cannot be compared. That is a pair of the
- *  least elements that only one side has, because the elements of each side are comparable with each other.
+/** Fails where two enumerated sets have one size, and their first difference cannot be compared. That is the pair of
+ *  their least elements after their common prefix, which ends at the first element that only one side has.
  *  Cost: linear, unless kinds are mixed; then quadratic. */
 export function compareAtFirstDifference(cx: Context, a: PlainSym, b: PlainSym, span: Span): void {
   const { terms } = cx.m;
@@ -27,13 +27,18 @@ export function compareAtFirstDifference(cx: Context, a: PlainSym, b: PlainSym, 
   if (clashes.length === 0) return;
   if (everyOrder.isOn) for (const { failure } of clashes) cx.failures.push(failure); // see NOTE(every-order)
   const quiet: Context = derive(cx, { failures: [] });
-  const leastOutside = (cells: readonly Guarded<Sym>[], other: PlainSym): readonly Term[] =>
+  const outside = (cells: readonly Guarded<Sym>[], other: PlainSym): readonly Guarded<Sym>[] =>
+    cells.map(({ guard, value }) => ({ value, guard: terms.and(guard, not(member(quiet, value, other, span))) }));
+  const unshared = [...outside(left, b), ...outside(right, a)];
+  const isAfterPrefix = (x: Sym): Term =>
+    terms.any(unshared.map(({ guard, value }) => terms.and(guard, not(precedes(cx, x, value, span)))));
+  const [leastLeft, leastRight] = [left, right].map((cells) =>
     leastOf(
       cx,
-      cells.map(({ guard, value }) => ({ value, guard: terms.and(guard, not(member(quiet, value, other, span))) })),
+      cells.map(({ guard, value }) => ({ value, guard: terms.and(guard, isAfterPrefix(value)) })),
       span,
-    );
-  const [leastLeft, leastRight] = [leastOutside(left, b), leastOutside(right, a)];
+    ),
+  );
   const haveOneSize = equal(cx, cardinality(cx, a, span), cardinality(cx, b, span), span);
   for (const { i, j, failure } of clashes) {
     const guard = terms.all([failure.guard, haveOneSize, leastLeft[i], leastRight[j]]);
