@@ -214,6 +214,7 @@ function toText(cx: Context, value: Sym, span: Span): Sym {
   const alternatives = alternativesOf(cx, s, cx.machine.limits.expansion);
   if (alternatives === null && s.kind === "integer") cx.machine.exceeded.add("numbered");
   if (alternatives === null) throw new Unsupported("ToString has an argument with too many possible values", span);
+  if (alternatives.length === 0) return cx.m.noValue; // the path is impossible
   doubtNames(cx, alternatives);
   inspectStrings(cx, span);
   const texts = new Map<Sym & { kind: "ground" }, Term>();

@@ -14,6 +14,7 @@ export function permutations(cx: Context, s: Sym, span: Span): Sym {
   requireSet(cx, s, span);
   const sets = alternativesOf(cx, s, cx.machine.limits.expansion);
   if (sets === null) throw new Unsupported("Permutations has an argument with too many possible values", span);
+  if (sets.length === 0) return cx.m.noValue; // the path is impossible
   return mergeAll(
     cx.m,
     sets.map(({ guard, value }) => {

@@ -181,7 +181,8 @@ export class Compiler {
       mayWarn,
       maxTerms,
       interpreted: this.#interpreted,
-      sample: isCheap ? null : sample,
+      sample,
+      hasAllBranches: isCheap,
     };
   }
 }

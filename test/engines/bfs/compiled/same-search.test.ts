@@ -3,7 +3,7 @@ import type { Problem } from "../../../../src/core/ir/ir.ts";
 import type { GoesOn } from "../../../../src/semantics/verdict/report.ts";
 import { problemOf } from "../../../fuzz/problem-of.ts";
 import { model, models } from "./models.ts";
-import { expectSameSearch } from "./same-search.ts";
+import { compiledSearch, expectSameSearch } from "./same-search.ts";
 
 test.each(Object.entries(models))(
   "the compiled search equals the interpreter on %s",
@@ -62,6 +62,25 @@ Next == (\E p \in P : Add(p)) \/ (x' = (${value}) % 2 /\ UNCHANGED <<y, s>>)`,
     String.raw`x \in 0..1 /\ y = 0 /\ s = {}`,
   );
   expect(await expectSameSearch(problemOf(spec, config), {}, name, smallSamples)).toBeGreaterThan(0);
+});
+
+test.each(["Len(ToString(<<x, y>>))", "Cardinality(Permutations({x, y}))"])(
+  "%s is compiled in a branch that no state takes",
+  async (value) => {
+    const { spec, config } = model(String.raw`Next == \/ x' = 1 - x /\ y' = 1 - y /\ s' = s
+        \/ x' = (IF x # y THEN ${value} ELSE x) /\ UNCHANGED <<y, s>>`);
+    expect(await expectSameSearch(problemOf(spec, config))).toBeGreaterThan(0);
+  },
+);
+
+test("a recursion that only the sample makes cheap is pruned in every circuit", async () => {
+  const { spec, config } = model(String.raw`RECURSIVE Orders(_)
+Orders(t) == t = {} \/ \A p \in t : Orders(t \ {p})
+Next == \/ \E p \in 1..12 : Cardinality(s) < 2 /\ s' = s \union {p} /\ UNCHANGED <<x, y>>
+        \/ Orders(s) = TRUE /\ s' = {} /\ x' = (x + 1) % 6 /\ y' = y`);
+  const tuned = { "compiled.walks.maxSteps": 1, "compiled.encoding.whole": 1, "compiled.encoding.maxPart": 1 };
+  const { stats } = await compiledSearch(problemOf(spec, config), {}, tuned);
+  expect(stats.compiledStates).toBeGreaterThan(stats.trappedStates ?? Infinity);
 });
 
 const inner = String.raw`---- MODULE Inner ----

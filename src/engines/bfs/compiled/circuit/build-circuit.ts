@@ -32,8 +32,9 @@ export interface CircuitRequest {
   readonly exchanges: readonly Exchange[];
   /** Whether an EXCEPT has yet to warn of a key outside the domain. */
   readonly mayWarn: (except: Span) => boolean;
-  /** Only the branches that one of these states takes are encoded. Null: all are. */
-  readonly sample: readonly Row[] | null;
+  /** Only the values that these states need are encoded; and only the branches that they take, unless `hasAllBranches`. */
+  readonly sample: readonly Row[];
+  readonly hasAllBranches: boolean;
   readonly maxTerms: number;
   /** The invariants that the circuit leaves to the explicit evaluator. Encoding adds to them. */
   readonly interpreted: Set<Check>;
@@ -91,19 +92,19 @@ export function* buildCircuit(request: CircuitRequest): Generator<Instances, Cir
 
   const ofNext = newEncoder(request);
   const { terms } = ofNext.machine.m;
-  const witnesses = sample && new Witnesses(terms, ofNext.state, features, sample);
-  if (witnesses !== null) ofNext.machine.feasible = witnesses.feasibility(ofNext.machine.feasible);
-  const isWanted = ({ term }: { readonly term: Term }): boolean => witnesses?.isPossible(term) ?? true;
+  const witnesses = new Witnesses(terms, ofNext.state, features, sample);
+  ofNext.machine.feasible = witnesses.feasibility(ofNext.machine.feasible);
+  const isWanted = ({ term }: { readonly term: Term }): boolean => request.hasAllBranches || witnesses.isPossible(term);
   const encoder = new StepEncoder(problem, ofNext.machine, ofNext.state, features, isWanted);
   for (const [done, instance] of encoder.instances.entries()) {
     yield { done, left: encoder.instances.length - done };
     encoder.add(instance);
     requireUsable(ofNext.machine, request.maxTerms);
   }
-  const unseen = [...(witnesses?.assumedFalse ?? [])].map((term) => ({ path: emptyPath, term }));
+  const unseen = [...witnesses.assumedFalse].map((term) => ({ path: emptyPath, term }));
   const steps = programOf(ofNext, statementsOf(terms, encoder.steps, [...encoder.traps, ...unseen]));
   const words = assemble(request, actions.length, steps, checks);
-  return { words, actions, witnesses: witnesses?.needed ?? [], interpreted: [...request.interpreted] };
+  return { words, actions, witnesses: witnesses.needed, interpreted: [...request.interpreted] };
 }
 
 /** A symbolic evaluator with an arbitrary state. */
