@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import type { Problem } from "../../../../src/core/ir/ir.ts";
+import { workwatch } from "../../../../src/runtime/index.ts";
 import type { GoesOn } from "../../../../src/semantics/verdict/report.ts";
 import { problemOf } from "../../../fuzz/problem-of.ts";
 import { model, models } from "./models.ts";
@@ -78,9 +79,11 @@ test("a recursion that only the sample makes cheap is pruned in every circuit", 
 Orders(t) == t = {} \/ \A p \in t : Orders(t \ {p})
 Next == \/ \E p \in 1..12 : Cardinality(s) < 2 /\ s' = s \union {p} /\ UNCHANGED <<x, y>>
         \/ Orders(s) = TRUE /\ s' = {} /\ x' = (x + 1) % 6 /\ y' = y`);
-  const tuned = { "compiled.walks.maxSteps": 1, "compiled.encoding.whole": 1, "compiled.encoding.maxPart": 1 };
+  const tuned = { "compiled.walks.maxSteps": 1, "compiled.encoding.whole": 1 };
+  const worked = workwatch();
   const { stats } = await compiledSearch(problemOf(spec, config), {}, tuned);
   expect(stats.compiledStates).toBeGreaterThan(stats.trappedStates ?? Infinity);
+  expect(worked()).toBeLessThan(0.5);
 });
 
 const inner = String.raw`---- MODULE Inner ----
