@@ -24,7 +24,7 @@ const noValue: Value = "(no value)";
  * the spec's variables, followed by those of the derived ones. Precondition: the VIEW has no effect.
  */
 export class View {
-  /** The spec's variables that are no component of the VIEW. */
+  /** The spec's variables that are not components of the VIEW. */
   readonly hidden: ReadonlySet<VariableId>;
   readonly derived: readonly DerivedVariable[];
   readonly #tools: SearchTools;
