@@ -39,6 +39,8 @@ export const ticks = {
   kernelState: 7,
   kernelHash: 0.1,
   kernelGate: 0.15,
+  /** An edge that the compiled search adds to a state graph. */
+  kernelEdge: 7,
   /** One level of a breadth-first search, apart from its states. */
   level: 200,
   /** One lookup in the file of spilled fingerprints, from the page cache. */

@@ -7,11 +7,15 @@ import { pose } from "../../src/frontend/model/index.ts";
 import { expectSameSearch } from "../engines/bfs/compiled/same-search.ts";
 import { actions, checks, failingActions, modelWith, setActions } from "../engines/bfs/learned/forms.ts";
 import { isLong } from "../long-checks.ts";
+import { modelOfLines } from "../soundness/model-of-lines.ts";
 import { messageSpecs, modelOf, specsWithChecks } from "./checked-spec-arbitrary.ts";
+import { fairSpecs, textsOf } from "./fair-spec-arbitrary.ts";
 import { indexSetArbitrary } from "./index-set-arbitrary.ts";
 import { lazySetSpecArbitrary } from "./lazy-set-spec-arbitrary.ts";
 import { problemOf } from "./problem-of.ts";
+import { quantifiedFairnessArbitrary } from "./quantified-fairness-arbitrary.ts";
 import { combinations, filesOf, sharedViews } from "./search-features/combination.ts";
+import { temporalArbitrary } from "./temporal-arbitrary.ts";
 import { expressionModels, models } from "./wide/spec.ts";
 
 const forms = [...Object.values(actions), ...Object.values(setActions), ...Object.values(failingActions)];
@@ -44,6 +48,11 @@ const sources = {
     .oneof(combinations, sharedViews)
     .map((combination) => filesOf({ ...combination, counted: [] }, 0))
     .map((files) => read({ spec: files["Spec.tla"], config: files["Spec.cfg"] })),
+  "specs with fairness": fairSpecs.map(textsOf).map(([lines, config]) => ({
+    problem: pose(modelOfLines(lines, config)).problem ?? undefined,
+    text: [...lines, config].join("\n"),
+  })),
+  "temporal formulas": fc.oneof(temporalArbitrary(), quantifiedFairnessArbitrary()).map(read),
 };
 
 /** Threads are slow to start. */
@@ -60,7 +69,8 @@ test.each(Object.entries(sources))("the compiled search equals the interpreter o
       fc.constantFrom(0.1, 0),
       async ({ problem, text }, workers, batchStates, maxInvariant, whole) => {
         if (problem === undefined) return;
-        byKernel += await expectSameSearch(problem, { depth: 4, workers }, text, {
+        const depth = problem.liveness.length === 0 ? 4 : 12;
+        byKernel += await expectSameSearch(problem, { depth, workers }, text, {
           "compiled.batchStates": batchStates,
           "compiled.encoding.maxInvariant": maxInvariant,
           "compiled.encoding.whole": whole,

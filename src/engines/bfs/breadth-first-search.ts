@@ -15,6 +15,7 @@ import { rebuildTrace } from "../shared/states/rebuild-trace.ts";
 import { LevelSizes } from "./level-sizes.ts";
 import { type AtomPlan, planAtoms } from "./liveness/atom-plan.ts";
 import type { Expansion, SearchHooks } from "./expansion.ts";
+import { PackedStates } from "./packed-states.ts";
 import { SearchThreads } from "./search-threads.ts";
 import { BatchReader } from "./state-batches.ts";
 import { type Edges, StateGraph } from "./state-graph.ts";
@@ -74,7 +75,7 @@ export class BreadthFirstSearch {
     tools: SearchTools,
     settings: BreadthFirstSettings,
     reporter: Reporter,
-    expansionOf?: (store: StateStore, hooks: SearchHooks) => Expansion,
+    expansionOf?: (store: StateStore, hooks: SearchHooks, atoms: AtomPlan | null) => Expansion,
   ) {
     const note = (text: string): void => reporter.note(text);
     this.#dropped = settings.dropped ?? [];
@@ -88,13 +89,8 @@ export class BreadthFirstSearch {
     );
     this.#stack = new StateStack(settings.wantsGraph);
     const { problem } = tools;
-    this.atoms = settings.wantsGraph ? planAtoms(problem, settings.seed) : null;
-    this.graph = new StateGraph(
-      this.#store.codec,
-      settings.workers,
-      problem.program.variables.length,
-      this.atoms ?? {},
-    );
+    const decider = expansionOf === undefined ? "evaluator" : "circuit";
+    this.atoms = settings.wantsGraph ? planAtoms(problem, settings.seed, decider) : null;
     const checkPeriodic = settings.periodic && periodicCheck(settings.periodic, tools);
     const hooks: SearchHooks = {
       bytes: () => this.bytes + (settings.rival?.bytes() ?? 0),
@@ -110,7 +106,12 @@ export class BreadthFirstSearch {
       isTurnOver: () => this.#isRivalDue(false),
     };
     this.#expansion =
-      expansionOf?.(this.#store, hooks) ?? new SearchThreads(tools, this.#store, settings, this.atoms, hooks);
+      expansionOf?.(this.#store, hooks, this.atoms) ??
+      new SearchThreads(tools, this.#store, settings, this.atoms, hooks);
+    const states =
+      this.#expansion.graphStates ??
+      new PackedStates(this.#store.codec, settings.workers, problem.program.variables.length);
+    this.graph = new StateGraph(states, this.atoms ?? {});
   }
 
   /** Its tools, whose facts have its totals. */
@@ -401,7 +402,7 @@ export class BreadthFirstSearch {
     for (const violation of found.filter(({ claim }) => this.#isReported(claim.check))) {
       this.violations.push(this.#conclude(violation, violation.hash));
       this.#reported.push(violation);
-      this.#settings.onViolation?.();
+      this.#settings.onViolation?.(this.violations, () => this.statistics());
     }
   }
 

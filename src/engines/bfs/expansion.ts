@@ -5,7 +5,7 @@ import type { Counts, SearchStatistics } from "../shared/states/counters.ts";
 import type { Finding } from "../shared/states/finding.ts";
 import type { SearchTools } from "../shared/states/search-tools.ts";
 import type { FlatRate } from "./flat-rate.ts";
-import type { Edges } from "./state-graph.ts";
+import type { Edges, GraphStates } from "./state-graph.ts";
 import type { Violation } from "./violations.ts";
 
 /** Callbacks from an expansion to its search. */
@@ -44,6 +44,8 @@ export interface Expansion {
   /** See `SearchStatistics`. */
   readonly isShared: boolean;
   readonly compiled?: SearchStatistics["compiled"];
+  /** Keeps the states of a graph, unless the queue has them as packed values. */
+  readonly graphStates?: GraphStates;
   /** The counted work of expanding one state, on average. */
   readonly secondsPerState: number;
   /** Returns the threads that a level of this size can keep busy. */

@@ -3,6 +3,7 @@ import { type Budget, type ThreadGrant, tuning } from "../../runtime/index.ts";
 import type { LearningOptions } from "./learned/learner.ts";
 import type { Profiler } from "../../core/profile/index.ts";
 import type { Value } from "../../core/value/value.ts";
+import type { Verdict } from "../../semantics/verdict/verdict.ts";
 import type { SearchStatistics } from "../shared/states/counters.ts";
 import type { Checkpoints } from "./disk/checkpoint.ts";
 import type { KernelThread } from "./compiled/kernel-threads.ts";
@@ -104,7 +105,7 @@ export interface BreadthFirstSettings extends ExploreOptions {
   /** The warnings so far, for checkpoints. */
   readonly warnings?: readonly Diagnostic[];
   /** Called after each addition to `violations`. */
-  readonly onViolation?: () => void;
+  readonly onViolation?: (violations: readonly Verdict[], statistics: () => SearchStatistics) => void;
   /** The names of the checks that `goesOn` has dropped, if another search shares them. */
   readonly dropped?: string[];
   /** Another search of the same states, which gets turns between two rounds, and shares the memory budget. */

@@ -1,4 +1,5 @@
 import { invariant } from "../../base/invariant.ts";
+import { remember } from "../../base/remember.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
 import { writesRegister } from "../../core/ir/effects.ts";
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
@@ -9,7 +10,6 @@ import { trueOfAll } from "../../semantics/temporal/true-of-all.ts";
 import { engineDiagnostic } from "../../semantics/verdict/catalogue.ts";
 import { checkAssumptions } from "../../semantics/verdict/check-assumptions.ts";
 import { limitOrError } from "../../semantics/verdict/limit-verdict.ts";
-import type { Budget } from "../../runtime/index.ts";
 import { type Reporter, silentReporter } from "../../semantics/verdict/report.ts";
 import type { Untaken } from "../../semantics/verdict/untaken.ts";
 import { isExitVerdict, type Unknown, type Verdict } from "../../semantics/verdict/verdict.ts";
@@ -21,8 +21,8 @@ import { needsOneThread } from "../shared/states/needs-one-thread.ts";
 import { asymmetricConstant } from "../shared/symmetry/asymmetric-constant.ts";
 import { afterViolations } from "./violations.ts";
 import { afterSearch, asksOnlyPostcondition } from "../shared/states/after-search.ts";
-import { BreadthFirstSearch, type Observe } from "./breadth-first-search.ts";
-import { obstacleToCompiling, Race } from "./compiled/index.ts";
+import { BreadthFirstSearch } from "./breadth-first-search.ts";
+import { type Finished, type ObserveEach, obstacleToCompiling, Race } from "./compiled/index.ts";
 import { type SearchTools, searchTools } from "../shared/states/search-tools.ts";
 import { SharedSearch } from "../shared/states/shared-search.ts";
 import type { PermutationGroup } from "../shared/symmetry/generate-group.ts";
@@ -154,24 +154,17 @@ async function searchStates(
     // where a property is about the search, the states are those that this one tells apart
     const isWhole = symmetry.length === 0 && (problem.view === null || asksForQueue(problem));
     const wantsGraph = isWhole && problem.liveness.length > 0;
-    const onViolation = (): void => {
-      if (Number.isInteger(Math.log2(search.violations.length)))
-        options.onViolations?.(report([...search.violations], warnings, search.statistics()));
+    const onViolation = (found: readonly Verdict[], statistics: () => SearchStatistics): void => {
+      violations = found;
+      if (Number.isInteger(Math.log2(violations.length)))
+        options.onViolations?.(report([...violations], warnings, statistics()));
     };
     const settings = { ...options, aspect, wantsGraph, warnings, onViolation };
-    const observe: Observe = (leader) => {
-      if (leader.steps === options.bound?.steps && decidesBound(problem, leader))
-        options.bound.tell(reportOfBound(problem, leader, warnings));
-      return Promise.resolve(null);
-    };
-    const raced = mayCompile(problem, settings, reporter)
-      ? await new Race(tools, settings, reporter, observe).run()
-      : null;
-    const search = raced?.search ?? new BreadthFirstSearch(tools, settings, reporter);
-    violations = search.violations;
-    let ended = wantsGraph
-      ? await searchBehaviours(problem, search, options.budget, seed, warn)
-      : evidenceOf([raced === null ? await search.run(observe) : raced.verdict].filter((finding) => finding !== null));
+    const searched = wantsGraph
+      ? await searchBehaviours(tools, settings, reporter, warn)
+      : await searchSafety(tools, settings, reporter, warnings);
+    const { search } = searched;
+    let { ended } = searched;
     if (search.isDone && problem.liveness.length > 0) {
       if (!isWhole) ended = await searchWholeStates(problem, search, options, warn);
       ended = openBeyondDepth(ended);
@@ -183,12 +176,40 @@ async function searchStates(
   }
 }
 
-function mayCompile(problem: Problem, settings: BreadthFirstSettings, reporter: Reporter): boolean {
+/** A search that has ended. `ended` has the findings that have ended it, or else the coverage of its temporal properties. */
+interface Searched {
+  readonly search: BreadthFirstSearch;
+  readonly ended: Evidence;
+}
+
+/** Runs a breadth-first search, which is compiled if it may be and takes long. */
+async function runSearch(
+  tools: SearchTools,
+  settings: BreadthFirstSettings,
+  reporter: Reporter,
+  observe: ObserveEach,
+): Promise<Finished> {
   const { compile = "never" } = settings;
-  if (compile === "never") return false;
-  const obstacle = obstacleToCompiling(problem, settings);
-  if (obstacle !== null && compile === "always") reporter.note(`The spec is not compiled: ${obstacle}.`);
-  return obstacle === null;
+  const obstacle = compile === "never" ? null : obstacleToCompiling(tools.problem, settings);
+  if (compile !== "never" && obstacle === null) return new Race(tools, settings, reporter, observe).run();
+  if (compile === "always") reporter.note(`The spec is not compiled: ${obstacle}.`);
+  const search = new BreadthFirstSearch(tools, settings, reporter);
+  return { search, verdict: await search.run(() => observe(search, true)) };
+}
+
+async function searchSafety(
+  tools: SearchTools,
+  settings: BreadthFirstSettings,
+  reporter: Reporter,
+  warnings: readonly Diagnostic[],
+): Promise<Searched> {
+  const [{ problem }, { bound }] = [tools, settings];
+  const { search, verdict } = await runSearch(tools, settings, reporter, (one, isHeard) => {
+    if (isHeard && one.steps === bound?.steps && decidesBound(problem, one))
+      bound.tell(reportOfBound(problem, one, warnings));
+    return Promise.resolve(null);
+  });
+  return { search, ended: evidenceOf(verdict === null ? [] : [verdict]) };
 }
 
 /** Gives the facts that the evaluator reads for a POSTCONDITION the totals of the search that has ended. */
@@ -277,26 +298,35 @@ function reportOfBound(problem: Problem, search: BreadthFirstSearch, warnings: r
 /** Runs a search that keeps all states and steps, and judges properties of whole behaviours along the way and at the
  *  end. It is given up when there are more than `most` states. */
 async function searchBehaviours(
-  problem: Problem,
-  search: BreadthFirstSearch,
-  budget: Budget,
-  seed: number,
+  tools: SearchTools,
+  settings: BreadthFirstSettings,
+  reporter: Reporter,
   warn: (warning: Diagnostic) => void,
   most = Infinity,
-): Promise<Evidence> {
-  const { graph, atoms } = search;
-  invariant(atoms !== null, "a search for behaviours builds a graph");
-  const liveness = new LivenessSearch(problem, graph, atoms, budget, seed);
-  const tooMany: Verdict = {
+): Promise<Searched> {
+  // each search of a race looks for cycles at the same sizes of its graph, so the winner does not change the answer
+  const livenessOf = remember(({ graph, atoms }: BreadthFirstSearch): LivenessSearch => {
+    invariant(atoms !== null, "a search for behaviours builds a graph");
+    return new LivenessSearch(tools.problem, graph, atoms, settings.budget, settings.seed);
+  }, new WeakMap<BreadthFirstSearch, LivenessSearch>());
+  const tooMany = ({ names }: LivenessSearch): Verdict => ({
     kind: "unknown",
     depth: 0,
     reason: "incomplete",
-    detail: `${liveness.names.join(", ")}: liveness is checked without the VIEW, which gives more than ${most} states`,
-  };
-  const verdict = await search.run(async () => (await liveness.look()) ?? (graph.size > most ? tooMany : null));
-  if (verdict === null) return search.onGraph(() => liveness.finish(search.reach, search.isCut, warn));
-  if (isExitVerdict(verdict) && search.isDepthFirst) return liveness.finishAtExit(verdict, search.reach);
-  return evidenceOf([verdict.kind === "unknown" ? (liveness.found ?? verdict) : verdict]);
+    detail: `${names.join(", ")}: liveness is checked without the VIEW, which gives more than ${most} states`,
+  });
+  const { search, verdict } = await runSearch(
+    tools,
+    settings,
+    reporter,
+    async (one) => (await livenessOf(one).look()) ?? (one.graph.size > most ? tooMany(livenessOf(one)) : null),
+  );
+  const liveness = livenessOf(search);
+  if (verdict === null)
+    return { search, ended: await search.onGraph(() => liveness.finish(search.reach, search.isCut, warn)) };
+  if (isExitVerdict(verdict) && search.isDepthFirst)
+    return { search, ended: await liveness.finishAtExit(verdict, search.reach) };
+  return { search, ended: evidenceOf([verdict.kind === "unknown" ? (liveness.found ?? verdict) : verdict]) };
 }
 
 /** Properties of whole behaviours are judged by whole states, of which a VIEW may leave no end. The search for them is
@@ -333,7 +363,10 @@ export async function checkLiveness(
 ): Promise<Evidence> {
   const { workers, seed, now } = withSafeWorkers(problem, options);
   const aspect = "behaviours";
-  const tools = searchTools(aspectOf(problem, aspect), { mode: "bfs", shared: new SharedSearch(workers), seed, now });
+  // the warnings of Next are another search's to report, but a circuit traps until they have been raised
+  const warnings: Diagnostic[] = [];
+  const own = { mode: "bfs", shared: new SharedSearch(workers), seed, now, warn: warnerOf(warnings) } as const;
+  const tools = searchTools(aspectOf(problem, aspect), own);
   tools.evaluator.assumption(); // its registers
   const settings = {
     ...options,
@@ -343,9 +376,10 @@ export async function checkLiveness(
     periodic: undefined,
     aspect,
     wantsGraph: true,
+    warnings,
   } as const;
-  const search = new BreadthFirstSearch(tools, settings, silentReporter);
-  const ended = await searchBehaviours(problem, search, options.budget, seed, warn, most);
+  const { search, ended } = await searchBehaviours(tools, settings, silentReporter, warn, most);
+  warnings.filter(({ code }) => code === "W630").forEach(warn);
   if (ended.findings.length > 0) return ended;
   return { ...ended, covered: [cover([evaluation], search.reach), ...ended.covered] };
 }

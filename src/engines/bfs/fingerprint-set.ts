@@ -90,8 +90,8 @@ export class FingerprintSet {
   }
 
   /** Like `insert`, without its atomic operations; returns whether the fingerprint is new. Precondition: no other thread
-   *  inserts, and numbers are not kept. */
-  insertAlone(first: number, second: number): boolean {
+   *  inserts. */
+  insertAlone(first: number, second: number, number: number): boolean {
     const low = first === 0 ? 1 : first;
     const high = second === 0 ? 1 : second;
     const slots = this.#shardOf(high);
@@ -100,8 +100,20 @@ export class FingerprintSet {
     for (; slots[i] !== 0; i = (i + 2) & mask) if (slots[i] === low && slots[i + 1] === high) return false;
     slots[i] = low;
     slots[i + 1] = high;
+    if (this.isNumbered) slots[mask + 1 + (i >> 1)] = number;
     if (++slots[slots.length - 1] >= this.#capacity) this.isFull = true;
     return !this.isSpilled(low, high);
+  }
+
+  /** Returns the number of a fingerprint's state, or -1. Precondition: numbers are kept, and no other thread inserts. */
+  numberOf(first: number, second: number): number {
+    const low = first === 0 ? 1 : first;
+    const high = second === 0 ? 1 : second;
+    const slots = this.#shardOf(high);
+    const mask = this.#mask;
+    for (let i = (low << 1) & mask; slots[i] !== 0; i = (i + 2) & mask)
+      if (slots[i] === low && slots[i + 1] === high) return slots[mask + 1 + (i >> 1)];
+    return -1;
   }
 
   /** Loads the slots of some fingerprints into the processor's cache. They start at every `stride`-th word from `from` to

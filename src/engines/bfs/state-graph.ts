@@ -4,9 +4,7 @@ import type { Moment } from "../../semantics/evaluator/index.ts";
 import { IntList } from "../../base/int-list.ts";
 import { LimitReached } from "../../runtime/index.ts";
 import { BitRows } from "./bit-rows.ts";
-import { BytePages } from "./byte-pages.ts";
-import { type Batch, BatchReader } from "./state-batches.ts";
-import type { StateCodec } from "./state-codec.ts";
+import type { Batch } from "./state-batches.ts";
 
 /** The successors of a batch within the constraints. Each state has a number of words, and then those words: its own
  *  bits, and the number and the bits of each successor. The bits are those of NOTE(atoms). */
@@ -18,49 +16,46 @@ export const unexpanded: Edges = Int32Array.of(-1);
 /** The numbers of states and edges are 32-bit integers. */
 export const maxGraphIndex = 2 ** 31 - 1;
 
+/** The states of a graph, in the format of the queue that they come from. */
+export interface GraphStates {
+  readonly bytes: number;
+  /** Adds a node for each state of the batch. */
+  add(batch: Batch): void;
+  /** Reads the state of a node into `values`. */
+  read(node: number, values: Value[]): void;
+  /** Returns the node of a state, by its number in `Edges`. */
+  nodeOf(state: number): number;
+}
+
 /** The state graph of a breadth-first search, built level by level. Nodes are numbered in the order of discovery, and a
  *  node's edges are contiguous. The last edge of every expanded node is its stuttering step; other nodes have no edges.
- *  Cost: 16 bytes a state (20 with several threads) besides its packed values, and 4 bytes an edge, plus
- *  their bits. */
+ *  Cost: 8 bytes a state besides its `GraphStates`, and 4 bytes an edge, plus their bits. */
 export class StateGraph {
   /** The moment of each node, if the nodes were not expanded in their order; see `Moments`. */
   moments: readonly Required<Moment>[] | null = null;
   /** The bits of NOTE(atoms), by node and by edge. */
   readonly stateBits: BitRows;
   readonly stepBits: BitRows;
-  readonly #codec: StateCodec;
-  readonly #variables: number;
-  readonly #reader = new BatchReader();
-  /** Copies of the batches. */
-  readonly #memory = new BytePages();
-  readonly #pages: Uint8Array[] = [];
-  /** For each node, the page that holds its encoded state, and the offset in that page. */
-  readonly #page = new IntList();
-  readonly #offset = new IntList();
+  readonly #states: GraphStates;
   /** For each expanded node, the index of its first edge. */
   readonly #firstEdge = new IntList();
   /** For each edge, the node that it leads to. */
   readonly #target = new IntList();
   /** For each node, the source of the last edge to it. That detects duplicate edges. */
   readonly #seenFrom = new IntList();
-  /** Maps each thread's state numbers to nodes. Empty with one thread, where the two are equal. */
-  readonly #nodes: readonly IntList[];
   #initial = 0;
-  #packedBytes = 0;
   /** The first node of each level. */
   readonly #levels: number[] = [];
   #expanded = Infinity;
 
-  constructor(codec: StateCodec, threads: number, variables: number, { stateWords = 0, stepWords = 0 } = {}) {
+  constructor(states: GraphStates, { stateWords = 0, stepWords = 0 } = {}) {
     this.stateBits = new BitRows(stateWords);
     this.stepBits = new BitRows(stepWords);
-    this.#codec = codec;
-    this.#variables = variables;
-    this.#nodes = threads === 1 ? [] : Array.from({ length: threads }, () => new IntList());
+    this.#states = states;
   }
 
   get size(): number {
-    return this.#offset.length;
+    return this.#seenFrom.length;
   }
 
   get edges(): number {
@@ -89,8 +84,8 @@ export class StateGraph {
   }
 
   get bytes(): number {
-    const lists = [this.#page, this.#offset, this.#firstEdge, this.#target, this.#seenFrom, ...this.#nodes];
-    return [...lists, this.stateBits, this.stepBits].reduce((sum, list) => sum + list.bytes, this.#packedBytes);
+    const parts = [this.#states, this.#firstEdge, this.#target, this.#seenFrom, this.stateBits, this.stepBits];
+    return parts.reduce((sum, { bytes }) => sum + bytes, 0);
   }
 
   /** Adds a level: the new states, and the edges from the previous level, batch by batch. */
@@ -129,28 +124,12 @@ export class StateGraph {
 
   /** Reads the state of a node into `values`. */
   read(node: number, values: Value[]): void {
-    values.length = this.#variables;
-    this.#codec.readState(this.#pages[this.#page.at(node)], this.#offset.at(node), values);
+    this.#states.read(node, values);
   }
 
-  /** Adds a node for each state of the batch. */
   #add(batch: Batch): void {
-    const reader = this.#reader;
-    const threads = this.#nodes.length;
-    reader.open(batch);
-    const memory = this.#memory;
-    if (memory.reserve(batch.bytes.length) || this.#pages.length === 0) this.#pages.push(memory.page);
-    const start = memory.at;
-    memory.page.set(batch.bytes, start);
-    memory.at += batch.bytes.length;
-    this.#packedBytes += batch.bytes.length;
-    while (reader.left > 0) {
-      reader.next();
-      if (threads > 0) this.#nodes[reader.state % threads].push(this.size);
-      this.#page.push(this.#pages.length - 1);
-      this.#offset.push(start + reader.at);
-      this.#seenFrom.push(-1);
-    }
+    this.#states.add(batch);
+    for (let i = 0; i < batch.count; i++) this.#seenFrom.push(-1);
   }
 
   /** Adds the edges of the next unexpanded nodes, each followed by its stuttering step. */
@@ -166,7 +145,7 @@ export class StateGraph {
       if (words === unexpanded) return;
       const end = at + 1 + words[at];
       for (at += 1 + stateBits.width; at < end; at += 1 + stepBits.width) {
-        const to = this.#nodeOf(words[at]);
+        const to = this.#states.nodeOf(words[at]);
         if (to === node || seenFrom.at(to) === node) continue;
         seenFrom.set(to, node);
         target.push(to);
@@ -175,12 +154,6 @@ export class StateGraph {
       target.push(node);
       stepBits.pushZeros();
     }
-  }
-
-  /** A state number is `index * threads + thread`, where the index counts the states that the thread has found. */
-  #nodeOf(state: number): number {
-    const threads = this.#nodes.length;
-    return threads === 0 ? state : this.#nodes[state % threads].at(Math.floor(state / threads));
   }
 }
 

@@ -5,6 +5,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { type Answer, exitCodeOf } from "../../../src/commands/answer/index.ts";
 import { explore, exportModel, induct, prove, simulate, tests, trace } from "../../../src/commands/api/index.ts";
 import { toText } from "../../../src/commands/report/index.ts";
+import { PackedStates } from "../../../src/engines/bfs/packed-states.ts";
 import { StateCodec } from "../../../src/engines/bfs/state-codec.ts";
 import { StateGraph } from "../../../src/engines/bfs/state-graph.ts";
 import { LimitReached } from "../../../src/runtime/index.ts";
@@ -149,5 +150,5 @@ test.each(rows)("%s: exit code %i, %s", async (name, code, message) => {
 test("the liveness graph refuses more edges than it can number", () => {
   // 2^31 edges in all, without the memory for them: every chunk is the same array
   const edges = Array<Int32Array>(2 ** 15).fill(new Int32Array(2 ** 16));
-  expect(() => new StateGraph(new StateCodec(0, 1), 1, 1).grow(edges, [])).toThrow(LimitReached);
+  expect(() => new StateGraph(new PackedStates(new StateCodec(0, 1), 1, 1)).grow(edges, [])).toThrow(LimitReached);
 });

@@ -14,6 +14,7 @@ import type { Circuit } from "./circuit/build-circuit.ts";
 import { type FeatureHash, fingerprintOf, type Hashes } from "./feature-hash.ts";
 import type { Features, Row } from "./features.ts";
 import * as format from "./format.ts";
+import type { EdgeWriter } from "./graph/edge-writer.ts";
 import type { Expanded } from "./kernel.ts";
 import { differencesOf, RowReader, RowWriter } from "./row-batches.ts";
 
@@ -22,6 +23,8 @@ export interface CommitParts {
   readonly store: StateStore;
   readonly features: Features;
   readonly hash: FeatureHash;
+  /** Null unless the search builds a state graph. */
+  readonly edges: EdgeWriter | null;
   /** Whether a violated check is collected in `violations` and dropped. */
   readonly dropsChecks: boolean;
   /** Makes room in the table. */
@@ -44,6 +47,8 @@ export class Commit {
   #tally: Tally = emptyTally(0);
   #circuit: Circuit | null = null;
   #earlier: readonly Counts[] = [];
+  /** The states in the table, which a graph numbers in their order. */
+  #inserted = 0;
   #batch: QueuedBatch = { first: -1, count: 0, bytes: new Uint8Array(0) };
   #reader = new RowReader(new Uint16Array(0), 0);
   /** The state that the explicit evaluator expands, and the successor that it has entered last. */
@@ -122,7 +127,7 @@ export class Commit {
     const [writer, tally, { first }] = [this.#writer, this.#tally, this.#batch];
     const { degrees, found } = tally;
     let [at, prefetched] = [this.firstCandidate, 0];
-    let [lastParent, degree] = [-1, 0];
+    let [lastParent, degree, inserted] = [-1, 0, this.#inserted];
     for (; at < candidates.length && candidates[at + format.candidateParent] < stop; at += format.candidateWords) {
       if (at >= prefetched) {
         prefetched = at + prefetchCount * format.candidateWords;
@@ -131,12 +136,13 @@ export class Commit {
       const low = candidates[at + format.candidateLow];
       const high = candidates[at + format.candidateHigh];
       const action = candidates[at + format.candidateAction];
-      const isNew = action !== format.excludedAction && set.insertAlone(low, high);
+      const isNew = action !== format.excludedAction && set.insertAlone(low, high, inserted);
       if (set.isFull) this.#parts.room();
       writer.advance();
       if (!isNew) continue;
       const parent = candidates[at + format.candidateParent];
       writer.write(low, high, first + parent);
+      inserted++;
       found[action]++;
       tally.distinct++;
       degree = parent === lastParent ? degree + 1 : 1;
@@ -146,6 +152,7 @@ export class Commit {
       degrees[degree]++;
     }
     this.firstCandidate = at;
+    this.#inserted = inserted;
   }
 
   /** Expands the current state with the explicit evaluator, and moves on. `level` counts from 1. */
@@ -185,13 +192,15 @@ export class Commit {
   }
 
   #visitor(): Visitor {
-    const { store, features, hash, room, dropsChecks } = this.#parts;
+    const { store, features, hash, edges, room, dropsChecks } = this.#parts;
     return {
       enter: (state) => {
         const flips = features.difference(this.#source.state, features.view.extendKept(state));
         const [low, high] = fingerprintOf(hash.after(this.#source.hashes, flips));
         this.#entered = { flips, low, high };
-        const isNew = store.set.insertAlone(low, high);
+        const isNew = store.set.insertAlone(low, high, this.#inserted);
+        if (isNew) this.#inserted++;
+        if (this.position >= 0) edges?.addInterpreted(this.index, low, high);
         if (store.set.isFull) room();
         return isNew;
       },

@@ -10,7 +10,9 @@ import { randomFrom } from "../../../semantics/evaluator/runtime/random.ts";
 import { interchangeOf } from "../../shared/symmetry/group-interchange.ts";
 import { type Permutation, permute } from "../../shared/symmetry/symmetry.ts";
 import type { BreadthFirstSearch } from "../breadth-first-search.ts";
-import { buildCircuit, type Circuit, type CircuitRequest } from "./circuit/build-circuit.ts";
+import type { AtomPlan, Group } from "../liveness/atom-plan.ts";
+import { buildCircuit, type Circuit } from "./circuit/build-circuit.ts";
+import type { CircuitRequest } from "./circuit/circuit-request.ts";
 import { isRefusal } from "./circuit/is-refusal.ts";
 import { Disagreement, NoCircuit } from "./failures.ts";
 import type { FeatureHash } from "./feature-hash.ts";
@@ -34,6 +36,7 @@ export interface CompilerParts {
   readonly problem: Problem & { readonly next: Expr };
   readonly features: Features;
   readonly hash: FeatureHash;
+  readonly atoms: AtomPlan | null;
   readonly symmetry: readonly Permutation[];
   /** Whether a comparison must trap if it fails in any order of the symmetric values; see NOTE(hidden-errors). */
   readonly findsHiddenErrors: boolean;
@@ -58,6 +61,7 @@ export class Compiler {
   readonly #random: () => number;
   readonly #lookAhead: LookAhead;
   readonly #interpreted = new Set<Check>();
+  readonly #undecided = new Set<Group>();
   /** A random sample of the states that have trapped since the last encoding, their number, and their work. */
   #trapped: Row[] = [];
   #trapCount = 0;
@@ -169,7 +173,7 @@ export class Compiler {
   }
 
   #request(sample: readonly Row[]): CircuitRequest {
-    const { problem, features, hash, symmetry, dropped, mayWarn, maxTerms } = this.#parts;
+    const { problem, features, hash, atoms, symmetry, dropped, mayWarn, maxTerms } = this.#parts;
     const checks = problem.checks.filter(({ role, name }) => role !== "required" || !dropped.includes(name));
     const isCheap = this.circuit !== null && this.#lastEncoding < tuning.compiled.encoding.whole;
     const exchanges = exchangesOf(symmetry);
@@ -177,10 +181,12 @@ export class Compiler {
       problem: { ...problem, checks },
       features,
       hash,
+      atoms,
       exchanges,
       mayWarn,
       maxTerms,
       interpreted: this.#interpreted,
+      undecided: this.#undecided,
       sample,
       hasAllBranches: isCheap,
     };

@@ -8,11 +8,13 @@ import type { State } from "../../shared/states/expander.ts";
 import type { SearchTools } from "../../shared/states/search-tools.ts";
 import { type Permutation, permute } from "../../shared/symmetry/symmetry.ts";
 import type { FingerprintSet } from "../fingerprint-set.ts";
+import type { AtomPlan } from "../liveness/atom-plan.ts";
 import { type Circuit, keyOfAction } from "./circuit/build-circuit.ts";
 import { Disagreement } from "./failures.ts";
 import { exactDifference, type FeatureHash, fingerprintOf, type Hashes } from "./feature-hash.ts";
 import type { Features, Row } from "./features.ts";
 import * as format from "./format.ts";
+import { type FoundEdge, faultInEdges } from "./graph/check-edges.ts";
 import type { Expanded } from "./kernel.ts";
 
 export interface CrossCheckParts {
@@ -21,6 +23,7 @@ export interface CrossCheckParts {
   readonly features: Features;
   readonly hash: FeatureHash;
   readonly set: FingerprintSet;
+  readonly atoms: AtomPlan | null;
   readonly dropped: readonly string[];
   readonly seed: number;
 }
@@ -93,7 +96,7 @@ export class CrossCheck {
   }
 
   #compare(row: Row, queued: Kept["fingerprint"], expanded: Expanded, index: number, first: number): void {
-    const { tools, features, hash, dropped, next } = this.#parts;
+    const { tools, features, hash, atoms, dropped, next } = this.#parts;
     const { view } = features;
     const { evaluator } = tools;
     for (const name of dropped) this.#judge.drop(name);
@@ -107,10 +110,13 @@ export class CrossCheck {
     if (steps.length !== expanded.generated[index]) disagree("the number of successors");
     if (steps.length === 0 && tools.problem.checkDeadlock) disagree("a deadlock");
     let checksum = 0n;
+    const edges: FoundEdge[] = [];
+    const outside = new Set<string>();
     const kept = steps.flatMap(({ successor, label }): readonly Kept[] => {
       const { name, defined: span } = evaluator.labels[label];
       const action = this.#numbers.get(keyOfAction({ name, span })) ?? disagree(`the action ${name}`);
-      const isKept = this.#judge.allowsState(successor, failed) && this.#judge.allowsStep(state, successor, failed);
+      const isWithin = this.#judge.allowsState(successor, failed);
+      const isKept = isWithin && this.#judge.allowsStep(state, successor, failed);
       const flips = features.difference(extended, isKept ? view.extendKept(successor) : view.extend(successor));
       const fingerprint = fingerprintOf(hash.after(hashes, flips));
       this.#unchecked.delete(action);
@@ -118,10 +124,14 @@ export class CrossCheck {
       if (!isKept && !expanded.isCut) disagree("a constraint");
       if (!isKept || !this.#isKnown(fingerprint)) this.#judge.state(successor, failed);
       this.#judge.step(state, successor, failed);
+      if (!isWithin) outside.add(fingerprint.join());
+      if (isKept && flips.length > 0) edges.push({ successor, fingerprint });
       return isKept ? [{ action, flips, fingerprint }] : [];
     });
     if (BigInt.asUintN(64, checksum) !== expanded.checksums[index]) disagree("the successors");
     if (this.#textOfNew(kept) !== this.#textOfNew(candidatesOf(expanded, index, first))) disagree("the new states");
+    const fault = atoms && faultInEdges(atoms, expanded, index, state, edges, outside);
+    if (fault !== null) disagree(fault);
   }
 
   /** The keys must give a state, under a permutation, the hash that its image has without one. */

@@ -26,7 +26,14 @@ export const checksAtField = 8;
 export const checksKnownField = 9;
 /** Whether the host evaluates an invariant itself, and so also needs the candidates that a constraint excludes. */
 export const keepsExcludedField = 10;
-export const headerWords = 11;
+/** Whether the search builds a state graph, and the words that the atoms take for a state and for a step. */
+export const listsEdgesField = 11;
+export const stateWordsField = 12;
+export const stepWordsField = 13;
+/** For each group of atoms, its program or 0; see NOTE(compiled atoms). */
+export const atomsAtField = 14;
+export const atomGroups = 2;
+export const headerWords = atomsAtField + atomGroups;
 
 // An instruction is an opcode and the words that its comment lists. An *operand* is the byte offset of a register, plus
 // 1 if it is negated. Register 0 is TRUE, and register f + 1 holds feature f.
@@ -65,6 +72,15 @@ export const candidateTo = 5;
 export const candidateWords = 6;
 /** In place of an action: a constraint excludes the candidate. */
 export const excludedAction = -1;
+
+// For a state graph, each state of a batch is a *source*: the number of edges up to its last, and the words of its atoms.
+export const sourceEnd = 0;
+export const sourceBits = 1;
+// An *edge* is a step that changes the state, within the action constraints: the fingerprint of its target, and the words
+// of its atoms.
+export const edgeLow = 0;
+export const edgeHigh = 1;
+export const edgeBits = 2;
 
 /** In place of a state's number of successors: the explicit evaluator has to expand it. */
 export const trapped = -1;

@@ -9,8 +9,8 @@ export interface Stored extends Expanded {
 
 /** Copies a result out of the kernel's memory, into `spare` if it fits. */
 export function handOver(expanded: Expanded, spare: SharedArrayBuffer | undefined): Stored {
-  const { checksums, taken, generated, witnesses, candidates, flips, differences } = expanded;
-  const arrays = [checksums, taken, generated, witnesses, candidates, flips, differences];
+  const { checksums, taken, generated, witnesses, candidates, sources, edges, flips, differences } = expanded;
+  const arrays = [checksums, taken, generated, witnesses, candidates, sources, edges, flips, differences];
   const bytes = arrays.reduce((sum, { byteLength }) => sum + byteLength, 0);
   const buffer = spare !== undefined && spare.byteLength >= bytes ? spare : sharedBuffer(2 * bytes);
   let end = 0;
@@ -28,6 +28,8 @@ export function handOver(expanded: Expanded, spare: SharedArrayBuffer | undefine
     generated: new Int32Array(buffer, copy(generated), generated.length),
     witnesses: new Int32Array(buffer, copy(witnesses), witnesses.length),
     candidates: new Int32Array(buffer, copy(candidates), candidates.length),
+    sources: new Int32Array(buffer, copy(sources), sources.length),
+    edges: new Int32Array(buffer, copy(edges), edges.length),
     flips: new Uint16Array(buffer, copy(flips), flips.length),
     differences: new Uint16Array(buffer, copy(differences), differences.length),
   };

@@ -4,4 +4,4 @@
 // Invariant: the states, their order and all counts are those of the interpreter with one worker.
 // Start reading at `race.ts`, then `compiled-expansion.ts`; docs/internals/compiled-search.md has an example.
 export { obstacleToCompiling } from "./obstacle-to-compiling.ts";
-export { Race } from "./race.ts";
+export { type Finished, type ObserveEach, Race } from "./race.ts";

@@ -17,6 +17,9 @@ export interface Expanded {
   readonly flips: Uint16Array;
   /** The same candidates, in the format of a batch. */
   readonly differences: Uint16Array;
+  /** Empty unless the circuit has `listsEdgesField`. Those of a trapped state mean nothing. */
+  readonly sources: Int32Array;
+  readonly edges: Int32Array;
   /** For each action. */
   readonly taken: Float64Array;
   readonly witnesses: Int32Array;
@@ -47,8 +50,8 @@ declare const WebAssembly: {
 export type KernelCode = object;
 
 type Getter =
-  | `${"generated" | "checksums" | "known" | "flips" | "differences" | "taken" | "witnesses"}At`
-  | `${"candidate" | "flip" | "difference" | "gate"}Count`
+  | `${"generated" | "checksums" | "known" | "flips" | "differences" | "taken" | "witnesses" | "sources" | "edges"}At`
+  | `${"candidate" | "flip" | "difference" | "gate" | "sourceWord" | "edgeWord"}Count`
   | "isCut";
 
 interface Exports extends Readonly<Record<Getter, () => number>> {
@@ -132,6 +135,8 @@ export class Kernel {
       candidates: this.#candidates,
       flips: new Uint16Array(buffer, kernel.flipsAt() >>> 0, kernel.flipCount()),
       differences: new Uint16Array(buffer, kernel.differencesAt() >>> 0, kernel.differenceCount()),
+      sources: new Int32Array(buffer, kernel.sourcesAt() >>> 0, kernel.sourceWordCount()),
+      edges: new Int32Array(buffer, kernel.edgesAt() >>> 0, kernel.edgeWordCount()),
       taken: new Float64Array(buffer, kernel.takenAt() >>> 0, this.#actions),
       witnesses: new Int32Array(buffer, kernel.witnessesAt() >>> 0, this.#actions),
       isCut: kernel.isCut() !== 0,

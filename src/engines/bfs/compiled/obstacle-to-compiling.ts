@@ -13,11 +13,12 @@ const composes = reaches((e) => e.kind === "builtin" && e.operator === "\\cdot")
 /** Returns why only the interpreter can run this search, or null. This is the precondition of the compiled search. */
 export function obstacleToCompiling(problem: Problem, settings: BreadthFirstSettings): string | null {
   const { program } = problem;
-  const searched = searchedExpressions(problem);
+  // a graph has a VIEW only if a temporal formula reads the queue, which is an effect
+  const temporal = settings.wantsGraph ? [...problem.fairness, ...problem.liveness.map(({ expr }) => expr)] : [];
+  const searched = [...searchedExpressions(problem), ...temporal];
   const { checkpoints, maxViolations, onState, onLeftOut, profiler, periodic } = settings;
   const obstacles: readonly (readonly [applies: boolean, reason: string])[] = [
     [program.variables.length === 0, "the spec has no variables"],
-    [settings.wantsGraph, "a temporal property needs the state graph"],
     [settings.depthFirst === true, "the search is depth-first"],
     [checkpoints !== undefined, "the search saves checkpoints"],
     [maxViolations !== undefined, "the search reports every violation"],

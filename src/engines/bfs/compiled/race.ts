@@ -17,6 +17,15 @@ import { Disagreement, NoCircuit } from "./failures.ts";
 /** Thrown through the search that waits for its turn, when the other has ended. */
 class Overtaken {}
 
+/** Called after each level of either search; a verdict ends both. A search `isHeard` while it is the leader. */
+export type ObserveEach = (search: BreadthFirstSearch, isHeard: boolean) => ReturnType<Observe>;
+
+/** The search that has ended, and the result of its `run`. */
+export interface Finished {
+  readonly search: BreadthFirstSearch;
+  readonly verdict: Verdict | null;
+}
+
 /** One breadth-first search, by the interpreter and the compiled search in turns. Precondition: `obstacleToCompiling`
  *  finds none. */
 export class Race {
@@ -30,7 +39,7 @@ export class Race {
   /** Settles when the compiled search has ended or was discarded; null before its first turn. */
   #running: Promise<void> | null = null;
   /** The search that has decided, and its verdict. */
-  #winner: { readonly search: BreadthFirstSearch; readonly verdict: Verdict | null } | null = null;
+  #winner: Finished | null = null;
   /** Ends the wait of the search that does not have the turn. */
   #resume = (): void => {};
   #isOver = false;
@@ -52,8 +61,7 @@ export class Race {
   #heard: { readonly search: BreadthFirstSearch; readonly expanded: number } | null = null;
   #lastProgress: StepProgress | null = null;
 
-  /** `observe` is called after each level of the leader. */
-  constructor(tools: SearchTools, settings: BreadthFirstSettings, reporter: Reporter, observe: Observe) {
+  constructor(tools: SearchTools, settings: BreadthFirstSettings, reporter: Reporter, observe: ObserveEach) {
     const onInitialStates = (count: number): void => {
       if (this.#initialWork === null) settings.onInitialStates?.(count);
       this.#initialWork ??= this.#worked();
@@ -61,7 +69,7 @@ export class Race {
     this.#tools = tools;
     this.#settings = { ...settings, onInitialStates, dropped: [] };
     this.#reporter = reporter;
-    this.#observe = (search) => (this.#hears(search) ? observe(search) : Promise.resolve(null));
+    this.#observe = (search) => observe(search, this.#hears(search));
     this.#isForced = settings.compile === "always";
     this.#timeShare = this.#timeLoan = tuning.compiled.loan.share * settings.budget.millisecondsLeft();
     const rival = {
@@ -73,8 +81,7 @@ export class Race {
     this.#interpreter = new BreadthFirstSearch(tools, { ...this.#settings, rival }, own);
   }
 
-  /** Returns the search that has ended, and the result of its `run`. */
-  async run(): Promise<{ readonly search: BreadthFirstSearch; readonly verdict: Verdict | null }> {
+  async run(): Promise<Finished> {
     try {
       if (this.#isForced) await this.#lendTurn();
       const verdict = await this.#interpreter.run(this.#observe);
@@ -195,7 +202,7 @@ export class Race {
         this.#tools,
         settings,
         this.#reporterOf(() => search),
-        (store, hooks) => new CompiledExpansion(this.#tools, store, settings, hooks, turn),
+        (store, hooks, atoms) => new CompiledExpansion(this.#tools, store, settings, hooks, atoms, turn),
       );
       this.#compiled = search;
       const verdict = await search.run(this.#observe);

@@ -30,9 +30,16 @@ export class RowReader {
   #passed = 0;
   #at = 0;
 
-  constructor(differences: Uint16Array, featureCount: number) {
+  /** `before` is the row of the state before the first, if the differences start within a batch. */
+  constructor(differences: Uint16Array, featureCount: number, before: Row = []) {
     this.#differences = differences;
     this.#bits = new Uint8Array(featureCount);
+    for (const feature of before) this.#bits[feature] = 1;
+  }
+
+  /** The differences of the states after the one that was read last. */
+  get rest(): Uint16Array {
+    return this.#differences.subarray(this.#at);
   }
 
   rowAt(index: number): Row {

@@ -1,5 +1,5 @@
 import { mayHaveOther } from "../../../core/ir/effects.ts";
-import type { Problem } from "../../../core/ir/ir.ts";
+import type { Expr, Problem } from "../../../core/ir/ir.ts";
 import { mayCreateModelValue } from "../../../core/ir/may-create-model-value.ts";
 import { EvaluationError } from "../../../semantics/evaluator/index.ts";
 import { atomsOf, type Formula } from "../../../semantics/temporal/formula.ts";
@@ -9,7 +9,8 @@ import { LivenessFormulas } from "./formulas.ts";
 
 /** Atoms that are decided together. A state's bit of the same number says whether they were. */
 export const group = {
-  /** Fairness conditions that must be evaluated everywhere before a success, because they may have errors. */
+  /** Fairness conditions that must be evaluated everywhere before a success, because they may have errors. A circuit
+   *  decides the other fairness conditions with them. */
   required: 0,
   /** Other state predicates. The search for cycles needs only some of them, so one thread leaves them to it. */
   optional: 1,
@@ -21,7 +22,8 @@ export type Group = (typeof group)[keyof typeof group];
 export interface AtomBit {
   readonly group: Group;
   readonly bit: number;
-  /** For a step atom, its ENABLED. Where that is false the step atom is undecided, since it may have an error. */
+  /** For a step atom, its ENABLED. Where that is false the step atom is undecided, since it may have an error. A circuit
+   *  rules that out, and decides it on every step. */
   readonly enabled?: number;
 }
 
@@ -50,7 +52,7 @@ export interface AtomPlan {
 const hasEffect = mayHaveOther(["assert"]);
 
 /** Translates the temporal formulas, and chooses the atoms for NOTE(atoms). */
-export function planAtoms(problem: Problem, seed: number): AtomPlan {
+export function planAtoms(problem: Problem, seed: number, decider: "evaluator" | "circuit" = "evaluator"): AtomPlan {
   const { program } = problem;
   const formulas = new LivenessFormulas(problem, seed);
   const { atoms, evaluable, fairSteps } = formulas.translator;
@@ -60,8 +62,10 @@ export function planAtoms(problem: Problem, seed: number): AtomPlan {
   };
   const applies = problem.view === null && program.skipsUndefined !== true;
   const used = new Set(applies ? translated(problem, formulas).flatMap(recurringAtoms).filter(isDecidable) : []);
+  const isPaired = (enabled: number, taken: number): boolean =>
+    decider === "circuit" ? isEnabledOf(atoms[enabled].expr, atoms[taken].expr) : !evaluable.has(enabled);
   const steps = new Map(
-    [...fairSteps].filter(([enabled, taken]) => used.has(enabled) && used.has(taken) && !evaluable.has(enabled)),
+    [...fairSteps].filter(([enabled, taken]) => used.has(enabled) && used.has(taken) && isPaired(enabled, taken)),
   );
   const required = [...steps.keys()];
   const optional = [...used].filter((atom) => !atoms[atom].ofStep && !steps.has(atom));
@@ -69,10 +73,19 @@ export function planAtoms(problem: Problem, seed: number): AtomPlan {
   let stateBits = used.size === 0 ? 0 : Object.keys(group).length;
   for (const atom of required) bits[atom] = { group: group.required, bit: stateBits++ };
   for (const atom of optional) bits[atom] = { group: group.optional, bit: stateBits++ };
-  for (const [bit, [enabled, atom]] of [...steps].entries()) bits[atom] = { group: group.required, bit, enabled };
+  for (const [bit, [enabled, atom]] of [...steps].entries())
+    bits[atom] = { group: group.required, bit, ...(decider === "evaluator" && { enabled }) };
   const families = [familiesOf(program, atoms, required), familiesOf(program, atoms, optional)] as const;
   const words = { stateWords: Math.ceil(stateBits / 32), stepWords: Math.ceil(steps.size / 32) };
   return { formulas, bits, families, steps, ...words };
+}
+
+/** Whether an ENABLED is true exactly where the action has a step. That of an INSTANCE need not be: it chooses values for
+ *  the variables of the inner module. */
+function isEnabledOf(enabled: Expr, taken: Expr): boolean {
+  if (enabled.kind === "let" && taken.kind === "let") return isEnabledOf(enabled.body, taken.body);
+  if (enabled.kind !== "enabled" || enabled.body.kind !== "angle-action" || taken.kind !== "angle-action") return false;
+  return enabled.body.action === taken.action && enabled.body.subscript === taken.subscript;
 }
 
 /** Returns the formulas that can be translated. `LivenessSearch` reports the others. */

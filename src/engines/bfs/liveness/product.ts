@@ -122,6 +122,7 @@ class ReachableProduct implements Product {
   #expand(vertex: number, tableau: Tableau, valuation: Valuation): void {
     const graph = this.#graph;
     const node = this.#node.at(vertex);
+    if (graph.firstEdge(node) === graph.firstEdge(node + 1)) return; // its atoms are decided when it is expanded
     const demands = this.#demands.at(vertex);
     const atSteps = tableau.looksAtSteps(demands);
     const all = atSteps ? null : tableau.successors(demands, valuation.at(node, null));

@@ -129,8 +129,9 @@ export class Valuation {
     const { stateBits, stepBits } = this.#graph;
     const place = this.#plan.bits[atom];
     if (place === undefined || !stateBits.has(node, place.group)) return undefined;
-    if (place.enabled === undefined) return stateBits.has(node, place.bit);
-    return edge !== null && this.#decided(place.enabled, node, null) ? stepBits.has(edge, place.bit) : undefined;
+    if (!this.isOfStep(atom)) return stateBits.has(node, place.bit);
+    const isDecided = edge !== null && (place.enabled === undefined || this.#decided(place.enabled, node, null));
+    return isDecided ? stepBits.has(edge, place.bit) : undefined;
   }
 
   isOfStep(atom: number): boolean {

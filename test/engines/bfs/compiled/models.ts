@@ -211,3 +211,51 @@ V == <<x, s>>`,
   ),
   "a POSTCONDITION": checked(r`TLCGet("stats").distinct = 96 /\ TLCGet("diameter") = 9`, "POSTCONDITION"),
 };
+
+/** The usual steps under these fairness conditions, with a temporal property. */
+export function fair(fairness: string, property: string, init?: string, definitions = "", sections = ""): SmallModel {
+  const { spec } = model(
+    r`vars == <<x, y, s>>
+${definitions}
+Spec == Init /\ [][Usual]_vars /\ ${fairness}
+Live == ${property}`,
+    "",
+    init,
+  );
+  return { spec, config: `SPECIFICATION Spec PROPERTY Live CONSTANT P = {a, b, c}\n${sections}` };
+}
+
+const addsAll = r`\A p \in P : WF_vars(Add(p))`;
+
+/** Like `models`, with a temporal property. */
+export const temporalModels: Readonly<Record<string, SmallModel>> = {
+  "weak fairness": fair(addsAll, "<>[](s = P)"),
+  "a starved action": fair(r`WF_vars(Tick) /\ \A p \in P : WF_vars(x = 1 /\ Add(p))`, "<>(s = P)"),
+  "strong fairness": fair(r`WF_vars(Tick) /\ \A p \in P : SF_vars(x = 1 /\ Add(p))`, r`y = 1 ~> s = P`),
+  "fairness of Next": fair("WF_vars(Usual)", r`[]<>(x = 0 \/ y = 0)`),
+  "a step that two actions take": fair(r`WF_vars(x' = (x + 5) % 4 /\ y' = y /\ s' = s)`, "[]<>(x = 2)"),
+  "a fair action that Next lacks": fair(
+    r`WF_vars(x = 3 /\ x' = 1 /\ y' = y /\ s' = s) /\ WF_vars(Tick)`,
+    "<>[](x < 3)",
+  ),
+  "a fair action that leaves variables open": fair("WF_x(x' = (x + 1) % 4)", "[]<>(x = 2)"),
+  "a subscript that an action keeps": fair(r`WF_y(Tick \/ Tock)`, "[]<>(x = 2)"),
+  "a fair action outside the constraint": fair("WF_vars(Tick)", "<>(x = 3)", undefined, "C == x < 3", "CONSTRAINT C"),
+  "a fair action outside the action constraint": fair(
+    r`WF_vars(Tick) /\ WF_vars(Tock)`,
+    "[]<>(x = 0)",
+    undefined,
+    "C == x' >= x",
+    "ACTION_CONSTRAINT C",
+  ),
+  "more than 32 fairness conditions": fair(
+    r`\A i \in 0..3, j \in 0..2, p \in P : SF_vars(x = i /\ y = j /\ Add(p))`,
+    r`<>(s = P) /\ []<>(x = 3)`,
+  ),
+  "a predicate that fails": fair(addsAll, r`x = 1 ~> 1 \div (2 - y) = 0`),
+  "a predicate with ENABLED, and a property of steps": fair(
+    addsAll,
+    r`<>[]~ENABLED <<Add(CHOOSE p \in P : TRUE)>>_s /\ []<><<Tick>>_x`,
+  ),
+  "SYMMETRY and a temporal property": fair(addsAll, "<>[](s = P)", undefined, "", "SYMMETRY Sym"),
+};

@@ -8,7 +8,7 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import { compileKernel, kernelSources } from "../../../../build-kernel.js";
 import { temporaryFolder } from "../../../temporary-folder.ts";
 import { root } from "../../../tidy/sources.ts";
-import { models } from "./models.ts";
+import { models, temporalModels } from "./models.ts";
 
 const folder = "src/engines/bfs/compiled";
 
@@ -72,11 +72,14 @@ test.each([
   ["row-batches.ts", "this.#sourceAt = from;", "", "plain steps"],
   ["circuit/build-circuit.ts", "hidden.has(e.variable)", "false", "a known view outside a constraint"],
   ["circuit/encode-steps.ts", "reads.every(", "reads.some(", "a VIEW that is an expression"],
+  ["kernel/edges.ts", "=== difference) setBit", "!== difference) setBit", "weak fairness"],
+  ["kernel/candidates.ts", "if (!step.isExcluded && step.", "if (step.", "a fair action outside the action constraint"],
 ])("a fault in %s is caught: %s", async (file, right, wrong, name) => {
   const search = await searchWithFault(file, right, wrong);
   vi.stubEnv("TALUS_FAIL_ON_CONTRADICTION", undefined);
   onTestFinished(() => void vi.unstubAllEnvs());
-  const [faulty, interpreted] = [await search(models[name], "always"), await search(models[name], "never")];
+  const model = models[name] ?? temporalModels[name];
+  const [faulty, interpreted] = [await search(model, "always"), await search(model, "never")];
   expect(faulty.warnings.map(({ code }: { code: string }) => code)).toContain("W630");
   expect([faulty.findings, faulty.stats]).toEqual([interpreted.findings, interpreted.stats]);
 });

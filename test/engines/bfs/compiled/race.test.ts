@@ -182,7 +182,7 @@ test.each([
   ['C == TLCGet("level") < 3', "CONSTRAINT C", {}, "the spec has an effect"],
   ['V == <<c, TLCGet("level")>>', "VIEW V", {}, "the spec has an effect"],
   [String.raw`Next == Plain \cdot Plain`, "NEXT Next", {}, "the spec composes actions"],
-  ["P == <>(n = 0)", "PROPERTY P", {}, "a temporal property needs the state graph"],
+  ['P == <>(TLCGet("level") = 2)', "PROPERTY P", {}, "the spec has an effect"],
   ["", "", { maxViolations: 2 }, "the search reports every violation"],
 ])("%s %s %j is left to the interpreter", async (definitions, config, options, reason) => {
   const { notes, byKernel } = await search(counters(definitions, config), { compile: "always", depth: 2, ...options });

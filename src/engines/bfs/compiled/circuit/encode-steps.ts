@@ -21,8 +21,9 @@ import { SymbolicState, type Update } from "../../../shared/states/symbolic-stat
 import type { Features } from "../features.ts";
 import { type Count, maxBits } from "./counts.ts";
 import { encodeChecks } from "./encode-checks.ts";
+import type { PruningEncoder } from "./encoder.ts";
 import { type ActionName, type Instance, StepLister, type Trap } from "./list-steps.ts";
-import { isRefusal } from "./is-refusal.ts";
+import { unlessRefused } from "./is-refusal.ts";
 import { substitution } from "./substitution.ts";
 
 /** One way through Next. Every choice is listed, so it has no inputs besides the state. */
@@ -45,11 +46,9 @@ type StepChecks = (successor: Update["writes"]) => readonly Term[];
 export const variablesOf = ({ program }: Machine, { values }: SymbolicState): readonly Sym[] =>
   values.slice(0, program.variables.length);
 
-/** Collects the steps of Next, one instance of an action at a time. */
+/** Encodes the steps of actions, one instance at a time. */
 export class StepEncoder {
-  /** In the order of the explicit evaluator. */
-  readonly steps: GuardedStep[] = [];
-  readonly instances: readonly Instance[];
+  readonly #encoder: PruningEncoder;
   readonly #machine: Machine;
   readonly #state: SymbolicState;
   readonly #current: readonly Sym[];
@@ -58,13 +57,10 @@ export class StepEncoder {
   readonly #checks: StepChecks;
   readonly #traps: Trap[];
 
-  constructor(
-    problem: Problem & { readonly next: Expr },
-    machine: Machine,
-    state: SymbolicState,
-    features: Features,
-    isWanted: (path: Path) => boolean,
-  ) {
+  /** Each step gets the problem's action properties and action constraints. */
+  constructor(problem: Problem, encoder: PruningEncoder, features: Features) {
+    const { machine, state, isWanted } = encoder;
+    this.#encoder = encoder;
     this.#machine = machine;
     this.#state = state;
     this.#current = variablesOf(machine, state);
@@ -72,7 +68,6 @@ export class StepEncoder {
     this.#checks = this.#encodeStepChecks(problem);
     this.#traps = this.#misshapen().map((term) => ({ path: emptyPath, term }));
     this.#lister = new StepLister(machine, this.#current, isWanted);
-    this.instances = this.#lister.instancesOf(problem.next);
   }
 
   /** A doubt says that a result may depend on the order of symmetric values, by NOTE(orders), or on
@@ -82,18 +77,23 @@ export class StepEncoder {
     return [...this.#traps, ...this.#lister.traps, ...doubts];
   }
 
-  add(instance: Instance): void {
-    for (const outcome of instance()) {
-      try {
-        this.#addStep(outcome);
-      } catch (error) {
-        if (!isRefusal(error)) throw error;
-        this.#traps.push({ path: outcome.path, term: TRUE });
-      }
-    }
+  instancesOf(action: Expr): readonly Instance[] {
+    return this.#lister.instancesOf(action);
   }
 
-  #addStep({ path, values, labels, ways = [] }: Outcome): void {
+  /** Returns the steps of an instance, in the order of the explicit evaluator. */
+  encode(instance: Instance): readonly GuardedStep[] {
+    const steps = instance().flatMap((outcome) => {
+      const step = unlessRefused(() => this.#stepOf(outcome));
+      if (step === undefined) this.#traps.push({ path: outcome.path, term: TRUE });
+      return step ?? [];
+    });
+    this.#encoder.requireUsable();
+    return steps;
+  }
+
+  /** Returns null for a step that always traps. */
+  #stepOf({ path, values, labels, ways = [] }: Outcome): GuardedStep | null {
     const machine = this.#machine;
     const current = this.#current;
     const cx = derive(rootContext(machine, current, null), { path });
@@ -105,8 +105,8 @@ export class StepEncoder {
     const failures = cx.failures.map(({ guard }) => guard);
     const term = machine.m.terms.any([...overflows, ...failures, isWrong, ways[maxBits] ?? FALSE]);
     this.#traps.push({ path, term });
-    if (term !== TRUE)
-      this.steps.push({ path, action, isExcluded, ways: ways.slice(0, maxBits), ...this.#changes(path, writes) });
+    if (term === TRUE) return null;
+    return { path, action, isExcluded, ways: ways.slice(0, maxBits), ...this.#changes(path, writes) };
   }
 
   /** Returns the values with the elements of their sets and functions listed. Null stands for the value `before`. */

@@ -6,14 +6,17 @@ import { FALSE, type Term, type TermTable } from "../../../../solver/term/term-t
 import type { GuardedStep } from "./encode-steps.ts";
 import type { Trap } from "./list-steps.ts";
 
+/** A step whose action is a number of its program. */
+export type NumberedStep = Omit<GuardedStep, "action"> & { readonly action: number };
+
 /** The term of a statement implies those of the tests around it, so a test is only a shortcut. */
 export type Statement =
   | { readonly kind: "test"; readonly term: Term; readonly body: Statement[] }
   | { readonly kind: "trap" | "exclude"; readonly term: Term }
-  | { readonly kind: "step"; readonly term: Term; readonly step: GuardedStep };
+  | { readonly kind: "step"; readonly term: Term; readonly step: NumberedStep };
 
-/** Returns the statements of Next. The steps keep their order. */
-export function statementsOf(terms: TermTable, steps: readonly GuardedStep[], traps: readonly Trap[]): Statement[] {
+/** Returns the statements of a program. The steps keep their order. */
+export function statementsOf(terms: TermTable, steps: readonly NumberedStep[], traps: readonly Trap[]): Statement[] {
   const top: Statement[] = [];
   const firstBodies = new Map<Term, Statement[]>();
   /** Returns the body of a test of the path that comes after all statements so far. */

@@ -5,10 +5,8 @@ import { spend, ticks } from "../../../../runtime/index.ts";
 import type { Term } from "../../../../solver/term/term-table.ts";
 import { exactDifference, wordsOf } from "../feature-hash.ts";
 import { endOp, excludeOp, gatesOp, registerBytes, stepOp, testOp, trapOp } from "../format.ts";
-import type { GuardedStep } from "./encode-steps.ts";
 import type { Gates } from "./gates.ts";
-import type { ActionName } from "./list-steps.ts";
-import { type Statement, termsOf } from "./statements.ts";
+import { type NumberedStep, type Statement, termsOf } from "./statements.ts";
 
 export interface Program {
   readonly words: Int32Array;
@@ -33,16 +31,12 @@ interface Place {
 /** A test costs about as much as so many gates, so a smaller body runs without one. */
 const minWeight = 4;
 
-/** `lower` returns the gates of some roots, and `numberOf` the index of an action. */
-export function writeProgram(
-  statements: readonly Statement[],
-  lower: (roots: readonly Term[]) => Gates,
-  numberOf: (action: ActionName) => number,
-): Program {
+/** `lower` returns the gates of some roots. */
+export function writeProgram(statements: readonly Statement[], lower: (roots: readonly Term[]) => Gates): Program {
   const places = placesOf(statements);
   const gates = lower(places.flatMap(({ statement }) => termsOf(statement)));
   spend((gates.left.length + places.length) * ticks.term);
-  const writer = new ProgramWriter(gates, placeGates(places, gates), numberOf);
+  const writer = new ProgramWriter(gates, placeGates(places, gates));
   for (const place of places.toReversed())
     if (place.parent !== null) place.parent.weight += place.weight + place.gates.length + 2;
   for (const place of places) if (place.parent === null) writer.write(place);
@@ -96,17 +90,15 @@ class ProgramWriter {
   readonly #words = new IntList();
   readonly #gates: Gates;
   readonly #usesLeft: Int32Array;
-  readonly #numberOf: (action: ActionName) => number;
   readonly #registerOf: Int32Array;
   readonly #free: number[] = [];
   #registers: number;
   /** The index of the count of the last instruction, if that evaluates gates and may be extended. */
   #gateCountAt: number | null = null;
 
-  constructor(gates: Gates, uses: Int32Array, numberOf: (action: ActionName) => number) {
+  constructor(gates: Gates, uses: Int32Array) {
     this.#gates = gates;
     this.#usesLeft = uses;
-    this.#numberOf = numberOf;
     this.#registerOf = Int32Array.from(uses.keys());
     this.#registers = gates.firstGate;
   }
@@ -139,9 +131,9 @@ class ProgramWriter {
     this.#words.set(this.#gateCountAt, (this.#words.length - this.#gateCountAt - 1) / 3);
   }
 
-  #writeStep(guard: number, { action, isExcluded, flips, writes, ways }: GuardedStep): void {
+  #writeStep(guard: number, { action, isExcluded, flips, writes, ways }: NumberedStep): void {
     this.#emit([
-      ...[stepOp, guard, this.#numberOf(action), this.#read(isExcluded), ...wordsOf(exactDifference(flips))],
+      ...[stepOp, guard, action, this.#read(isExcluded), ...wordsOf(exactDifference(flips))],
       ...[flips.length, writes.length, ways.length],
       ...flips,
       ...writes.flatMap(({ feature, term }) => [feature, this.#read(term)]),

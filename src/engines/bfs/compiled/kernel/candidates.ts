@@ -14,7 +14,8 @@ import {
   stepWords,
 } from "../format.ts";
 import { isTrapped, setEnd } from "./batch.ts";
-import { exactKeys, features, word } from "./circuit.ts";
+import { exactKeys, features, listsEdges, word } from "./circuit.ts";
+import { addEdge, endEdges } from "./edges.ts";
 import { fingerprintOf, flipInPredecessor, resetPredecessor } from "./fingerprint.ts";
 import { Region } from "./region.ts";
 import { firstStepOf, Flip, recordedFlips, recordedSteps, recordsAt, Step } from "./steps.ts";
@@ -76,11 +77,12 @@ export function exclude(candidate: usize): void {
 /** Appends the successors of the recorded steps. The `size` lanes hold the states from this address and index on. */
 export function addCandidates(states: usize, first: u32, size: u32): void {
   candidates.reserve(recordedSteps * candidateBytes);
-  flips.reserve(2 * recordedFlips);
+  flips.reserve(4 * recordedFlips); // `addEdges` writes after those of the candidates
   for (let lane: u32 = 0, at = states; lane < size; lane++) {
     at = nextPredecessor(at);
     setEnd(first + lane, at);
     if (!isTrapped(first + lane)) addSuccessors(lane, first + lane);
+    if (listsEdges) addEdges(lane, first + lane);
   }
   known.reserve(candidateCount());
 }
@@ -142,11 +144,22 @@ function isRepeated(hash: u64): bool {
   return earlier === hash;
 }
 
-/** Appends the successor of a step, and returns its address. */
-function addCandidate(step: Step, parent: u32, records: usize): usize {
+/** Lists the steps of a lane for the state graph, which also needs those to known states. */
+function addEdges(lane: u32, source: u32): void {
+  const records = recordsAt();
+  const from = flips.start + flips.used;
+  for (let offset = isTrapped(source) ? 0 : firstStepOf(lane); offset !== 0; ) {
+    const step = changetype<Step>(records + offset);
+    offset = step.next;
+    if (!step.isExcluded && step.difference !== 0)
+      addEdge(fingerprintOf(from, writeFlips(step, from, records)), step.difference);
+  }
+  endEdges(source);
+}
+
+/** Writes the features that a step flips, and returns the address after them. */
+function writeFlips(step: Step, from: usize, records: usize): usize {
   const instruction = step.instruction;
-  const start = flips.start;
-  const from = start + flips.used;
   const fixedEnd = instruction + 4 * (stepWords + word(instruction, stepFlips));
   let to = from;
   for (let at = instruction + 4 * stepWords; at < fixedEnd; at += 4, to += 2) store<u16>(to, load<u32>(at));
@@ -155,12 +168,20 @@ function addCandidate(step: Step, parent: u32, records: usize): usize {
     offset = flip.next;
     store<u16>(to, flip.feature);
   }
+  return to;
+}
+
+/** Appends the successor of a step, and returns its address. */
+function addCandidate(step: Step, parent: u32, records: usize): usize {
+  const start = flips.start;
+  const from = start + flips.used;
+  const to = inline.always(writeFlips(step, from, records));
   const candidate = candidates.start + candidates.used;
   flips.used = to - start;
   candidates.used += candidateBytes;
   store<u64>(candidate, fingerprintOf(from, to), 4 * candidateLow);
   store<u32>(candidate, parent, 4 * candidateParent);
-  store<u32>(candidate, word(instruction, stepAction), 4 * candidateAction);
+  store<u32>(candidate, word(step.instruction, stepAction), 4 * candidateAction);
   store<u32>(candidate, (from - start) / 2, 4 * candidateFrom);
   store<u32>(candidate, (to - start) / 2, 4 * candidateTo);
   return candidate;

@@ -3,8 +3,17 @@
 import { candidateParent, lanes } from "../format.ts";
 import { clearActionCounts, countSteps, isTrapped, stateCount, statesAt, trap } from "./batch.ts";
 import { addCandidates, candidateAt, clearCandidates, exclude, keepCandidates } from "./candidates.ts";
-import { checksDeadlock, checksKnown, checksProgram, keepsExcluded, stepsProgram, word } from "./circuit.ts";
+import {
+  checksDeadlock,
+  checksKnown,
+  checksProgram,
+  keepsExcluded,
+  listsEdges,
+  stepsProgram,
+  word,
+} from "./circuit.ts";
 import { differencesAt, listDifferences } from "./differences.ts";
+import { clearEdges, decideAtoms } from "./edges.ts";
 import { clearLanes, loadLanes, unknownLanes } from "./lanes.ts";
 import { addLanes, excludedLanes, listedLane, listLanes, trappedLanes } from "./masks.ts";
 import { run } from "./run.ts";
@@ -13,6 +22,7 @@ import { clearSteps, firstStepOf } from "./steps.ts";
 /** Finds and counts the steps of the open batch, and lists its candidates. The result does not depend on earlier calls. */
 export function expand(): void {
   clearCandidates();
+  clearEdges(listsEdges ? stateCount : 0);
   visitSteps(true);
 }
 
@@ -52,6 +62,7 @@ function visitSteps(addsCandidates: bool): void {
     findSteps(first, size);
     if (addsCandidates) addCandidates(states, first, size);
     for (let lane: u32 = 0; lane < size; lane++) if (!isTrapped(first + lane)) countSteps(lane, first + lane);
+    if (addsCandidates && listsEdges) decideAtoms(first, size);
     states = following;
   }
 }

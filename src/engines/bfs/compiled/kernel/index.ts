@@ -7,6 +7,7 @@ export { openCircuit } from "./circuit.ts";
 export { checksumsAt, generatedAt, openBatch, takenAt, witnessesAt } from "./batch.ts";
 export { candidateAt, candidateCount, flipCount, flipsAt, isCut, knownAt } from "./candidates.ts";
 export { differenceCount, differencesAt } from "./differences.ts";
+export { edgesAt, edgeWordCount, sourcesAt, sourceWordCount } from "./edges.ts";
 export { check, countAgain, expand } from "./expand.ts";
 export { gateCount } from "./run.ts";
 

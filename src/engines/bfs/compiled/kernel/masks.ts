@@ -44,6 +44,10 @@ export function addLanes(to: usize, mask: usize): void {
   for (let k = 0; k < registerBytes; k += 16) v128.store(to + k, v128.or(v128.load(to + k), v128.load(mask + k)));
 }
 
+export function hasLane(mask: usize, lane: u32): bool {
+  return ((load<u8>(mask + (lane >> 3)) >> u8(lane & 7)) & 1) !== 0;
+}
+
 export function countLanes(mask: usize): u32 {
   let count: u64 = 0;
   for (let k = 0; k < registerBytes; k += 8) count += popcnt(load<u64>(mask + k));

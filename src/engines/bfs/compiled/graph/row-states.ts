@@ -1,0 +1,68 @@
+import { IntList } from "../../../../base/int-list.ts";
+import type { Value } from "../../../../core/value/value.ts";
+import type { Batch } from "../../state-batches.ts";
+import type { GraphStates } from "../../state-graph.ts";
+import type { Features, Row } from "../features.ts";
+import { differencesOf, RowReader } from "../row-batches.ts";
+
+/** A row can be read only after those before it in its batch. So a read starts at the nearest *mark*, and the states
+ *  between two marks are this many. */
+const statesPerMark = 64;
+
+/** The row of a state, and the rest of its batch. */
+interface Mark {
+  readonly row: Row;
+  readonly rest: Uint16Array;
+}
+
+interface KeptBatch {
+  readonly firstNode: number;
+  /** They are added as reads need them. The first has no state, and the whole batch as its rest. */
+  readonly marks: Mark[];
+}
+
+/** The states of the compiled search's graph. It keeps the batches of the queue, and 4 bytes a state. */
+export class RowStates implements GraphStates {
+  readonly #features: Features;
+  readonly #batches: KeptBatch[] = [];
+  readonly #batchOf = new IntList();
+  #rowBytes = 0;
+
+  /** Precondition: there is no VIEW. */
+  constructor(features: Features) {
+    this.#features = features;
+  }
+
+  get bytes(): number {
+    return this.#rowBytes + this.#batchOf.bytes;
+  }
+
+  add(batch: Batch): void {
+    const firstNode = this.#batchOf.length;
+    for (let i = 0; i < batch.count; i++) this.#batchOf.push(this.#batches.length);
+    this.#batches.push({ firstNode, marks: [{ row: [], rest: differencesOf(batch) }] });
+    this.#rowBytes += batch.bytes.length;
+  }
+
+  read(node: number, values: Value[]): void {
+    const { firstNode, marks } = this.#batches[this.#batchOf.at(node)];
+    const nearest = Math.floor((node - firstNode) / statesPerMark);
+    while (marks.length <= nearest) {
+      const reader = this.#readerAfter(marks[marks.length - 1]);
+      const row = reader.rowAt(statesPerMark - 1);
+      marks.push({ row, rest: reader.rest });
+      this.#rowBytes += 8 * row.length;
+    }
+    const row = this.#readerAfter(marks[nearest]).rowAt((node - firstNode) % statesPerMark);
+    values.splice(0, Infinity, ...this.#features.decode(row));
+  }
+
+  /** One thread numbers the states, in the order of the queue. */
+  nodeOf(state: number): number {
+    return state;
+  }
+
+  #readerAfter({ row, rest }: Mark): RowReader {
+    return new RowReader(rest, this.#features.all.length, row);
+  }
+}

@@ -1,0 +1,76 @@
+import { afterEach, expect, test, vi } from "vitest";
+import { StateGraph } from "../../../../src/engines/bfs/state-graph.ts";
+import { problemOf } from "../../../fuzz/problem-of.ts";
+import { fair, temporalModels } from "./models.ts";
+import { compiledSearch, expectSameSearch } from "./same-search.ts";
+
+afterEach(() => void vi.restoreAllMocks());
+
+const r = String.raw;
+
+test.each(Object.entries(temporalModels))("the compiled search equals the interpreter on %s", async (name, model) => {
+  const problem = problemOf(model.spec, model.config);
+  expect(await expectSameSearch(problem, {}, name)).toBeGreaterThan(10);
+  // most states trap, and the graph has many batches
+  await expectSameSearch(problem, {}, name, { "compiled.batchStates": 3, "compiled.walks.maxSteps": 1 });
+});
+
+test.each([2, 8])("%i workers change no lasso", async (workers) => {
+  const { spec, config } = temporalModels["a starved action"];
+  expect(await expectSameSearch(problemOf(spec, config), { workers }, "", { "compiled.batchStates": 3 })).toBe(96);
+});
+
+test("a lasso is read from the middle of a long batch", async () => {
+  const { spec, config } = fair("WF_vars(Tock)", r`y = 2 /\ x = 150 ~> s = P`, r`x \in 0..200 /\ y = 0 /\ s = {}`);
+  expect(await expectSameSearch(problemOf(spec, config), { depth: 4 })).toBeGreaterThan(200);
+});
+
+test("the search for cycles evaluates no atom that the circuit decides", async () => {
+  const { spec, config } = fair(
+    r`WF_vars(Tick \/ Tock) /\ \A p \in P : SF_vars(x = 1 /\ Add(p)) /\ WF_x(Tick)`,
+    "<>(s = P)",
+  );
+  const read = vi.spyOn(StateGraph.prototype, "read");
+  const { findings, stats } = await compiledSearch(problemOf(spec, config));
+  expect([findings, stats.trappedStates]).toEqual([[], 0]);
+  expect(new Set(read.mock.calls.map(([node]) => node)).size).toBeLessThan(20); // of 96, for `checkSample`
+});
+
+test.each([
+  ["a comparison of a number with a string", "WF_vars(Word)", r`Word == s = P /\ y' = "a" /\ UNCHANGED <<x, s>>`],
+  ["an error in an action outside Next", "WF_vars(Odd)", r`Odd == x' = 3 \div (3 - x) /\ UNCHANGED <<y, s>>`],
+])("a fairness condition keeps %s", async (name, fairness, definition) => {
+  const { spec, config } = fair(fairness, r`<>(x = 0)`, undefined, definition);
+  const problem = problemOf(spec, config);
+  expect((await compiledSearch(problem)).findings).toMatchObject([{ kind: "evaluation-error" }]);
+  await expectSameSearch(problem, {}, name);
+});
+
+test("values of two types leave fairness to the explicit evaluator", async () => {
+  const definitions = r`Word == y' = <<"a">> /\ UNCHANGED <<x, s>>
+Number == y' = <<0>> /\ UNCHANGED <<x, s>>
+Both == Tick \/ Word \/ Number
+Mixed == Init /\ [][Both]_vars /\ WF_vars(x < 3 /\ y' = <<0>> /\ x' = x + 1 /\ s' = s)`;
+  const { spec } = fair("TRUE", "<>(x = 0)", r`x = 0 /\ y = <<0>> /\ s = {}`, definitions);
+  const problem = problemOf(spec, "SPECIFICATION Mixed PROPERTY Live CONSTANT P = {a}");
+  expect((await compiledSearch(problem)).findings).toMatchObject([{ kind: "evaluation-error" }]);
+});
+
+const inner = r`---- MODULE Inner ----
+EXTENDS Integers
+VARIABLE u
+Up(n) == u < n /\ u' = u + 1
+Fair(n) == WF_u(Up(n))
+====`;
+
+test.each([
+  ["Same!Fair(3)", "Half!Fair(1)"],
+  ["Same!Fair(3)", "Half!Fair(2)"],
+  [r`Half!Fair(1) /\ WF_x(Same!Up(1))`, "<>(x = 2)"],
+  [r`LET Twice(A) == WF_vars(A) /\ SF_x(A) IN Twice(Tick)`, "Same!Fair(3)"],
+])("fairness behind an INSTANCE, LET or a parameter: %s implies %s", async (fairness, property) => {
+  const instances = r`Same == INSTANCE Inner WITH u <- x
+Half == INSTANCE Inner WITH u <- x \div 2`;
+  const { spec, config } = fair(`(${fairness})`, property, undefined, instances);
+  expect(await expectSameSearch(problemOf(spec, config, {}, { "Inner.tla": inner }))).toBeGreaterThan(10);
+});
