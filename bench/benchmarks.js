@@ -5,7 +5,11 @@ export const benchmarks = {
   targets: { about: "time and memory on the bundled specs (the default)", files: ["main.ts"] },
   manual: { about: "the figures of docs/benchmarks.md that fit into an hour, or into --minutes" },
   speed: { subject: "performance", about: "time beside an earlier release, Apalache and TLC" },
-  compiled: { subject: "performance", about: "the compiled search beside the interpreter or another build" },
+  compiled: {
+    subject: "performance",
+    about: "the compiled search beside the interpreter, another build, TLC or Manyan",
+    files: ["compiled/main.ts", "compiled/recorder.ts"],
+  },
   large: {
     subject: "performance",
     about: "plain check on large finite models, with decision diagrams and detected symmetry",

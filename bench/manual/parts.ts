@@ -73,7 +73,7 @@ export function partsOf(root: string): readonly Part[] {
   };
   const tableOf = (benchmark: string): string => join(root, "bench/performance", benchmark, "models.tsv");
   const policyRepositories = repositoriesWhere(tableOf("policy"), (row) => row.part === "held-out");
-  const compiledRepositories = repositoriesWhere(tableOf("compiled"), ({ set }) => ["finite", "long"].includes(set));
+  const compiledRepositories = repositoriesWhere(tableOf("compiled"), ({ set }) => /^(finite|long)\b/.test(set));
   const scaling = "scaling --checkouts $DIR --tlc $TLC --workers 1,2,16";
   const scalingSpecs = scalingModels.map(({ spec }) => spec);
   const integers = integerModels.flatMap(({ folder }) => folder ?? []);

@@ -9,14 +9,37 @@
  * - "grow", "grown": the coordinator interrupts its phase to make room for fingerprints, while all helpers wait.
  * - "kernel", "host": a thread of the compiled search runs the kernel on a batch, and does its other work.
  * - "end": the search and the check of its temporal properties are over.
+ *
+ * The compiled search also marks its set-up:
+ * - "compile", "trap": it walks and encodes, or expands a trapped state, until "ready".
+ * - "pass", "resume": it gives the turn to the interpreter, and gets it back.
+ * - "expanded": the values are the states that the kernel has expanded, and the explicit evaluator in both searches.
+ * - "no circuit: REASON": it is discarded, or cannot start.
  */
 export type Phase =
-  "level" | "round" | "batch" | "reply" | "idle" | "serial" | "grow" | "grown" | "kernel" | "host" | "end";
+  | "level"
+  | "round"
+  | "batch"
+  | "reply"
+  | "idle"
+  | "serial"
+  | "grow"
+  | "grown"
+  | "kernel"
+  | "host"
+  | "end"
+  | "compile"
+  | "trap"
+  | "ready"
+  | "pass"
+  | "resume"
+  | "expanded"
+  | `no circuit: ${string}`;
 
 export type MarkPhase = (phase: Phase, ...values: readonly number[]) => void;
 
-/** The global under which `bench/performance/scaling` preloads its recorder into each thread. */
+/** The global under which a benchmark preloads its recorder into each thread. */
 export const markPhaseKey = Symbol.for("talus.markPhase");
 
-/** Undefined outside that benchmark, so `markPhase?.(...)` does not even evaluate its arguments. */
+/** Undefined outside such a benchmark, so `markPhase?.(...)` does not even evaluate its arguments. */
 export const markPhase: MarkPhase | undefined = Reflect.get(globalThis, markPhaseKey);

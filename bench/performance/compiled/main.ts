@@ -3,12 +3,15 @@ import { dirname, join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { geometricMean } from "../../geometric-mean.ts";
 import { median } from "../../median.ts";
-import { readTable } from "../../read-table.ts";
 import { runProcess } from "../../run-process.ts";
+import { modelsOf } from "./models.ts";
+import { comparePeers } from "./peers.ts";
+import { measureSetUps } from "./set-up.ts";
 
 const usage = `usage: node bench/run.js compiled --checkouts DIR [--only REGEX] [--build FILE] [--command explore|check]
        [--workers N (1)] [--seconds S (60)] [--rounds N (1)] [--memory MB] [--alone]
-  REGEX selects names or sets of bench/performance/compiled/models.tsv. The other side is --compile never, or FILE.`;
+  REGEX selects names or sets of bench/performance/compiled/models.tsv. The other side is --compile never, or FILE.
+  "compiled peers" compares with TLC and Manyan, and "compiled set-up" measures the time until a circuit is in use.`;
 
 /** One run. `states` is 0 if another engine than the explicit search has answered. */
 interface Measured {
@@ -43,6 +46,8 @@ const cellsOf = ({ verdict, states, seconds, megabytes }: Measured): string =>
   `${verdict}, ${states.toLocaleString("en")} states, ${seconds.toFixed(1)} s, ${megabytes} MB`;
 
 export async function main(args: string[], root: string): Promise<number> {
+  if (args[0] === "peers") return comparePeers(args.slice(1), root);
+  if (args[0] === "set-up") return measureSetUps(args.slice(1), root);
   const text = (given?: string) => ({ type: "string", ...(given === undefined ? {} : { default: given }) }) as const;
   const { values } = parseArgs({
     args,
@@ -60,15 +65,11 @@ export async function main(args: string[], root: string): Promise<number> {
   const ratios: number[] = [];
   let differences = 0;
   console.log("| model | search | this build | other side | ratio |\n|---|---|---|---|--:|");
-  for (const { set, name, repository, spec, config, options } of readTable(
-    join(root, "bench/performance/compiled/models.tsv"),
-  )) {
-    if (![set, name].some((word) => new RegExp(only).test(word))) continue;
-    const path = resolve(repository === "-" ? root : join(checkouts, repository.replace("/", "+")), spec);
+  for (const { name, spec: path, config, options } of modelsOf(root, checkouts, only)) {
     const line = [
       ...[command, path, "--config", config, "--workers", workers, "--timeout", seconds],
       ...(memory === undefined ? [] : ["--memory", memory]),
-      ...(options === "-" ? [] : options.split(" ")),
+      ...options,
     ];
     const otherSide = build === undefined ? [talus, ...line, "--compile", "never"] : [resolve(build), ...line];
     const pairs: (readonly [Measured, Measured])[] = [];
