@@ -354,12 +354,12 @@ export const tuning = {
   /** The compiled search. */
   compiled: {
     /** The interpreter lends it `share` of the work that it expects to need, and at most `maxFactor` times its work so far.
-     *  It lends nothing before `delay`, which is a few seconds while the code is cold. */
-    loan: { delay: 1, share: 0.2, maxFactor: 2 },
+     *  It lends nothing before `delay`, which is about a second while the code is cold. */
+    loan: { delay: 0.3, share: 0.2, maxFactor: 3 },
     /** A state of the kernel earns this share of the interpreter's work for one, so it has to be twice as fast. */
     earnedShare: 0.5,
     /** The least work of a turn. With less than `first`, hardly any spec gets a circuit. */
-    minTurn: { first: 0.6, later: 0.1 },
+    minTurn: { first: 0.3, later: 0.1 },
     /** A slot with more labels is probably a counter or a hash, and each of its values costs gates. */
     maxLabels: 1024,
     /** Each feature has a key for each permutation, and each candidate a hash. */

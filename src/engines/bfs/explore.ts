@@ -191,6 +191,7 @@ async function runSearch(
 ): Promise<Finished> {
   const { compile = "never" } = settings;
   const obstacle = compile === "never" ? null : obstacleToCompiling(tools.problem, settings);
+  if (obstacle !== null) markPhase?.(`no circuit: ${obstacle}`);
   if (compile !== "never" && obstacle === null) return new Race(tools, settings, reporter, observe).run();
   if (compile === "always") reporter.note(`The spec is not compiled: ${obstacle}.`);
   const search = new BreadthFirstSearch(tools, settings, reporter);

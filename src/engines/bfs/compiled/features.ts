@@ -45,6 +45,8 @@ export class Features {
   readonly view: View;
   /** For each slot, the feature of each label; -1 for the first. */
   readonly #numbers: number[][] = [];
+  /** The same by the label itself, since a slot may have thousands. */
+  readonly #byLabel: Map<Label, number>[] = [];
   /** The row that was decoded last: the label of each slot, and its value unless that must be built again. */
   #decodedRow: Row = [];
   readonly #decodedLabels: number[] = [];
@@ -98,11 +100,15 @@ export class Features {
     for (const slot of this.domains.slots) {
       if (slot.id === this.#numbers.length) {
         this.#numbers.push([-1]);
+        this.#byLabel.push(new Map([[slot.labels[0], -1]]));
         this.#decodedLabels.push(0);
         this.#decodedValues.push(null);
       }
       const numbers = this.#numbers[slot.id];
-      while (numbers.length < slot.labels.length) numbers.push(this.all.push({ slot, label: numbers.length }) - 1);
+      for (let label = numbers.length; label < slot.labels.length; label++) {
+        numbers.push(this.all.push({ slot, label }) - 1);
+        this.#byLabel[slot.id].set(slot.labels[label], numbers[label]);
+      }
       if (this.all.length >= endOfState) throw tooManyValues(slot);
     }
   }
@@ -113,10 +119,11 @@ export class Features {
     spend(ticks.slot);
     const [before, after] = [labelOf(from), labelOf(to)];
     if (before === after) return this.#compareMembers(slot, after, from, to, flips);
-    const [left, entered] = [slot.labels.indexOf(before), slot.labels.indexOf(after)];
-    if (entered < 0) return false;
-    if (left > 0) flips.push(this.numberOf(slot, left));
-    if (entered > 0) flips.push(this.numberOf(slot, entered));
+    const byLabel = this.#byLabel[slot.id];
+    const [left = -1, entered] = [byLabel.get(before), byLabel.get(after)];
+    if (entered === undefined) return false;
+    if (left >= 0) flips.push(left);
+    if (entered >= 0) flips.push(entered);
     return (
       this.#compareMembers(slot, before, from, undefined, flips) &&
       this.#compareMembers(slot, after, undefined, to, flips)

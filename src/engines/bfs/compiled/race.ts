@@ -5,6 +5,7 @@
 import { InternalError } from "../../../base/invariant.ts";
 import { noSpan } from "../../../base/span.ts";
 import { tuning, workwatch } from "../../../runtime/index.ts";
+import { markPhase } from "../../../runtime/mark-phase.ts";
 import { engineDiagnostic } from "../../../semantics/verdict/catalogue.ts";
 import type { Reporter, StepProgress } from "../../../semantics/verdict/report.ts";
 import type { Verdict } from "../../../semantics/verdict/verdict.ts";
@@ -187,8 +188,10 @@ export class Race {
       allowance: () => this.#allowance,
       requireTime: (work) => this.#requireTime(work / Math.max(worked(), Number.MIN_VALUE)),
       pass: async () => {
+        markPhase?.("pass");
         await this.#passTurn();
         if (this.#isOver) throw new Overtaken();
+        markPhase?.("resume");
       },
       ahead: () => this.#interpreter,
     };
@@ -211,6 +214,7 @@ export class Race {
     } catch (thrown) {
       if (thrown instanceof Overtaken) return;
       if (!(thrown instanceof NoCircuit)) throw thrown;
+      markPhase?.(`no circuit: ${thrown.message}`);
       this.#explain(thrown);
       this.#discard();
     }

@@ -62,6 +62,8 @@ export class RowWriter {
   #source: Uint16Array = new Uint16Array(0);
   #sourceAt = 0;
   readonly #candidate = new Uint8Array(endOfState);
+  /** The row of that candidate, once it was needed. */
+  #candidateRow: Row | null = null;
   /** The batch. From `#entry` on, it has the way from its last state to the candidate, in so many moves. */
   #output: Uint16Array = new Uint16Array(0);
   #outputCount = 0;
@@ -81,6 +83,7 @@ export class RowWriter {
   open(differences: Uint16Array): void {
     this.#move(this.#row);
     this.#candidate.fill(0, 0, this.#featureCount());
+    this.#candidateRow = null;
     this.#source = differences;
     this.#sourceAt = 0;
   }
@@ -97,6 +100,7 @@ export class RowWriter {
       candidate[feature] ^= 1;
       output[to++] = feature;
     }
+    this.#candidateRow = null;
     this.#sourceAt = from;
     this.#outputCount = to;
     this.#moves++;
@@ -128,7 +132,8 @@ export class RowWriter {
   }
 
   get #row(): Row {
-    return rowIn(this.#candidate, this.#featureCount());
+    this.#candidateRow ??= rowIn(this.#candidate, this.#featureCount());
+    return this.#candidateRow;
   }
 
   #move(features: Row): void {

@@ -1,6 +1,7 @@
 import { mayHaveOther } from "../../../core/ir/effects.ts";
 import type { Expr, Problem } from "../../../core/ir/ir.ts";
 import { mayCreateModelValue } from "../../../core/ir/may-create-model-value.ts";
+import { mentionedVariables } from "../../../core/ir/mentioned-variables.ts";
 import { EvaluationError } from "../../../semantics/evaluator/index.ts";
 import { atomsOf, type Formula } from "../../../semantics/temporal/formula.ts";
 import { NotCheckable } from "../../../semantics/temporal/quantifier-scopes.ts";
@@ -62,8 +63,12 @@ export function planAtoms(problem: Problem, seed: number, decider: "evaluator" |
   };
   const applies = problem.view === null && program.skipsUndefined !== true;
   const used = new Set(applies ? translated(problem, formulas).flatMap(recurringAtoms).filter(isDecidable) : []);
-  const isPaired = (enabled: number, taken: number): boolean =>
-    decider === "circuit" ? isEnabledOf(atoms[enabled].expr, atoms[taken].expr) : !evaluable.has(enabled);
+  const isPaired = (enabled: number, taken: number): boolean => {
+    if (decider === "evaluator") return !evaluable.has(enabled);
+    // a circuit lists whole successors, which the action of an abstract spec does not determine
+    const mayAssignAll = mentionedVariables(program, atoms[taken].expr).size === program.variables.length;
+    return mayAssignAll && isEnabledOf(atoms[enabled].expr, atoms[taken].expr);
+  };
   const steps = new Map(
     [...fairSteps].filter(([enabled, taken]) => used.has(enabled) && used.has(taken) && isPaired(enabled, taken)),
   );
