@@ -382,13 +382,14 @@ export const tuning = {
     sample: { maxTrapped: 1024, queued: 1024, deeper: 256, starts: 256 },
     /** After an encoding of less work than `whole`, the next has all branches. The work of one action or check is
      *  limited by the allowance, within `minPart` and `maxPart`. An invariant that needs more than `maxInvariant` is
-     *  interpreted. A term takes `bytesPerTerm` of the memory budget. After `minInstances` of the actions, the
-     *  others are expected to need at least `share` of their average work. */
+     *  interpreted; that is below `minPart`, so that one attempt settles it. A term takes `bytesPerTerm` of the memory
+     *  budget. After `minInstances` of the actions, the others are expected to need at least `share` of their average
+     *  work. */
     encoding: {
       whole: 0.1,
-      minPart: 0.5,
+      minPart: 0.75,
       maxPart: 30,
-      maxInvariant: 1,
+      maxInvariant: 0.7,
       bytesPerTerm: 1000,
       forecast: { minInstances: 50, share: 0.5 },
     },
