@@ -46,6 +46,45 @@ test.each([
   await expectSameSearch(problem, {}, name);
 });
 
+const lastY = r`IF y = 2 /\ s = P THEN 0 ELSE 1`;
+
+test.each([
+  r`y' = (IF x = 2 /\ s = P THEN "a" ELSE y) /\ x > 9 /\ UNCHANGED <<x, s>>`,
+  r`s' = Nat /\ x > 9 /\ UNCHANGED <<x, y>>`,
+  r`s' = [i \in Nat |-> x] /\ x > 9 /\ UNCHANGED <<x, y>>`,
+  r`y' \in [P -> {}] /\ UNCHANGED <<x, s>>`,
+  r`s' \in [f : 1..(x - 9)] /\ UNCHANGED <<x, y>>`,
+  r`y' \subseteq P /\ x > 9 /\ UNCHANGED <<x, s>>`,
+  r`y < 2 /\ UNCHANGED <<y, s, 6 \div (${lastY})>> /\ x' = 0`,
+  r`y < 2 /\ [FALSE]_<<y, s, 6 \div (${lastY})>> /\ x' = 0`,
+])("a fair action fails on an edge, although its steps can be listed: %s", async (action) => {
+  const { spec, config } = fair(r`WF_vars((${action}) \/ Tick)`, "<>(x = 0)");
+  const problem = problemOf(spec, config);
+  expect((await compiledSearch(problem)).findings).toMatchObject([{ kind: "evaluation-error" }]);
+  expect(await expectSameSearch(problem)).toBe(96);
+});
+
+test.each([
+  ["WF_vars(Grow(Tick, 2))", "[]<>(x = 0)"],
+  ["WF_vars(Tick)", "[]<>(ENABLED Grow(Tick, 2))"],
+])("a construct that the explicit evaluator lacks leaves %s => %s unknown", async (fairness, property) => {
+  const grow = r`RECURSIVE Grow(_, _) Grow(A, n) == IF n = 0 THEN A ELSE Grow(A /\ x >= 0, n - 1)`;
+  const { spec, config } = fair(fairness, property, undefined, grow);
+  const problem = problemOf(spec, config);
+  expect((await compiledSearch(problem)).findings).toMatchObject([{ kind: "unknown" }]);
+  expect(await expectSameSearch(problem)).toBe(96);
+});
+
+test.each([
+  ["WF_vars(Tick)", r`[]<>(s \in {1, 2} \ {1, 2, x} \/ x = 0)`],
+  [r`WF_vars((s' \in {1, 2} \cap {x + 5} /\ UNCHANGED <<x, y>>) \/ Tick)`, "[]<>(x = 0)"],
+])("an empty difference or intersection has no element to compare: %s => %s", async (fairness, property) => {
+  const { spec, config } = fair(fairness, property);
+  const problem = problemOf(spec, config);
+  expect((await compiledSearch(problem)).findings).toEqual([]);
+  expect(await expectSameSearch(problem)).toBe(96);
+});
+
 test("values of two types leave fairness to the explicit evaluator", async () => {
   const definitions = r`Word == y' = <<"a">> /\ UNCHANGED <<x, s>>
 Number == y' = <<0>> /\ UNCHANGED <<x, s>>

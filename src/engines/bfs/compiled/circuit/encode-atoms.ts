@@ -5,15 +5,17 @@
 // - A state predicate is a step that changes nothing.
 // A trap of such a program leaves the group undecided in that state, and `Valuation` evaluates what it needs.
 //
-// Evaluating `<<A>>_v` on an edge follows a way on which listing its steps has not failed, but compares where that
-// assigns. So the precondition of the first kind is that such a comparison cannot fail.
+// A decided atom has no error. So the first kind also traps where `<<A>>_v` may fail on an edge (`EdgeFailures`), and a
+// group has no program if the explicit evaluator lacks one of its constructs.
 import { predicate } from "../../../../../encodings/tla/index.ts";
 import { assume, emptyPath } from "../../../../../encodings/tla/path.ts";
 import { abandonAfter, tuning } from "../../../../runtime/index.ts";
+import { unsupportedConstruct } from "../../../../semantics/evaluator/index.ts";
 import { FALSE } from "../../../../solver/term/term-table.ts";
-import { type AtomPlan, group } from "../../liveness/atom-plan.ts";
+import { type AtomPlan, type Group, group } from "../../liveness/atom-plan.ts";
 import type { Row } from "../features.ts";
 import { type CircuitRequest, type Instances, noInstances } from "./circuit-request.ts";
+import { EdgeFailures } from "./edge-failures.ts";
 import { StepEncoder, variablesOf } from "./encode-steps.ts";
 import { PruningEncoder } from "./encoder.ts";
 import { hasUniformTypes } from "./has-uniform-types.ts";
@@ -43,7 +45,7 @@ export function* encodeAtoms(
     if (plan.families[which].length === 0 || request.undecided.has(which)) continue;
     const encoder = new PruningEncoder(request);
     try {
-      const program = yield* encode(request, plan, encoder);
+      const program = isSupported(request, plan, which) ? yield* encode(request, plan, encoder) : null;
       if (program !== null) encoded[which] = { program, witnesses: encoder.witnesses };
     } catch (error) {
       if (!isRefusal(error)) throw error;
@@ -53,18 +55,26 @@ export function* encodeAtoms(
   return encoded;
 }
 
+/** Whether the explicit evaluator has all constructs of a group. The atoms of a family have the same ones. */
+function isSupported({ problem }: CircuitRequest, { families, steps, formulas }: AtomPlan, which: Group): boolean {
+  const examples = families[which].flatMap(({ atoms: [first] }) => [first, steps.get(first) ?? []].flat());
+  const checks = examples.map((atom) => formulas.translator.atoms[atom]);
+  return unsupportedConstruct({ program: problem.program, next: null, checks }) === null;
+}
+
 const bitOf = ({ bits }: AtomPlan, atom: number): number => bits[atom]?.bit ?? -1;
 
 function* encodeFairSteps({ problem, features }: CircuitRequest, plan: AtomPlan, encoder: PruningEncoder): Encoding {
   if (!features.domains.roots.every(hasUniformTypes)) return null;
-  const steps = new StepEncoder({ ...problem, checks: [] }, encoder, features);
+  const onEdges = new EdgeFailures(encoder.machine, features.domains);
+  const steps = new StepEncoder({ ...problem, checks: [] }, encoder, features, onEdges.around);
   const numbered: NumberedStep[] = [];
   for (const [enabled, taken] of plan.steps)
     for (const instance of steps.instancesOf(plan.formulas.translator.atoms[taken].expr)) {
       yield noInstances;
       for (const step of steps.encode(instance)) numbered.push({ ...step, action: bitOf(plan, enabled), ways: [] });
     }
-  return encoder.programOfSteps(numbered, steps.traps);
+  return encoder.programOfSteps(numbered, [...steps.traps, ...onEdges.traps]);
 }
 
 /** Like an invariant, a predicate must not cost much. */

@@ -1,5 +1,6 @@
 // Encodes Next, the action properties and the action constraints as guarded updates of features.
 import { type Context, derive } from "../../../../../encodings/tla/context.ts";
+import type { Around } from "../../../../../encodings/tla/actions/action.ts";
 import type { Outcome } from "../../../../../encodings/tla/actions/outcome.ts";
 import {
   evaluate,
@@ -58,7 +59,7 @@ export class StepEncoder {
   readonly #traps: Trap[];
 
   /** Each step gets the problem's action properties and action constraints. */
-  constructor(problem: Problem, encoder: PruningEncoder, features: Features) {
+  constructor(problem: Problem, encoder: PruningEncoder, features: Features, around?: Around) {
     const { machine, state, isWanted } = encoder;
     this.#encoder = encoder;
     this.#machine = machine;
@@ -67,7 +68,7 @@ export class StepEncoder {
     this.#features = features;
     this.#checks = this.#encodeStepChecks(problem);
     this.#traps = this.#misshapen().map((term) => ({ path: emptyPath, term }));
-    this.#lister = new StepLister(machine, this.#current, isWanted);
+    this.#lister = new StepLister(machine, this.#current, isWanted, around);
   }
 
   /** A doubt says that a result may depend on the order of symmetric values, by NOTE(orders), or on

@@ -40,17 +40,19 @@ export class StepLister {
   readonly traps: Trap[] = [];
   readonly #context: ActionContext;
   readonly #isWanted: (path: Path) => boolean;
+  readonly #around: Around | undefined;
   /** The outcomes that stand for instances which are not encoded yet. */
   readonly #postponed = new Map<Outcome, Instance>();
   /** The path at the start of the expression that is being walked, and the number of failures that have a trap. */
   #path: Path = emptyPath;
   #trappedFailures = 0;
 
-  /** A branch whose path is not wanted becomes a trap. */
-  constructor(machine: Machine, state: StateSym, isWanted: (path: Path) => boolean) {
+  /** A branch whose path is not wanted becomes a trap. `around` walks the parts of an action that may assign. */
+  constructor(machine: Machine, state: StateSym, isWanted: (path: Path) => boolean, around?: Around) {
     const cx = rootContext(machine, state, unassigned(state));
     this.#context = { cx, inputs: null, init: false, order: { sorts: true, isArbitrary: false } };
     this.#isWanted = isWanted;
+    this.#around = around;
   }
 
   /** Splits Next at its disjunctions, quantifiers and definitions, so that the caller can pause between instances. */
@@ -88,7 +90,7 @@ export class StepLister {
       // the state decides which element of a \A comes first, so an assignment there fails as a test, and traps
       if (!mayAssign(ax, e) || e.kind === "forall") return withWays(ax, e, start);
       doubtArguments(at(ax, start), e);
-      return walk(ax, e, start);
+      return this.#around?.(ax, e, start, walk) ?? walk(ax, e, start);
     });
 
   /** Runs the walk through one expression, and turns its failures into traps. */
