@@ -91,13 +91,19 @@ export function memberOfCombination(
   const left = set(a, operator, site);
   const right = set(b, operator, site);
   const element = force(value, site);
-  if (left.kind === "set" && right.kind === "set") checkKinds(left.elements, right.elements, site);
-  else if (operator !== "\\union")
-    return member(element, (operator === "\\" ? difference : intersect)(left, right, site), site);
-  const [first, second] = operator === "\\union" ? inTurn(left, right) : [left, right];
-  const found = memberOf(element, first, site);
-  if (operator === "\\union") return found || memberOf(element, second, site);
-  return found && memberOf(element, second, site) === (operator === "\\intersect");
+  const areListed = left.kind === "set" && right.kind === "set";
+  if (areListed) checkKinds(left.elements, right.elements, site);
+  if (operator === "\\union") {
+    const [first, second] = inTurn(left, right);
+    return memberOf(element, first, site) || memberOf(element, second, site);
+  }
+  try {
+    if (areListed) return memberOf(element, left, site) && memberOf(element, right, site) === (operator !== "\\");
+  } catch (error) {
+    // TLC compares only with the elements of the result, which may lack the incomparable one
+    if (!(error instanceof Failure)) throw error;
+  }
+  return member(element, (operator === "\\" ? difference : intersect)(left, right, site), site);
 }
 
 /** The operands of a union as TLC asks them for an element: what is listed first. */
