@@ -48,6 +48,8 @@ export class Race {
   /** The work of the compiled search in its finished turns, and in the running one. */
   #lent = 0;
   #inTurn = (): number => 0;
+  /** The part of that work for observing its levels, such as the search for fair cycles. */
+  #observed = 0;
   /** The work of enumerating the initial states; null until they are known. */
   #initialWork: number | null = null;
   /** As of the interpreter's last turn: the work that it lends in all, and its own work for a state. */
@@ -125,10 +127,10 @@ export class Race {
     return this.#timeLoan < Infinity && this.#settings.grant === undefined;
   }
 
-  /** A share of the work that the kernel has saved the interpreter. */
+  /** A share of the work that the kernel has saved the interpreter, and all work that the two searches have in common. */
   get #earned(): number {
     const byKernel = this.#compiled?.compiledStates ?? 0;
-    return tuning.compiled.earnedShare * byKernel * this.#secondsPerState;
+    return tuning.compiled.earnedShare * byKernel * this.#secondsPerState + this.#observed;
   }
 
   /** The work that the compiled search may have done by now. */
@@ -195,6 +197,12 @@ export class Race {
       },
       ahead: () => this.#interpreter,
     };
+    const observe: Observe = async (search) => {
+      const started = worked();
+      const verdict = await this.#observe(search);
+      this.#observed += worked() - started;
+      return verdict;
+    };
     // the interpreter keeps its states, in case it has to go on
     const settings = {
       ...this.#settings,
@@ -208,7 +216,7 @@ export class Race {
         (store, hooks, atoms) => new CompiledExpansion(this.#tools, store, settings, hooks, atoms, turn),
       );
       this.#compiled = search;
-      const verdict = await search.run(this.#observe);
+      const verdict = await search.run(observe);
       if (verdict?.kind === "unknown" && search !== this.#leader) this.#discard();
       else this.#winner = { search, verdict };
     } catch (thrown) {
