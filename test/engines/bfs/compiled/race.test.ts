@@ -3,7 +3,7 @@ import type { Problem } from "../../../../src/core/ir/ir.ts";
 import { DiskFolder } from "../../../../src/engines/bfs/disk/disk-folder.node.ts";
 import { explore } from "../../../../src/engines/bfs/explore.ts";
 import type { ExploreOptions } from "../../../../src/engines/bfs/explore-options.ts";
-import { Budget, workwatch } from "../../../../src/runtime/index.ts";
+import { Budget, spend, ticksPerSecond, workwatch } from "../../../../src/runtime/index.ts";
 import { type GoesOn, type StepProgress, silentReporter } from "../../../../src/semantics/verdict/report.ts";
 import { problemOf } from "../../../fuzz/problem-of.ts";
 import { type Overrides, withTuning } from "../../../override-tuning.ts";
@@ -65,6 +65,12 @@ test("the compiled search takes over, and nothing is reported twice", async () =
   const counts = raced.progress.map(({ states }) => states?.distinct ?? 0);
   expect(counts).toEqual(counts.toSorted((a, b) => a - b));
   expect([raced.progress[0].search, raced.progress.at(-1)?.search]).toEqual([undefined, "compiled"]);
+});
+
+test("work between levels, which the interpreter would do as well, does not use up the loan", async () => {
+  const bound = { steps: 15, tell: () => spend(100 * ticksPerSecond) };
+  const { byKernel } = await search(counters(), { bound });
+  expect(byKernel).toBeGreaterThan(40_000);
 });
 
 test("a short search does not compile", async () => {
