@@ -97,7 +97,7 @@ test("an action is evaluated once for each combination of the elements that it r
     countCalls(DecisionTrees.prototype, "insert"),
     countCalls(LearnedSteps.prototype, "findSteps"),
   ];
-  const { verdict, stats } = await explore(modelOfLines(ring, ringConfig(4)), { workers: 1 });
+  const { verdict, stats } = await explore(modelOfLines(ring, ringConfig(4)), { workers: 1, compile: "never" });
   expect([verdict.kind, stats.distinct, stats.generated]).toEqual(["holds", 194_481, 1_407_673]);
   expect(states()).toBeGreaterThan(180_000);
   expect(leaves()).toBeLessThan(200);
