@@ -354,7 +354,7 @@ export const tuning = {
   /** The compiled search. */
   compiled: {
     /** The interpreter lends it `share` of the work that it expects to need, and at most `maxFactor` times its work so far.
-     *  It lends nothing before `delay`, which is about a second while the code is cold. */
+     *  It lends nothing before `delay`, which is about two seconds while the code is cold. */
     loan: { delay: 0.3, share: 0.2, maxFactor: 3 },
     /** A state of the kernel earns this share of the interpreter's work for one, so it has to be twice as fast. */
     earnedShare: 0.5,

@@ -1,8 +1,7 @@
 // Decides when to compile, and for which states. Traps are the price of a stale circuit, so Next is encoded again once
 // they have cost a share of the last encoding.
 import type { Exchange } from "../../../../encodings/tla/index.ts";
-import type { Span } from "../../../base/span.ts";
-import type { Check, Expr, Problem } from "../../../core/ir/ir.ts";
+import type { Check } from "../../../core/ir/ir.ts";
 import { equalValues } from "../../../core/value/compare.ts";
 import { inEveryOrder } from "../../../core/value/every-order.ts";
 import { abandonAfter, LimitReached, observeWork, tuning } from "../../../runtime/index.ts";
@@ -10,13 +9,12 @@ import { randomFrom } from "../../../semantics/evaluator/runtime/random.ts";
 import { interchangeOf } from "../../shared/symmetry/group-interchange.ts";
 import { type Permutation, permute } from "../../shared/symmetry/symmetry.ts";
 import type { BreadthFirstSearch } from "../breadth-first-search.ts";
-import type { AtomPlan, Group } from "../liveness/atom-plan.ts";
+import type { Group } from "../liveness/atom-plan.ts";
 import { buildCircuit, type Circuit } from "./circuit/build-circuit.ts";
 import type { CircuitRequest } from "./circuit/circuit-request.ts";
 import { isRefusal } from "./circuit/is-refusal.ts";
 import { Disagreement, NoCircuit } from "./failures.ts";
-import type { FeatureHash } from "./feature-hash.ts";
-import type { Features, Row } from "./features.ts";
+import type { Row } from "./features.ts";
 import { LookAhead, type Start } from "./look-ahead.ts";
 
 /** The compiled search's side of the race with the interpreter. */
@@ -32,11 +30,9 @@ export interface Turn {
   readonly ahead: () => BreadthFirstSearch;
 }
 
-export interface CompilerParts {
-  readonly problem: Problem & { readonly next: Expr };
-  readonly features: Features;
-  readonly hash: FeatureHash;
-  readonly atoms: AtomPlan | null;
+export interface CompilerParts extends Pick<CircuitRequest, "features" | "hash" | "atoms" | "mayWarn" | "maxTerms"> {
+  /** With the dropped checks too. */
+  readonly problem: CircuitRequest["problem"];
   readonly symmetry: readonly Permutation[];
   /** Whether a comparison must trap if it fails in any order of the symmetric values; see NOTE(hidden-errors). */
   readonly findsHiddenErrors: boolean;
@@ -44,8 +40,6 @@ export interface CompilerParts {
   readonly turn: Turn;
   /** The names of the checks that the search has dropped. */
   readonly dropped: readonly string[];
-  readonly mayWarn: (except: Span) => boolean;
-  readonly maxTerms: number;
   /** Called between two pieces of work, and within one; both throw at a limit. */
   readonly pause: () => Promise<void>;
   readonly look: () => void;
