@@ -1,6 +1,6 @@
-// Runs the built command under the Node that runs this script: the supervisor, worker threads, both solvers, the files
-// and the language server. `node smoke.js PACKAGE COMPILED` tests an installed package instead of this checkout, and
-// also checks COMPILED, the output of Quint's compiler for specs/quint/lease.qnt.
+// Runs the built command under the Node that runs this script: the supervisor, worker threads, both solvers, the
+// compiled search, the files and the language server. `node smoke.js PACKAGE COMPILED` tests an installed package
+// instead of this checkout, and also checks COMPILED, the output of Quint's compiler for specs/quint/lease.qnt.
 import { spawn, spawnSync } from "node:child_process";
 import { cpSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -41,6 +41,8 @@ expectRun("prove with Z3", ["prove", ledger, "--json"], 0, /"verdict": ?"proved"
 
 const explore = ["explore", ring, "--workers", "2"];
 const allStates = "25,?600 distinct";
+const inKernel = /"distinct": ?25600\b[^]*"compiledStates": ?[1-9]/;
+expectRun("the compiled search", [...explore, "--compile", "always", "--json"], 0, inKernel);
 const littleRoom = { TALUS_TUNING: "disk.shares.table=0.005,disk.shares.queue=0.00125" };
 const spilled = new RegExp(`${allStates}[^]*Spilling states`);
 expectRun("spilling", [...explore, "--memory", "96", "--spill", "my specs"], 0, spilled, littleRoom);

@@ -1,5 +1,5 @@
 // The playground, in Chromium.
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
@@ -180,5 +180,54 @@ test.runIf(hasBrowser)("dropped files replace the example, and a missing module 
   // arrow keys in the editor do not move through the trace
   await page.press(".cm-content", "ArrowUp");
   expect(await page.innerText("[aria-current] .number")).toBe("12");
+  expect(complaints).toEqual([]);
+});
+
+/** Has 64 million states, so it is worth compiling, but an error ends the search after some 200,000. */
+const dials = `---- MODULE Dials ----
+EXTENDS Naturals
+VARIABLE dial
+Init == dial = [d \\in 1..6 |-> 0]
+Next == \\E d \\in 1..6 : dial' = [dial EXCEPT ![d] = (@ + 1) % 20]
+Locked == dial[6] < 19
+====`;
+
+/** A preamble of the engine's script. It logs each attempt to start the kernel, which fails unless `isAvailable`. */
+const watchKernel = (isAvailable: boolean): string => `
+WebAssembly.Instance = new Proxy(WebAssembly.Instance, {
+  construct(Instance, [code, imports]) {
+    if (WebAssembly.Module.exports(code).some(({ name }) => name === "openCircuit")) {
+      console.log("kernel");
+      if (!${isAvailable}) throw new RangeError("no address space");
+    }
+    return new Instance(code, imports);
+  },
+});`;
+
+test.runIf(hasBrowser).each([
+  ["compiles on a page with shared memory", true, true],
+  ["compiles on a page without shared memory", false, true],
+  ["goes on in the interpreter if the kernel cannot start", false, false],
+])("a long search %s", async (_, isolated, isAvailable) => {
+  const { page, complaints } = await open(await serve(folder, isolated), localOnly);
+  const body = watchKernel(isAvailable) + readFileSync(join(folder, "engine.js"), "utf8");
+  await page.route("**/engine.js", (route) => route.fulfill({ body }));
+  let kernelStarts = 0;
+  page.on("console", (message) => {
+    if (message.text() === "kernel") kernelStarts++;
+  });
+  await page.reload();
+  await page.press(".cm-content", "Control+A");
+  await page.keyboard.insertText(dials);
+  await page.waitForSelector("text=was generated");
+  await page.click(".files [role=tab] >> nth=1");
+  await page.press(".cm-content", "Control+A");
+  await page.keyboard.insertText("INIT Init NEXT Next INVARIANT Locked");
+
+  await page.click("button.run >> text=explore");
+  expect(await page.innerText(".trace-view h1", { timeout: 90_000 })).toContain("Locked is violated after 19 steps");
+  // the first start only tests the platform, and each further one gets a circuit
+  if (isAvailable) expect(kernelStarts).toBeGreaterThan(1);
+  else expect(kernelStarts).toBe(1);
   expect(complaints).toEqual([]);
 });
