@@ -5,6 +5,7 @@ import type { Model } from "../../frontend/model/index.ts";
 import { withValueOrderOf } from "../../frontend/model/value-order.ts";
 import { asCall, withEvaluationLimit } from "../../runtime/index.ts";
 import type { RunOptions } from "./options.ts";
+import { withinStack } from "./within-stack.ts";
 import * as api from "./index.ts";
 import * as report from "../report/index.ts";
 
@@ -29,23 +30,23 @@ function withinLimits<Rest extends [(RunOptions | string)?, ...unknown[]], Resul
 
 const modelOf = (subject: Model | Answer): Model => ("lowered" in subject ? subject : subject.model);
 
-export const check: typeof api.check = withinLimits(api.check);
-export const compare: typeof api.compare = withinLimits(api.compare);
+export const check: typeof api.check = withinLimits(withinStack("check", api.check));
+export const compare: typeof api.compare = withinLimits(withinStack("compare", api.compare));
 export const configure: typeof api.configure = withinLimits(api.configure);
-export const dfs: typeof api.dfs = withinLimits(api.dfs);
+export const dfs: typeof api.dfs = withinLimits(withinStack("dfs", api.dfs));
 export const evaluate: typeof api.evaluate = withinLimits(api.evaluate);
-export const explain: typeof api.explain = withinLimits(api.explain);
-export const explore: typeof api.explore = withinLimits(api.explore);
-export const exportModel: typeof api.exportModel = withinLimits(api.exportModel);
-export const induct: typeof api.induct = withinLimits(api.induct);
-export const mutate: typeof api.mutate = withinLimits(api.mutate);
+export const explain: typeof api.explain = withinLimits(withinStack("explain", api.explain));
+export const explore: typeof api.explore = withinLimits(withinStack("explore", api.explore));
+export const exportModel: typeof api.exportModel = withinLimits(withinStack("export", api.exportModel));
+export const induct: typeof api.induct = withinLimits(withinStack("induct", api.induct));
+export const mutate: typeof api.mutate = withinLimits(withinStack("mutate", api.mutate));
 export const parse: typeof api.parse = withinLimits(api.parse);
-export const prove: typeof api.prove = withinLimits(api.prove);
-export const replay: typeof api.replay = withinLimits(api.replay);
-export const simulate: typeof api.simulate = withinLimits(api.simulate);
-export const step: typeof api.step = withinLimits(api.step);
-export const tests: typeof api.tests = withinLimits(api.tests);
-export const trace: typeof api.trace = withinLimits(api.trace);
+export const prove: typeof api.prove = withinLimits(withinStack("prove", api.prove));
+export const replay: typeof api.replay = withinLimits(withinStack("replay", api.replay));
+export const simulate: typeof api.simulate = withinLimits(withinStack("simulate", api.simulate));
+export const step: typeof api.step = withinLimits(withinStack("step", api.step));
+export const tests: typeof api.tests = withinLimits(withinStack("tests", api.tests));
+export const trace: typeof api.trace = withinLimits(withinStack("trace", api.trace));
 export const translate: typeof api.translate = withinLimits(api.translate);
 
 export const follow: typeof api.follow = (model, options) => {
