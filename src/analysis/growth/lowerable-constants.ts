@@ -61,8 +61,9 @@ export function lowerableConstants(problem: Problem, lowered: Lowered): Lowerabl
   };
 }
 
-/** Returns the constants with a value, except those that are computed from the size of another. */
-function independentConstants({ program, constants }: Lowered): readonly Constant[] {
+/** Returns the constants with a value, except those that are computed from the size of another, and those that an entry
+ *  with their name would not change, such as the 3 in `INSTANCE M WITH N <- 3`. */
+function independentConstants({ program, constants, find }: Lowered): readonly Constant[] {
   const evaluator = createEvaluator(program);
   const all = [...constants].flatMap(([id, name]): readonly Constant[] => {
     const definition = program.definitions.at(id);
@@ -71,7 +72,7 @@ function independentConstants({ program, constants }: Lowered): readonly Constan
     return value === null ? [] : [{ id, name, value }];
   });
   const sized = new Set(all.filter((constant) => sizeOf(constant) > 1).map(({ id }) => id));
-  return all.filter(({ id }) => !uses(program, program.definitions[id].body, sized));
+  return all.filter(({ id, name }) => find(name)?.id === id && !uses(program, program.definitions[id].body, sized));
 }
 
 function uses(program: Program, e: Expr, definitions: Pick<ReadonlySet<DefId>, "has">): boolean {

@@ -4,7 +4,7 @@ import type { Name } from "../syntax/tree.ts";
 import type { Value } from "../../core/value/value.ts";
 import { makeSet } from "../../core/value/construct.ts";
 import type { Scopes } from "./build-scope.ts";
-import { lowerDiagnostic, withNearest } from "./catalogue.ts";
+import { lowerDiagnostic, withHint, withNearest } from "./catalogue.ts";
 import { exported, isClosed, type ModuleScope } from "./module-scope.ts";
 import { nearest } from "../../base/nearest.ts";
 import { canonicalName } from "./operator-names.ts";
@@ -142,13 +142,18 @@ function symbolsOf(
     );
     return [];
   }
-  const { symbol } = follow(scope, name);
+  const { symbol, path } = follow(scope, name);
   if (symbol === null || symbol.kind === "instance") {
     const [near] = nearest(name.text, scope.entries.keys());
     diagnostics?.push(withNearest(lowerDiagnostic(unknown, { name: name.text }, name.span), near));
     return [];
   }
   if (symbol.kind !== "constant") return module === null ? [symbol] : [innermost(symbol)];
+  if (path.length > 0) {
+    const hint = "the INSTANCE gives this parameter its value: change it there, after WITH";
+    diagnostics?.push(withHint(lowerDiagnostic(unknown, { name: name.text }, name.span), hint));
+    return [];
+  }
   const key = canonicalName(name.text);
   return scope.declarations.filter(
     (declared) => declared.kind === "constant" && canonicalName(declared.name.text) === key,

@@ -93,6 +93,10 @@ test.each([
   ["CONSTANT S\nI(k) == INSTANCE Inner WITH K <- k\nInv == I(N + x)!Low", "N = 100 S = {a, b} INVARIANT Inv", "S={a}"],
   ["CONSTANTS S, Leader", "N = 100 S = {1, 2, 3} Leader = 3", "S={3} N=1"],
   ["CONSTANT Tag", "N = 100 Tag = 7", "N=1"],
+  // no entry can change what an INSTANCE substitutes, unless that has a name of its own
+  ["I == INSTANCE Inner WITH K <- 9\nInv == I!Low", "N = 100 CONSTRAINT Inv", "N=1"],
+  ["INSTANCE Inner WITH K <- 9", "N = 100 CONSTRAINT Low", "N=1"],
+  ["Max == 9\nI == INSTANCE Inner WITH K <- Max\nInv == I!Low", "N = 100 CONSTRAINT Inv", "Max=3 N=1"],
   [
     "CONSTANTS S, a, b const_1 == {a, b} const_2 == 100 ASSUME S # {}",
     "a = a b = b S <- const_1 N <- const_2",

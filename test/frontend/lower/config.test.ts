@@ -4,6 +4,8 @@ import { missingConstants } from "../../../src/frontend/lower/index.ts";
 import { lowerTexts, printDiagnostic, type Texts } from "./lower-text.ts";
 import { printDefinition } from "./print-expr.ts";
 
+const inWith = "the INSTANCE gives this parameter its value: change it there, after WITH";
+
 /** Lowers `texts` under a `.cfg` text; compares the findings, and the definitions of the expected lines. */
 function check(texts: Texts, cfg: string, findings: readonly string[], expected: readonly string[]): void {
   const { config } = parseConfig(cfg, "dir/Root.cfg");
@@ -46,6 +48,16 @@ const rows: readonly {
     texts: { Root: "EXTENDS M\nI == INSTANCE M WITH c <- 42\nA == <<foo, I!foo>>", M: "CONSTANT c\nfoo == c" },
     cfg: 'CONSTANT c = "a"',
     expected: ["A == <<$foo, $I!foo>>", "foo == $c", "I!foo == $I!c", 'c == "a"', "I!c == 42"],
+  },
+  {
+    name: "a parameter of an instance has no name in the config",
+    texts: { Root: "I == INSTANCE M WITH c <- 42, d <- 43\nA == I!foo\nB == 1", M: "CONSTANTS c, d\nfoo == <<c, d>>" },
+    cfg: "CONSTANTS I!c = 1 I!d <- B",
+    findings: [
+      `W391 Root.cfg «I!c» the config gives a value to 'I!c', which the specification does not declare | ${inWith}`,
+      `E391 Root.cfg «I!d» the config replaces 'I!d', which the specification does not declare | ${inWith}`,
+    ],
+    expected: [],
   },
   {
     name: "[M] replaces within instances of M",
