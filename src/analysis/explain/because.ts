@@ -246,6 +246,7 @@ function withDots(text: string): string {
 function isConstant(e: Expr, scene: Scene): boolean {
   return (
     e.kind === "literal" ||
+    (e.kind === "set" && e.elements.every(({ kind }) => kind === "literal")) ||
     (e.kind === "apply" &&
       e.arguments.length === 0 &&
       scene.program.definitions[e.definition].level === 0 &&

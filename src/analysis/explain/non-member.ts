@@ -63,6 +63,10 @@ function without(scene: Scene, set: Part, values: readonly Value[]): readonly Va
 
 const shown = (value: Value): string => shorten(inReadingOrder(value), maxWidth);
 
+/** `v.term = 3`, or only the value if that is all the place says, as with a bound variable. */
+const described = ({ place, value }: Offender): string =>
+  place === shown(value) ? place : `${place} = ${shown(value)}`;
+
 /** Returns the elements of a set, if they are cheap to enumerate. */
 function elementsIn(scene: Scene, set: Part): Extract<Value, { kind: "set" }> | null {
   const { result } = metered(tuning.budgets.stepChoice * ticksPerSecond, () => valueOrNull(scene, set));
@@ -87,7 +91,7 @@ function definitionOf(scene: Scene, set: Part): Part {
 
 /** Explains a component that is not in its set. */
 function outside(scene: Scene, offender: Offender, set: Part): Mismatch {
-  const sentence = (): string => `${offender.place} = ${shown(offender.value)} is not in ${setText(scene, set)}`;
+  const sentence = (): string => `${described(offender)} is not in ${setText(scene, set)}`;
   return inside(scene, offender, set) ?? { sentences: [sentence()], distance: distances.component };
 }
 
@@ -112,7 +116,7 @@ function inside(scene: Scene, offender: Offender, set: Part): Mismatch | null {
   }
   if (expr.kind === "filter") {
     const condition = quote(scene, at(expr.body));
-    const sentence = `${offender.place} = ${shown(value)} does not satisfy ${condition}`;
+    const sentence = `${described(offender)} does not satisfy ${condition}`;
     const isFiltered = (): boolean =>
       valueOrNull(scene, { expr: expr.body, frames: [...frames, ...boundTo(expr.binding, value)] }) === false;
     const filtered = (): Mismatch | null =>

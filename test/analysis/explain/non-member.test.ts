@@ -93,6 +93,11 @@ test.each<[value: string, claim: string, sentences: readonly string[]]>([
   expect(await failure(value, claim)).toEqual([`fails  ${claim}  M.tla:11`, ...sentences]);
 });
 
+test("no line only repeats what the formula says", async () => {
+  expect((await failure("{}", "\\A n \\in {a} : n \\in v \\ {b}")).at(-1)).toBe("a is not in v = {}");
+  expect((await failure('"z"', 'v \\in {"y", "x"}')).slice(1)).toEqual(['v = "z"']);
+});
+
 test("an overridden set is explained by its replacement", async () => {
   const [, sentence] = await failure("<<2>>", "v \\in Seq(Small)", "Small <- Few");
   expect(sentence).toBe("v[1] = 2 is not in Small = {0, 1}");
