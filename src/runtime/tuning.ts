@@ -831,7 +831,7 @@ export const tuning = {
     messages: 4,
     /** Enumerating the initial states, to see whether they already satisfy a property `<>P`. */
     eventualities: 0.1,
-    /** The process that starves in a lasso. */
+    /** The process that starves in a lasso, or the facts of a bad prefix. */
     starvation: 1,
     /** The search from the loop of a lasso to the goal that it misses. */
     exitToGoal: 0.1,

@@ -1,6 +1,7 @@
 import type { Sources } from "../../core/diagnostic/index.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { mentionedVariables } from "../../core/ir/mentioned-variables.ts";
+import type { Trace } from "../../core/trace/index.ts";
 import { hasSummary } from "../../core/value/summary.ts";
 import type { Counterexample } from "../../semantics/verdict/verdict.ts";
 import { metered, ticksPerSecond, tuning } from "../../runtime/index.ts";
@@ -9,6 +10,7 @@ import { guardsOf } from "./guards.ts";
 import { makeScene } from "./scene.ts";
 import { takenAction } from "./taken-part.ts";
 import { readsOf } from "./reads.ts";
+import { hasBadPrefix } from "./why-bad-prefix.ts";
 import { propertyOf, type Why, whyOf } from "./why.ts";
 
 /** The part of a counterexample to induction that a reader needs for the next lemma. */
@@ -32,23 +34,28 @@ export function explainBriefly(problem: Problem, verdict: Counterexample, source
   return { why, variables: variables.filter((_, index) => relevant.has(index)) };
 }
 
-/** Returns why an invariant or an action property is violated, if that is found at once. Null for other errors, and for
- *  a trace that omits a variable or a value. */
+/** Returns why an invariant or an action property is violated, or a temporal property by a bad prefix, if that is found
+ *  at once. Null for other errors, and for a trace that omits a variable or a value. */
 export function whyViolated(problem: Problem, verdict: Counterexample, sources: Sources): Why | null {
-  if (verdict.kind !== "violated" || verdict.of === "liveness" || propertyOf(problem, verdict) === null) return null;
-  return whyAtOnce(problem, verdict, sources);
+  if (verdict.kind !== "violated") return null;
+  const { trace, property } = verdict;
+  if (verdict.of === "liveness")
+    return atOnce(problem, trace, () =>
+      hasBadPrefix(problem, trace, property) ? whyOf(problem, verdict, sources) : null,
+    );
+  return propertyOf(problem, verdict) === null ? null : atOnce(problem, trace, () => whyOf(problem, verdict, sources));
 }
 
 /** Like `whyViolated`, for a deadlock. */
 export function whyDeadlocked(problem: Problem, verdict: Counterexample, sources: Sources): Why | null {
-  return verdict.kind === "deadlock" && verdict.trace.states.length > 0 ? whyAtOnce(problem, verdict, sources) : null;
+  if (verdict.kind !== "deadlock" || verdict.trace.states.length === 0) return null;
+  return atOnce(problem, verdict.trace, () => whyOf(problem, verdict, sources));
 }
 
-function whyAtOnce(problem: Problem, verdict: Counterexample, sources: Sources): Why | null {
-  const { variables, states } = verdict.trace;
+function atOnce(problem: Problem, { variables, states }: Trace, explain: () => Why | null): Why | null {
   const isWhole = variables.length === problem.program.variables.length;
   if (!isWhole || states.slice(-2).some(({ values }) => values.some(hasSummary))) return null;
-  return metered(tuning.budgets.starvation * ticksPerSecond, () => whyOf(problem, verdict, sources)).result ?? null;
+  return metered(tuning.budgets.starvation * ticksPerSecond, explain).result ?? null;
 }
 
 /** Returns the indices of the variables that `BriefExplanation.variables` describes. */

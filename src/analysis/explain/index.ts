@@ -4,7 +4,8 @@
 // docs/internals/analyses.md. Start reading at `explain-counterexample.ts`, then `because.ts`, `flow.ts`, `choices.ts`.
 export { type Explained, explainCounterexample, explainSoon } from "./explain-counterexample.ts";
 export { explainBriefly, whyDeadlocked, whyViolated } from "./explain-briefly.ts";
-export { propertyOf, type Why, hasBadPrefix, whyLasso } from "./why.ts";
+export { propertyOf, type Why, whyLasso } from "./why.ts";
+export { hasBadPrefix } from "./why-bad-prefix.ts";
 export { innerPaths, nameSteps } from "./name-steps.ts";
 export type { Delivery } from "./deliveries.ts";
 export type { EnablingStep } from "./enabling-steps.ts";

@@ -12,8 +12,8 @@ import type { Reason } from "./reason.ts";
 import { type Read, readsOf } from "./reads.ts";
 import { type Refinement, refinementOf } from "./refinement.ts";
 import { missedGoal, type Starvation } from "./starvation.ts";
-import { isBadPrefix } from "../../semantics/lasso/index.ts";
 import { makeScene, type Scene } from "./scene.ts";
+import { type PrefixFact, whyBadPrefix } from "./why-bad-prefix.ts";
 import { type WhyFair, whyFair } from "./why-fair.ts";
 
 /** What went wrong at the end of a counterexample, down to the values. `reads` are the places of the last state (or
@@ -23,8 +23,15 @@ export type Why = { readonly reads: readonly Read[] } & (
   | { readonly kind: "deadlock"; readonly actions: readonly DisabledAction[] }
   | { readonly kind: "error"; readonly diagnostic: Diagnostic; readonly erring: Erring | null }
   /** Of a behaviour that violates a liveness property: why the fairness of the spec allows it. */
-  | { readonly kind: "fair"; readonly fair: WhyFair; readonly starvation?: Starvation }
+  | ({ readonly kind: "fair" } & WhyTemporal)
 );
+
+interface WhyTemporal {
+  readonly fair: WhyFair;
+  readonly starvation?: Starvation;
+  /** The facts of a bad prefix. Fairness does not matter then. */
+  readonly prefix?: readonly PrefixFact[];
+}
 
 /** The property that a verdict is about, with the action properties and constraints that are judged over a step. */
 export function propertyOf(
@@ -88,19 +95,12 @@ export function whyLasso(
   property: string,
   sources: Sources,
   withParts: boolean,
-): { readonly fair: WhyFair; readonly starvation?: Starvation } {
-  if (hasBadPrefix(problem, trace, property)) return { fair: { kind: "unknown" } };
+): WhyTemporal {
+  const prefix = whyBadPrefix(problem, trace, property, sources);
+  if (prefix !== null) return { fair: { kind: "unknown" }, prefix };
   const missed = missedGoal(problem, trace, property, sources);
   const fair = whyFair(problem, trace, property, sources, withParts, missed);
   return missed === null ? { fair } : { fair, starvation: missed.starvation };
-}
-
-/** Whether finitely many steps of the counterexample violate the property. Fairness could then only hide the fault. */
-export function hasBadPrefix(problem: Problem, trace: Trace, property: string): boolean {
-  const { loop, states } = trace;
-  // after two rounds, each state of the loop has followed each other one
-  const prefix = loop === undefined ? trace : { ...trace, states: [...states, ...states.slice(loop), states[loop]] };
-  return problem.liveness.some(({ name, expr }) => name === property && isBadPrefix(problem, prefix, expr) === true);
 }
 
 /** An Assert that fails may stand in an invariant or another property: its verdict does not say which. */

@@ -41,6 +41,8 @@ export type WhyJson =
       readonly reasons: readonly string[];
       readonly actions: readonly DisabledJson[];
       readonly starvation?: StarvationJson;
+      /** The facts that violate the property whatever follows, if there are such. */
+      readonly prefix?: readonly { readonly where: string; readonly reason: ReasonJson }[];
     }
   | {
       readonly kind: "error";
@@ -213,6 +215,9 @@ export function whyJson(why: Why, sources: Sources, print: Print = printValue): 
       return {
         kind: why.kind,
         ...(why.starvation && { starvation: starvationJson(why.starvation) }),
+        ...(why.prefix && {
+          prefix: why.prefix.map(({ where, reason }) => ({ where, reason: reasonJson(reason, sources, print) })),
+        }),
         reasons: fairnessSentences(why.fair),
         actions:
           why.fair.kind === "idle"

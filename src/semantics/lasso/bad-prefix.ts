@@ -5,7 +5,7 @@ import type { Trace } from "../../core/trace/trace.ts";
 import { createLevelled, EvaluationError, type Levelled } from "../evaluator/index.ts";
 import { confirmSteps, ReplayRefused, statesText, unconfirmed } from "../verdict/confirm.ts";
 import type { Verdict } from "../verdict/verdict.ts";
-import { NoMeaning, truthOverPrefix } from "./evaluate-lasso.ts";
+import { NoMeaning, prefixEvaluator } from "./evaluate-lasso.ts";
 
 /** Whether the states of the trace show that the formula is false, whatever follows them; null if it has no value there. */
 export function isBadPrefix(
@@ -16,7 +16,7 @@ export function isBadPrefix(
 ): boolean | null {
   try {
     const prefix = states.map(({ values }) => values);
-    return truthOverPrefix(prefix, formula, program, evaluator, atLevel) === false;
+    return prefixEvaluator(prefix, formula, program, evaluator, atLevel)() === false;
   } catch (error) {
     if (error instanceof EvaluationError || error instanceof NoMeaning) return null;
     throw error;

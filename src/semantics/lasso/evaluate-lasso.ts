@@ -78,18 +78,32 @@ export function satisfies(
   return lassoEvaluator(program, evaluator, atLevel, witnessesIn)(lasso, formula);
 }
 
-/** The truth of a formula for all continuations of a finite behaviour; null if its states do not show it. The prefix is
- *  evaluated as a lasso whose loop is one unknown state. Throws as `satisfies` does. */
-export function truthOverPrefix(
+/** A subformula without temporal operators. */
+export interface Atom {
+  readonly part: Part;
+  readonly isStep: boolean;
+}
+
+/** Returns the truth that an atom is taken to have, given its actual one. */
+type ReadAtom = (atom: Atom, truthAt: TruthAt) => TruthAt;
+
+/** Returns a function for the truth of a formula for all continuations of a finite behaviour, which is null if its states
+ *  do not show it. The prefix is evaluated as a lasso whose loop is one unknown state. Each call reads the atoms anew.
+ *  Both throw as `satisfies` does. */
+export function prefixEvaluator(
   states: Lasso["states"],
   formula: Expr,
   program: Program,
   evaluator: Evaluator,
   atLevel: (level: number) => void,
-): boolean | null {
-  const semantics = new LassoSemantics(program, evaluator, atLevel, witnessesIn);
-  semantics.load({ states: [...states, null], loop: states.length });
-  return semantics.truth({ expr: formula, frames: [] })(0);
+  readAtom?: ReadAtom,
+): () => Truth {
+  const semantics = new LassoSemantics(program, evaluator, atLevel, witnessesIn, readAtom);
+  const truthAt = semantics.truth({ expr: formula, frames: [] });
+  return () => {
+    semantics.load({ states: [...states, null], loop: states.length });
+    return truthAt(0);
+  };
 }
 
 /** A lasso in which null stands for an unknown state. */
@@ -125,8 +139,16 @@ class LassoSemantics {
   readonly #evaluator: Evaluator;
   readonly #atLevel: (level: number) => void;
   readonly #witnesses: Witnesses;
+  readonly #readAtom: ReadAtom;
 
-  constructor(program: Program, evaluator: Evaluator, atLevel: (level: number) => void, witnesses: Witnesses) {
+  constructor(
+    program: Program,
+    evaluator: Evaluator,
+    atLevel: (level: number) => void,
+    witnesses: Witnesses,
+    readAtom: ReadAtom = (_, truthAt) => truthAt,
+  ) {
+    this.#readAtom = readAtom;
     this.#witnesses = witnesses;
     this.#program = program;
     this.#instances = new Instances(program);
@@ -144,8 +166,10 @@ class LassoSemantics {
     const level = this.#instances.levelOf(closed);
     if (level > 2) return this.#remembered(this.#meaning(part));
     const key = this.#instances.keyOf(closed);
+    const isStep = level === 2;
     const truth =
-      this.#predicates.get(key) ?? this.#remembered(level === 2 ? this.#ofStep(closed) : this.#ofState(closed));
+      this.#predicates.get(key) ??
+      this.#remembered(this.#readAtom({ part, isStep }, isStep ? this.#ofStep(closed) : this.#ofState(closed)));
     this.#predicates.set(key, truth);
     return truth;
   }

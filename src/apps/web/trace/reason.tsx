@@ -22,6 +22,12 @@ export function Why({ why, onPlace }: { readonly why: WhyJson; readonly onPlace:
     case "fair":
       return (
         <>
+          {why.prefix?.map(({ where, reason }, i) => (
+            <div key={i}>
+              <p>{where}</p>
+              <Reason reason={reason} onPlace={onPlace} />
+            </div>
+          ))}
           {why.starvation?.sentences.map((sentence) => (
             <p key={sentence} class="starvation">
               {keepArrows(sentence)}
@@ -66,8 +72,9 @@ export function failingPlaces(why: WhyJson): readonly string[] {
     case "error":
       return [why.place];
     case "deadlock":
-    case "fair":
       return why.actions.flatMap(({ reason }) => inside(reason));
+    case "fair":
+      return (why.prefix ?? why.actions).flatMap(({ reason }) => inside(reason));
   }
 }
 

@@ -4,7 +4,7 @@ import type { Counterexample } from "../../../semantics/verdict/verdict.ts";
 import type { Checked } from "../../answer/answer.ts";
 import { fairnessSentences, starvationSentences } from "../fairness.ts";
 import { type Layout, layoutOf, placeNote } from "./explain-layout.ts";
-import { nearestActionLines, whereOf, whyLines } from "./explain-text.ts";
+import { badPrefixTitle, nearestActionLines, whereOf, whyLines } from "./explain-text.ts";
 import { essential, plain, type Section } from "./section.ts";
 import type { Style } from "./style.ts";
 
@@ -28,13 +28,20 @@ export function causeOf(verdict: Counterexample, answer: Checked, style: Style):
     problem && (whyViolated(problem, verdict, model.sources) ?? whyDeadlocked(problem, verdict, model.sources));
   const [title, lines] = titledLines(verdict, why, answer, layout);
   const isCut = lines.length > maxLines && style.verbose !== true && why !== null;
-  const rest = layout.paint.faint(`  (${lines.length - maxLines + 1} more lines; --explain shows them)`);
-  const shown = isCut ? [...lines.slice(0, maxLines - 1), rest] : lines;
+  const shown = isCut ? firstLines(lines, layout) : lines;
   return {
     sections:
       lines.length === 0 ? [] : [plain("\n"), essential(`${[layout.paint.strong(title), ...shown].join("\n")}\n`)],
     replacesLastState: !isCut && singlesOutPart(verdict, why),
   };
+}
+
+/** Returns the lines that fit, and a count of the others. The cut does not part a line from the details below it. */
+function firstLines(lines: readonly string[], { paint }: Layout): readonly string[] {
+  const indentOf = (index: number): number => lines[index].search(/\S/);
+  const last = lines.slice(0, maxLines - 1).findLastIndex((_, i) => indentOf(i + 1) <= indentOf(i));
+  const count = last < 0 ? maxLines - 1 : last + 1;
+  return [...lines.slice(0, count), paint.faint(`  (${lines.length - count} more lines; --explain shows them)`)];
 }
 
 function titledLines(
@@ -45,6 +52,7 @@ function titledLines(
 ): readonly [title: string, lines: readonly string[]] {
   const failure = `Failure ${whereOf({ verdict })}`;
   if (why?.kind === "deadlock") return [`No action is enabled ${whereOf({ verdict })}`, whyLines(why, layout)];
+  if (why?.kind === "fair") return [badPrefixTitle, whyLines(why, layout)];
   if (why?.kind === "property")
     return [failure, why.refinement === undefined ? whyLines(why, layout) : nearestActionLines(why.refinement, layout)];
   if ("diagnostic" in verdict && verdict.trace.states.length > maxStatesInSight) {

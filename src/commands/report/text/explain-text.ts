@@ -90,6 +90,8 @@ function touches(a: string, b: string): boolean {
 /** A process that does not starve has its disabled actions listed only if they are this few. */
 const maxOtherParts = 3;
 
+export const badPrefixTitle = "Failure, whatever follows";
+
 /** Why the end is wrong. */
 export function whyLines(why: Why, layout: Layout): readonly string[] {
   const told = new Set<string>();
@@ -103,6 +105,11 @@ export function whyLines(why: Why, layout: Layout): readonly string[] {
         ? ["  Next has no action"]
         : why.actions.flatMap((a) => disabledLines(a, layout, told));
     case "fair":
+      if (why.prefix !== undefined)
+        return why.prefix.flatMap(({ where, reason }, i, facts) => [
+          ...(where === facts[i - 1]?.where ? [] : [`  ${where}`]),
+          ...reasonLines(reason, 2, layout, new Set()),
+        ]);
       return why.fair.kind === "idle"
         ? idleLines(why.fair, layout, told)
         : fairnessSentences(why.fair).map((line) => `  ${line}`);
@@ -276,6 +283,8 @@ export function sections(explained: Explained, choices: ChoicesResult, layout: L
   const faults = faultLines(explained, layout);
   const messages =
     faults.length === 0 ? [] : [{ title: "Messages", note: "duplicated, lost or overtaken", lines: faults }];
+  if (explained.why.kind === "fair" && explained.why.prefix?.length)
+    return [{ title: badPrefixTitle, note: "", lines: whyLines(explained.why, layout), isFailure: true }, ...messages];
   if (explained.why.kind === "fair") {
     const { starvation } = explained.why;
     const missed = (starvation === undefined ? [] : starvationSentences(starvation)).map((line) => `  ${line}`);
