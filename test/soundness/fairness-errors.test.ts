@@ -41,6 +41,19 @@ test.each([
   expect((await explore(modelWith(fairness, property), { workers: 1 })).verdict.kind).toBe("evaluation-error");
 });
 
+test("an error is reported if the search finds a lasso without meeting it, but its replay does", async () => {
+  const lines = [
+    "VARIABLES x, y",
+    "vars == <<x, y>>",
+    "Jump == ~y /\\ x' \\in 0..2 /\\ y' = TRUE",
+    "Turn == x' = (x + 1) % 3 /\\ y' = y",
+    "Spec == x \\in 0..1 /\\ y = FALSE /\\ [][Jump \\/ Turn]_vars /\\ WF_vars(Jump) /\\ WF_vars(Turn)",
+    "P == <>[](2 \\div (2 - x) = 1)",
+  ];
+  const { verdict } = await explore(modelOfLines(lines, "SPECIFICATION Spec PROPERTY P"), { workers: 1 });
+  expect(verdict).toMatchObject({ kind: "evaluation-error", property: "P" });
+});
+
 test.each([
   ["\\A n \\in 1..2 : WF_x(Up(n))", true],
   ["SF_x(Up(1) \\/ C!Step(1 + 1))", true],

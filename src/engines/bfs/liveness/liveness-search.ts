@@ -152,12 +152,14 @@ export class LivenessSearch {
       if (alternatives === null)
         return unknown(`${property.name} and the fairness conditions expand to too many disjuncts`);
       const lasso = await this.#lasso(alternatives);
-      if (lasso !== null) return this.#confirmed(property, lasso);
+      // the replay of a lasso may meet an error that the search has not; it is located below
+      const verdict = lasso && this.#confirmed(property, lasso);
+      if (verdict?.kind === "violated") return verdict;
       // the negation of a tautology has no alternative, but the fairness conditions must still have a value
       const evaluated =
         alternatives.length > 0 ? alternatives : alternativesOf(this.#formulas.fairness(), this.#translator.table);
       if (isLast) evaluated?.forEach((conditions) => this.#evaluateEverywhere(conditions));
-      return null;
+      return verdict;
     } catch (error) {
       if (error instanceof NotCheckable)
         return {
