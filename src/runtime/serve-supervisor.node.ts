@@ -1,5 +1,6 @@
 import { parentPort, receiveMessageOnPort, workerData } from "node:worker_threads";
 import { InternalError, invariant } from "../base/invariant.ts";
+import { isStackOverflow } from "../base/is-stack-overflow.ts";
 import { watchLeftovers } from "../base/leftover.ts";
 import { writeFrame } from "./frames.node.ts";
 import { isOutOfMemory } from "./is-out-of-memory.ts";
@@ -68,7 +69,7 @@ function residentMegabytes(): number {
 /** Classifies an exception: running out of memory or stack is a limit, and anything else is a crash. */
 function endingOf(error: Error): Ending<never> | Crash {
   if (isOutOfMemory(error)) return { kind: "cut", reason: "memory" };
-  if (error instanceof RangeError && /call stack/.test(error.message)) return { kind: "cut", reason: "incomplete" };
+  if (isStackOverflow(error)) return { kind: "cut", reason: "incomplete" };
   const span = error instanceof InternalError ? error.span : undefined;
   return { kind: "crash", message: error.message, stack: error.stack ?? "", span };
 }

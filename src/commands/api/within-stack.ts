@@ -1,7 +1,7 @@
+import { isStackOverflow } from "../../base/is-stack-overflow.ts";
 import type { Checked, CommandName } from "../answer/index.ts";
 import type { Model } from "../../frontend/model/index.ts";
 import { cutCauses } from "../../runtime/cut-causes.ts";
-import { isStackOverflow } from "../../semantics/evaluator/runtime/failure.ts";
 import { mapFindings } from "../../semantics/verdict/evidence.ts";
 import { unknownVerdict } from "../../semantics/verdict/verdict.ts";
 import { answerOf } from "../runner/answer/answer-of.ts";

@@ -1,4 +1,5 @@
 // An executor starts a strategy somewhere, in this thread or in a worker, and passes its events to a listener.
+import { isStackOverflow } from "../../base/is-stack-overflow.ts";
 import { withholdEnvironment } from "../../core/outside/index.ts";
 import type { Reporter } from "../../semantics/verdict/report.ts";
 import { copyOf, type ModelCopy } from "../../frontend/model/index.ts";
@@ -124,7 +125,7 @@ function reporterOf(strategy: Strategy, options: Options, emit: Emit, workSpent:
 /** Builds the last event of a strategy that has thrown. A full stack or heap is a limit, and anything else a bug. */
 function failureOf(thrown: unknown): StrategyEvent {
   const error = thrown instanceof Error ? thrown : new Error(String(thrown));
-  if (error instanceof RangeError && /call stack/.test(error.message))
+  if (isStackOverflow(error))
     return { kind: "failure", failure: "nesting", message: "an expression or value is nested too deeply", error };
   return { kind: "failure", failure: isOutOfMemory(error) ? "memory" : "bug", message: error.message, error };
 }

@@ -1,5 +1,6 @@
 // Decides reachability goals, such as premises and actions, in the unrolling that the checks need anyway. A goal that
 // cannot be decided there is given up, and never restarts or ends the search.
+import { isStackOverflow } from "../../base/is-stack-overflow.ts";
 import {
   IncomparableRecords,
   isUnsupported,
@@ -11,7 +12,6 @@ import {
 import type { Check } from "../../core/ir/ir.ts";
 import { abandonAfter, type Budget, every, tuning, workwatch } from "../../runtime/index.ts";
 import { keyOf } from "../../semantics/actions/index.ts";
-import { isStackOverflow } from "../../semantics/evaluator/runtime/failure.ts";
 import type { GoalProgress, WatchedGoal } from "../../semantics/verdict/report.ts";
 import { ReplayRefused } from "../../semantics/verdict/confirm.ts";
 import type { Assignment } from "../../solver/term/assignment.ts";

@@ -1,5 +1,6 @@
 import { stopwatch } from "../../runtime/index.ts";
 import { InternalError } from "../../base/invariant.ts";
+import { isStackOverflow } from "../../base/is-stack-overflow.ts";
 import type { Expr, Problem } from "../../core/ir/ir.ts";
 import type { SatOptions } from "../../solver/sat-solver.ts";
 import type { Answer, Solver } from "../../solver/solver.ts";
@@ -22,7 +23,6 @@ import { withLemmas } from "./bounded-lemmas.ts";
 import { BoundedLiveness } from "./bounded-liveness.ts";
 import { trueOfAll } from "../../semantics/temporal/true-of-all.ts";
 import type { CheckOptions, Reporter } from "../../semantics/verdict/report.ts";
-import { isStackOverflow } from "../../semantics/evaluator/runtime/failure.ts";
 import { Assertions } from "../../../encodings/unrolling/assertions.ts";
 import { EncodingCutShort, watchEncoding } from "../../../encodings/unrolling/watch-encoding.ts";
 import { BoundedCrossCheck } from "./bounded-cross-check.ts";

@@ -1,4 +1,5 @@
 // Runs the stages of the search, which are synchronous generators, within a budget.
+import { isStackOverflow } from "../../base/is-stack-overflow.ts";
 import { isUnsupported } from "../../../encodings/tla/index.ts";
 import type { Unknown } from "../../semantics/verdict/verdict.ts";
 import { type Budget, LimitReached, observeWork } from "../../runtime/index.ts";
@@ -20,8 +21,7 @@ export function resume<Y, R>(stage: Generator<Y, R>, budget: Budget, bytes: () =
 /** Returns the `unknown` for an error that is a limit, and rethrows any other. `outer` has no limit of counted work. */
 export function limitOf(error: unknown, outer: Budget): Unknown {
   if (isUnsupported(error)) return incomplete(error.message);
-  if (error instanceof RangeError && /call stack/.test(error.message))
-    return incomplete("the diagram is too deep for the call stack");
+  if (isStackOverflow(error)) return incomplete("the diagram is too deep for the call stack");
   if (!(error instanceof LimitReached)) throw error;
   return error.limit === "interrupted" && outer.spent() === null ? gaveUp : error.verdict(-1);
 }

@@ -1,3 +1,4 @@
+import { isStackOverflow } from "../../base/is-stack-overflow.ts";
 import type { Expr, NamedExpr, Program } from "../../core/ir/ir.ts";
 import type { Profiler } from "../../core/profile/index.ts";
 import type { ActionLabel } from "../../core/trace/trace.ts";
@@ -10,7 +11,7 @@ import { withSpecificHint } from "./specific-hint.ts";
 import { evaluationDiagnostic } from "./catalogue.ts";
 import { EvaluationError } from "./evaluation-error.ts";
 import { demand } from "./runtime/demand.ts";
-import { Failure, isStackOverflow } from "./runtime/failure.ts";
+import { Failure } from "./runtime/failure.ts";
 import { force, maxWithoutWitnesses } from "./runtime/force.ts";
 import { shown } from "./runtime/unlisted.ts";
 import { Machine, type Phase, type Registers, type Surroundings } from "./runtime/machine.ts";

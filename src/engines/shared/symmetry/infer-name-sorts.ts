@@ -2,12 +2,12 @@
 // sort if their values may meet, and the sort `fixed` if an operator computes with them, orders them or prints them.
 // So every operator commutes with a permutation of the integers of one sort that preserves the sort's constant sets.
 import { absurd } from "../../../base/invariant.ts";
+import { isStackOverflow } from "../../../base/is-stack-overflow.ts";
 import { builtin } from "../../../core/ir/builtins.ts";
 import { equivariance } from "../../../core/ir/equivariance.ts";
 import type { Argument, Binding, BoundVariable, Expr, Lambda, LocalId, Problem } from "../../../core/ir/ir.ts";
 import type { Sort, Taken } from "../../../core/ir/sort.ts";
 import type { Value } from "../../../core/value/value.ts";
-import { isStackOverflow } from "../../../semantics/evaluator/runtime/failure.ts";
 import { elementOf, fieldOf, fixed, mappingOf, type NameSort, newSort, type Source, unify } from "./name-sort.ts";
 
 export interface NameSorts {

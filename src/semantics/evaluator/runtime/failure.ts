@@ -22,10 +22,6 @@ export class Failure {
   }
 }
 
-/** Whether JavaScript threw this because a recursion went too deep. */
-export const isStackOverflow = (error: unknown): boolean =>
-  error instanceof RangeError && /call stack/.test(error.message);
-
 /** Text of a value for a message, cut where it would fill the screen. */
 export function show(value: Value): string {
   const text = printValue(value);

@@ -2,13 +2,14 @@
 // permutation defines an order, and the "real order" is that of the identity. An operator computes its variants: its
 // results in all orders. If they differ, `OrderComparison` repeats the whole evaluation in the other orders; see
 // NOTE(orders). `machine.refuse` gives up the symmetry instead.
+import { isStackOverflow } from "../../../base/is-stack-overflow.ts";
 import { equalValues } from "../../../core/value/compare.ts";
 import { makeTuple } from "../../../core/value/construct.ts";
 import type { Value } from "../../../core/value/value.ts";
 import { evaluationDiagnostic } from "../catalogue.ts";
 import type { Interchange, Variants } from "./asymmetry.ts";
 import { attempt } from "./demand.ts";
-import { Failure, isStackOverflow, type Site } from "./failure.ts";
+import { Failure, type Site } from "./failure.ts";
 import { cursor, finiteSet, force, set, showOutcome } from "./force.ts";
 import { Cursor, LazySet, type Outcome } from "./lazy.ts";
 import {
