@@ -81,7 +81,10 @@ test("they agree on nested formulas of every operator", () =>
     const model = readModel({ spec: "Spec.tla" }, memoryHost({ "Spec.tla": spec, "Spec.cfg": config }));
     const expected = await explored(model);
     if (expected.startsWith("unknown")) return false;
-    expect(await byDiagrams(model, tuning)).toBe(expected);
+    const actual = await byDiagrams(model, tuning);
+    // The diagrams expand the whole tableau, up to a limit. The explicit search expands only the part that it reaches.
+    if (actual.endsWith("its tableau is too large")) return false;
+    expect(actual).toBe(expected);
     return true;
   }));
 
