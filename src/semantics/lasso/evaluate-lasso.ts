@@ -64,6 +64,17 @@ const either =
     return then(place) === otherwise(place) ? then(place) : null;
   };
 
+/** The truth of a Boolean connective or an IF, given that of its operands; null for any other expression. */
+function connectiveOf(expr: Expr, at: (operand: Expr) => TruthAt): TruthAt | null {
+  if (expr.kind === "and") return all(expr.items.map(at));
+  if (expr.kind === "or") return any(expr.items.map(at));
+  if (expr.kind === "if") return either(at(expr.condition), at(expr.then), at(expr.else));
+  if (expr.kind !== "builtin" || !["~", "=>", "<=>"].includes(expr.operator)) return null;
+  const [left, right] = expr.arguments.filter((a): a is Expr => a.kind !== "lambda").map(at);
+  if (expr.operator === "~") return not(left);
+  return expr.operator === "=>" ? implies(left, right) : either(left, right, not(right));
+}
+
 /** Whether the behaviour satisfies a temporal formula, by the definitions of *Specifying Systems*, 8.1 to 8.4 and
  *  16.2.4: `[]F` is F at this place and all later ones, of which there are as many as there are states. The subformulas
  *  are evaluated from the left, and only where their truth matters. `atLevel` is told TLCGet("level"). Throws
@@ -167,11 +178,26 @@ class LassoSemantics {
     if (level > 2) return this.#remembered(this.#meaning(part));
     const key = this.#instances.keyOf(closed);
     const isStep = level === 2;
-    const truth =
-      this.#predicates.get(key) ??
-      this.#remembered(this.#readAtom({ part, isStep }, isStep ? this.#ofStep(closed) : this.#ofState(closed)));
+    const known = this.#predicates.get(key);
+    if (known !== undefined) return known;
+    const whole = this.#readAtom({ part, isStep }, isStep ? this.#ofStep(closed) : this.#ofState(closed));
+    let ofParts: TruthAt | undefined;
+    const truth = this.#remembered((place) => {
+      if (!isStep || this.#stepAt(place) !== null) return whole(place);
+      ofParts ??= this.#ofUnknownStep(part);
+      return ofParts(place);
+    });
     this.#predicates.set(key, truth);
     return truth;
+  }
+
+  /** The truth of an action on a step beyond the prefix. Its state predicates may decide it, as in `x = 1 /\ x' = 2`. */
+  #ofUnknownStep(part: Part): TruthAt {
+    if (this.#instances.levelOf(close(part)) < 2) return this.truth(part);
+    const connective = connectiveOf(part.expr, (expr) => this.#ofUnknownStep({ expr, frames: part.frames }));
+    if (connective !== null) return connective;
+    const inner = unfold(this.#program, part);
+    return inner === null ? () => null : this.#ofUnknownStep(inner);
   }
 
   #remembered(truth: TruthAt): TruthAt {
@@ -182,23 +208,9 @@ class LassoSemantics {
 
   #meaning(part: Part): TruthAt {
     const { expr, frames } = part;
-    const at = (inner: Expr): TruthAt => this.truth({ expr: inner, frames });
+    const connective = connectiveOf(expr, (inner) => this.truth({ expr: inner, frames }));
+    if (connective !== null) return connective;
     switch (expr.kind) {
-      case "and":
-        return all(expr.items.map(at));
-      case "or":
-        return any(expr.items.map(at));
-      case "if": {
-        const [condition, then, otherwise] = [expr.condition, expr.then, expr.else].map(at);
-        return either(condition, then, otherwise);
-      }
-      case "builtin": {
-        const [left, right] = expr.arguments.map((a) => (a.kind === "lambda" ? at(expr) : at(a)));
-        if (expr.operator === "~") return not(left);
-        if (expr.operator === "=>") return implies(left, right);
-        if (expr.operator === "<=>") return either(left, right, not(right));
-        throw new NoMeaning("a temporal formula of this form", expr.span);
-      }
       case "forall":
       case "exists": {
         const instances = this.#scopes(expr.bindings, frames).map((scope) =>
@@ -277,12 +289,19 @@ class LassoSemantics {
 
   #ofStep(expr: Expr): TruthAt {
     return (place) => {
-      const values = this.#lasso.states[place];
-      const next = this.#lasso.states[place + 1 < this.#lasso.states.length ? place + 1 : this.#lasso.loop];
-      if (values === null || next === null) return null;
+      const step = this.#stepAt(place);
+      if (step === null) return null;
+      const [values, next] = step;
       this.#atLevel(place + 1);
       return this.#boolean(expr, this.#evaluator.step(expr, values, next, this.#witnesses([...values, ...next])));
     };
+  }
+
+  /** The state at this place and the one after it; null if either is unknown. */
+  #stepAt(place: number): Lasso["states"] | null {
+    const { states, loop } = this.#lasso;
+    const [values, next] = [states[place], states[place + 1 < states.length ? place + 1 : loop]];
+    return values === null || next === null ? null : [values, next];
   }
 
   #boolean(expr: Expr, value: Value): boolean {

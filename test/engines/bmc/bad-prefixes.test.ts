@@ -91,3 +91,18 @@ test.each([
   const text = "every continuation of these 2 steps violates the conclusion of P, but no fair one was found";
   expect(shown).toEqual(Array(count).fill(text));
 });
+
+test.each([
+  [r`~paid /\ Pay`, "[](A \\/ ~paid)"],
+  [r`paid => events < 0 /\ Timeout`, "[](A)"],
+  [r`~(paid \/ Refund) \/ ~paid`, "[](A)"],
+  [r`IF paid THEN FALSE ELSE Next \/ TRUE`, "[](A)"],
+  [r`paid <=> (~paid /\ Refund)`, "[](A)"],
+  [r`LET Unpaid(B) == ~paid /\ B IN Unpaid(Pay)`, "[](paid => A)"],
+  [r`~paid /\ Pay`, r`[](paid => IF A THEN <>paid ELSE events = 0)`],
+  [r`TRUE \/ Pay`, r`[](paid => ~[](A))`],
+])("the last state of a prefix may decide the action %s in %s", async (action, formula) => {
+  const lines = [orders, `Spec == ${fairly("WF_vars(Next)")}`, `Of(A) == ${formula}`, `P == Of(${action})`];
+  const { verdict } = await check(modelOfLines(lines, "SPECIFICATION Spec PROPERTY P"), options);
+  expect(headline(verdict)).toBe("Property P is violated after 1 step, whatever follows.");
+});
