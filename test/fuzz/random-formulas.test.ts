@@ -114,12 +114,22 @@ test("what explore says of random temporal properties is what enumerating short 
   expect(seen.violated).toBeGreaterThan(runs / 20);
 }, 3_600_000);
 
+/** Null if a conjunct of the property is an action, which is rejected. */
+function unlessAnAction(spec: string, config: string): Problem | null {
+  try {
+    return problemOf(spec, config);
+  } catch (error) {
+    if (error instanceof Error && error.message.startsWith("E325 ")) return null;
+    throw error;
+  }
+}
+
 test("no engine passes a property with action parameters that a short behaviour violates", async () => {
   let violated = 0;
   await fc.assert(
     fc.asyncProperty(withActionParameters(), async ({ spec, config }) => {
-      const problem = problemOf(spec, config);
-      if (bruteForce(problem, propertyOf(problem), true) === null) return;
+      const problem = unlessAnAction(spec, config);
+      if (problem === null || bruteForce(problem, propertyOf(problem), true) === null) return;
       violated++;
       const model = await modelOf({ "Spec.tla": spec, "Spec.cfg": config }, { spec: "Spec.tla" });
       for (const engine of ["explore", "bounded", "diagrams", "proof"] as const) {
