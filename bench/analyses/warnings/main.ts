@@ -1,4 +1,4 @@
-// warnings: the comparisons that are never true, on the public models of models.tsv; bench/README.md has the method.
+// warnings: the comparisons that are never true, on the public models of models.tsv; ../README.md has the method.
 import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { parseArgs } from "node:util";
