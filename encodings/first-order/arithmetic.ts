@@ -26,7 +26,7 @@ import {
   withKeys,
 } from "./lifted.ts";
 import { powerset } from "./powerset.ts";
-import type { Lifter, Scope } from "./lifter.ts";
+import type { Lifter, FirstOrderScope } from "./lifter.ts";
 import { concatenation, sequence, sequenceOf, sequences, withExactPick } from "./sequences.ts";
 import { filtered, functions, union } from "./sets.ts";
 import type { Vocabulary } from "./sorts.ts";
@@ -43,7 +43,11 @@ type Rule = (operands: readonly Lifted[], vocabulary: Vocabulary) => Applied | n
 
 /** Applies an operator on unbounded integers, sequences or sets of them. Null for other operators, and where the
  *  vocabulary has no arithmetic. */
-export function applyArithmetic(lifter: Lifter, e: Extract<Expr, { kind: "builtin" }>, scope: Scope): Applied | null {
+export function applyArithmetic(
+  lifter: Lifter,
+  e: Extract<Expr, { kind: "builtin" }>,
+  scope: FirstOrderScope,
+): Applied | null {
   const rule = lifter.vocabulary.hasArithmetic ? rules[e.operator] : undefined;
   if (rule === undefined) return null;
   const operands = e.arguments.flatMap((a) => (a.kind === "lambda" ? [] : [lifter.value(a, scope)]));

@@ -15,7 +15,7 @@ import {
   notEncodable,
   nothing,
 } from "./lifted.ts";
-import type { Lifter, Scope } from "./lifter.ts";
+import type { Lifter, FirstOrderScope } from "./lifter.ts";
 import type { Vocabulary } from "./sorts.ts";
 
 type Check = (value: Lifted) => Formula;
@@ -29,12 +29,13 @@ const hasQuantifier = reaches((e) => e.kind === "forall" || e.kind === "exists")
 /** Returns the value of CHOOSE, which is meaningless if nothing matches. Where the set has a cover of constants or
  *  integers, it is TLC's choice, the least match. Otherwise it is known only to be a match if there is one: every choice
  *  function satisfies that, including TLC's. */
-export function choice(lifter: Lifter, e: Extract<Expr, { kind: "choose" }>, scope: Scope): Lifted {
+export function choice(lifter: Lifter, e: Extract<Expr, { kind: "choose" }>, scope: FirstOrderScope): Lifted {
   const { vocabulary, evaluator } = lifter;
   const setExpr = e.set ?? notEncodable("CHOOSE has no set");
   if (!vocabulary.hasArithmetic) notEncodable("choose depends on the number of elements");
   const set = lifter.set(setExpr, scope);
-  const scopeWith = (v: Lifted): Scope => lifter.withValues([{ variable: e.variable, set: setExpr }], [v], scope);
+  const scopeWith = (v: Lifted): FirstOrderScope =>
+    lifter.withValues([{ variable: e.variable, set: setExpr }], [v], scope);
   const matches: Check = (v) => lifter.truth(e.body, scopeWith(v));
   const cover = set.cover?.();
   if (cover?.every(({ value }) => groundCases(value) !== null) === true) return firstMatch(set, matches, vocabulary);

@@ -6,7 +6,7 @@ import { chosenFrom } from "./chosen-subsets.ts";
 import { type Formula, not, yes } from "./formula.ts";
 import type { FreeSet } from "./free-sets.ts";
 import { type Lifted, type LiftedSet, notEncodable, setOf, within } from "./lifted.ts";
-import type { Lifter, Scope } from "./lifter.ts";
+import type { Lifter, FirstOrderScope } from "./lifter.ts";
 import { setFromTests } from "./sets.ts";
 
 /** Returns the SMT variable for a set's cardinality: `q` for a subset, `n` for the whole set, null for any other
@@ -21,7 +21,11 @@ const quorum = setFromTests({
 
 /** Encodes `{Q \in SUBSET Node : 2 * Cardinality(Q) > Cardinality(Node)}` as a sort of quorums; null for any other
  *  set. */
-export function countedQuorums(lifter: Lifter, e: Extract<Expr, { kind: "filter" }>, scope: Scope): LiftedSet | null {
+export function countedQuorums(
+  lifter: Lifter,
+  e: Extract<Expr, { kind: "filter" }>,
+  scope: FirstOrderScope,
+): LiftedSet | null {
   const from = chosenFrom(e);
   if (from === null) return null;
   const whole = lifter.value(from, scope);
@@ -38,7 +42,11 @@ const opposite = { "<": "\\geq", "\\leq": ">", ">": "\\leq", "\\geq": "<" } as c
 
 /** Encodes `Cardinality(votes) * 2 > Cardinality(Node)` as membership of `votes` in the quorums with that condition.
  *  Returns null for any other comparison. */
-export function isQuorum(lifter: Lifter, e: Extract<Expr, { kind: "builtin" }>, scope: Scope): Formula | null {
+export function isQuorum(
+  lifter: Lifter,
+  e: Extract<Expr, { kind: "builtin" }>,
+  scope: FirstOrderScope,
+): Formula | null {
   if (!(e.operator in opposite)) return null;
   const operator = e.operator as keyof typeof opposite;
   // `naming` also collects the sets that are counted
@@ -67,7 +75,7 @@ export function isQuorum(lifter: Lifter, e: Extract<Expr, { kind: "builtin" }>, 
 }
 
 /** Whether the expression is a number computed from cardinalities, whose evaluation cannot fail. */
-export function isFromCounts(lifter: Lifter, e: Expr, scope: Scope): boolean {
+export function isFromCounts(lifter: Lifter, e: Expr, scope: FirstOrderScope): boolean {
   const naming: Naming = (value) => {
     setOf(value); // throws NotLifted for anything else
     return "q";
@@ -80,7 +88,7 @@ const isNumber = (text: Formula | null): boolean => text !== null && /^(\d|[qn]$
 
 /** Translates an expression over cardinalities to SMT-LIB, with the variables that `naming` gives; null if it has
  *  another form. */
-function cardinalityTerm(lifter: Lifter, e: Argument, naming: Naming, scope: Scope): Formula | null {
+function cardinalityTerm(lifter: Lifter, e: Argument, naming: Naming, scope: FirstOrderScope): Formula | null {
   if (e.kind === "lambda") return null;
   if (lifter.isFixed(e)) {
     const value = lifter.constant(e);

@@ -2,12 +2,12 @@
 import type { Expr } from "../../src/core/ir/ir.ts";
 import { no, not, yes } from "./formula.ts";
 import { cases, each, ground, type Lifted, same, withKeys } from "./lifted.ts";
-import { asFunction, type Lifter, type Scope } from "./lifter.ts";
+import { asFunction, type Lifter, type FirstOrderScope } from "./lifter.ts";
 import { onceForEachKey } from "./once-for-each-key.ts";
 
 /** Returns the value of `[f EXCEPT ![k] = e, ...]`. The updates apply from left to right, with `@` bound to the old
  *  value. */
-export function exceptValue(lifter: Lifter, e: Extract<Expr, { kind: "except" }>, scope: Scope): Lifted {
+export function exceptValue(lifter: Lifter, e: Extract<Expr, { kind: "except" }>, scope: FirstOrderScope): Lifted {
   let result = lifter.value(e.base, scope);
   for (const { path, at, value } of e.updates) {
     const newValue = (old: Lifted): Lifted => {
@@ -25,7 +25,7 @@ function updated(
   base: Lifted,
   path: readonly Expr[],
   newValue: (old: Lifted) => Lifted,
-  scope: Scope,
+  scope: FirstOrderScope,
 ): Lifted {
   if (path.length === 0) return newValue(base);
   const [first, ...rest] = path;

@@ -14,21 +14,21 @@ import { scopeOfBody } from "./function-value.ts";
 import { applyHigherOrder } from "./higher-order.ts";
 import { combinations, comparedCount, operand, partialType } from "./lift-builtin.ts";
 import { groundCases, type Lifted, type LiftedSet, nothing, NotLifted, same, test } from "./lifted.ts";
-import { asFunction, type Lifter, type Scope } from "./lifter.ts";
+import { asFunction, type Lifter, type FirstOrderScope } from "./lifter.ts";
 import { truthsUntil } from "./short-circuit.ts";
 
 /** Returns an over-approximation of the condition under which evaluating `e` fails: it includes operands that
  *  short-circuit evaluation might skip. `isAction`: `e` is a conjunct of Init or Next, where TLC also explores the
  *  disjuncts after a true one. */
-export function failures(lifter: Lifter, e: Expr, scope: Scope, isAction = false): Formula {
+export function failures(lifter: Lifter, e: Expr, scope: FirstOrderScope, isAction = false): Formula {
   const encode = (): Formula => lifter.bounded(encodeFailures(lifter, e, scope, isAction), "Bool");
   return isAction ? encode() : lifter.knownFailures.get(e, scope, lifter.vocabulary, encode);
 }
 
-function encodeFailures(lifter: Lifter, e: Expr, scope: Scope, isAction: boolean): Formula {
+function encodeFailures(lifter: Lifter, e: Expr, scope: FirstOrderScope, isAction: boolean): Formula {
   // `branch` is for a part that is still an action if `e` is one; `failsIn` for a part that is evaluated as a value
-  const branch = (x: Expr, inner: Scope = scope): Formula => failures(lifter, x, inner, isAction);
-  const failsIn = (x: Expr, inner: Scope = scope): Formula => failures(lifter, x, inner);
+  const branch = (x: Expr, inner: FirstOrderScope = scope): Formula => failures(lifter, x, inner, isAction);
+  const failsIn = (x: Expr, inner: FirstOrderScope = scope): Formula => failures(lifter, x, inner);
   const holds = (x: Expr): Formula => lifter.truth(x, scope);
   // a failure counts only if the conditions lead the evaluation to it
   const under = (conditions: readonly Formula[], fails: () => Formula): Formula =>
@@ -136,7 +136,7 @@ function encodeFailures(lifter: Lifter, e: Expr, scope: Scope, isAction: boolean
 }
 
 /** An update fails if its path leaves the domain of the function, or if its new value fails. */
-function exceptFailures(lifter: Lifter, e: Extract<Expr, { kind: "except" }>, scope: Scope): Formula {
+function exceptFailures(lifter: Lifter, e: Extract<Expr, { kind: "except" }>, scope: FirstOrderScope): Formula {
   const { span } = e;
   const failsIn = (x: Expr): Formula => failures(lifter, x, scope);
   const ofUpdates = e.updates.map(({ path, at, value }, i) => {
@@ -167,7 +167,7 @@ function quantifierFailures(
   lifter: Lifter,
   bindings: readonly Binding[],
   body: Expr,
-  scope: Scope,
+  scope: FirstOrderScope,
   isAction = false,
 ): Formula {
   const sets = bindings.map((b) => failures(lifter, b.set, scope));
@@ -179,12 +179,12 @@ function lazyBodyFailures(
   lifter: Lifter,
   bindings: readonly Binding[],
   body: Expr,
-  scope: Scope,
+  scope: FirstOrderScope,
   as: "value" | "truth",
   by: "some" | "pick" = "some",
 ): Formula {
   const sets = bindings.map((b) => failures(lifter, b.set, scope));
-  const failsAt = (inner: Scope): Formula => {
+  const failsAt = (inner: FirstOrderScope): Formula => {
     const fails = failures(lifter, body, inner);
     if (fails !== yes) lifter[as](body, inner);
     return fails;
@@ -198,7 +198,7 @@ const countsElements = reaches((e) => e.kind === "builtin" && e.operator === "Ca
 function builtinFailures(
   lifter: Lifter,
   e: Extract<Expr, { kind: "builtin" }>,
-  scope: Scope,
+  scope: FirstOrderScope,
   isAction: boolean,
 ): Formula {
   const sets = partialType(lifter, e);

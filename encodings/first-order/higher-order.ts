@@ -8,7 +8,7 @@ import { all, any, choose, type Formula, no, not, yes } from "./formula.ts";
 import { atMost, integer, integerOf, isInteger } from "./integers.ts";
 import { operand } from "./lift-builtin.ts";
 import { cases, type Lifted, type LiftedSet, notEncodable, truth, truthOf, type Branch } from "./lifted.ts";
-import type { Lifter, Scope } from "./lifter.ts";
+import type { Lifter, FirstOrderScope } from "./lifter.ts";
 import { concatenation, type Sequence, sequence, sequenceOf } from "./sequences.ts";
 import type { Vocabulary } from "./sorts.ts";
 
@@ -23,7 +23,7 @@ interface Result {
 type Operator = (...values: readonly Lifted[]) => Result;
 
 /** Applies SelectSeq or a fold. Null for other operators, and where the vocabulary has no arithmetic. */
-export function applyHigherOrder(lifter: Lifter, e: Builtin, scope: Scope): Result | null {
+export function applyHigherOrder(lifter: Lifter, e: Builtin, scope: FirstOrderScope): Result | null {
   const { vocabulary } = lifter;
   const lambda = e.arguments.find((a) => a.kind === "lambda");
   if (!vocabulary.hasArithmetic || lambda === undefined) return null;

@@ -13,7 +13,7 @@ import { partialFunctions } from "./bags.ts";
 import { enumerated } from "./enumeration.ts";
 import { isQuorum } from "./counted-quorums.ts";
 import { applyHigherOrder } from "./higher-order.ts";
-import type { Lifter, Scope } from "./lifter.ts";
+import type { Lifter, FirstOrderScope } from "./lifter.ts";
 import { asFunction } from "./lifter.ts";
 import {
   cases,
@@ -52,7 +52,7 @@ export function operand(e: Argument): Expr {
 }
 
 /** Returns the value of a built-in operator's application. Throws NotLifted if it has no encoding. */
-export function liftBuiltin(lifter: Lifter, e: Builtin, scope: Scope): Lifted {
+export function liftBuiltin(lifter: Lifter, e: Builtin, scope: FirstOrderScope): Lifted {
   const applied = applyHigherOrder(lifter, e, scope) ?? applyArithmetic(lifter, e, scope);
   if (applied !== null) return applied.value;
   const { declare } = lifter.vocabulary;
@@ -118,14 +118,14 @@ export function partialType({ vocabulary }: Lifter, e: Builtin): readonly Expr[]
   return [operand(type.domains.arguments[0]), type.range];
 }
 
-function lazyUnion(lifter: Lifter, e: Builtin, scope: Scope): LiftedSet | null {
+function lazyUnion(lifter: Lifter, e: Builtin, scope: FirstOrderScope): LiftedSet | null {
   const sets = partialType(lifter, e)?.map((set) => enumerated(lifter.value(set, scope), lifter.vocabulary));
   return sets === undefined ? null : partialFunctions(sets[0], sets[1], lifter.vocabulary);
 }
 
 /** If `a` and `b` are items of one sequence, as in `s[j] # s[i]`, adds the axiom that each item has a first occurrence.
  *  Lemmas with such a comparison often need it. */
-function noteComparedItems(lifter: Lifter, a: Expr, b: Expr, scope: Scope): void {
+function noteComparedItems(lifter: Lifter, a: Expr, b: Expr, scope: FirstOrderScope): void {
   if (a.kind !== "select" || b.kind !== "select" || a.argument.kind !== "local" || b.argument.kind !== "local") return;
   const sameLocals = new Map([...freeLocals(a).keys()].map((id) => [id, id]));
   if (!sameExpression(a.function, b.function, sameLocals)) return;
@@ -136,7 +136,7 @@ function noteComparedItems(lifter: Lifter, a: Expr, b: Expr, scope: Scope): void
 const groundOr = (value: Value | null): Lifted => (value === null ? nothing : ground(value));
 
 /** Encodes an operator as a case split over the concrete values of its operands. */
-function overCombinations(lifter: Lifter, e: Builtin, scope: Scope): Lifted {
+function overCombinations(lifter: Lifter, e: Builtin, scope: FirstOrderScope): Lifted {
   const counted = comparedCount(lifter, e, scope);
   if (counted !== null) return truth(counted);
   if (isOpaque(e)) throw new NotLifted(`${e.operator} has no fixed value`);
@@ -156,7 +156,7 @@ interface Combination {
 
 /** Returns each combination of the operands' ground values, with its condition. Throws NotLifted if an operand is not
  *  ground, or if there are too many. */
-export function combinations(lifter: Lifter, e: Builtin, scope: Scope): readonly Combination[] {
+export function combinations(lifter: Lifter, e: Builtin, scope: FirstOrderScope): readonly Combination[] {
   let found: readonly Combination[] = [{ when: "true", values: [] }];
   for (const a of e.arguments) {
     const operandCases = groundCases(lifter.value(operand(a), scope));
@@ -177,7 +177,7 @@ const mirrored = { "<": ">", ">": "<", "\\leq": "\\geq", "\\geq": "\\leq", "=": 
 
 /** Encodes a comparison of a cardinality with a constant, as in `Cardinality(S) <= 1`, or with that of a parameter set.
  *  Returns null for any other expression. */
-export function comparedCount(lifter: Lifter, e: Builtin, scope: Scope): Formula | null {
+export function comparedCount(lifter: Lifter, e: Builtin, scope: FirstOrderScope): Formula | null {
   const operator = e.operator as keyof typeof mirrored;
   if (!(operator in mirrored) || lifter.vocabulary.hasArithmetic) return null;
   const isCount = (x: Expr): x is Builtin => x.kind === "builtin" && x.operator === "Cardinality";

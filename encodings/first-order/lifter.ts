@@ -46,7 +46,7 @@ import { unenumerated } from "./unenumerated.ts";
 export type State = readonly (Lifted | undefined)[];
 
 /** The environment of an expression. If `primed` is set, variables are read from `next`, otherwise from `now`. */
-export interface Scope {
+export interface FirstOrderScope {
   readonly locals: ReadonlyMap<LocalId, Bound>;
   readonly now: State;
   readonly next: State;
@@ -66,7 +66,7 @@ type Bound =
       readonly recursiveName?: string;
     };
 
-const noLocals: Scope["locals"] = new Map();
+const noLocals: FirstOrderScope["locals"] = new Map();
 
 /** The maximum number of expressions that are encoded for one query. */
 const maxExpressions = 200_000;
@@ -132,18 +132,18 @@ export class Lifter {
   }
 
   /** Returns the formula of a Boolean expression. */
-  truth(e: Expr, scope: Scope): Formula {
+  truth(e: Expr, scope: FirstOrderScope): Formula {
     return truthOf(this.value(e, scope));
   }
 
   /** Returns the value of a set expression. `isField` says that it is a field of a record set or a factor of a
    *  product. */
-  set(e: Expr, scope: Scope, isField = false): LiftedSet {
+  set(e: Expr, scope: FirstOrderScope, isField = false): LiftedSet {
     return enumerated(this.value(e, scope), this.vocabulary, isField);
   }
 
   /** Returns the value of an expression, which is exact wherever `failures` is false. */
-  value(e: Expr, scope: Scope): Lifted {
+  value(e: Expr, scope: FirstOrderScope): Lifted {
     return this.#values.get(e, scope, this.vocabulary, () => {
       const value = this.#encode(e, scope);
       // any other value keeps its identity, by which the frame rule and `fieldOfArgument` recognize it
@@ -160,7 +160,7 @@ export class Lifter {
     return term.length > maxRepeated ? this.vocabulary.shared(term, sort) : term;
   }
 
-  #encode(e: Expr, scope: Scope): Lifted {
+  #encode(e: Expr, scope: FirstOrderScope): Lifted {
     spend(ticks.firstOrderExpr);
     if (++this.#expressionCount > maxExpressions || (this.#expressionCount % 256 === 0 && this.#isOver()))
       throw new NotLifted("the spec is too large");
@@ -262,8 +262,8 @@ export class Lifter {
   /** Returns the formula that some elements of the bindings' sets pass `check`. `by` selects the kind of quantifier. */
   bind(
     bindings: readonly Binding[],
-    scope: Scope,
-    check: (inner: Scope) => Formula,
+    scope: FirstOrderScope,
+    check: (inner: FirstOrderScope) => Formula,
     by: "some" | "pick" | "split" | "sample" = "some",
   ): Formula {
     const sets = bindings.map((b) => this.set(b.set, scope));
@@ -377,7 +377,7 @@ export class Lifter {
   }
 
   /** Returns the scope in which the body of an applied operator is evaluated. */
-  applied(e: Extract<Expr, { kind: "apply" }>, scope: Scope): Scope {
+  applied(e: Extract<Expr, { kind: "apply" }>, scope: FirstOrderScope): FirstOrderScope {
     const { parameters, recursive, name } = this.evaluator.program.definitions[e.definition];
     const locals = this.#arguments(parameters, e.arguments, scope, noLocals);
     return { ...(recursive ? this.unfolded(name, scope) : scope), locals };
@@ -385,7 +385,7 @@ export class Lifter {
 
   /** Returns the scope for one more unfolding of a recursive definition. Unfolding ends only if constants decide the
    *  recursion's conditions; otherwise this throws NotLifted at the limit. */
-  unfolded(name: string, scope: Scope): Scope {
+  unfolded(name: string, scope: FirstOrderScope): FirstOrderScope {
     const unfoldings = (scope.unfoldings ?? 0) + 1;
     if (!this.vocabulary.hasArithmetic) throw new NotLifted(`${name} is recursive`);
     if (unfoldings > maxUnfoldings)
@@ -397,7 +397,7 @@ export class Lifter {
   #arguments(
     parameters: readonly Parameter[],
     args: readonly Argument[],
-    { locals }: Scope,
+    { locals }: FirstOrderScope,
     outer: ReadonlyMap<LocalId, Bound>,
   ): ReadonlyMap<LocalId, Bound> {
     if (parameters.length === 0) return outer;
@@ -421,8 +421,8 @@ export class Lifter {
       Extract<Expr, { kind: "let" }>["definitions"][number],
       "id" | "parameters" | "body" | "recursive" | "name"
     >[],
-    scope: Scope,
-  ): Scope {
+    scope: FirstOrderScope,
+  ): FirstOrderScope {
     const locals = new Map(scope.locals);
     for (const { id, parameters, body, recursive, name } of definitions) {
       if (recursive && !this.vocabulary.hasArithmetic) throw new NotLifted(`${name} is recursive`);
@@ -435,8 +435,8 @@ export class Lifter {
   expansion(
     id: LocalId,
     args: readonly Argument[],
-    scope: Scope,
-  ): { readonly body: Expr; readonly scope: Scope } | null {
+    scope: FirstOrderScope,
+  ): { readonly body: Expr; readonly scope: FirstOrderScope } | null {
     const bound = scope.locals.get(id);
     if (bound === undefined) throw new NotLifted("a name has no value here");
     if (bound.kind === "value") return null;
@@ -447,7 +447,7 @@ export class Lifter {
     };
   }
 
-  #local(id: LocalId, args: readonly Argument[], scope: Scope): Lifted {
+  #local(id: LocalId, args: readonly Argument[], scope: FirstOrderScope): Lifted {
     const expansion = this.expansion(id, args, scope);
     if (expansion !== null) return this.value(expansion.body, expansion.scope);
     const bound = scope.locals.get(id);
@@ -456,7 +456,7 @@ export class Lifter {
   }
 
   /** Returns the scope with the bound variables, and the parts of their tuple patterns, set to these values. */
-  withValues(bindings: readonly Binding[], values: readonly Lifted[], scope: Scope): Scope {
+  withValues(bindings: readonly Binding[], values: readonly Lifted[], scope: FirstOrderScope): FirstOrderScope {
     const locals = new Map(scope.locals);
     bindings.forEach((b, i) => locals.set(b.variable.id, { kind: "value", value: values[i] }));
     const patterns = bindings.flatMap((b, i) => {
@@ -471,7 +471,7 @@ export class Lifter {
   #firstMatchingArm(
     arms: readonly { readonly guard: Expr; readonly value: Expr }[],
     other: Expr | null,
-    scope: Scope,
+    scope: FirstOrderScope,
   ): Lifted {
     const guards = arms.map((arm) => this.truth(arm.guard, scope));
     const before = (i: number): readonly Formula[] => guards.slice(0, i).map(not);
@@ -482,7 +482,7 @@ export class Lifter {
     return merge(possible.map(({ when, value }) => ({ when, value: this.value(value, scope) })));
   }
 
-  #filter(e: Extract<Expr, { kind: "filter" }>, scope: Scope): Lifted {
+  #filter(e: Extract<Expr, { kind: "filter" }>, scope: FirstOrderScope): Lifted {
     if (this.isOneValue(e)) return this.#literal(this.constant(e));
     const quorums = countedQuorums(this, e, scope);
     if (quorums !== null) return quorums;

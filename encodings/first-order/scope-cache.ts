@@ -1,9 +1,9 @@
 import type { Expr } from "../../src/core/ir/ir.ts";
-import type { Scope } from "./lifter.ts";
+import type { FirstOrderScope } from "./lifter.ts";
 import type { Vocabulary } from "./sorts.ts";
 
 interface Entry<T> {
-  readonly scope: Scope;
+  readonly scope: FirstOrderScope;
   /** Returns the encoding, or undefined if it mentions a bound variable whose quantifier has ended. */
   recall(): T | undefined;
 }
@@ -11,11 +11,11 @@ interface Entry<T> {
 /** Caches the first-order encodings of expressions within one query, so that a definition, an argument or a guard is
  *  encoded once for each scope. For each expression and set of locals, only the latest states are remembered. */
 export class ScopeCache<T> {
-  readonly #entries = new WeakMap<Scope["locals"], Map<Expr, Entry<T>>>();
+  readonly #entries = new WeakMap<FirstOrderScope["locals"], Map<Expr, Entry<T>>>();
 
   /** Returns the cached encoding of `e` for the same locals and states. Otherwise calls `encode`, and caches its
    *  result. */
-  get(e: Expr, scope: Scope, vocabulary: Vocabulary, encode: () => T): T {
+  get(e: Expr, scope: FirstOrderScope, vocabulary: Vocabulary, encode: () => T): T {
     const entries = this.#entries.get(scope.locals) ?? new Map<Expr, Entry<T>>();
     const known = entries.get(e);
     const hasSameStates =

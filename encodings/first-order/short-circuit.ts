@@ -1,6 +1,6 @@
 import type { Expr } from "../../src/core/ir/ir.ts";
 import type { Formula } from "./formula.ts";
-import type { Lifter, Scope } from "./lifter.ts";
+import type { Lifter, FirstOrderScope } from "./lifter.ts";
 
 /** Encodes the operands of a conjunction or disjunction from left to right. If the vocabulary has arithmetic, it stops
  *  after the first whose formula is the constant `decisive`. Later operands may have no encoding then: after a false
@@ -8,7 +8,7 @@ import type { Lifter, Scope } from "./lifter.ts";
 export function truthsUntil(
   lifter: Lifter,
   operands: readonly Expr[],
-  scope: Scope,
+  scope: FirstOrderScope,
   decisive: Formula,
 ): readonly Formula[] {
   const truths: Formula[] = [];

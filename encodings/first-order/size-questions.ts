@@ -8,11 +8,11 @@ import { failures } from "./failures.ts";
 import { hasFiniteStates } from "./finite-states.ts";
 import { all, any, type Formula, no, not, yes } from "./formula.ts";
 import type { FreeSet } from "./free-sets.ts";
-import { Lifter, type Scope } from "./lifter.ts";
+import { Lifter, type FirstOrderScope } from "./lifter.ts";
 import { type Refuted, Vocabulary } from "./sorts.ts";
 import { type States, take } from "./take.ts";
 
-const emptyScope: Scope = { locals: new Map(), now: [], next: [], primed: false };
+const emptyScope: FirstOrderScope = { locals: new Map(), now: [], next: [], primed: false };
 
 /** A predicate to prove. If it is `primed`, it is about the state after the step. */
 export interface Claimed extends NamedExpr {
@@ -163,10 +163,10 @@ export class SizeQuestions {
 }
 
 /** Returns the formula that the predicate is false, or cannot be evaluated. */
-const violates = (lifter: Lifter, { expr }: NamedExpr, scope: Scope): Formula =>
+const violates = (lifter: Lifter, { expr }: NamedExpr, scope: FirstOrderScope): Formula =>
   any([failures(lifter, expr, scope), not(lifter.truth(expr, scope))]);
 
-const scopeOf = (states: States): Scope => ({ ...emptyScope, ...states });
+const scopeOf = (states: States): FirstOrderScope => ({ ...emptyScope, ...states });
 
 /** The frame rule: whether the step leaves all variables of the claim unchanged, and so preserves it. */
 const isFramed = ({ frame }: Claimed, { now, next }: States): boolean =>

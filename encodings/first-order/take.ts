@@ -10,7 +10,7 @@ import { all, any, type Formula, no, not, yes } from "./formula.ts";
 import { failures } from "./failures.ts";
 import { operand } from "./lift-builtin.ts";
 import type { Lifted } from "./lifted.ts";
-import type { Lifter, Scope, State } from "./lifter.ts";
+import type { Lifter, FirstOrderScope, State } from "./lifter.ts";
 
 /** The current and the next state, whose variables may be unassigned. */
 export interface States {
@@ -37,9 +37,16 @@ type Continuation = (states: States) => Formula;
 
 /** Encodes Init or an action as TLC evaluates it, assigning variables from left to right. Returns the formula that some
  *  branch of the predicate is enabled and `then` holds of the resulting states. */
-export function take(lifter: Lifter, e: Expr, scope: Scope, mode: AssignmentMode, then: Continuation): Formula {
+export function take(
+  lifter: Lifter,
+  e: Expr,
+  scope: FirstOrderScope,
+  mode: AssignmentMode,
+  then: Continuation,
+): Formula {
   const { program } = lifter.evaluator;
-  const encode = (x: Expr, inner: Scope, rest: Continuation = then): Formula => take(lifter, x, inner, mode, rest);
+  const encode = (x: Expr, inner: FirstOrderScope, rest: Continuation = then): Formula =>
+    take(lifter, x, inner, mode, rest);
   const failing = (x: Expr, isAction = false): Formula =>
     mode.orFails ? failures(lifter, x, scope, isAction) : "false";
   const states: States = { now: scope.now, next: scope.next };
@@ -106,7 +113,7 @@ export function take(lifter: Lifter, e: Expr, scope: Scope, mode: AssignmentMode
 function asAssignment(
   lifter: Lifter,
   e: Extract<Expr, { kind: "builtin" }>,
-  scope: Scope,
+  scope: FirstOrderScope,
   mode: AssignmentMode,
   then: Continuation,
 ): Formula | null {
@@ -126,7 +133,7 @@ function asAssignment(
 function asTest(
   lifter: Lifter,
   e: Expr,
-  scope: Scope,
+  scope: FirstOrderScope,
   mode: AssignmentMode,
 ): { readonly holds: Formula; readonly fails: Formula } | null {
   const isBranching = e.kind === "or" || e.kind === "exists" || e.kind === "if";
@@ -152,7 +159,7 @@ const quantifierFor = (lifter: Lifter, e: Expr): "pick" | "split" =>
 function chooseFrom(
   lifter: Lifter,
   type: Expr,
-  scope: Scope,
+  scope: FirstOrderScope,
   mode: AssignmentMode,
   put: (value: Lifted) => Formula,
 ): Formula {
@@ -178,7 +185,7 @@ function withValue(states: States, { assigns }: AssignmentMode, variable: Variab
 }
 
 /** Returns the variable that `e` assigns as the left side of `=` or `\in`; null if it is not such a variable. */
-function assigned(lifter: Lifter, written: Expr, scope: Scope, state: keyof States): VariableId | null {
+function assigned(lifter: Lifter, written: Expr, scope: FirstOrderScope, state: keyof States): VariableId | null {
   const e = throughNames(lifter.evaluator.program, written);
   const argument = e.kind === "local" ? lifter.expansion(e.id, [], scope) : null;
   if (argument !== null) return assigned(lifter, argument.body, argument.scope, state);
@@ -190,7 +197,7 @@ function assigned(lifter: Lifter, written: Expr, scope: Scope, state: keyof Stat
 function unchanged(
   lifter: Lifter,
   e: Extract<Expr, { kind: "unchanged" }>,
-  scope: Scope,
+  scope: FirstOrderScope,
   mode: AssignmentMode,
   then: Continuation,
 ): Formula {

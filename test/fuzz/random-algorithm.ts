@@ -32,7 +32,7 @@ class Dice {
 }
 
 /** The names that statements may use. */
-interface Scope {
+interface UsableNames {
   readonly variables: readonly string[];
   readonly labels: readonly string[];
   /** Whether the statements are in a procedure, and so may return. */
@@ -84,7 +84,7 @@ class AlgorithmWriter {
     return `---- MODULE Random ----\nEXTENDS Integers, Sequences, TLC\n\\* PlusCal options (${options.join(", ")})\n(* ${algorithm} *)\n====\n`;
   }
 
-  #scope(own: readonly string[], procedure = false): Scope {
+  #scope(own: readonly string[], procedure = false): UsableNames {
     return { variables: [...this.#shared, ...own], labels: [], procedure, assignable: null };
   }
 
@@ -128,7 +128,7 @@ class AlgorithmWriter {
     return `${fair}${head}\n${this.#variables(own)}${this.#body(this.#scope(own), "process")}`;
   }
 
-  #body(scope: Scope, word: string | null): string {
+  #body(scope: UsableNames, word: string | null): string {
     const labels = ["A", "B", "C"].map((letter) => `${letter}${this.#dice.one(["", this.#label++])}`);
     const used = labels.slice(0, 1 + this.#dice.below(3));
     const inner = { ...scope, labels: used };
@@ -139,18 +139,18 @@ class AlgorithmWriter {
     return `begin\n  ${text}${word === null ? "" : `\nend ${word};`}`;
   }
 
-  #statements(scope: Scope, depth: number): string {
+  #statements(scope: UsableNames, depth: number): string {
     return this.#dice.many(3, (i) => this.#statement(scope, depth, i > 0), 1).join("\n  ");
   }
 
-  #statement(scope: Scope, depth: number, mayHaveLabel: boolean): string {
+  #statement(scope: UsableNames, depth: number, mayHaveLabel: boolean): string {
     const dice = this.#dice;
     const label = scope.assignable === null && mayHaveLabel && dice.chance(12) ? `L${this.#label++}: ` : "";
     const simple = depth === 0 || dice.chance(55);
     return `${label}${simple ? this.#simple(scope) : this.#compound(scope, depth - 1)}`;
   }
 
-  #simple(scope: Scope): string {
+  #simple(scope: UsableNames): string {
     const dice = this.#dice;
     const value = (): string => this.#value(scope);
     const variable = (): string =>
@@ -181,7 +181,7 @@ class AlgorithmWriter {
     }
   }
 
-  #jump(scope: Scope): string {
+  #jump(scope: UsableNames): string {
     const dice = this.#dice;
     if (scope.assignable !== null) return "skip;";
     const target = dice.one([...scope.labels, "Done"]);
@@ -191,7 +191,7 @@ class AlgorithmWriter {
     return `${call}${dice.one(["", "", scope.procedure ? " return;" : "", ` goto ${target};`])}`;
   }
 
-  #compound(scope: Scope, depth: number): string {
+  #compound(scope: UsableNames, depth: number): string {
     const dice = this.#dice;
     const inner = (within = scope): string => this.#statements(within, depth);
     const braces = (text: string): string => `{ ${text} }`;
@@ -221,7 +221,7 @@ class AlgorithmWriter {
     }
   }
 
-  #test(scope: Scope): string {
+  #test(scope: UsableNames): string {
     const value = (): string => this.#value(scope);
     return this.#dice.one([
       `${value()} < 3`,
@@ -231,7 +231,7 @@ class AlgorithmWriter {
     ]);
   }
 
-  #value(scope: Scope): string {
+  #value(scope: UsableNames): string {
     const dice = this.#dice;
     const variable = dice.one(scope.variables);
     return dice.one([

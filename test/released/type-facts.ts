@@ -46,14 +46,14 @@ export function typeFacts({ root }: Build): readonly Fact[] {
   }
 }
 
-interface Scope {
+interface ExportedTypes {
   readonly checker: Checker;
   /** Exported types, by id. */
   readonly names: ReadonlyMap<number, string>;
 }
 
 /** Returns the facts of a type: the kinds of its union members, and then its exported name or its structure. */
-function describe(scope: Scope, path: string, type: Type, depth: number): readonly Fact[] {
+function describe(scope: ExportedTypes, path: string, type: Type, depth: number): readonly Fact[] {
   const { checker, names } = scope;
   const members = type.isUnionType() ? present(type.getTypes()) : [type];
   const kinds: Fact = [path, [...new Set(members.map((member) => kindOf(checker, member)))].sort().join(" | ")];
@@ -76,7 +76,7 @@ function kindOf(checker: Checker, type: Type): string {
 }
 
 /** Returns the facts of one member of a union. */
-function describeMember(scope: Scope, path: string, type: Type, depth: number): readonly Fact[] {
+function describeMember(scope: ExportedTypes, path: string, type: Type, depth: number): readonly Fact[] {
   const { checker, names } = scope;
   if (type.isStringLiteralType()) return [[path, `= ${type.value}`]];
   const name = names.get(type.id);
@@ -94,7 +94,7 @@ function describeMember(scope: Scope, path: string, type: Type, depth: number): 
   return describeFields(scope, path, type, depth);
 }
 
-function describeFunction(scope: Scope, path: string, signature: Signature, depth: number): readonly Fact[] {
+function describeFunction(scope: ExportedTypes, path: string, signature: Signature, depth: number): readonly Fact[] {
   const { checker } = scope;
   const parameters = signature.getParameters().map((_, i) => present(checker.getParameterType(signature, i)));
   const required = parameters.filter((type) => !checker.isTypeAssignableTo(checker.getUndefinedType(), type));
@@ -105,7 +105,7 @@ function describeFunction(scope: Scope, path: string, signature: Signature, dept
   ];
 }
 
-function describeFields(scope: Scope, path: string, type: Type, depth: number): readonly Fact[] {
+function describeFields(scope: ExportedTypes, path: string, type: Type, depth: number): readonly Fact[] {
   const { checker } = scope;
   const fields = checker.getPropertiesOfType(type).filter((field) => !field.name.startsWith("__"));
   const types = checker.getTypeOfSymbol(fields).map(present);

@@ -18,9 +18,9 @@ export interface Run {
   readonly reached: Set<number>;
 }
 
-/** The lazy values of the local names, in the order of the `Scope`. */
+/** The lazy values of the local names, in the order of the `LocalNames`. */
 type Locals = readonly (() => Value)[];
-type Scope = readonly string[];
+type LocalNames = readonly string[];
 type Code = (run: Run, locals: Locals) => Value;
 
 export class Interpreter {
@@ -75,13 +75,13 @@ export class Interpreter {
     };
   }
 
-  #name(name: string, scope: Scope): Code {
+  #name(name: string, scope: LocalNames): Code {
     const index = scope.lastIndexOf(name);
     return index < 0 ? this.#global(name) : (_, locals) => locals[index]();
   }
 
   /** The mutant reads the first other local name, or state variable, whose value is of the same kind. */
-  #operand(name: string, scope: Scope): Code {
+  #operand(name: string, scope: LocalNames): Code {
     const own = this.#name(name, scope);
     const peers = [scope, this.variables].find((names) => names.includes(name));
     if (!this.#mutatesOperands || peers === undefined) return own;
@@ -93,7 +93,7 @@ export class Interpreter {
     });
   }
 
-  #compile(e: QuintExpr, scope: Scope): Code {
+  #compile(e: QuintExpr, scope: LocalNames): Code {
     switch (e.kind) {
       case "bool":
       case "str":
@@ -117,7 +117,7 @@ export class Interpreter {
     }
   }
 
-  #let(e: Extract<QuintExpr, { kind: "let" }>, scope: Scope): Code {
+  #let(e: Extract<QuintExpr, { kind: "let" }>, scope: LocalNames): Code {
     const { name, qualifier, expr } = e.opdef;
     const body = this.#compile(e.expr, [...scope, name]);
     if (qualifier === "nondet" && expr.kind === "app") {
@@ -134,7 +134,7 @@ export class Interpreter {
     };
   }
 
-  #application({ opcode, args: operands }: Application, scope: Scope): Code {
+  #application({ opcode, args: operands }: Application, scope: LocalNames): Code {
     if (opcode === "assign") return this.#assignment(operands, scope);
     const args = operands.map((operand) => this.#compile(operand, scope));
     const calling =
@@ -170,7 +170,7 @@ export class Interpreter {
   }
 
   /** The mutant drops the update. */
-  #assignment([target, source]: readonly QuintExpr[], scope: Scope): Code {
+  #assignment([target, source]: readonly QuintExpr[], scope: LocalNames): Code {
     if (target.kind !== "name") throw new Error("only a variable can be assigned");
     const isUnchanged = source.kind === "name" && source.name === target.name;
     const right = this.#compile(source, scope);

@@ -13,7 +13,7 @@ export interface Site {
 }
 
 /** The definitions that names refer to: those of the program, and every LET definition that Next can reach. */
-export interface Scope {
+export interface DefinitionScope {
   readonly program: Program;
   readonly locals: ReadonlyMap<LocalId, LocalDefinition>;
   /** Returns the parts of an expression that have a path condition, in source order. */
@@ -21,16 +21,16 @@ export interface Scope {
 }
 
 /** Returns the scope of all parts of `next`. */
-export function scopeOf(program: Program, next: Expr): Scope {
+export function scopeOf(program: Program, next: Expr): DefinitionScope {
   const all = [...reachable(next, (e) => evaluatedParts(e, program))];
   const locals = new Map(all.flatMap((e) => (e.kind === "let" ? e.definitions : [])).map((d) => [d.id, d]));
   const below = remember((e: Argument) => new Set(reachable(e, (part) => partsOf(scope, part))));
-  const scope: Scope = { program, locals, below };
+  const scope: DefinitionScope = { program, locals, below };
   return scope;
 }
 
 /** Returns the subexpressions and definition bodies of `e` that have a path condition. */
-function partsOf({ program, locals }: Scope, e: Argument): readonly Argument[] {
+function partsOf({ program, locals }: DefinitionScope, e: Argument): readonly Argument[] {
   switch (e.kind) {
     case "apply": {
       const { level, body, span } = program.definitions[e.definition];
@@ -65,14 +65,14 @@ const copyOf = (id: LocalId): LocalId => (id + 2 ** 28) as LocalId;
 /** Builds the path condition of one site. Each operator on the path gets a copy that returns the condition. */
 export class PathCondition {
   readonly definitions: Definition[] = [];
-  readonly #scope: Scope;
+  readonly #scope: DefinitionScope;
   readonly #site: Site;
   readonly #falseLiteral: Expr;
   readonly #copies = new Map<DefId, DefId>();
   /** The LET definitions whose conditions are under construction; this detects recursion. */
   readonly #openLocals = new Set<LocalId>();
 
-  constructor(scope: Scope, site: Site) {
+  constructor(scope: DefinitionScope, site: Site) {
     this.#scope = scope;
     this.#site = site;
     this.#falseLiteral = { kind: "literal", value: false, span: site.expr.span };

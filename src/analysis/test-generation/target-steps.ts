@@ -1,7 +1,7 @@
 import { conditional, junction, literal } from "../../core/ir/build.ts";
 import type { Expr, Program } from "../../core/ir/ir.ts";
 import { type ActionNode, actionTree, anyOf, restrict } from "../../semantics/actions/index.ts";
-import { PathCondition, type Scope, type Site } from "./path-condition.ts";
+import { PathCondition, type DefinitionScope, type Site } from "./path-condition.ts";
 
 /** A branch or an outcome, as a solver searches for it. */
 export interface Target extends Site {
@@ -15,7 +15,7 @@ export interface Target extends Site {
  *  finds for them are those of a step of Next. Returns that action, and `program` with the definitions that it needs;
  *  null if no step can meet the target. Precondition: `program` extends that of the scope. */
 export function targetSteps(
-  scope: Scope,
+  scope: DefinitionScope,
   program: Program,
   next: Expr,
   target: Target,

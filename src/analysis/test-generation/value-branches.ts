@@ -1,7 +1,7 @@
 // Finds the IF and CASE arms inside the values of an action, for branch coverage (branches.ts).
 import { literal } from "../../core/ir/build.ts";
 import type { Argument, Definition, Expr, Program } from "../../core/ir/ir.ts";
-import { PathCondition, type Scope, scopeOf } from "./path-condition.ts";
+import { PathCondition, type DefinitionScope, scopeOf } from "./path-condition.ts";
 
 /** An arm of an IF or CASE inside a value, as in `x' = IF c THEN a ELSE b`. */
 export interface ValueBranch {
@@ -24,7 +24,7 @@ export function valueBranches(program: Program, next: Expr): (value: Expr) => re
 }
 
 /** Returns the arms of every IF and CASE that evaluating `value` may reach. */
-function armsBelow(scope: Scope, value: Argument): readonly Expr[] {
+function armsBelow(scope: DefinitionScope, value: Argument): readonly Expr[] {
   return [...scope.below(value)].flatMap((e) => {
     if (e.kind === "if") return [e.then, e.else];
     // a CASE whose guard has no text comes from a translation, and only tests that a value is defined

@@ -10,7 +10,7 @@ import { noSpan } from "../../base/span.ts";
 import { exitCodes } from "../../commands/answer/exit-code.ts";
 import { memoryAdvice } from "./unknown-advice.ts";
 import type { StateProgress } from "../../commands/api/options.ts";
-import { killedWithin, type Scope } from "../../commands/api/scope.ts";
+import { killedWithin, type PlannedChecks } from "../../commands/api/scope.ts";
 import { cutCauses } from "../../runtime/cut-causes.ts";
 import type { CutReason } from "../../runtime/supervised-messages.ts";
 import { whyUnknown } from "../../commands/answer/headline.ts";
@@ -25,7 +25,7 @@ export interface KnownSoFar {
   readonly states: StateProgress | null;
   readonly solver: string | null;
   /** The checks that the run was to decide. */
-  readonly scope?: Scope | null;
+  readonly scope?: PlannedChecks | null;
   readonly isCompiling?: boolean;
   /** The best answer so far. */
   readonly draft?: Outcome;

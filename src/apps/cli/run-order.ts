@@ -5,7 +5,7 @@ import type { Options, StepProgress } from "../../commands/api/options.ts";
 import { asInterrupted } from "../../commands/api/as-interrupted.ts";
 import { earlyWarnings } from "../../commands/api/early-warnings.ts";
 import { readSpec } from "../../commands/api/read-spec.ts";
-import { scopeOf, type Scope } from "../../commands/api/scope.ts";
+import { scopeOf, type PlannedChecks } from "../../commands/api/scope.ts";
 import { hashOf } from "../../commands/suite/inputs.ts";
 import { invariant } from "../../base/invariant.ts";
 import { restrictDataAccess, type DataAccess } from "../../frontend/model/data-access.ts";
@@ -125,7 +125,7 @@ export type RunMessage =
   | { readonly kind: "hints"; readonly text: string }
   /** Quint's compiler has started. It has ended when the scope is reported. */
   | { readonly kind: "compiling" }
-  | { readonly kind: "scope"; readonly scope: Scope | null }
+  | { readonly kind: "scope"; readonly scope: PlannedChecks | null }
   /** The partial profile of `--profile`. */
   | { readonly kind: "profile"; readonly forms: ProfileForms };
 

@@ -32,7 +32,7 @@ import type { Value } from "../../core/value/value.ts";
 import type { Obligation } from "../../semantics/verdict/obligation.ts";
 import type { Evidence } from "../../semantics/verdict/evidence.ts";
 import type { FitInstance } from "./fit.ts";
-import type { Scope } from "./scope.ts";
+import type { QueryScope } from "./scope.ts";
 import type { LemmaTest } from "./lemma-test.ts";
 import type { Stepping, TraceValues } from "./stepped.ts";
 import type { ListedGoal } from "./listed-goal.ts";
@@ -342,7 +342,7 @@ export interface Covered extends Common {
   /** Set if goals are missing but the search was not exhaustive: the hidden input that the spec depends on. */
   readonly sampled?: string;
   /** The limits of any claim about the missing goals. */
-  readonly scope: Scope;
+  readonly scope: QueryScope;
   /** A limit, or behaviours that were left out, may have cost a test. A sample does not count, as in `check`. */
   readonly mayLackTests: boolean;
 }

@@ -12,7 +12,7 @@ import type { Restriction } from "../../semantics/verdict/verdict.ts";
 import type { Checked } from "./answer.ts";
 
 /** The limits of what a search of one problem can show. */
-export interface Scope {
+export interface QueryScope {
   /** The user's CONSTRAINTs and ACTION_CONSTRAINTs. */
   readonly constraints: readonly Restriction[];
   /** The VIEW, which hides states from the explicit search only. */
@@ -44,7 +44,7 @@ export interface Searched {
 }
 
 /** Returns the scope of a query. */
-export function scopeOf({ model, problem, omissions = [], warnings = [] }: Searched): Scope {
+export function scopeOf({ model, problem, omissions = [], warnings = [] }: Searched): QueryScope {
   const restrictions = problem === null ? [] : restrictionsOf(problem, true);
   const lack = Object.entries(lackByCode).find(([code]) => warnings.some((warning) => warning.code === code));
   return {
@@ -59,18 +59,18 @@ export function scopeOf({ model, problem, omissions = [], warnings = [] }: Searc
 }
 
 /** Whether the problem has all behaviours of the spec within the constraints. Otherwise nothing is unreachable. */
-export const isExact = ({ omissions }: Scope): boolean => !omissions.some(omitsBehaviours);
+export const isExact = ({ omissions }: QueryScope): boolean => !omissions.some(omitsBehaviours);
 
 /** Whether there is no step to check, so that every claim is vacuous. */
-export const isEmpty = ({ lacks }: Scope): boolean => lacks !== null && lacks !== "fair behaviour";
+export const isEmpty = ({ lacks }: QueryScope): boolean => lacks !== null && lacks !== "fair behaviour";
 
 /** Returns " within CONSTRAINT Bound"; empty without constraints. */
-export const withinText = ({ constraints }: Scope, preposition = "within"): string =>
+export const withinText = ({ constraints }: QueryScope, preposition = "within"): string =>
   constraints.length === 0 ? "" : ` ${preposition} ${restrictionText(constraints)}`;
 
 /** Words the result of a complete search without an error. `counts` follow the claim, and `temporal` names the
  *  temporal properties. */
-export function noErrorText(scope: Scope, counts: readonly string[], temporal: readonly string[]): string {
+export function noErrorText(scope: QueryScope, counts: readonly string[], temporal: readonly string[]): string {
   if (isEmpty(scope)) return `no ${scope.lacks}`;
   const view = scope.view === null ? "" : ` under ${restrictionText([scope.view])}`;
   const claim = (subject: string): string => [`no ${subject}${withinText(scope)}${view}`, ...counts].join(", ");
@@ -80,7 +80,7 @@ export function noErrorText(scope: Scope, counts: readonly string[], temporal: r
 
 /** Returns why a goal may be reachable although an enumeration of all states has missed it; null if it is unreachable
  *  within the constraints. Precondition: the enumeration has ignored the VIEW. */
-export function whyReachable({ omissions, hiddenInput }: Scope): string | null {
+export function whyReachable({ omissions, hiddenInput }: QueryScope): string | null {
   const missed = omissions.filter(omitsBehaviours).map(({ detail }) => detail);
   if (missed.length > 0) return [...new Set(missed)].join("; ");
   return hiddenInput === null ? null : `the spec depends on ${hiddenInput}`;
@@ -108,7 +108,7 @@ export function withScopedGoals(answer: Checked): Checked {
 
 /** Leaves a difference between checkers open if each may have read other values of a hidden input. Constraints and
  *  omissions excuse none, since all checkers get the same problem. */
-export function scopedPoints({ hiddenInput }: Scope, points: readonly Point[]): readonly Point[] {
+export function scopedPoints({ hiddenInput }: QueryScope, points: readonly Point[]): readonly Point[] {
   if (hiddenInput === null) return points;
   const note = `the spec depends on ${hiddenInput}, so the checkers may differ`;
   return points.map((point) => (point.agree === false ? { ...point, agree: null, note } : point));

@@ -14,7 +14,7 @@ import { withReasons } from "../runner/answer/answer-of.ts";
 
 /** The planned checks of a run. The run sends them to its supervising process at the start, so that the supervisor can
  *  still give an accurate `unknown` if it has to kill the run. */
-export interface Scope {
+export interface PlannedChecks {
   /** The properties and other checks of the run. */
   readonly obligations: readonly Obligation[];
   /** The constraints and views that restrict any depth that the run reports. */
@@ -26,7 +26,7 @@ export interface Scope {
 const checkingCommands: readonly CommandName[] = ["check", "prove", "induct", "explore", "simulate", "dfs", "explain"];
 
 /** Returns the scope of a command; null if the command has no obligations, or the model has errors. */
-export function scopeOf(command: CommandName, model: Model, options: Options): Scope | null {
+export function scopeOf(command: CommandName, model: Model, options: Options): PlannedChecks | null {
   const problem = checkingCommands.includes(command) ? pose(model, { traceInvariants: true }).problem : null;
   if (problem === null) return null;
   const listed = listObligations(command, model, problem);
@@ -43,7 +43,7 @@ export function scopeOf(command: CommandName, model: Model, options: Options): S
 }
 
 /** Returns the verdict and the obligations of a run that was killed before it had an answer. */
-export function killedWithin(scope: Scope | null, unknown: Unknown): Pick<Checked, "verdict" | "obligations"> {
+export function killedWithin(scope: PlannedChecks | null, unknown: Unknown): Pick<Checked, "verdict" | "obligations"> {
   // the depth of a command that checks nothing says nothing about errors
   if (scope === null) return { verdict: { ...unknown, depth: -1 } };
   const { obligations, within, sampled } = scope;

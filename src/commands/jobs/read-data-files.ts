@@ -11,7 +11,7 @@ import { createEvaluator, EvaluationError } from "../../semantics/evaluator/inde
 import { Probe } from "../../engines/shared/cross-check/probe.ts";
 
 /** The binders around an expression, outermost first. */
-type Scope = readonly (LocalDefinition | Binding)[];
+type EnclosingBinders = readonly (LocalDefinition | Binding)[];
 
 /** Evaluates the problem's calls of operators that read a file, so that the model's host records those files. A name
  *  that depends on the state is found only if random walks reach it; a job that lacks a file answers `unknown`. */
@@ -21,14 +21,14 @@ export function readDataFiles(problem: Problem): void {
   const valueOf = constantEvaluator(program);
   const visited = new Set<Argument>(); // only closed expressions: any other may read new files in another scope
   let foundAllReads = true;
-  const visit = (e: Argument, scope: Scope): void => {
+  const visit = (e: Argument, scope: EnclosingBinders): void => {
     if (!leadsToRead(program, e) || visited.has(e)) return;
     if (freeLocals(e).size === 0) visited.add(e);
     if (e.kind === "builtin" && isRead(e) && valueOf(e, scope) === null) foundAllReads = false;
     if (e.kind === "apply") {
       const { parameters, body, recursive } = program.definitions[e.definition];
       // Bind each parameter to its argument, as a LET would.
-      const passed = e.arguments.flatMap((argument, i): Scope => {
+      const passed = e.arguments.flatMap((argument, i): EnclosingBinders => {
         if (argument.kind === "lambda") return [];
         return [{ ...parameters[i], parameters: [], body: argument, recursive: false, span: e.span }];
       });
@@ -68,7 +68,7 @@ function isRead(e: Argument): boolean {
 const leadsToRead = reaches(isRead);
 const dependsOnState = reaches((e) => e.kind === "variable");
 
-function bindersOf(e: Argument): Scope {
+function bindersOf(e: Argument): EnclosingBinders {
   if (e.kind === "let") return e.definitions;
   if (e.kind === "filter") return [e.binding];
   return "bindings" in e ? e.bindings : [];
@@ -76,7 +76,7 @@ function bindersOf(e: Argument): Scope {
 
 /** Returns a function that evaluates an expression for all values of its bound variables; null unless it is
  *  constant. */
-function constantEvaluator(program: Program): (e: Expr, scope: Scope) => Value | null {
+function constantEvaluator(program: Program): (e: Expr, scope: EnclosingBinders) => Value | null {
   const evaluator = createEvaluator(program);
   return (e, scope) => {
     const closed = scope.reduceRight(bindIfUsed, e);
@@ -92,7 +92,7 @@ function constantEvaluator(program: Program): (e: Expr, scope: Scope) => Value |
 
 /** Wraps `body` in a binder if it uses the bound name: a LET for a definition, and `{body : x \in S}` for a
  *  variable. */
-function bindIfUsed(body: Expr, binder: Scope[number]): Expr {
+function bindIfUsed(body: Expr, binder: EnclosingBinders[number]): Expr {
   const { span } = body;
   const bound: Expr =
     "id" in binder

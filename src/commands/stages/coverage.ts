@@ -2,7 +2,7 @@
 // and an error in a premise is not an error of the run. Those that the run has not decided get a search of their own.
 import { emptinessWarnings, GoalTable } from "../../analysis/goals/index.ts";
 import type { Checked } from "../answer/index.ts";
-import { isEmpty, isExact, type Scope, scopeOf } from "../answer/scope.ts";
+import { isEmpty, isExact, type QueryScope, scopeOf } from "../answer/scope.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import { errorIn, isAboutSearch, isPastAssumptions } from "../../semantics/verdict/evidence.ts";
 import { isError, isSuccess } from "../../semantics/verdict/verdict.ts";
@@ -70,7 +70,7 @@ export const coverage = advisory("goals", (query, { name, loadEngine }) => {
 });
 
 /** An answer with errors keeps the problem with sorted folds, even if its other checks have passed in every order. */
-function scopeOfGoals(query: Query, answer: Checked): Scope {
+function scopeOfGoals(query: Query, answer: Checked): QueryScope {
   return scopeOf({ ...answer, model: answer.model.lowered === query.model.lowered ? query.model : answer.model });
 }
 

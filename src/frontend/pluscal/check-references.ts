@@ -25,14 +25,14 @@ export function checkReferences(algorithm: Algorithm): readonly Diagnostic[] {
   ];
 }
 
-interface Scope {
+interface StatementScope {
   readonly labels: readonly string[];
   readonly declared: readonly string[];
   readonly procedures: Algorithm["procedures"];
   readonly inProcedure: boolean;
 }
 
-function checkStatement(statement: Statement, scope: Scope): readonly Diagnostic[] {
+function checkStatement(statement: Statement, scope: StatementScope): readonly Diagnostic[] {
   const diagnostics: Diagnostic[] = [];
   const near = (name: string, names: readonly string[]): string | null => nearest(name, names)[0] ?? null;
   // `call P(); return` and `call P(); goto L` are parsed as one statement

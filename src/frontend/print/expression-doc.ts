@@ -1,6 +1,6 @@
 // Chooses the TLA+ syntax for each kind of IR expression. The result is a `Piece`: a document with optional line breaks
-// (`doc.ts`), together with its outermost operator, from which `precedence.ts` decides on parentheses. A `Scope` gives
-// each local a name that captures nothing.
+// (`doc.ts`), together with its outermost operator, from which `precedence.ts` decides on parentheses. A `PrintScope`
+// gives each local a name that captures nothing.
 import { absurd, invariant } from "../../base/invariant.ts";
 import { junction, reference } from "../../core/ir/build.ts";
 import { builtin } from "../../core/ir/builtins.ts";
@@ -24,7 +24,7 @@ import {
   symbolOf,
   unlikeBinding,
 } from "./precedence.ts";
-import { constantFor, declare, freshName, reserve, type Scope, withName } from "./scope.ts";
+import { constantFor, declare, freshName, reserve, type PrintScope, withName } from "./scope.ts";
 import { UnprintableError } from "./unprintable.ts";
 
 type Of<K extends Argument["kind"]> = Argument & { readonly kind: K };
@@ -43,7 +43,7 @@ const symbols = {
  * Prints an expression. Each definition that it calls must have a name in the target module (see `inlineHidden`).
  * Throws `UnprintableError` if it has no TLA+ text there.
  */
-export function pieceOf(e: Argument, scope: Scope): Piece {
+export function pieceOf(e: Argument, scope: PrintScope): Piece {
   const all = (parts: readonly Argument[]): readonly Piece[] => parts.map((part) => pieceOf(part, scope));
   switch (e.kind) {
     case "literal":
@@ -88,18 +88,18 @@ export function pieceOf(e: Argument, scope: Scope): Piece {
   }
 }
 
-const docOf = (e: Argument, scope: Scope): Doc => pieceOf(e, scope).doc;
+const docOf = (e: Argument, scope: PrintScope): Doc => pieceOf(e, scope).doc;
 
 const flattened = (e: Of<"and" | "or">): readonly Expr[] =>
   e.items.flatMap((item) => (item.kind === e.kind ? flattened(item) : [item]));
 
-function localName({ id, name }: { readonly id: LocalId; readonly name: string }, scope: Scope): string {
+function localName({ id, name }: { readonly id: LocalId; readonly name: string }, scope: PrintScope): string {
   const found = id === scope.at ? "@" : scope.locals.get(id);
   if (found === undefined) throw new UnprintableError(`it has ${name} outside its scope`);
   return found;
 }
 
-function valuePiece(value: Value, scope: Scope): Piece {
+function valuePiece(value: Value, scope: PrintScope): Piece {
   const name = scope.nameOf(value);
   if (name !== null) return { doc: name };
   const constructed = valueExpression(value);
@@ -130,7 +130,7 @@ function qualified(path: Path, args: readonly Piece[]): Piece {
   return { doc: joined(steps, "!") };
 }
 
-function application(e: Of<"apply" | "builtin">, scope: Scope): Piece {
+function application(e: Of<"apply" | "builtin">, scope: PrintScope): Piece {
   const all = (): readonly Piece[] => e.arguments.map((argument) => pieceOf(argument, scope));
   const { definitions, constants, overridden } = scope.program.namespace;
   if (e.kind === "apply") {
@@ -147,7 +147,7 @@ function application(e: Of<"apply" | "builtin">, scope: Scope): Piece {
 }
 
 /** Prints a call of an operator of a standard or library module, which may need an EXTENDS or a local INSTANCE. */
-function libraryApplication(e: Of<"apply" | "builtin">, scope: Scope): Piece {
+function libraryApplication(e: Of<"apply" | "builtin">, scope: PrintScope): Piece {
   const all = (within = scope): readonly Piece[] => e.arguments.map((argument) => pieceOf(argument, within));
   const found = scope.program.namespace.library.get(e.kind === "apply" ? e.definition : e.operator);
   if (found === undefined) {
@@ -162,7 +162,7 @@ function libraryApplication(e: Of<"apply" | "builtin">, scope: Scope): Piece {
   return { doc: group(concat(head, line(), "IN ", called(`${instance}!${found.name}`, args))), isOpen: true };
 }
 
-function temporal(e: Of<"temporal">, scope: Scope): Piece {
+function temporal(e: Of<"temporal">, scope: PrintScope): Piece {
   const { operator, arguments: args } = e;
   if (operator === "weak-fairness" || operator === "strong-fairness") {
     const prefix = operator === "weak-fairness" ? "WF_" : "SF_";
@@ -183,21 +183,21 @@ function temporal(e: Of<"temporal">, scope: Scope): Piece {
   return applied(symbols[operator], pieces);
 }
 
-function subscript(e: Expr, scope: Scope): Doc {
+function subscript(e: Expr, scope: PrintScope): Doc {
   const piece = pieceOf(e, scope);
   const isName = typeof piece.doc === "string" && isField(piece.doc) && e.kind !== "literal";
   return isName || e.kind === "tuple" ? piece.doc : parenthesized(piece);
 }
 
 /** Declares a bound variable or the names of a tuple pattern. */
-function withPattern(scope: Scope, variable: BoundVariable): Scope {
+function withPattern(scope: PrintScope, variable: BoundVariable): PrintScope {
   if (variable.tuple === null) return declare(scope, [variable]);
   const inner = declare(scope, variable.tuple);
   return withName(inner, variable.id, `<<${variable.tuple.map((part) => localName(part, inner)).join(", ")}>>`);
 }
 
 /** Prints `x, y \in S, z \in T`, and returns the scope of the body. */
-function bindingsOf(bindings: readonly Binding[], scope: Scope): readonly [bindings: Doc, body: Scope] {
+function bindingsOf(bindings: readonly Binding[], scope: PrintScope): readonly [bindings: Doc, body: PrintScope] {
   const inner = bindings.map(({ variable }) => variable).reduce(withPattern, scope);
   const docs: Doc[] = [];
   let names = "";
@@ -216,12 +216,12 @@ function bindingsOf(bindings: readonly Binding[], scope: Scope): readonly [bindi
 const isSameSet = (a: Expr, b: Expr): boolean =>
   a === b || sameExpression(a, b, new Map([...freeLocals(a).keys()].map((id) => [id, id])));
 
-function unbounded(keyword: string, variables: readonly BoundVariable[], body: Expr, scope: Scope): Doc {
+function unbounded(keyword: string, variables: readonly BoundVariable[], body: Expr, scope: PrintScope): Doc {
   const inner = variables.reduce(withPattern, scope);
   return concat(`${keyword} ${variables.map((v) => localName(v, inner)).join(", ")} :`, line(2), docOf(body, inner));
 }
 
-function bounded(keyword: string, bindings: readonly Binding[], body: Expr, scope: Scope): Doc {
+function bounded(keyword: string, bindings: readonly Binding[], body: Expr, scope: PrintScope): Doc {
   const [head, inner] = bindingsOf(bindings, scope);
   return concat(keyword, head, " :", line(2), docOf(body, inner));
 }
@@ -229,7 +229,7 @@ function bounded(keyword: string, bindings: readonly Binding[], body: Expr, scop
 /** Prints the forms that extend as far to the right as possible. */
 function openForm(
   e: Of<"forall" | "exists" | "unbounded" | "choose" | "lambda" | "if" | "case" | "let">,
-  scope: Scope,
+  scope: PrintScope,
 ): Doc {
   switch (e.kind) {
     case "forall":
@@ -262,7 +262,7 @@ function openForm(
 }
 
 /** Prints a LET, with a RECURSIVE declaration for each definition that is used before it is complete. */
-function letForm({ definitions, body }: Of<"let">, scope: Scope): Doc {
+function letForm({ definitions, body }: Of<"let">, scope: PrintScope): Doc {
   const usedEarly = definitions.filter(({ id }, i) =>
     definitions.slice(0, i + 1).some((d) => freeLocals(d.body).has(id)),
   );
@@ -282,7 +282,7 @@ function letForm({ definitions, body }: Of<"let">, scope: Scope): Doc {
 export function definitionDoc(
   name: string,
   { parameters, body }: Pick<Definition, "parameters" | "body">,
-  scope: Scope,
+  scope: PrintScope,
 ): Doc {
   if (body.kind === "function" && body.self !== null && parameters.length === 0) {
     const [head, within] = bindingsOf(body.bindings, scope);
@@ -293,11 +293,11 @@ export function definitionDoc(
   return group(concat(`${head} ==`, line(2), docOf(body, within)));
 }
 
-const signature = (operator: Parameter, scope: Scope): string =>
+const signature = (operator: Parameter, scope: PrintScope): string =>
   `${localName(operator, scope)}${operator.arity === 0 ? "" : `(${new Array(operator.arity).fill("_").join(", ")})`}`;
 
 /** `.field`, `[e]` or `[a, b]`. */
-function selector(key: Expr, mayBeField: boolean, scope: Scope): Doc {
+function selector(key: Expr, mayBeField: boolean, scope: PrintScope): Doc {
   if (mayBeField && key.kind === "literal" && isField(key.value)) return `.${key.value}`;
   const keys = key.kind === "tuple" && key.elements.length > 1 ? key.elements : [key];
   const docs = keys.map((part) => docOf(part, scope));
@@ -307,7 +307,7 @@ function selector(key: Expr, mayBeField: boolean, scope: Scope): Doc {
 type Bracketed = "set" | "tuple" | "filter" | "map" | "function" | "record" | "record-set" | "except";
 
 /** Prints the forms that have their own brackets, and so never need parentheses. */
-function bracketed(e: Of<Bracketed | "box-action" | "angle-action">, scope: Scope): Doc {
+function bracketed(e: Of<Bracketed | "box-action" | "angle-action">, scope: PrintScope): Doc {
   // `{x \in S}` and `[x \in S ...` would be parsed as a binding, so such an element gets parentheses
   const first = (part: Expr, within = scope): Piece => unlikeBinding(pieceOf(part, within));
   switch (e.kind) {

@@ -8,7 +8,7 @@ import { definitionDoc, pieceOf } from "./expression-doc.ts";
 import { isHidden } from "./inline-hidden.ts";
 import { closed, listOf } from "./precedence.ts";
 import type { Unprintable } from "./print-expression.ts";
-import { constantFor, freshName, rootScope, type Scope } from "./scope.ts";
+import { constantFor, freshName, rootScope, type PrintScope } from "./scope.ts";
 import { UnprintableError } from "./unprintable.ts";
 
 export interface PrintedDefinitions {
@@ -121,7 +121,7 @@ function withUnits(namespace: Namespace, units: readonly Unit[]): Namespace {
  * an INSTANCE replaces under ENABLED cannot be inlined. They become the variables of a nested module, which holds the
  * definitions that reach them and is then instantiated with the same substitution.
  */
-function unitLines(units: readonly Unit[], scope: Scope, fresh: (preferred: string) => string): readonly string[] {
+function unitLines(units: readonly Unit[], scope: PrintScope, fresh: (preferred: string) => string): readonly string[] {
   const own = new Set(units.map(({ definition }) => definition.id));
   const reachesMapped = reaches(
     (e) => e.kind === "replaced",
@@ -152,7 +152,7 @@ function unitLines(units: readonly Unit[], scope: Scope, fresh: (preferred: stri
   ];
 }
 
-function definitionLines(units: readonly Unit[], scope: Scope): readonly string[] {
+function definitionLines(units: readonly Unit[], scope: PrintScope): readonly string[] {
   const announced = units
     .filter(({ definition }) => definition.recursive)
     .map(({ name, definition: { parameters } }) =>

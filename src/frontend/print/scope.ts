@@ -4,7 +4,7 @@ import { isIdentifier } from "../../core/trace/identifier.ts";
 import type { Value } from "../../core/value/value.ts";
 
 /** The names in force at one point of the printed text. TLA+ has no shadowing, so each bound name must be fresh. */
-export interface Scope {
+export interface PrintScope {
   readonly program: Program;
   /** The printed name of each local. */
   readonly locals: ReadonlyMap<LocalId, string>;
@@ -18,13 +18,16 @@ export interface Scope {
   readonly modules: Set<string>;
 }
 
-export function rootScope(program: Program, given: Partial<Pick<Scope, "locals" | "nameOf" | "mayBind">>): Scope {
+export function rootScope(
+  program: Program,
+  given: Partial<Pick<PrintScope, "locals" | "nameOf" | "mayBind">>,
+): PrintScope {
   const { locals = new Map(), nameOf = () => null, mayBind = () => true } = given;
   return { program, locals, at: null, nameOf, mayBind, modules: new Set() };
 }
 
 /** Returns `preferred`, or `preferred_2` and so on if that is taken. An operator symbol becomes `op`. */
-export function freshName(preferred: string, { program, locals, mayBind }: Scope): string {
+export function freshName(preferred: string, { program, locals, mayBind }: PrintScope): string {
   const stem = isIdentifier(preferred) ? preferred : "op";
   const bound = new Set(locals.values());
   const isTaken = (name: string): boolean =>
@@ -45,19 +48,22 @@ export const constantFor = ({ definitions, namespace }: Program, value: Value): 
   );
 
 /** Returns the scope in which the local `id` is printed as `name`. */
-export const withName = (scope: Scope, id: LocalId, name: string): Scope => ({
+export const withName = (scope: PrintScope, id: LocalId, name: string): PrintScope => ({
   ...scope,
   locals: new Map(scope.locals).set(id, name),
 });
 
 /** Returns the scope in which `name` is taken, though no local has it. */
-export const reserve = (scope: Scope, name: string): Scope => ({
+export const reserve = (scope: PrintScope, name: string): PrintScope => ({
   ...scope,
   mayBind: (other) => other !== name && scope.mayBind(other),
 });
 
 /** Returns the scope with a fresh name for each of the locals. */
-export function declare(scope: Scope, locals: readonly { readonly id: LocalId; readonly name: string }[]): Scope {
+export function declare(
+  scope: PrintScope,
+  locals: readonly { readonly id: LocalId; readonly name: string }[],
+): PrintScope {
   let inner = scope;
   // an expression may be nested in a copy of itself; the outer name then stays taken
   for (const { id, name } of locals) {

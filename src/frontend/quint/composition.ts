@@ -4,13 +4,13 @@ import { app, define, lambda, named, text } from "./make-expression.ts";
 import { type Application, childrenOf, type Definition, noId, type QuintExpr } from "./quint-ir.ts";
 import { arityOf, typeOf } from "./quint-types.ts";
 import { assignedBy, type Binder, reach } from "./reach.ts";
-import { reject, type Scope } from "./scope.ts";
+import { reject, type TranslationScope } from "./scope.ts";
 
 const unionOver = (set: QuintExpr, name: string, body: QuintExpr): QuintExpr =>
   app("flatten", app("map", set, lambda(name, body)));
 
 /** Returns the binders that `e` refers to and that are bound around it. */
-function outerLocals(e: QuintExpr, scope: Scope): ReadonlySet<Binder> {
+function outerLocals(e: QuintExpr, scope: TranslationScope): ReadonlySet<Binder> {
   const { binders, locals } = scope.target.reached;
   const binder = binders.get(e);
   const found = new Set(childrenOf(e).flatMap((part) => [...outerLocals(part, scope)]));
@@ -22,7 +22,7 @@ function outerLocals(e: QuintExpr, scope: Scope): ReadonlySet<Binder> {
 
 /** Returns `a.then(b)` of Next. Quint passes arguments by value, while TLA+ would evaluate those that `b` uses in the
  *  state after `a`; so they are bound to their values first. Rejects a local name for which that is impossible. */
-export function stepComposition(e: Application, scope: Scope): QuintExpr {
+export function stepComposition(e: Application, scope: TranslationScope): QuintExpr {
   const { output } = scope.target;
   return [...outerLocals(e.args[1], scope)].reduce<QuintExpr>(
     (body, binder) => {
@@ -38,7 +38,7 @@ export function stepComposition(e: Application, scope: Scope): QuintExpr {
 }
 
 /** Returns `a.then(b)` of Init, as assignments from one of its final states. */
-export function initialComposition(e: Application, scope: Scope): QuintExpr {
+export function initialComposition(e: Application, scope: TranslationScope): QuintExpr {
   const { globals, reached } = scope.target;
   const assigns = (part: QuintExpr): boolean => reached.uses.get(part)?.assignment === true;
   const valueOf = (variable: string): QuintExpr => app("get", named("#::state"), text(variable));

@@ -24,7 +24,7 @@ export interface Reached {
   readonly locals: ReadonlySet<Binder>;
 }
 
-type Scope = ReadonlyMap<string, Binder>;
+type BindersByName = ReadonlyMap<string, Binder>;
 
 /** Returns the body of a definition; null for a parameter, a variable or a constant. */
 export const definedAs = (binder: Binder | undefined): QuintExpr | null =>
@@ -40,7 +40,7 @@ export function reach(roots: readonly QuintExpr[], globals: ReadonlyMap<string, 
   const uses = new Map<QuintExpr, Uses>();
   const binders = new Map<QuintExpr, Binder>();
   const locals = new Set<Binder>();
-  const usesOfName = (e: QuintExpr, name: string, scope: Scope): Uses | undefined => {
+  const usesOfName = (e: QuintExpr, name: string, scope: BindersByName): Uses | undefined => {
     const local = scope.get(name);
     const declaration = local === undefined ? globals.get(name) : undefined;
     const binder = local ?? declaration;
@@ -56,7 +56,7 @@ export function reach(roots: readonly QuintExpr[], globals: ReadonlyMap<string, 
     }
     return body === null ? undefined : uses.get(body);
   };
-  const usesOfParts = (e: QuintExpr, scope: Scope): readonly (Uses | undefined)[] => {
+  const usesOfParts = (e: QuintExpr, scope: BindersByName): readonly (Uses | undefined)[] => {
     switch (e.kind) {
       case "lambda":
         return [visit(e.expr, new Map([...scope, ...e.params.map((binder) => [binder.name, binder] as const)]))];
@@ -70,7 +70,7 @@ export function reach(roots: readonly QuintExpr[], globals: ReadonlyMap<string, 
         return [];
     }
   };
-  const visit = (e: QuintExpr, scope: Scope): Uses => {
+  const visit = (e: QuintExpr, scope: BindersByName): Uses => {
     const parts = usesOfParts(e, scope);
     const any = (key: keyof Uses): boolean => parts.some((part) => part?.[key] === true);
     const all = { assignment: any("assignment"), temporal: any("temporal") };

@@ -34,10 +34,10 @@ export interface Target {
 /** An operator with the bindings of its free names. */
 export interface Closure {
   readonly operator: QuintExpr;
-  readonly locals: Scope["locals"];
+  readonly locals: TranslationScope["locals"];
 }
 
-export interface Scope {
+export interface TranslationScope {
   readonly target: Target;
   /** True inside Init, where `x' = e` is translated to `x = e`. */
   readonly isInitial: boolean;
@@ -47,13 +47,13 @@ export interface Scope {
   readonly bound: ReadonlySet<string>;
 }
 
-export function reject(construct: string, { id }: QuintExpr, { target }: Scope): never {
+export function reject(construct: string, { id }: QuintExpr, { target }: TranslationScope): never {
   throw new Rejection(quintDiagnostic("E690", { construct }, target.places.spans.get(id) ?? noSpan));
 }
 
 /** Returns the TLA+ name of a local or a declaration of the spec, or the operator to inline for it; null for a built-in
  *  name. */
-export function meaningOf(name: string, { locals, target, isInitial }: Scope): string | Closure | null {
+export function meaningOf(name: string, { locals, target, isInitial }: TranslationScope): string | Closure | null {
   const declaration = target.globals.get(name);
   if (locals.has(name) || declaration === undefined) return locals.get(name) ?? null;
   return declaration.kind === "def" && isInlined(declaration.expr, target)
@@ -69,7 +69,10 @@ export function isInlined(operator: QuintExpr, { output }: Target): boolean {
 }
 
 /** Chooses TLA+ names for the binders, and returns them with the scope in which they are bound. */
-export function bind(binders: readonly Named[], scope: Scope): readonly [names: readonly string[], inner: Scope] {
+export function bind(
+  binders: readonly Named[],
+  scope: TranslationScope,
+): readonly [names: readonly string[], inner: TranslationScope] {
   const locals = new Map(scope.locals);
   const bound = new Set(scope.bound);
   const names = binders.map((binder) => {
@@ -84,8 +87,8 @@ export function bind(binders: readonly Named[], scope: Scope): readonly [names: 
 /** Returns fresh names that no Quint name refers to. */
 export function reserve(
   preferredNames: readonly string[],
-  scope: Scope,
-): readonly [names: readonly string[], inner: Scope] {
+  scope: TranslationScope,
+): readonly [names: readonly string[], inner: TranslationScope] {
   const [names, { bound }] = bind(
     preferredNames.map((name) => ({ id: noId, name })),
     scope,
@@ -94,7 +97,7 @@ export function reserve(
 }
 
 /** Returns an operator as a lambda. Its generated parameters cannot be written in Quint, so they capture nothing. */
-export function asLambda(e: QuintExpr, arity: number, scope: Scope): Lambda {
+export function asLambda(e: QuintExpr, arity: number, scope: TranslationScope): Lambda {
   if (e.kind === "lambda") return e;
   const stem = e.kind === "name" ? e.name : ""; // the operator may itself be a generated parameter
   const params = Array.from({ length: arity }, (_, i) => ({ id: noId, name: `#${i}${stem}::x` }));

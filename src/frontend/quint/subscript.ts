@@ -1,12 +1,12 @@
 import { childrenOf, type Declaration, type QuintExpr } from "./quint-ir.ts";
 import { partsOfType, typeOf } from "./quint-types.ts";
-import { reject, type Scope } from "./scope.ts";
+import { reject, type TranslationScope } from "./scope.ts";
 
 /** Quint writes the variables of a subscript as a set, and means that each of them is unchanged: that is their tuple.
  *  Rejects a subscript that may get such a set in another way, as through a parameter. */
-export function subscript(e: QuintExpr, scope: Scope): QuintExpr {
+export function subscript(e: QuintExpr, scope: TranslationScope): QuintExpr {
   const { globals, output, reached } = scope.target;
-  const globalOf = (item: QuintExpr, locals: Scope["locals"]): Declaration | undefined =>
+  const globalOf = (item: QuintExpr, locals: TranslationScope["locals"]): Declaration | undefined =>
     item.kind === "name" && !locals.has(item.name) ? globals.get(item.name) : undefined;
   if (e.kind === "app" && ["Set", "Tup", "union"].includes(e.opcode)) {
     const args = e.args.map((item) => subscript(item, scope));

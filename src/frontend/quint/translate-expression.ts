@@ -10,11 +10,15 @@ import { chain, closed, junction, listed, mapping, open, operand, type Piece, re
 import { type Application, type Definition, type Named, noId, type QuintExpr } from "./quint-ir.ts";
 import { arityOf, partsOfType, takesOperator, typeOf } from "./quint-types.ts";
 import { recordSet } from "./record-set.ts";
-import { asLambda, bind, type Closure, isInlined, meaningOf, reject, reserve, type Scope } from "./scope.ts";
+import { asLambda, bind, type Closure, isInlined, meaningOf, reject, reserve, type TranslationScope } from "./scope.ts";
 import { subscript } from "./subscript.ts";
 
 /** Returns `name(parameters) == body`. */
-export function translateDefinition({ id, name: original, expr }: Definition, name: string, outer: Scope): Doc {
+export function translateDefinition(
+  { id, name: original, expr }: Definition,
+  name: string,
+  outer: TranslationScope,
+): Doc {
   const { target } = outer;
   const isOperator = expr.kind === "lambda" || arityOf(target.output, expr.id) > 0;
   const { params, expr: body } = isOperator
@@ -30,7 +34,7 @@ export function translateDefinition({ id, name: original, expr }: Definition, na
 }
 
 /** Translates the body of an operator, after the parameters that Quint evaluates and the body may not. */
-function translateBody(params: readonly Named[], body: QuintExpr, scope: Scope): Piece {
+function translateBody(params: readonly Named[], body: QuintExpr, scope: TranslationScope): Piece {
   const { eager, output } = scope.target;
   const names = params.filter((item) => eager.parameters.has(item)).map(({ name }) => name);
   const values = names.map((name) => translateArgument({ id: noId, kind: "name", name }, scope));
@@ -44,14 +48,14 @@ function translateBody(params: readonly Named[], body: QuintExpr, scope: Scope):
 }
 
 /** Returns the TLA+ expression with the same value. Rejects an unknown operator with E690. */
-export function translate(e: QuintExpr, scope: Scope): Piece {
+export function translate(e: QuintExpr, scope: TranslationScope): Piece {
   const located = (part: Piece): Piece => ({ ...part, doc: scope.target.located(part.doc, e.id) });
   const piece = translateNode(e, scope);
   const whole = scope.target.guards.has(e) ? open(operand(located(piece)), " = TRUE") : piece;
   return located(whole);
 }
 
-function translateNode(e: QuintExpr, scope: Scope): Piece {
+function translateNode(e: QuintExpr, scope: TranslationScope): Piece {
   switch (e.kind) {
     case "bool":
       return closed(e.value ? "TRUE" : "FALSE");
@@ -72,7 +76,7 @@ function translateNode(e: QuintExpr, scope: Scope): Piece {
   }
 }
 
-function translateCall(e: Application, scope: Scope): Piece {
+function translateCall(e: Application, scope: TranslationScope): Piece {
   const callee = meaningOf(e.opcode, scope);
   if (callee === null) return translateBuiltIn(e, scope);
   if (typeof callee !== "string") return inline(callee, e, scope);
@@ -83,11 +87,11 @@ function translateCall(e: Application, scope: Scope): Piece {
 
 /** Translates a call as the body of its operator. An argument that takes an operator is inlined in turn, and any other
  *  becomes a LET. This terminates, because Quint has no recursion. */
-function inline({ operator, locals }: Closure, call: Application, caller: Scope): Piece {
+function inline({ operator, locals }: Closure, call: Application, caller: TranslationScope): Piece {
   const { output } = caller.target;
   const { params, expr } = asLambda(operator, call.args.length, caller);
   if (params.length !== call.args.length) reject(`'${call.opcode}' with ${call.args.length} arguments`, call, caller);
-  let scope: Scope = { ...caller, locals };
+  let scope: TranslationScope = { ...caller, locals };
   const definitions: Doc[] = [];
   for (const [i, binder] of params.entries()) {
     const argument = call.args[i];
@@ -107,7 +111,7 @@ function inline({ operator, locals }: Closure, call: Application, caller: Scope)
   return definitions.reduceRight((body, definition) => letIn(definition, body), translateBody(params, expr, scope));
 }
 
-function translateArgument(e: QuintExpr, outer: Scope): Piece {
+function translateArgument(e: QuintExpr, outer: TranslationScope): Piece {
   // a generated name has no type, but the operator that it stands for has one
   const meaning = e.kind === "name" && e.id === noId ? outer.locals.get(e.name) : undefined;
   const typed = typeof meaning === "object" ? meaning.operator : e;
@@ -121,7 +125,7 @@ function translateArgument(e: QuintExpr, outer: Scope): Piece {
 const letIn = (definition: Doc, body: Piece): Piece => open("LET ", definition, line(), "IN ", body.doc);
 
 /** Translates a `nondet` that assigns nothing as an `exists` that tries every element. */
-function exhaustiveChoice({ opdef, expr }: QuintExpr & { kind: "let" }, outer: Scope): Piece {
+function exhaustiveChoice({ opdef, expr }: QuintExpr & { kind: "let" }, outer: TranslationScope): Piece {
   if (opdef.expr.kind !== "app" || opdef.expr.opcode !== "oneOf") return translateLet(opdef, expr, outer);
   const [[name], scope] = bind([opdef], outer);
   const set = operand(translate(opdef.expr.args[0], outer));
@@ -129,7 +133,7 @@ function exhaustiveChoice({ opdef, expr }: QuintExpr & { kind: "let" }, outer: S
 }
 
 /** `nondet x = oneOf(S)` and a generated value become \E. Any other definition becomes a LET. */
-function translateLet(definition: Definition, body: QuintExpr, outer: Scope): Piece {
+function translateLet(definition: Definition, body: QuintExpr, outer: TranslationScope): Piece {
   const { expr } = definition;
   if (isInlined(expr, outer.target)) {
     const locals = new Map(outer.locals).set(definition.name, { operator: expr, locals: outer.locals });
@@ -155,7 +159,7 @@ function translateLet(definition: Definition, body: QuintExpr, outer: Scope): Pi
   return letIn(translateDefinition(definition, name, inner), translate(body, scope));
 }
 
-function translateBuiltIn(e: Application, scope: Scope): Piece {
+function translateBuiltIn(e: Application, scope: TranslationScope): Piece {
   const { opcode, args } = e;
   const all = (): readonly Piece[] => args.map((item) => translate(item, scope));
   const argumentAt = (i: number): Piece =>
@@ -224,20 +228,20 @@ function translateBuiltIn(e: Application, scope: Scope): Piece {
 }
 
 /** Folds are compared by id, since the translation of `then` copies expressions. */
-function translateFold(e: Application, scope: Scope): Piece {
+function translateFold(e: Application, scope: TranslationScope): Piece {
   const { checksFolds, folds } = scope.target;
   const isChecked = checksFolds && (e.id === noId || folds.some(({ id }) => id === e.id));
   return fromTable(isChecked ? { ...e, opcode: "#checkedFold" } : e, scope);
 }
 
-function fromTable(e: Application, scope: Scope): Piece {
+function fromTable(e: Application, scope: TranslationScope): Piece {
   const table = scope.target.eager.exhaustive.has(e) ? exhaustiveOperators : operators;
   const construct = e.opcode === "oneOf" ? "'oneOf' outside a nondet definition" : `the operator '${e.opcode}'`;
   return fillTemplate(table.get(e.opcode) ?? reject(construct, e, scope), e, scope);
 }
 
 /** Fills the placeholders of a template with the translated arguments of `e`. */
-function fillTemplate(template: Template, e: Application, outer: Scope): Piece {
+function fillTemplate(template: Template, e: Application, outer: TranslationScope): Piece {
   const { text, arity } = template;
   const argumentCount = Math.max(...[...text.matchAll(/[$#](\d)/g)].map(([, digit]) => Number(digit))) + 1;
   if (e.args.length !== argumentCount) reject(`'${e.opcode}' with ${e.args.length} arguments`, e, outer);
@@ -270,7 +274,7 @@ function fillTemplate(template: Template, e: Application, outer: Scope): Piece {
 }
 
 /** Returns the field name or tag that is the argument at `index`. */
-function labelAt(e: Application, index: number, scope: Scope): string {
+function labelAt(e: Application, index: number, scope: TranslationScope): string {
   const name = e.args.at(index);
   return name?.kind === "str"
     ? name.value
@@ -278,7 +282,7 @@ function labelAt(e: Application, index: number, scope: Scope): string {
 }
 
 /** Translates the key (1) or the value (2) of an entry of a map. */
-function component(pair: QuintExpr, index: 1 | 2, scope: Scope): Piece {
+function component(pair: QuintExpr, index: 1 | 2, scope: TranslationScope): Piece {
   if (pair.kind === "app" && pair.opcode === "Tup" && pair.args.length === 2)
     return translate(pair.args[index - 1], scope);
   return closed(operand(translate(pair, scope)), `[${index}]`);
@@ -289,7 +293,7 @@ function component(pair: QuintExpr, index: 1 | 2, scope: Scope): Piece {
  * variant is a record whose only field is its tag. Quint checks that the cases are exhaustive, so the last needs no
  * test.
  */
-function translateMatch(e: Application, outer: Scope): Piece {
+function translateMatch(e: Application, outer: TranslationScope): Piece {
   if (e.args.length < 3 || e.args.length % 2 === 0) reject(`'matchVariant' with ${e.args.length} arguments`, e, outer);
   // the matched value is used several times, so it gets a name unless it has one
   const isName = e.args[0].kind === "name";

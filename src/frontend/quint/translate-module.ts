@@ -16,7 +16,7 @@ import { bodyOf, type Declaration, declarationsOf, lastSegment, type Named, noId
 import type { QuintExpr, QuintModule, QuintOutput } from "./quint-ir.ts";
 import { arityOf, typeOf } from "./quint-types.ts";
 import { reach, type Reached } from "./reach.ts";
-import type { Scope, Target } from "./scope.ts";
+import type { TranslationScope, Target } from "./scope.ts";
 import { type Differences, simulatorDifferences } from "./simulator-differences.ts";
 import type { SourceLocations } from "./source-places.ts";
 import { translate, translateDefinition } from "./translate-expression.ts";
@@ -244,7 +244,7 @@ class ModuleWriter implements Target {
     return { text: `${text}====\n`, marks, variables };
   }
 
-  #scope(isInitial: boolean): Scope {
+  #scope(isInitial: boolean): TranslationScope {
     return { target: this, isInitial, locals: new Map(), bound: new Set() };
   }
 

@@ -4,7 +4,7 @@ import type { Argument, VariableId } from "../../core/ir/ir.ts";
 import { valueFlowDiagnostic } from "./catalogue.ts";
 import type { KeptVariable } from "./collect-sites.ts";
 import type { Interpreter } from "./interpreter.ts";
-import { type Scope, unfold } from "./scope.ts";
+import { type FlowScope, unfold } from "./scope.ts";
 
 /**
  * Reports `ok' = ok /\ P` where `ok' = (ok /\ P)` is meant (W363). The variable must be Boolean, and P must follow on
@@ -34,7 +34,7 @@ export function accidentalGuards(
   return [...found.values()];
 }
 
-function mayAssign(interpreter: Interpreter, e: Argument, scope: Scope | null): boolean {
+function mayAssign(interpreter: Interpreter, e: Argument, scope: FlowScope | null): boolean {
   interpreter.step(0); // counts towards the analysis's work limit
   if (e.kind === "unchanged") return true;
   if (e.kind === "builtin" && (e.operator === "=" || e.operator === "\\in") && e.arguments[0].kind === "prime")

@@ -5,7 +5,7 @@ import { children } from "../../core/ir/children.ts";
 import type { Argument, Expr, VariableId } from "../../core/ir/ir.ts";
 import { anyValue, elementsOf, type Flow, valuesOf } from "./flow.ts";
 import type { Interpreter } from "./interpreter.ts";
-import { type Closure, type Scope, unfold, withBound, withDefinitions } from "./scope.ts";
+import { type Closure, type FlowScope, unfold, withBound, withDefinitions } from "./scope.ts";
 
 type Node<Kind> = Extract<Expr, { kind: Kind }>;
 
@@ -33,7 +33,7 @@ export interface KeptVariable {
   /** The unprimed side. */
   readonly right: Expr;
   readonly following: Expr;
-  readonly scope: Scope | null;
+  readonly scope: FlowScope | null;
 }
 
 /** The polarity of a subformula. "alternative" is positive polarity under a disjunction; "operand" has no polarity. */
@@ -68,14 +68,14 @@ export class SiteCollector {
     this.#interpreter = interpreter;
   }
 
-  walk(e: Argument, scope: Scope | null, context: Context): void {
+  walk(e: Argument, scope: FlowScope | null, context: Context): void {
     if (e.kind === "literal" || e.kind === "variable") return;
     this.#interpreter.step(++this.#depth);
     this.#walkParts(e, scope, context);
     this.#depth--;
   }
 
-  #walkParts(e: Argument, scope: Scope | null, context: Context): void {
+  #walkParts(e: Argument, scope: FlowScope | null, context: Context): void {
     switch (e.kind) {
       case "local":
       case "apply":
@@ -137,11 +137,11 @@ export class SiteCollector {
     }
   }
 
-  #walkAll(list: readonly Argument[], scope: Scope | null, context: Context): void {
+  #walkAll(list: readonly Argument[], scope: FlowScope | null, context: Context): void {
     for (const e of list) this.walk(e, scope, context);
   }
 
-  #conjunction(items: readonly Expr[], scope: Scope | null, context: Context): void {
+  #conjunction(items: readonly Expr[], scope: FlowScope | null, context: Context): void {
     items.forEach((equation, i) => {
       const kept = context.assigns === "primed" && i + 1 < items.length ? this.#keptBy(equation, scope) : null;
       if (kept !== null) this.kept.push({ ...kept, equation, following: items[i + 1], scope });
@@ -150,7 +150,7 @@ export class SiteCollector {
   }
 
   /** Returns the variable of `x' = x`; null for any other formula. */
-  #keptBy(e: Expr, scope: Scope | null): Pick<KeptVariable, "variable" | "right"> | null {
+  #keptBy(e: Expr, scope: FlowScope | null): Pick<KeptVariable, "variable" | "right"> | null {
     if (e.kind !== "builtin" || e.operator !== "=") return null;
     const [left, right] = e.arguments;
     if (left.kind !== "prime" || right.kind === "lambda") return null;
@@ -165,7 +165,7 @@ export class SiteCollector {
   }
 
   /** Walks the body of a definition or parameter. One without arguments is walked only once in each context. */
-  #reference(e: Node<"local" | "apply" | "apply-local">, scope: Scope | null, outer: Context): void {
+  #reference(e: Node<"local" | "apply" | "apply-local">, scope: FlowScope | null, outer: Context): void {
     const { program } = this.#interpreter;
     const definition = e.kind === "apply" ? program.definitions[e.definition] : null;
     // an implementation need not take every action of the spec that it refines
@@ -190,7 +190,7 @@ export class SiteCollector {
     return true;
   }
 
-  #except({ base, updates }: Node<"except">, scope: Scope | null, context: Context): void {
+  #except({ base, updates }: Node<"except">, scope: FlowScope | null, context: Context): void {
     const interpreter = this.#interpreter;
     this.walk(base, scope, context);
     updates.forEach(({ path, at, value }, i) => {
@@ -203,7 +203,7 @@ export class SiteCollector {
     });
   }
 
-  #builtin(e: Node<"builtin">, scope: Scope | null, context: Context): void {
+  #builtin(e: Node<"builtin">, scope: FlowScope | null, context: Context): void {
     const [left, right] = e.arguments;
     if (comparing.has(e.operator) && left.kind !== "lambda" && right.kind !== "lambda") {
       this.#compare(e, { expr: left, scope }, { expr: right, scope }, context);
@@ -231,7 +231,7 @@ export class SiteCollector {
   }
 
   /** Lists the assignment if `target` is a variable or a tuple of variables that can be assigned here. */
-  #assign(target: Argument, scope: Scope | null, context: Context, flow: () => Flow): boolean {
+  #assign(target: Argument, scope: FlowScope | null, context: Context, flow: () => Flow): boolean {
     if (context.assigns === null || target.kind === "lambda") return false;
     this.#interpreter.step(0);
     if (target.kind === "variable" && context.assigns === "unprimed") {

@@ -21,7 +21,7 @@ import {
   updated,
   valuesOf,
 } from "./flow.ts";
-import { lookup, type Scope, unfold, withBound, withDefinitions } from "./scope.ts";
+import { lookup, type FlowScope, unfold, withBound, withDefinitions } from "./scope.ts";
 
 type Node<Kind> = Extract<Expr, { kind: Kind }>;
 
@@ -62,7 +62,7 @@ export class Interpreter {
     return true;
   }
 
-  flowOf(e: Expr, scope: Scope | null): Flow {
+  flowOf(e: Expr, scope: FlowScope | null): Flow {
     this.step(++this.#depth);
     const flow = this.#evaluate(e, scope);
     this.#depth--;
@@ -70,7 +70,7 @@ export class Interpreter {
   }
 
   /** The scope of the body of a quantifier or a constructor. */
-  bind(bindings: readonly Binding[], outer: Scope | null): Scope | null {
+  bind(bindings: readonly Binding[], outer: FlowScope | null): FlowScope | null {
     let scope = outer;
     for (const { variable, set } of bindings) {
       const flow = (): Flow => elementsOf(this.flowOf(set, outer));
@@ -87,27 +87,27 @@ export class Interpreter {
     e: Node<"builtin">,
     i: number,
     { parameters }: Lambda,
-    outer: Scope | null,
+    outer: FlowScope | null,
     result: () => Flow,
-  ): Scope | null {
+  ): FlowScope | null {
     const taken = builtin(e.operator).takes[i];
     if (taken.kind !== "operator") return outer;
     const letters = () => lettersOf(e.operator, (j) => this.#argument(e, j, outer));
-    return taken.takes.reduce((scope: Scope | null, sort, j) => {
+    return taken.takes.reduce((scope: FlowScope | null, sort, j) => {
       const flow = sort.kind === "letter" && sort.letter === "b" ? result : () => flowOfSort(sort, letters());
       return withBound(parameters[j].id, flow, { expr: e, scope: outer }, scope);
     }, outer);
   }
 
   /** The field that an argument of a function names; null unless it is a literal. */
-  fieldOf(e: Expr, scope: Scope | null): Atom | null {
+  fieldOf(e: Expr, scope: FlowScope | null): Atom | null {
     if (e.kind === "literal" && typeof e.value === "string") return stringAtom(e.value);
     if (e.kind === "literal") return typeof e.value === "number" ? indexAtom(e.value) : null;
     const body = unfold(this.program, e, scope);
     return body === null ? null : this.fieldOf(body.expr, body.scope);
   }
 
-  #evaluate(e: Expr, scope: Scope | null): Flow {
+  #evaluate(e: Expr, scope: FlowScope | null): Flow {
     switch (e.kind) {
       case "literal":
         return cached(this.#constants, e, () => flowOfValue(e.value));
@@ -146,7 +146,7 @@ export class Interpreter {
   /**
    * Evaluates the constructors of sets, functions, records and tuples. Every other remaining expression is a formula.
    */
-  #construct(e: Expr, scope: Scope | null): Flow {
+  #construct(e: Expr, scope: FlowScope | null): Flow {
     switch (e.kind) {
       case "set":
         return setOf(joinAll(this.#all(e.elements, scope)));
@@ -171,16 +171,16 @@ export class Interpreter {
     }
   }
 
-  #all(list: readonly Expr[], scope: Scope | null): readonly Flow[] {
+  #all(list: readonly Expr[], scope: FlowScope | null): readonly Flow[] {
     return list.map((e) => this.flowOf(e, scope));
   }
 
-  #argument(e: Node<"builtin">, i: number, scope: Scope | null): Flow {
+  #argument(e: Node<"builtin">, i: number, scope: FlowScope | null): Flow {
     const argument = e.arguments[i];
     return argument.kind === "lambda" ? anyValue : this.flowOf(argument, scope);
   }
 
-  #reference(e: Node<"local" | "apply" | "apply-local">, scope: Scope | null): Flow {
+  #reference(e: Node<"local" | "apply" | "apply-local">, scope: FlowScope | null): Flow {
     const unfolded = (): Flow => {
       const body = unfold(this.program, e, scope);
       return body === null ? anyValue : this.flowOf(body.expr, body.scope);
@@ -196,7 +196,7 @@ export class Interpreter {
     return cached(definition.level === 0 ? this.#constants : this.#current, definition, unfolded);
   }
 
-  #except({ base, updates }: Node<"except">, scope: Scope | null): Flow {
+  #except({ base, updates }: Node<"except">, scope: FlowScope | null): Flow {
     let flow = this.flowOf(base, scope);
     for (const { path, at, value } of updates) {
       const before = flow;
@@ -208,7 +208,7 @@ export class Interpreter {
   }
 
   /** Applies the operator to the initial value until the flow of the accumulator stops growing. */
-  #fold(e: Node<"builtin">, scope: Scope | null): Flow {
+  #fold(e: Node<"builtin">, scope: FlowScope | null): Flow {
     const [operator] = e.arguments;
     if (operator.kind !== "lambda") return anyValue;
     for (let result = this.#argument(e, 1, scope); ; ) {

@@ -1,10 +1,10 @@
 import { children } from "../../core/ir/children.ts";
 import type { Argument } from "../../core/ir/ir.ts";
 import type { Interpreter } from "./interpreter.ts";
-import { lookup, type Scope } from "./scope.ts";
+import { lookup, type FlowScope } from "./scope.ts";
 
 /** Whether an expression depends on a variable, also through its parameters and the sets of its bound variables. */
-export function readsState(interpreter: Interpreter, e: Argument, scope: Scope | null): boolean {
+export function readsState(interpreter: Interpreter, e: Argument, scope: FlowScope | null): boolean {
   interpreter.step(0); // counts towards the analysis's work limit
   if (e.kind === "variable") return true;
   if (e.kind === "apply" && interpreter.program.definitions[e.definition].level > 0) return true;

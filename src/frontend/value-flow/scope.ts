@@ -6,7 +6,7 @@ import type { Flow } from "./flow.ts";
 /** An expression with the meaning of its locals. */
 export interface Closure {
   readonly expr: Expr;
-  readonly scope: Scope | null;
+  readonly scope: FlowScope | null;
 }
 
 /** The meaning of a local. Arguments are passed by name, so most are expressions. */
@@ -16,25 +16,25 @@ export type Meaning =
   | { readonly kind: "bound"; readonly flow: () => Flow; readonly source: Closure | null };
 
 /** A linked list, innermost first. A local that it lacks is unknown. */
-export interface Scope {
+export interface FlowScope {
   readonly id: LocalId;
   readonly meaning: Meaning;
-  readonly parent: Scope | null;
+  readonly parent: FlowScope | null;
 }
 
-export function lookup(id: LocalId, scope: Scope | null): Meaning | null {
+export function lookup(id: LocalId, scope: FlowScope | null): Meaning | null {
   let entry = scope;
   while (entry !== null && entry.id !== id) entry = entry.parent;
   return entry?.meaning ?? null;
 }
 
 /** Adds a bound variable. `flow` is a function, because the values grow as the analysis proceeds. */
-export function withBound(id: LocalId, flow: () => Flow, source: Closure | null, parent: Scope | null): Scope {
+export function withBound(id: LocalId, flow: () => Flow, source: Closure | null, parent: FlowScope | null): FlowScope {
   return { id, meaning: { kind: "bound", flow, source }, parent };
 }
 
 /** Adds LET definitions. Recursive ones are left out, so their results are unknown. */
-export function withDefinitions(definitions: readonly LocalDefinition[], outer: Scope | null): Scope | null {
+export function withDefinitions(definitions: readonly LocalDefinition[], outer: FlowScope | null): FlowScope | null {
   let scope = outer;
   for (const { id, parameters, body, recursive } of definitions)
     if (!recursive) scope = { id, meaning: { kind: "definition", parameters, expr: body, scope }, parent: scope };
@@ -43,7 +43,7 @@ export function withDefinitions(definitions: readonly LocalDefinition[], outer: 
 
 /** The body of the definition or parameter that `expr` refers to, with its arguments bound. Null for any other
  *  expression, and for a recursive definition. */
-export function unfold(program: Program, expr: Expr, scope: Scope | null): Closure | null {
+export function unfold(program: Program, expr: Expr, scope: FlowScope | null): Closure | null {
   if (expr.kind === "apply") {
     const { body, parameters, recursive } = program.definitions[expr.definition];
     return recursive ? null : { expr: body, scope: withArguments(parameters, expr.arguments, scope, null) };
@@ -58,9 +58,9 @@ export function unfold(program: Program, expr: Expr, scope: Scope | null): Closu
 function withArguments(
   parameters: readonly Parameter[],
   args: readonly Argument[],
-  caller: Scope | null,
-  callee: Scope | null,
-): Scope | null {
+  caller: FlowScope | null,
+  callee: FlowScope | null,
+): FlowScope | null {
   let parent = callee;
   parameters.forEach(({ id }, i) => {
     const argument = args[i];

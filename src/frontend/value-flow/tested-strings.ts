@@ -3,7 +3,7 @@ import type { Expr } from "../../core/ir/ir.ts";
 import type { Comparison } from "./collect-sites.ts";
 import { elementsOf, type Flow, indexAtom, stringAtom, valuesOf } from "./flow.ts";
 import type { Interpreter } from "./interpreter.ts";
-import { type Closure, lookup, type Scope, unfold } from "./scope.ts";
+import { type Closure, lookup, type FlowScope, unfold } from "./scope.ts";
 
 /** A quoted string in one operand of a comparison. */
 export interface TestedString {
@@ -60,7 +60,7 @@ class Finder {
   }
 
   /** Searches an expression that is compared with `opposite`. */
-  inValue(e: Expr, scope: Scope | null, opposite: Opposite): void {
+  inValue(e: Expr, scope: FlowScope | null, opposite: Opposite): void {
     this.#interpreter.step(0);
     if (e.kind === "literal" && typeof e.value === "string") this.#emit(e.value, e.span, opposite);
     else if (e.kind === "record") for (const f of e.fields) this.inValue(f.value, scope, field(opposite, f.name));
@@ -74,7 +74,7 @@ class Finder {
   }
 
   /** Searches a set whose elements are compared with `opposite`. */
-  inSet(e: Expr, scope: Scope | null, opposite: Opposite): void {
+  inSet(e: Expr, scope: FlowScope | null, opposite: Opposite): void {
     this.#interpreter.step(0);
     if (e.kind === "set")
       for (const item of e.elements) this.inValue(item, scope, { ...opposite, siblings: e.elements });
