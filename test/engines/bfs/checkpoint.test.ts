@@ -212,7 +212,7 @@ test("another order of the model values is a change", () => {
 
 // Columns: the end of the file's name, a part of the expected message, and the damage.
 test.each<[string, string, (text: string) => string]>([
-  [manifest, "has format 4, and this version reads up to 3", (text) => text.replace('"format":3', '"format":4')],
+  [manifest, "has format 5, and this version reads up to 4", (text) => text.replace('"format":4', '"format":5')],
   [manifest, `${manifest} is damaged`, (text) => text.replace('"steps":2', '"steps":3')],
   [manifest, `${manifest} is damaged`, (text) => text.slice(0, 50)],
   [".states", ".states is damaged", (text) => text.slice(14)],
@@ -263,9 +263,13 @@ test.each([
   [2, "four", 126, "W783"],
   [2, "from-1", 21, "W782"],
   [3, "four", 126, "W783"],
+  [3, "symmetric", 21, "W783"],
+  [3, "links", 218, "W783"],
+  [4, "symmetric", 21, "W783"],
+  [4, "links", 218, "W783"],
 ])("a stored checkpoint of format %i resumes, and its warning is saved: %s", async (format, name, distinct, code) => {
-  const [model, folder] = stored(format, name);
-  const first = await resume(model, folder, { continue: true, depth: 3 });
+  const [model, folder] = stored(format, name, name === "links" ? "Links" : "Mail");
+  const first = await resume(model, folder, { continue: true, depth: name === "links" ? 4 : 3 });
   const answer = await resume(model, folder, { continue: true });
   for (const { warnings } of [first, answer]) expect(warnings.map((warning) => warning.code)).toContain(code);
   expect(answer.stats.distinct).toBe(distinct);

@@ -52,7 +52,7 @@ export class Commit {
   #batch: QueuedBatch = { first: -1, count: 0, bytes: new Uint8Array(0) };
   #reader = new RowReader(new Uint16Array(0), 0);
   /** The state that the explicit evaluator expands, and the successor that it has entered last. */
-  #source: { readonly state: State; readonly row: Row; readonly hashes: Hashes };
+  #source: { readonly state: State; readonly row: ReadonlySet<number>; readonly hashes: Hashes };
   #entered: { readonly flips: Row; readonly low: number; readonly high: number } = { flips: [], low: 0, high: 0 };
 
   constructor(parts: CommitParts) {
@@ -63,7 +63,7 @@ export class Commit {
       (states) => store.add(states),
     );
     this.#expander = new Expander(tools, this.#visitor(), look);
-    this.#source = { state: features.origin, row: [], hashes: hash.origin };
+    this.#source = { state: features.origin, row: new Set(), hashes: hash.origin };
   }
 
   get counts(): readonly Counts[] {
@@ -159,7 +159,7 @@ export class Commit {
   interpret(row: Row, level: number): Finding | null {
     const { features, hash } = this.#parts;
     const state = features.decode(row);
-    this.#source = { state, row, hashes: hash.after(hash.origin, row) };
+    this.#source = { state, row: new Set(row), hashes: hash.of(row) };
     const finding = this.#finding(() => this.#expander.expand(features.view.restrict(state), level));
     this.index++;
     return finding;
@@ -196,7 +196,7 @@ export class Commit {
     return {
       enter: (state) => {
         const flips = features.difference(this.#source.state, features.view.extendKept(state));
-        const [low, high] = fingerprintOf(hash.after(this.#source.hashes, flips));
+        const [low, high] = fingerprintOf(hash.after(this.#source.hashes, this.#source.row, flips));
         this.#entered = { flips, low, high };
         const isNew = store.set.insertAlone(low, high, this.#inserted);
         if (isNew) this.#inserted++;

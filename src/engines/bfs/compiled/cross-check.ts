@@ -102,7 +102,7 @@ export class CrossCheck {
     for (const name of dropped) this.#judge.drop(name);
     const extended = features.decode(row);
     const state = view.restrict(extended);
-    const hashes = hash.after(hash.origin, row);
+    const [hashes, before] = [hash.of(row), new Set(row)];
     if (fingerprintOf(hashes).join() !== queued.join() || !this.#isKnown(queued)) disagree("a state in the queue");
     this.#compareImage(view.extendKept(state), hashes);
     const steps: { readonly successor: State; readonly label: number }[] = [];
@@ -118,7 +118,7 @@ export class CrossCheck {
       const isWithin = this.#judge.allowsState(successor, failed);
       const isKept = isWithin && this.#judge.allowsStep(state, successor, failed);
       const flips = features.difference(extended, isKept ? view.extendKept(successor) : view.extend(successor));
-      const fingerprint = fingerprintOf(hash.after(hashes, flips));
+      const fingerprint = fingerprintOf(hash.after(hashes, before, flips));
       this.#unchecked.delete(action);
       checksum += exactDifference(flips) * BigInt(2 * action + 1);
       if (!isKept && !expanded.isCut) disagree("a constraint");

@@ -1,23 +1,26 @@
-// NOTE(feature hash): the hash of a state is the exclusive or of a random key for each slot and its label (Zobrist,
-// 1970), so a step updates it by one key for each feature that flips. The variables that a VIEW hides have no keys.
+// NOTE(feature hash): the hash of a state is the sum, word by word, of a random key for each slot and its label (Zobrist,
+// 1970), so a step adds or subtracts one key for each feature that flips. The variables that a VIEW hides have no keys.
 //
-// Under symmetry reduction, a state has one hash for each permutation: that of its image. Symmetric states have the same
-// set of hashes. The least of them would be a fingerprint, but among n hashes it has about log n bits too few. So the
-// fingerprint mixes four words: the least and the greatest low word, and the same of the high words.
+// Under symmetry reduction, a state has one hash for each permutation: that of its image. They give the fingerprint as in
+// NOTE(image hashes). An exclusive or of the keys would not do. Under k independent swaps, the hashes would be a coset of
+// a space with k dimensions, and one coincidence among 2^k would make two such cosets equal.
 import { hashEntry, hashValue, secondWord } from "../../../core/value/hash.ts";
 import type { Value } from "../../../core/value/value.ts";
 import { spend, ticks } from "../../../runtime/index.ts";
 import { absent, keyOf, type Label, type Slot, split } from "../../shared/states/domains.ts";
 import type { State } from "../../shared/states/expander.ts";
+import { MixedSum } from "../../shared/symmetry/image-hashes.ts";
 import { type Permutation, permute } from "../../shared/symmetry/symmetry.ts";
 import type { Features, Row } from "./features.ts";
 
 /** Two words for each permutation. */
 export type Hashes = Int32Array;
 
+const noFeatures: ReadonlySet<number> = new Set();
+
 /** The keys of features, and the fingerprints that the kernel computes from them. */
 export class FeatureHash {
-  /** The group, from the identity on. An odd one repeats that, since the kernel takes two hashes at a time. */
+  /** The group, from the identity on. An odd one is listed twice, since the kernel takes two hashes at a time. */
   readonly permutations: readonly Permutation[];
   /** The hashes of the state without features. */
   readonly origin: Hashes;
@@ -28,33 +31,38 @@ export class FeatureHash {
 
   /** `symmetry` is the group without the identity. */
   constructor(features: Features, symmetry: readonly Permutation[]) {
-    const identity: Permutation = new Map();
-    this.permutations = [identity, ...symmetry, ...(symmetry.length % 2 === 0 ? [identity] : [])];
+    const group: readonly Permutation[] = [new Map(), ...symmetry];
+    this.permutations = group.length % 2 === 0 ? group : [...group, ...group];
     this.#features = features;
     this.origin = new Int32Array(2 * this.permutations.length);
     // the first label of a later slot is `absent`, which has no key
-    for (const slot of features.domains.slots) this.#addKey(this.origin, slot, slot.labels[0]);
+    for (const slot of features.domains.slots) this.#addKey(this.origin, slot, slot.labels[0], 1);
   }
 
-  /** Returns the difference that a feature makes to the hashes. */
+  /** Returns the amounts that a feature adds to the hashes. */
   keyOf(feature: number): Hashes {
     while (this.#keys.length <= feature) {
       const { slot, label } = this.#features.all[this.#keys.length];
       const key = new Int32Array(this.origin.length);
-      this.#addKey(key, slot, slot.labels[0]);
-      this.#addKey(key, slot, slot.labels[label]);
+      this.#addKey(key, slot, slot.labels[0], -1);
+      this.#addKey(key, slot, slot.labels[label], 1);
       this.#keys.push(key);
     }
     return this.#keys[feature];
   }
 
-  /** Returns the hashes after these features have flipped. */
-  after(hashes: Hashes, flips: Row): Hashes {
+  of(row: Row): Hashes {
+    return this.after(this.origin, noFeatures, row);
+  }
+
+  /** Returns the hashes of a successor, from those of its predecessor, which has the features `before`. */
+  after(hashes: Hashes, before: ReadonlySet<number>, flips: Row): Hashes {
     spend(flips.length * this.permutations.length);
     const result = hashes.slice();
     for (const feature of flips) {
       const key = this.keyOf(feature);
-      for (let i = 0; i < result.length; i++) result[i] ^= key[i];
+      const sign = before.has(feature) ? -1 : 1;
+      for (let i = 0; i < result.length; i++) result[i] += Math.imul(sign, key[i]);
     }
     return result;
   }
@@ -67,8 +75,8 @@ export class FeatureHash {
       const first = hashEntry(hashValue(key), secondWord(), parentFirst, parentSecond);
       const second = secondWord();
       const { label, keys, values } = split(value);
-      low ^= labelKey(first, second, label, this.permutations[0]);
-      high ^= secondWord();
+      low = (low + labelKey(first, second, label, this.permutations[0])) | 0;
+      high = (high + secondWord()) | 0;
       for (const [i, member] of keys.entries()) add(member, values[i], first, second);
     };
     for (const { variable } of this.#features.domains.roots)
@@ -76,13 +84,13 @@ export class FeatureHash {
     return [low, high];
   }
 
-  #addKey(into: Hashes, slot: Slot, label: Label): void {
+  #addKey(into: Hashes, slot: Slot, label: Label, sign: 1 | -1): void {
     if (label === absent || this.#features.view.hidden.has(slot.variable.id)) return;
     const path = this.#pathOf(slot);
     spend(this.permutations.length * ticks.slot);
     for (const [i, permutation] of this.permutations.entries()) {
-      into[2 * i] ^= labelKey(path[2 * i], path[2 * i + 1], label, permutation);
-      into[2 * i + 1] ^= secondWord();
+      into[2 * i] += sign * labelKey(path[2 * i], path[2 * i + 1], label, permutation);
+      into[2 * i + 1] += sign * secondWord();
     }
   }
 
@@ -109,16 +117,15 @@ function labelKey(pathFirst: number, pathSecond: number, label: Label, permutati
   return hashEntry(tagged, secondWord(), pathFirst, pathSecond);
 }
 
+const images = new MixedSum();
+const fingerprint = new Int32Array(2);
+
 /** Returns the two words of the fingerprint of a state with these hashes. */
 export function fingerprintOf(hashes: Hashes): readonly [low: number, high: number] {
-  const least = [0xffffffff, 0xffffffff];
-  const greatest = [0, 0];
-  for (let i = 0; i < hashes.length; i++) {
-    least[i & 1] = Math.min(least[i & 1], hashes[i] >>> 0);
-    greatest[i & 1] = Math.max(greatest[i & 1], hashes[i] >>> 0);
-  }
-  const [low, high] = [joined(least[0], least[1]), joined(greatest[0], greatest[1])];
-  return wordsOf(mix(BigInt.asUintN(64, low + mix(low ^ high))));
+  images.clear();
+  for (let i = 0; i < hashes.length; i += 2) images.add(hashes[i], hashes[i + 1]);
+  images.write(fingerprint);
+  return [fingerprint[0], fingerprint[1]];
 }
 
 /** Returns the exclusive or of the features' keys in the exact hash, which tells all states apart. */
@@ -132,10 +139,3 @@ export const wordsOf = (value: bigint): readonly [low: number, high: number] => 
 ];
 
 const joined = (low: number, high: number): bigint => (BigInt(high >>> 0) << 32n) | BigInt(low >>> 0);
-
-/** A bijection of 64 bits, with the multipliers of SplitMix64. */
-function mix(value: bigint): bigint {
-  const a = BigInt.asUintN(64, (value ^ (value >> 32n)) * 0xbf58476d1ce4e5b9n);
-  const b = BigInt.asUintN(64, (a ^ (a >> 29n)) * 0x94d049bb133111ebn);
-  return b ^ (b >> 32n);
-}

@@ -61,6 +61,6 @@ class FeatureIdentity extends StateIdentity {
     const { view } = this.#features;
     view.evaluate(values);
     const row = this.#features.rowOf(view.extend(values));
-    this.words.set(fingerprintOf(this.#hash.after(this.#hash.origin, row)));
+    this.words.set(fingerprintOf(this.#hash.of(row)));
   }
 }

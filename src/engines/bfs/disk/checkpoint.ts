@@ -21,9 +21,10 @@ import type { Disk, StoredFile } from "./disk.ts";
 
 /**
  * The version of the checkpoint format. It covers the manifest, the encoding of links, batches and values, and the
- * fingerprint functions. Format 1 has other fingerprint functions, and records no builds. Format 2 lacks `SortedHash`.
+ * fingerprint functions. Format 1 has other fingerprint functions, and records no builds. Format 2 lacks `SortedHash`,
+ * and format 3 `MixedSum`.
  */
-export const checkpointFormat = 3;
+export const checkpointFormat = 4;
 
 /**
  * The state of a search between two rounds, as plain data. It depends on neither the memory budget nor the number of

@@ -4,6 +4,7 @@ import { fingerprint, StateHasher } from "../../../core/value/hash.ts";
 import { legacyFingerprint } from "../../../core/value/legacy-hash.ts";
 import type { Value } from "../../../core/value/value.ts";
 import { tuning } from "../../../runtime/index.ts";
+import { Extremes, MixedSum } from "../symmetry/image-hashes.ts";
 import { LegacySymmetricHash } from "../symmetry/legacy-symmetric-hash.ts";
 import { SortedHash, sortableOrbits } from "../symmetry/sorted-hash.ts";
 import { SymmetricHash } from "../symmetry/symmetric-hash.ts";
@@ -11,12 +12,13 @@ import type { Permutation } from "../symmetry/symmetry.ts";
 import { type Shape, viewShape } from "./view-shape.ts";
 
 /** The fingerprint functions of a search. "legacy" is for checkpoints of format 1. The others differ only under
- *  SYMMETRY: they are `SymmetricHash` and `SortedHash`. */
-export type Fingerprints = "legacy" | "enumerated" | "sorted";
+ *  SYMMETRY: they are `SymmetricHash` and `SortedHash`, each with `MixedSum`, or with `Extremes` for checkpoints of
+ *  formats 2 and 3. */
+export type Fingerprints = "legacy" | "enumerated" | "sorted" | "enumerated sum" | "sorted sum";
 
 /** Says which states count as the same: those with one fingerprint, of all variables or of the VIEW, up to the
  *  permutations of SYMMETRY. The chance that two different states have one fingerprint is that of 64 random bits,
- *  except for legacy fingerprints. */
+ *  except for the functions of earlier checkpoints. */
 export class StateIdentity {
   /** The fingerprint that `of` computed last. */
   readonly words = new Int32Array(2);
@@ -35,18 +37,20 @@ export class StateIdentity {
   /** `symmetry` is the group without the identity. `saved` is given to resume a checkpoint. */
   constructor(evaluator: Evaluator, view: NamedExpr | null, symmetry: readonly Permutation[], saved?: Fingerprints) {
     const isLegacy = saved === "legacy";
-    const sorts = saved === undefined ? symmetry.length >= tuning.symmetry.maxEnumerated : saved === "sorted";
+    const sorts = saved?.startsWith("sorted") ?? symmetry.length >= tuning.symmetry.maxEnumerated;
     const orbits = sorts ? sortableOrbits(symmetry) : null;
-    this.fingerprints = saved ?? (orbits === null ? "enumerated" : "sorted");
+    this.fingerprints = saved ?? (orbits === null ? "enumerated sum" : "sorted sum");
     this.#evaluator = evaluator;
     this.#view = view;
     const listed = view && viewShape(evaluator.program, view.expr);
     this.#listingView = listed === null ? null : view;
     this.shape = listed === null ? evaluator.program.variables.map(({ id }) => id) : [listed];
     this.isPlain = view === this.#listingView && symmetry.length === 0 && !isLegacy;
-    const Hash = isLegacy ? LegacySymmetricHash : SymmetricHash;
-    if (orbits !== null) this.#symmetry = new SortedHash(orbits);
-    else this.#symmetry = symmetry.length === 0 ? null : new Hash([new Map(), ...symmetry]);
+    const group = [new Map(), ...symmetry];
+    const images = this.fingerprints.endsWith("sum") ? new MixedSum() : new Extremes();
+    if (symmetry.length === 0) this.#symmetry = null;
+    else if (isLegacy) this.#symmetry = new LegacySymmetricHash(group);
+    else this.#symmetry = orbits === null ? new SymmetricHash(group, images) : new SortedHash(orbits, images);
   }
 
   /** Computes `words`. */

@@ -3,6 +3,7 @@ import type { ModelValue, Value } from "../../../core/value/value.ts";
 import { spend, ticks } from "../../../runtime/index.ts";
 import type { Permutation } from "./generate-group.ts";
 import { lowestBit } from "../../../base/words.ts";
+import { type ImageHashes, MixedSum } from "./image-hashes.ts";
 import { type Summary, ValueSummaries } from "./value-summaries.ts";
 
 /** The number of images whose hashes a value keeps. */
@@ -47,15 +48,17 @@ export class SortedHash {
   readonly #order: Int32Array;
   /** For each point, the first of its twins. */
   readonly #twins: Int32Array;
-  /** The least and the greatest hash so far, in two words each. */
-  readonly #extremes = new Int32Array(4);
+  /** The two words of the hash of the first sorted image. */
+  readonly #sorted = new Int32Array(2);
+  readonly #images: ImageHashes;
   /** The second word of the last hash. */
   #second = 0;
 
   /** `orbits` must come from `sortableOrbits`. */
-  constructor(orbits: readonly (readonly ModelValue[])[]) {
+  constructor(orbits: readonly (readonly ModelValue[])[], images: ImageHashes = new MixedSum()) {
     const points = orbits.flat();
     const sizes = orbits.flatMap((orbit) => orbit.map(() => orbit.length));
+    this.#images = images;
     this.#summaries = new ValueSummaries(orbits);
     this.#starts = Int32Array.from(orbits.flatMap((orbit) => orbit.map(() => points.indexOf(orbit[0]))));
     this.#words = Int32Array.from(points.flatMap((point) => [hashValue(point), secondWord()]));
@@ -65,17 +68,17 @@ export class SortedHash {
     this.#twins = new Int32Array(points.length);
   }
 
-  /** Writes a fingerprint that all permutations of the state share. Like `SymmetricHash`, it combines two extremes. */
+  /** Writes a fingerprint that all permutations of the state share; see NOTE(image hashes). */
   fingerprint(values: readonly Value[], into: Int32Array): void {
     const state = this.#summaries.ofTuple(values);
-    const extremes = this.#extremes;
+    const sorted = this.#sorted;
+    this.#images.clear();
     if (state.points !== 0) this.#sort(state.signatures);
-    extremes[0] = extremes[2] = this.#hashEntries(state);
-    extremes[1] = extremes[3] = this.#second;
-    if (state.points !== 0 && !this.#areAllTiesTwins(state)) this.#tryTies(state, 0);
-    const key = hashEntry(0, 0, extremes[0], extremes[1]);
-    into[0] = hashEntry(key, secondWord(), extremes[2], extremes[3]);
-    into[1] = secondWord();
+    sorted[0] = this.#hashEntries(state);
+    sorted[1] = this.#second;
+    if (state.points === 0 || this.#areAllTiesTwins(state)) this.#images.add(sorted[0], sorted[1]);
+    else this.#tryTies(state, 0);
+    this.#images.write(into);
   }
 
   #sort(signatures: readonly number[]): void {
@@ -117,7 +120,7 @@ export class SortedHash {
 
   #areTwins(state: Summary, i: number, j: number): boolean {
     this.#swap(i, j);
-    const isSame = this.#hashEntries(state) === this.#extremes[0] && this.#second === this.#extremes[1];
+    const isSame = this.#hashEntries(state) === this.#sorted[0] && this.#second === this.#sorted[1];
     this.#swap(i, j);
     return isSame;
   }
@@ -125,7 +128,7 @@ export class SortedHash {
   /** Hashes the state in all orders of the ties from position `at` on. */
   #tryTies(state: Summary, at: number): void {
     const order = this.#order;
-    if (at === order.length) this.#record(this.#hashEntries(state), this.#second);
+    if (at === order.length) this.#images.add(this.#hashEntries(state), this.#second);
     for (let other = at, tried = 0; other < order.length && this.#isTie(state, at, other); other++) {
       const twin = 1 << this.#twins[order[other]];
       if ((tried & twin) !== 0) continue;
@@ -134,14 +137,6 @@ export class SortedHash {
       this.#tryTies(state, at + 1);
       this.#swap(at, other);
     }
-  }
-
-  #record(first: number, second: number): void {
-    const extremes = this.#extremes;
-    const isLess = (first - extremes[0] || second - extremes[1]) < 0;
-    if (!isLess && (first - extremes[2] || second - extremes[3]) <= 0) return;
-    extremes[isLess ? 0 : 2] = first;
-    extremes[isLess ? 1 : 3] = second;
   }
 
   /** Returns the first word of the hash of the value's image. */

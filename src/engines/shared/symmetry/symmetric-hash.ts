@@ -3,6 +3,7 @@ import { fingerprint, hashEntry, hashValue, secondWord } from "../../../core/val
 import { Hashed, ModelNode } from "../../../core/value/nodes.ts";
 import type { ModelValue, Value } from "../../../core/value/value.ts";
 import { spend, ticks } from "../../../runtime/index.ts";
+import { type ImageHashes, MixedSum } from "./image-hashes.ts";
 import type { Permutation } from "./symmetry.ts";
 
 /** The id of a `SymmetricHash`, then the two words of a hash for each of its permutations; only the id for a value that
@@ -17,33 +18,28 @@ export class SymmetricHash {
   static #count = 0;
   readonly #id = SymmetricHash.#count++;
   readonly #group: readonly Permutation[];
+  readonly #images: ImageHashes;
   readonly #fixed: Hashes = [this.#id];
   /** The variables of the last state, and their terms. Most are the same in the next state. */
   readonly #lastValues: Value[] = [];
   readonly #lastTerms: (Hashes | null)[] = [];
 
   /** `group` begins with the identity, the empty map. */
-  constructor(group: readonly Permutation[]) {
+  constructor(group: readonly Permutation[], images: ImageHashes = new MixedSum()) {
     this.#group = group;
+    this.#images = images;
   }
 
-  /** Writes a fingerprint that all permutations of the state share. It combines the least and the greatest of their
-   *  fingerprints: the least alone would have only 64 - log2(group size) bits. */
+  /** Writes a fingerprint that all permutations of the state share; see NOTE(image hashes). */
   fingerprint(values: readonly Value[], into: Int32Array): void {
     fingerprint(values, into, 0);
     let sums: number[] | null = null;
     for (let i = 0; i < values.length; i++) sums = this.#addVariable(sums, i, values[i]);
     if (sums === null) return;
     const hashes = rebased(sums, into[0], into[1]);
-    let least = 1;
-    let greatest = 1;
-    for (let i = 3; i < hashes.length; i += 2) {
-      if (isBefore(hashes, i, least)) least = i;
-      else if (isBefore(hashes, greatest, i)) greatest = i;
-    }
-    const key = hashEntry(0, 0, hashes[least], hashes[least + 1]);
-    into[0] = hashEntry(key, secondWord(), hashes[greatest], hashes[greatest + 1]);
-    into[1] = secondWord();
+    this.#images.clear();
+    for (let i = 1; i < hashes.length; i += 2) this.#images.add(hashes[i], hashes[i + 1]);
+    this.#images.write(into);
   }
 
   #addVariable(sums: number[] | null, index: number, value: Value): number[] | null {
@@ -166,8 +162,4 @@ function rebased(sums: number[], first: number, second: number): Hashes {
     sums[i + 1] = (sums[i + 1] + b) | 0;
   }
   return sums;
-}
-
-function isBefore(hashes: Hashes, i: number, j: number): boolean {
-  return hashes[i] < hashes[j] || (hashes[i] === hashes[j] && hashes[i + 1] < hashes[j + 1]);
 }
