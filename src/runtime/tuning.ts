@@ -333,6 +333,8 @@ export const tuning = {
 
   /** Breadth-first search. */
   bfs: {
+    /** After so much work on the trace of an error, the search announces the error, since a limit may kill the run. */
+    longRebuilding: 0.05,
     /** The searches for cycles cost about this fraction of building the graph. */
     graphPass: 0.5,
     /** Deeper levels are reported at the rate of `progress`: a report costs far more than a narrow level. */
@@ -366,6 +368,12 @@ export const tuning = {
     maxPermutations: 1000,
     /** A batch has a few runs of the kernel, and takes about a millisecond. */
     batchStates: 2048,
+    /** A batch is split if its steps, candidates, flips or edges take more than this `share` of the memory budget. A
+     *  kernel needs several times as much. */
+    stepBytes: { share: 1 / 64, min: 2 ** 18, max: 2 ** 23 },
+    /** The threads get `threadShare` of the memory budget; with its waiting results, each needs `perKernel` times its
+     *  kernel. If the memory runs out, and more than `overhead` of it is not for states, the interpreter goes on. */
+    memory: { threadShare: 0.25, perKernel: 3, overhead: 0.1 },
     /** The batches that a thread is given in advance, so that it never waits for a message. */
     batchesAhead: 3,
     /** Its rounds are this much longer than the interpreter's, since all threads wait at the end of one. */
@@ -789,6 +797,8 @@ export const tuning = {
     sample: { maxLabels: 1000, maxSlots: 4000, maxNesting: 64 },
     /** A widening restarts the search, so walks are cheaper. */
     walks: { min: 0.15, max: 0.75 },
+    /** One state of a walk may take the `max` of all walks. A state whose successors are needed gets this many times more. */
+    sourceFactor: 20,
     /** The mean number of steps of a walk, also for decision diagrams. */
     walkLength: 100,
     /** The breadth-first search: its work at first, and when a proof has taken `delay` or has failed. States
@@ -813,6 +823,9 @@ export const tuning = {
 
   /** Budgets of optional steps. Counted work may be up to twice the real time, so each is twice the intended time. */
   budgets: {
+    /** The successors or the checks of one state that the search itself may never reach. An evaluation counts the values
+     *  that it builds, so this bounds its memory too: to about 50 MB. */
+    speculation: 0.05,
     /** One evaluation in a call of the library may take this long although its time limit has passed. */
     lateEvaluation: 0.25,
     /** Whether Init allows values outside the ranges of `Gen`; without an answer all values are generated. */

@@ -6,6 +6,7 @@ import {
   type Successor,
 } from "../../semantics/evaluator/index.ts";
 import { maxSetSize } from "../../semantics/evaluator/runtime/lazy.ts";
+import { actionOfStep } from "../../semantics/problem/action-of-step.ts";
 import { abandonAfter, tuning } from "../../runtime/index.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { type ActionLabel, type Trace, type TraceState, unrolled } from "../../core/trace/index.ts";
@@ -113,7 +114,7 @@ function actionOf(problem: Problem, evaluator: Evaluator, from: readonly Value[]
     const some = abandonAfter(seconds, () => witnessedSuccessors(evaluator, next, from, witnessesOfStep(from, to)));
     const label = labelIn(some?.successors);
     if (label !== null || some?.isComplete !== false) return label;
-    return labelIn(abandonAfter(seconds, () => evaluator.successors(next, from)));
+    return abandonAfter(seconds, () => actionOfStep(next, evaluator, from, to.values)) ?? null;
   } catch (error) {
     if (error instanceof EvaluationError) return null;
     throw error;

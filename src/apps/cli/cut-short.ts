@@ -1,5 +1,5 @@
 // Builds the outcome of a run that a time limit, a memory limit or Ctrl-C has killed.
-import type { CommandName, Checked, Verdict } from "../../commands/answer/index.ts";
+import { type CommandName, type Checked, unconfirmedError, type Verdict } from "../../commands/answer/index.ts";
 import { essential, plain } from "../../commands/report/index.ts";
 import { type Outcome, withSections, outcomeOf } from "./outcome.ts";
 import type { ProfileForms, RunOrder } from "./run-order.ts";
@@ -27,6 +27,8 @@ export interface KnownSoFar {
   /** The checks that the run was to decide. */
   readonly scope?: PlannedChecks | null;
   readonly isCompiling?: boolean;
+  /** Whether an engine has seen an error, and was still looking for its trace. */
+  readonly isErrorReachable?: boolean | undefined;
   /** The best answer so far. */
   readonly draft?: Outcome;
   /** With `--profile`: the measurements so far. */
@@ -43,7 +45,10 @@ export function outcomeOfCutShort(reason: CutReason, known: KnownSoFar, order: R
   // the steps of an induction, or of one model in a sweep, are not a depth of the whole run
   const depth = command === "induct" || settings.sweep.length > 0 ? -1 : known.depth;
   const unknown = { kind: "unknown", depth, reason: cause.reason, detail: cause.detail || phase } as const;
-  const { verdict, obligations } = killedWithin(known.scope ?? null, unknown);
+  const { verdict, obligations } = killedWithin(
+    known.scope ?? null,
+    known.isErrorReachable === true ? unconfirmedError(unknown) : unknown,
+  );
   const outcome = unanswered(order, verdict, {
     depth,
     obligations,

@@ -217,8 +217,9 @@ export const limitTexts = {
 };
 
 /** Returns the reason of an `unknown` as a clause. */
-export function whyUnknown({ reason, detail, otherwise }: Pick<Unknown, "reason" | "detail" | "otherwise">): string {
+export function whyUnknown(verdict: Pick<Unknown, "reason" | "detail" | "otherwise" | "cause">): string {
+  const { reason, detail, otherwise, cause } = verdict;
   if (reason === "incomplete") return detail.replace(/\.+$/, "");
   // where all else is known, it matters which part is not
-  return otherwise === "no error" ? `${limitTexts[reason]}; ${detail}` : limitTexts[reason];
+  return otherwise === "no error" || cause === "unconfirmed" ? `${limitTexts[reason]}; ${detail}` : limitTexts[reason];
 }

@@ -15,6 +15,7 @@ export {
   isSuccess,
   type Success,
   type Unknown,
+  unconfirmedError,
   type Verdict,
 } from "../../semantics/verdict/verdict.ts";
 export { type NoError, noErrorIn, verdictsOf } from "../../semantics/verdict/conclude.ts";

@@ -11,7 +11,7 @@ import type { State } from "../shared/states/expander.ts";
 import { exitVerdict, isExitRequested } from "../shared/states/exit-request.ts";
 import type { Finding } from "../shared/states/finding.ts";
 import { periodicCheck } from "../shared/states/periodic-check.ts";
-import { rebuildTrace } from "../shared/states/rebuild-trace.ts";
+import { concludeFinding } from "./conclude-finding.ts";
 import { LevelSizes } from "./level-sizes.ts";
 import { type AtomPlan, planAtoms } from "./liveness/atom-plan.ts";
 import type { Expansion, SearchHooks } from "./expansion.ts";
@@ -256,8 +256,12 @@ export class BreadthFirstSearch {
   }
 
   get bytes(): number {
-    const stored = this.#store.bytes + this.#stack.bytes + this.graph.bytes;
-    return stored + this.#expansion.bytes;
+    return this.stateBytes + this.#expansion.bytes;
+  }
+
+  /** The part of `bytes` that holds states and edges. */
+  get stateBytes(): number {
+    return this.#store.bytes + this.#stack.bytes + this.graph.bytes;
   }
 
   async #search(observe: Observe): Promise<Verdict | null> {
@@ -422,15 +426,7 @@ export class BreadthFirstSearch {
 
   #conclude({ claim, parent }: Finding, hash?: number): Verdict {
     if (claim.kind === "asymmetry") throw new Asymmetry(claim.construct, claim.span);
-    const path = this.#store.pathTo(parent);
-    return (
-      rebuildTrace(path, claim, this.tools, hash) ?? {
-        kind: "unknown",
-        depth: path.length - 1,
-        reason: "incomplete",
-        detail: `an error was found after ${path.length} steps, but its trace could not be reconstructed: evaluating the spec is not reproducible`,
-      }
-    );
+    return concludeFinding(this.#store.pathTo(parent), claim, this.tools, this.#reporter, hash);
   }
 
   /** Reports progress, at the end of a level and at counted points within it. */

@@ -84,6 +84,12 @@ export interface Evaluator {
    *  included. */
   visitInitial(init: Expr, visit: Visit): void;
   visitSuccessors(next: Expr, values: readonly Value[], visit: Visit): void;
+  /** Like these two, with the arguments of actions, which `action` computes on demand. Null stands for Init. */
+  visitLabelled(
+    expr: Expr,
+    values: readonly Value[] | null,
+    visit: (values: readonly Value[], action: () => ActionLabel) => void,
+  ): void;
   /** What the `label` of a visit means. */
   readonly labels: readonly StaticLabel[];
   readonly registers: Registers;
@@ -245,6 +251,16 @@ class CompiledEvaluator implements Evaluator {
 
   visitSuccessors(next: Expr, values: readonly Value[], visit: Visit): void {
     this.#searchOver(values, next, "next", "traced-next", (label) => visit(this.#complete(), label));
+  }
+
+  visitLabelled(
+    expr: Expr,
+    values: readonly Value[] | null,
+    visit: (values: readonly Value[], action: () => ActionLabel) => void,
+  ): void {
+    const out: Machine["out"] = (label, args) => visit(this.#complete(), () => this.#label(label, args));
+    if (values === null) this.#searchOver(null, expr, "labelled-init", "traced-init", out);
+    else this.#searchOver(values, expr, "labelled-next", "traced-next", out);
   }
 
   /** The state under construction, which has all values when it is reported. */

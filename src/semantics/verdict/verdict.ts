@@ -92,8 +92,17 @@ export type Finding =
        *  does not run the check. "formula": no engine supports a temporal formula. "bound": a witness may lie beyond
        *  the depth bound. "disk": states could not be stored. "exit": the spec ended the search. "recursion": an
        *  evaluation overflowed the call stack. "encoding" refines the other reasons: `detail` and `span` name the
-       *  costliest part of the formula. */
-      readonly cause?: "walks" | "skipped" | "formula" | "bound" | "disk" | "exit" | "recursion" | "encoding";
+       *  costliest part of the formula. So does "unconfirmed": an error was seen, but has no trace. */
+      readonly cause?:
+        | "walks"
+        | "skipped"
+        | "formula"
+        | "bound"
+        | "disk"
+        | "exit"
+        | "recursion"
+        | "encoding"
+        | "unconfirmed";
       readonly detail: string;
       readonly span?: Span;
       /** A proof needed finite domains, and a variable or a choice is unbounded. */
@@ -110,6 +119,13 @@ export type Unknown = Extract<Verdict, { readonly kind: "unknown" }>;
 /** Returns an `unknown` verdict. By default, no limit is to blame, and not even the initial states were checked. */
 export function unknownVerdict(detail: string, depth = -1, reason: Unknown["reason"] = "incomplete"): Unknown {
   return { kind: "unknown", depth, reason, detail };
+}
+
+/** Adds to the `unknown` of a limit that an error was seen, in the named check if that is known. */
+export function unconfirmedError(limited: Unknown, check?: string): Unknown {
+  const error = check === undefined ? "an error" : `a violation of ${check}`;
+  const limit = limited.reason === "incomplete" && limited.detail !== "" ? `${limited.detail}; ` : "";
+  return { ...limited, cause: "unconfirmed", detail: `${limit}${error} was seen, but not confirmed by a trace` };
 }
 
 /** Whether there is no error in any reachable state. */

@@ -25,3 +25,14 @@ test.each([
   // the warning W705 says what ended the run
   expect(outcome).toMatchObject({ exitCode, json: { verdict }, messages: expect.stringMatching(/^warning W705/) });
 });
+
+test("a run that is killed while it looks for the trace of an error mentions that error", () => {
+  const settings = readOptions("explore", { request: { spec: "M.tla" } }, {});
+  const order = { command: "explore", settings, color: false, width: 200, startedAt: 0 } as const;
+  const known = { depth: 3, terms: 0, states: null, solver: null, profile: null, isErrorReachable: true };
+  const { text, exitCode } = outcomeOfCutShort("memory", known, order);
+  expect([text, exitCode]).toEqual([
+    expect.stringContaining("memory ran out; an error was seen, but not confirmed"),
+    20,
+  ]);
+});

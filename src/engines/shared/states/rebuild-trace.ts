@@ -1,14 +1,17 @@
-import { EvaluationError, type Evaluator, truthOf } from "../../../semantics/evaluator/index.ts";
+import { EvaluationError, isAbandoned, truthOf } from "../../../semantics/evaluator/index.ts";
 import type { Check, Expr, Problem } from "../../../core/ir/ir.ts";
 import type { Trace, TraceState } from "../../../core/trace/trace.ts";
-import { equalValues } from "../../../core/value/compare.ts";
-import { StateMap } from "../../../core/value/state-map.ts";
+import { sameState, StateMap } from "../../../core/value/state-map.ts";
 import type { Value } from "../../../core/value/value.ts";
 import { errorVerdict } from "../../../semantics/verdict/error-verdict.ts";
 import { limitVerdict } from "../../../semantics/verdict/limit-verdict.ts";
 import { falseConjunct } from "../../../semantics/problem/false-conjunct.ts";
-import type { Verdict } from "../../../semantics/verdict/verdict.ts";
+import { findStep } from "../../../semantics/problem/find-step.ts";
+import { type Unknown, unconfirmedError, type Verdict } from "../../../semantics/verdict/verdict.ts";
+import { LimitReached } from "../../../runtime/index.ts";
+import { isOutOfMemory } from "../../../runtime/is-out-of-memory.ts";
 import { kindOfProperty } from "../../../semantics/verdict/verdict-words.ts";
+import type { State } from "./expander.ts";
 import { asksForBehaviour, type Facts } from "./facts.ts";
 import type { Claim } from "./finding.ts";
 import { repeatableConstraints } from "./hidden-input.ts";
@@ -19,7 +22,32 @@ import type { SearchTools } from "./search-tools.ts";
  *  fit (by VIEW, or by chance) each is tried. Null when none leads there, which means that the spec does not do the
  *  same twice. `hash`: of the state that violates the claim's check, if not just any will do. */
 export function rebuildTrace(path: readonly number[], claim: Claim, tools: SearchTools, hash?: number): Verdict | null {
-  return rebuild(path, tools, (states) => concluded(states, claim, tools, hash));
+  return withinLimits(path.length, claim, tools, () =>
+    rebuild(path, tools, (states) => concluded(states, claim, tools, hash)),
+  );
+}
+
+/** If a limit ends `conclude`, the `unknown` says that an error was seen after a path of so many states. */
+function withinLimits(
+  length: number,
+  claim: Claim,
+  tools: SearchTools,
+  conclude: () => Verdict | null,
+): Verdict | null {
+  try {
+    return conclude();
+  } catch (error) {
+    const limited = limitOf(error, Math.max(-1, length - (claim.kind === "violated" ? 1 : 2)));
+    if (limited === null) throw error;
+    const check = claim.kind === "violated" ? tools.problem.checks[claim.check].name : undefined;
+    return claim.kind === "abandoned" ? limited : unconfirmedError(limited, check);
+  }
+}
+
+function limitOf(error: unknown, depth: number): Unknown | null {
+  if (error instanceof LimitReached) return error.verdict(depth);
+  if (isOutOfMemory(error)) return new LimitReached("memory").verdict(depth);
+  return error instanceof EvaluationError ? limitVerdict(error.diagnostic, depth) : null;
 }
 
 /** What `conclude` makes of the states along a path, if anything. Leaves the registers as they were. */
@@ -45,68 +73,82 @@ function backtrack<T>(
 ): T | null {
   const constraints = repeatableConstraints(tools.problem);
   const states: TraceState[] = [];
-  const untried: TraceState[][] = []; // for each position, the next candidate last
+  const untried: Iterator<TraceState, void>[] = []; // the candidates for each position
   // a state that failed at a position fails there after any prefix, unless the spec reads the prefix
   const tried = asksForBehaviour(tools.problem) ? null : new StateMap<true>();
   for (;;) {
-    if (states.length < path.length) {
-      const candidates = fitting(states, path[states.length], constraints, tools);
-      untried.push(candidates.filter((state) => tried?.get([states.length, ...state.values]) !== true).reverse());
-    } else {
+    if (states.length < path.length) untried.push(candidates(states, path[states.length], constraints, tools));
+    else {
       const found = conclude(states);
       if (found !== null) return found;
     }
-    while (untried.at(-1)?.length === 0) untried.pop();
-    const candidate = untried.at(-1)?.pop();
-    if (candidate === undefined) return null;
-    states.length = untried.length - 1;
-    states.push(candidate);
-    tried?.set([states.length - 1, ...candidate.values], true);
+    for (;;) {
+      if (untried.length === 0) return null;
+      states.length = untried.length - 1;
+      const { done, value } = untried[states.length].next();
+      if (done === true) untried.pop();
+      else if (tried?.get([states.length, ...value.values]) !== true) {
+        tried?.set([states.length, ...value.values], true);
+        states.push(value);
+        break;
+      }
+    }
   }
 }
 
-/** The distinct followers within the constraints whose fingerprint begins with `word`. */
-function fitting(
+/** Yields the distinct followers within the constraints whose fingerprint begins with `word`. The first is nearly always
+ *  the right one, so the others are sought only on demand. Precondition: `states` is the same at each resumption. */
+function* candidates(
   states: readonly TraceState[],
   word: number,
   constraints: readonly Check[],
   tools: SearchTools,
-): TraceState[] {
+): Generator<TraceState, void> {
+  const fits = (values: State): boolean =>
+    firstWordOf(values, states.length + 1, tools) === word && isWithin(constraints, states, values, tools);
+  const first = findFollower(states, tools, (values, follower) => (fits(values) ? follower() : null));
+  if (first === null) return;
+  yield first;
   const found = new StateMap<true>();
-  const distinct: TraceState[] = [];
-  for (const candidate of followers(states, tools)) {
-    tools.facts.level = states.length + 1; // a VIEW may ask for it
-    try {
-      tools.identity.of(candidate.values);
-    } catch (error) {
-      if (!(error instanceof EvaluationError)) throw error;
-      continue; // a state without a VIEW has no fingerprint, so it is not on the path
-    }
-    if (tools.identity.words[0] !== word) continue;
-    if (found.get(candidate.values) === true || !isWithin(constraints, states, candidate, tools)) continue;
-    found.set(candidate.values, true);
-    distinct.push(candidate);
-  }
-  return distinct;
+  const others: TraceState[] = [];
+  found.set(first.values, true);
+  findFollower(states, tools, (values, follower) => {
+    if (fits(values) && found.get(values) !== true) found.set(others[others.push(follower()) - 1].values, true);
+    return null;
+  });
+  yield* others;
 }
+
+/** Returns null for a state without a VIEW: it has no fingerprint, so it is not on the path. */
+function firstWordOf(values: State, level: number, { identity, facts }: SearchTools): number | null {
+  facts.level = level; // a VIEW may ask for it
+  try {
+    identity.of(values);
+    return identity.words[0];
+  } catch (error) {
+    if (!isErrorOfSpec(error)) throw error;
+    return null;
+  }
+}
+
+/** Any other error is a bug or a limit of the run. */
+const isErrorOfSpec = (error: unknown): boolean => error instanceof EvaluationError && !isAbandoned(error.diagnostic);
 
 /** Whether `next`, and the step to it from the last of `states`, satisfy the constraints. */
 function isWithin(
   constraints: readonly Check[],
   states: readonly TraceState[],
-  next: TraceState,
+  next: State,
   { evaluator, facts }: SearchTools,
 ): boolean {
   const holds = (check: Check): boolean => {
     const isStep = check.about === "step";
     if (isStep && states.length === 0) return true;
-    const upTo = isStep ? states : [...states, next];
+    const upTo = isStep ? states : [...states, { values: next, action: null }];
     reach(facts, upTo);
-    return truthOf(evaluator, check, valuesOf(upTo), isStep ? next.values : null) === true;
+    return truthOf(evaluator, check, valuesOf(upTo), isStep ? next : null) === true;
   };
-  const isKept = constraints.every(holds);
-  reach(facts, states);
-  return isKept;
+  return constraints.every(holds);
 }
 
 /** The verdict that the claim makes of a path whose states are known; their actions are found here. `hash`: as for
@@ -117,7 +159,9 @@ export function concludePath(
   tools: SearchTools,
   hash?: number,
 ): Verdict | null {
-  return tools.muted(() => concluded(labelPath(path, tools), claim, tools, hash));
+  return withinLimits(path.length, claim, tools, () =>
+    tools.muted(() => concluded(labelPath(path, tools), claim, tools, hash)),
+  );
 }
 
 /** Returns the states of a path with the actions that lead to them. */
@@ -125,23 +169,50 @@ export function labelPath(path: readonly (readonly Value[])[], tools: SearchTool
   return tools.muted(() => {
     const states: TraceState[] = [];
     for (const values of path) {
-      const steps = states.length === 0 ? [] : followers(states, tools);
-      const step = steps.find((s) => s.values.every((value, j) => equalValues(value, values[j])));
+      const step = states.length === 0 ? null : stepTo(values, states, tools);
       states.push(step ?? { values, action: null });
     }
     return states;
   });
 }
 
-/** The initial states, or the successors of the last state, as far as they can be computed. */
-function followers(states: readonly TraceState[], { problem, evaluator, facts }: SearchTools): readonly TraceState[] {
-  reach(facts, states);
-  const [search, quick] = searches(states, problem, evaluator);
+function stepTo(values: State, states: readonly TraceState[], tools: SearchTools): TraceState | null {
   try {
-    return search();
+    return findFollower(states, tools, (found, follower) => (sameState(found, values) ? follower() : null));
   } catch (error) {
-    if (!(error instanceof EvaluationError)) throw error;
-    return quick();
+    if (error instanceof EvaluationError) return null; // a limit only costs the label
+    throw error;
+  }
+}
+
+/** Returns the first result of `test` on the initial states, or on the successors of the last state, as far as they can
+ *  be computed. `follower` copies the state, and computes its action. */
+function findFollower<T>(
+  states: readonly TraceState[],
+  { problem, evaluator, facts }: SearchTools,
+  test: (values: State, follower: () => TraceState) => T | null,
+): T | null {
+  const from = states.at(-1)?.values ?? null;
+  const expr = from === null ? problem.init : problem.next;
+  if (expr === null) return null;
+  reach(facts, states);
+  const { level, behaviour } = facts;
+  const restore = (): void => {
+    facts.level = level;
+    facts.behaviour = behaviour;
+  };
+  try {
+    return findStep(evaluator, expr, from, (values, action) => {
+      const result = test(values, () => {
+        restore();
+        return { values: values.slice(), action: from === null ? null : action() };
+      });
+      restore();
+      return result;
+    });
+  } catch (error) {
+    if (!isErrorOfSpec(error)) throw error;
+    return null;
   }
 }
 
@@ -151,45 +222,11 @@ function reach(facts: Facts, states: readonly TraceState[]): void {
   facts.behaviour = () => states.map((s) => s.values);
 }
 
-type Search = () => readonly TraceState[];
-
-/** With the arguments of actions; and without, but as far as possible where an error follows. */
-function searches(states: readonly TraceState[], problem: Problem, evaluator: Evaluator): readonly [Search, Search] {
-  const last = states[states.length - 1];
-  const { init, next } = problem;
-  const collect = (
-    visit: (found: (values: readonly Value[], label: number) => void) => void,
-  ): readonly TraceState[] => {
-    const all: TraceState[] = [];
-    try {
-      visit((values, label) => {
-        const { name, span } = evaluator.labels[label];
-        all.push({ values: values.slice(), action: { name, span, arguments: [] } });
-      });
-    } catch (error) {
-      if (!(error instanceof EvaluationError)) throw error;
-    }
-    return all;
-  };
-  if (last === undefined) {
-    if (init === null) return [() => [], () => []];
-    return [
-      () => evaluator.initialStates(init).map((s) => ({ values: s.values, action: null })),
-      () => collect((found) => evaluator.visitInitial(init, found)).map((s) => ({ ...s, action: null })),
-    ];
-  }
-  if (next === null) return [() => [], () => []];
-  return [
-    () => evaluator.successors(next, last.values),
-    () => collect((found) => evaluator.visitSuccessors(next, last.values, found)),
-  ];
-}
-
 /** The verdict that the claim makes of a trace, if it is true of its end; null if it is not. */
 function concluded(states: readonly TraceState[], claim: Claim, tools: SearchTools, hash?: number): Verdict | null {
   switch (claim.kind) {
     case "deadlock":
-      return tools.evaluator.successors(nextOf(tools.problem), valuesOf(states)).length === 0
+      return findStep(tools.evaluator, nextOf(tools.problem), valuesOf(states), () => true) === null
         ? { kind: "deadlock", trace: traceOf(tools, states) }
         : null;
     case "abandoned":
@@ -218,11 +255,7 @@ function atFollower(
   tools: SearchTools,
   conclude: (states: readonly TraceState[]) => Verdict | null,
 ): Verdict | null {
-  for (const follower of followers(states, tools)) {
-    const verdict = conclude([...states, follower]);
-    if (verdict !== null) return verdict;
-  }
-  return null;
+  return findFollower(states, tools, (_, follower) => conclude([...states, follower()]));
 }
 
 function runOn(states: readonly TraceState[], { problem, evaluator, facts }: SearchTools): void {
