@@ -1,5 +1,5 @@
 import { hashValue } from "../../core/value/hash.ts";
-import { type Budget, LimitReached, tuning, workwatch } from "../../runtime/index.ts";
+import { abandonAfter, type Budget, LimitReached, tuning, workwatch } from "../../runtime/index.ts";
 import { type Cause, causeOf } from "./cause-of.ts";
 import type { GuidedWalker } from "./guided-walk.ts";
 import { mix } from "./mix.ts";
@@ -46,7 +46,9 @@ export class Minimizer {
     let improvedAt = 0;
     try {
       while (workSeconds() < Math.min(seconds, improvedAt + maxStall)) {
-        if (this.#stepper.tools.muted(() => pieces.next()).done === true) return;
+        // a candidate may lead to a state that no search has expanded, and that takes forever
+        const piece = abandonAfter(tuning.minimize.maxStall, () => this.#stepper.tools.muted(() => pieces.next()));
+        if (piece?.done !== false) return;
         if (depthOf(this.best) < depth) {
           depth = depthOf(this.best);
           improvedAt = workSeconds();

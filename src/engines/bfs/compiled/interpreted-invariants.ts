@@ -3,7 +3,7 @@
 import type { Diagnostic } from "../../../core/diagnostic/diagnostic.ts";
 import type { Check, VariableId } from "../../../core/ir/ir.ts";
 import { mentionedVariables } from "../../../core/ir/mentioned-variables.ts";
-import { tuning } from "../../../runtime/index.ts";
+import { abandonAfter, tuning } from "../../../runtime/index.ts";
 import { Asymmetry, type Evaluator } from "../../../semantics/evaluator/index.ts";
 import { truthOf } from "../../../semantics/evaluator/judge.ts";
 import type { State } from "../../shared/states/expander.ts";
@@ -77,7 +77,10 @@ export class InterpretedInvariants {
     };
     this.#evaluator ??= tools.evaluatorFor(tools.problem.program, { warn });
     try {
-      return truthOf(this.#evaluator, invariant, state, null) === true && this.#evaluator !== null;
+      const evaluator = this.#evaluator;
+      // the search may end at an error before it gets to this candidate
+      const truth = abandonAfter(tuning.budgets.speculation, () => truthOf(evaluator, invariant, state, null));
+      return truth === true && this.#evaluator !== null;
     } catch (thrown) {
       if (thrown instanceof Asymmetry) return false;
       throw thrown;

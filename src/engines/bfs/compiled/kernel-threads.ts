@@ -1,7 +1,7 @@
 // NOTE(one order): threads only run the kernel, and look up candidates. One thread inserts the candidates, in the order
 // of the queue. So the states, their representatives under a VIEW, the counts and the trace are those of the interpreter
 // with one worker, however many threads there are.
-import { type ThreadGrant, tuning } from "../../../runtime/index.ts";
+import { type Budget, type ThreadGrant, tuning } from "../../../runtime/index.ts";
 import { threadsAtOnce } from "../../../runtime/threads-at-once.node.ts";
 import type { FingerprintSet, SetMemory } from "../fingerprint-set.ts";
 import type { HelperThread } from "../helpers.ts";
@@ -10,7 +10,7 @@ import { handOver, type Stored } from "./hand-over.ts";
 import { type Expanded, Kernel, type KernelCode } from "./kernel.ts";
 
 export type KernelRequest =
-  | { readonly kind: "circuit"; readonly code: KernelCode; readonly words: Int32Array }
+  | { readonly kind: "circuit"; readonly code: KernelCode; readonly words: Int32Array; readonly maxStepBytes: number }
   | { readonly kind: "table"; readonly memory: SetMemory }
   | {
       readonly kind: "expand";
@@ -21,7 +21,7 @@ export type KernelRequest =
 
 export type KernelReply =
   | { readonly kind: "ready" }
-  | { readonly kind: "expanded"; readonly id: number; readonly result: Stored; readonly bytes: number }
+  | { readonly kind: "expanded"; readonly id: number; readonly result: Stored | null; readonly bytes: number }
   /** Its kernel cannot run, and it answers no further request. */
   | { readonly kind: "unavailable" };
 
@@ -32,6 +32,7 @@ export interface KernelThread extends HelperThread {
 
 export interface ThreadSettings {
   readonly workers: number;
+  readonly budget: Budget;
   readonly grant?: ThreadGrant;
   readonly eagerThreads?: boolean;
   readonly startKernelThread?: () => KernelThread;
@@ -53,13 +54,14 @@ export class KernelThreads {
   readonly #code: KernelCode;
   readonly #set: FingerprintSet;
   readonly #settings: ThreadSettings;
+  readonly #maxStepBytes: number;
   readonly #helpers: Helper[] = [];
   #own: { readonly kernel: Kernel; readonly circuit: Int32Array } | null = null;
   /** The batches that are left. Their ids count up from `#firstId`, and those before `#nextId` have been handed out. */
   #batches: Batch[] = [];
   #firstId = 0;
   #nextId = 0;
-  readonly #results = new Map<number, Stored>();
+  readonly #results = new Map<number, Stored | null>();
   /** Buffers for results: the free ones, and that of the result which was returned last. */
   readonly #spares: SharedArrayBuffer[] = [];
   readonly #inUse: SharedArrayBuffer[] = [];
@@ -69,6 +71,8 @@ export class KernelThreads {
     this.#code = code;
     this.#set = set;
     this.#settings = settings;
+    const { min, max, share } = tuning.compiled.stepBytes;
+    this.#maxStepBytes = Math.min(max, Math.max(min, share * settings.budget.memoryBytes));
   }
 
   get bytes(): number {
@@ -77,14 +81,16 @@ export class KernelThreads {
 
   /** Begins to expand these batches with this circuit, and abandons all earlier ones. */
   begin(circuit: Int32Array, batches: readonly Batch[]): void {
-    if (this.#own?.circuit !== circuit) this.#own = { kernel: new Kernel(this.#code, circuit), circuit };
+    if (this.#own?.circuit !== circuit)
+      this.#own = { kernel: new Kernel(this.#code, circuit, this.#maxStepBytes), circuit };
     this.#batches = [...batches];
     this.#firstId = this.#nextId;
     this.#results.clear();
   }
 
-  /** Returns the successors of the next batch. They are valid until the next call of this method or of `kernel`. */
-  async next(): Promise<Expanded> {
+  /** Returns the successors of the next batch. They are valid until the next call of this method or of `kernel`. Null:
+   *  the batch has too many steps. */
+  async next(): Promise<Expanded | null> {
     await this.#startHelpers();
     this.#spares.push(...this.#inUse.splice(0));
     for (;;) {
@@ -94,8 +100,9 @@ export class KernelThreads {
       this.#handOut();
       const result = this.#results.get(this.#firstId);
       if (result !== undefined) {
-        this.#inUse.push(result.buffer);
         const batch = this.#finishFirst();
+        if (result === null) return null;
+        this.#inUse.push(result.buffer);
         // the table may have gained the failed candidate since, and the traps must not depend on timing
         return result.hasFailedCheck ? this.#expandHere(batch) : result;
       }
@@ -103,7 +110,7 @@ export class KernelThreads {
         return this.#expandHere(this.#finishFirst());
       if (this.#mayHandOut && this.#settings.eagerThreads !== true) {
         const expanded = this.#expandHere(this.#batches[this.#nextId - this.#firstId]);
-        this.#results.set(this.#nextId++, handOver(expanded, this.#spares.pop()));
+        this.#results.set(this.#nextId++, expanded && handOver(expanded, this.#spares.pop()));
       } else await this.#anyReply();
     }
   }
@@ -120,7 +127,7 @@ export class KernelThreads {
     return this.#own.kernel;
   }
 
-  #expandHere(batch: Batch): Expanded {
+  #expandHere(batch: Batch): Expanded | null {
     return this.kernel.expand(batch, this.#set);
   }
 
@@ -134,10 +141,18 @@ export class KernelThreads {
     return this.#nextId - this.#firstId < Math.min(this.#batches.length, window);
   }
 
+  /** The threads whose kernels and waiting results fit in their share of the memory, if each is like the largest. */
+  get #affordable(): number {
+    const { threadShare, perKernel } = tuning.compiled.memory;
+    const largest = this.#helpers.reduce((most, { bytes }) => Math.max(most, bytes), this.kernel.bytes);
+    return Math.floor((threadShare * this.#settings.budget.memoryBytes) / (perKernel * largest));
+  }
+
   #handOut(): void {
     const { grant, eagerThreads = false } = this.#settings;
     if (this.#batches.length === 1 && !eagerThreads) return;
-    const admitted = this.#helpers.filter(({ status }, i) => status === "ready" && i + 1 < (grant?.now ?? Infinity));
+    const threads = Math.min(grant?.now ?? Infinity, this.#affordable);
+    const admitted = this.#helpers.filter(({ status }, i) => status === "ready" && i + 1 < threads);
     for (let depth = 0; depth < tuning.compiled.batchesAhead; depth++)
       for (const helper of admitted) if (helper.pending.size <= depth && this.#mayHandOut) this.#send(helper);
   }
@@ -146,7 +161,7 @@ export class KernelThreads {
     const post = (request: KernelRequest): void => helper.thread.port.postMessage(request);
     if (this.#own !== null && helper.circuit !== this.#own.circuit) {
       helper.circuit = this.#own.circuit;
-      post({ kind: "circuit", code: this.#code, words: helper.circuit });
+      post({ kind: "circuit", code: this.#code, words: helper.circuit, maxStepBytes: this.#maxStepBytes });
     }
     if (helper.tableBytes !== this.#set.bytes) {
       helper.tableBytes = this.#set.bytes;
@@ -182,7 +197,7 @@ export class KernelThreads {
   async #startHelpers(): Promise<void> {
     const { workers, grant, eagerThreads = false, startKernelThread } = this.#settings;
     const useful = eagerThreads ? workers : Math.floor(this.#batches.length / tuning.compiled.batchesAhead);
-    const wanted = Math.min(useful, threadsAtOnce(workers, eagerThreads), grant?.most ?? workers);
+    const wanted = Math.min(useful, threadsAtOnce(workers, eagerThreads), grant?.most ?? workers, this.#affordable);
     while (startKernelThread !== undefined && this.#helpers.length + 1 < wanted) {
       const thread = startKernelThread();
       const helper: Helper = { thread, status: "starting", circuit: null, tableBytes: 0, pending: new Set(), bytes: 0 };

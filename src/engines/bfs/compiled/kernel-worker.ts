@@ -11,10 +11,11 @@ serveTasks<{ readonly port: MessagePort }>(({ port }) => {
   const set = new FingerprintSet();
   let kernel: Kernel | undefined;
   const serve = (request: KernelRequest): void => {
-    if (request.kind === "circuit") kernel = new Kernel(request.code, request.words);
+    if (request.kind === "circuit") kernel = new Kernel(request.code, request.words, request.maxStepBytes);
     else if (request.kind === "table") set.attach(request.memory);
     else if (kernel !== undefined) {
-      const result = handOver(kernel.expand(request.batch, set), request.spare);
+      const expanded = kernel.expand(request.batch, set);
+      const result = expanded && handOver(expanded, request.spare);
       port.postMessage({ kind: "expanded", id: request.id, result, bytes: kernel.bytes } satisfies KernelReply);
     }
   };

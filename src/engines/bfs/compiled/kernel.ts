@@ -1,5 +1,6 @@
 // The host's side of the kernel, which is in `kernel/`.
 import { kernelBase64 } from "../../../../generated/kernel-code.ts";
+import { invariant } from "../../../base/invariant.ts";
 import { markPhase } from "../../../runtime/mark-phase.ts";
 import type { FingerprintSet } from "../fingerprint-set.ts";
 import type { Batch } from "../state-batches.ts";
@@ -52,11 +53,13 @@ export type KernelCode = object;
 type Getter =
   | `${"generated" | "checksums" | "known" | "flips" | "differences" | "taken" | "witnesses" | "sources" | "edges"}At`
   | `${"candidate" | "flip" | "difference" | "gate" | "sourceWord" | "edgeWord"}Count`
-  | "isCut";
+  | "isCut"
+  | "isTooWide";
 
 interface Exports extends Readonly<Record<Getter, () => number>> {
   readonly memory: { readonly buffer: ArrayBuffer };
-  allocate(bytes: number): number;
+  allocateCircuit(bytes: number): number;
+  limitSteps(bytes: number): void;
   openCircuit(at: number): void;
   openBatch(bytes: number, count: number): number;
   expand(): void;
@@ -65,7 +68,7 @@ interface Exports extends Readonly<Record<Getter, () => number>> {
   candidateAt(index: number): number;
 }
 
-/** The platform may lack SIMD or address space, and a batch may need more than 4 GiB. */
+/** The platform may lack SIMD or address space, and a circuit may need more than 4 GiB. */
 function orUnavailable<T>(run: () => T): T {
   try {
     return run();
@@ -86,19 +89,25 @@ export function kernelCode(): KernelCode {
 
 const wordsPerGate = 3;
 
+/** The steps of one state need little more memory than the circuit that lists them. */
+const unlimited = 2 ** 32 - 1;
+
 /** An instance of the kernel with one circuit, in a memory of its own. All methods throw `NoCircuit`. */
 export class Kernel {
   readonly #exports: Exports;
   readonly #actions: number;
   /** An estimate, since the candidates that are checked depend on the timing of threads. */
   readonly #checkGatesPerState: number;
+  readonly #maxStepBytes: number;
 
-  constructor(code: KernelCode, circuit: Int32Array) {
+  /** `maxStepBytes` limits each kind of data that a batch has for its steps. */
+  constructor(code: KernelCode, circuit: Int32Array, maxStepBytes: number) {
+    this.#maxStepBytes = maxStepBytes;
     this.#exports = orUnavailable(() => new WebAssembly.Instance(code).exports);
     this.#actions = circuit[actionsField];
     this.#checkGatesPerState = (circuit.length - circuit[checksAtField]) / wordsPerGate / lanes;
     orUnavailable(() => {
-      const at = this.#exports.allocate(circuit.byteLength) >>> 0;
+      const at = this.#exports.allocateCircuit(circuit.byteLength) >>> 0;
       new Int32Array(this.#exports.memory.buffer, at).set(circuit);
       this.#exports.openCircuit(at);
     });
@@ -108,17 +117,14 @@ export class Kernel {
     return this.#exports.memory.buffer.byteLength;
   }
 
-  /** Expands the first `count` states of a batch. The arrays are views of the kernel's memory, until the next call.
-   *  Another thread may be changing the table: a missed fingerprint only leaves a candidate to that thread. */
-  expand({ bytes, count }: Batch, table: FingerprintSet): Expanded {
+  /** Expands the first `count` states of a batch; null if there are several, with too many steps. The arrays are views of
+   *  the kernel's memory, until the next call. Another thread may be changing the table: a missed fingerprint only leaves
+   *  a candidate to that thread. */
+  expand({ bytes, count }: Batch, table: FingerprintSet): Expanded | null {
     const kernel = this.#exports;
     markPhase?.("kernel");
     const gatesBefore = kernel.gateCount();
-    orUnavailable(() => {
-      const at = kernel.openBatch(bytes.length, count) >>> 0;
-      new Uint8Array(kernel.memory.buffer, at).set(bytes);
-      kernel.expand();
-    });
+    if (!orUnavailable(() => this.#listSteps(bytes, count))) return null;
     const gates = kernel.gateCount() - gatesBefore + count * this.#checkGatesPerState;
     const hashed = kernel.candidateCount();
     table.findAll(
@@ -151,9 +157,25 @@ export class Kernel {
   countFirst(batch: Batch, generated: Int32Array, table: FingerprintSet): Expanded {
     const earlier = generated.slice(0, batch.count);
     const expanded = this.expand(batch, table);
+    invariant(expanded !== null, "the first states of a batch have no more steps than all of it");
     expanded.generated.set(earlier);
     orUnavailable(() => this.#exports.countAgain());
     return expanded;
+  }
+
+  /** Returns false if the steps exceed their limit. */
+  #listSteps(bytes: Uint8Array, count: number): boolean {
+    const kernel = this.#exports;
+    kernel.limitSteps(count > 1 ? this.#maxStepBytes : unlimited);
+    const at = kernel.openBatch(bytes.length, count) >>> 0;
+    new Uint8Array(kernel.memory.buffer, at).set(bytes);
+    try {
+      kernel.expand();
+      return true;
+    } catch (trap) {
+      if (kernel.isTooWide() === 0) throw trap;
+      return false;
+    }
   }
 
   get #candidates(): Int32Array {

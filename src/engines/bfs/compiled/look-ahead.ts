@@ -2,7 +2,8 @@
 // collect the values that the search will meet in its next levels.
 import type { Expr, Problem } from "../../../core/ir/ir.ts";
 import { createEvaluator, EvaluationError, type Evaluator, Judge } from "../../../semantics/evaluator/index.ts";
-import { spend, ticks } from "../../../runtime/index.ts";
+import { finishesWithin, spend, ticks, ticksPerSecond, tuning } from "../../../runtime/index.ts";
+import { isOutOfMemory } from "../../../runtime/is-out-of-memory.ts";
 import type { State } from "../../shared/states/expander.ts";
 import type { Features, Row } from "./features.ts";
 
@@ -12,8 +13,14 @@ export interface Start {
   readonly steps: number;
 }
 
+interface Successor {
+  readonly extended: State;
+  /** Whether a walk may go on from it. */
+  readonly isWithin: boolean;
+}
+
 /** Widens the domains by random walks. They have an evaluator of their own, which warns of nothing: the search may never
- *  reach their states. */
+ *  reach their states. For the same reason, each expansion has a limit. */
 export class LookAhead {
   readonly #next: Expr;
   readonly #evaluator: Evaluator;
@@ -49,17 +56,12 @@ export class LookAhead {
 
   /** Returns the successors from which a walk can go on, and those of them that have widened the domains. */
   #expand({ state, steps }: Start): { readonly moves: readonly Start[]; readonly discoveries: readonly Start[] } {
-    const { domains, view } = this.#features;
-    const source = view.restrict(state);
+    const { domains } = this.#features;
     const moves: Start[] = [];
     const discoveries: Start[] = [];
-    const ignore = (): void => {};
-    for (const successor of this.#successors(source)) {
-      spend(ticks.state + successor.length * ticks.variable);
+    for (const { extended, isWithin } of this.#successors(state, steps > 1)) {
       const { version } = domains;
-      const extended = view.extend(successor);
-      if (this.#features.difference(state, extended).length === 0 || steps === 1) continue;
-      if (!this.#judge.allowsState(successor, ignore) || !this.#judge.allowsStep(source, successor, ignore)) continue;
+      if (this.#features.difference(state, extended).length === 0 || !isWithin) continue;
       const move = { state: extended, steps: steps - 1 };
       moves.push(move);
       if (domains.version !== version) discoveries.push(move);
@@ -67,15 +69,29 @@ export class LookAhead {
     return { moves, discoveries };
   }
 
-  #successors(state: State): readonly State[] {
-    const found: State[] = [];
+  /** Returns the successors up to an error or the limit. The domains are not widened meanwhile, since the limit would
+   *  leave them half changed. */
+  #successors(state: State, goesOn: boolean): readonly Successor[] {
+    const { view } = this.#features;
+    const source = view.restrict(state);
+    const found: Successor[] = [];
+    const ignore = (): void => {};
+    const visit = (values: State): void => {
+      spend(ticks.state + values.length * ticks.variable);
+      const successor = values.slice();
+      const isWithin =
+        goesOn && this.#judge.allowsState(successor, ignore) && this.#judge.allowsStep(source, successor, ignore);
+      found.push({ extended: view.extend(successor), isWithin });
+    };
     try {
-      this.#evaluator.visitSuccessors(this.#next, state, (successor) => found.push(successor.slice()));
-      return found;
+      finishesWithin(tuning.budgets.speculation * ticksPerSecond, () =>
+        this.#evaluator.visitSuccessors(this.#next, source, visit),
+      );
     } catch (error) {
-      if (error instanceof EvaluationError) return []; // the search reports it, if it gets there
-      throw error;
+      // the search reports it, if it gets there
+      if (!(error instanceof EvaluationError || isOutOfMemory(error))) throw error;
     }
+    return found;
   }
 
   #draw(starts: readonly Start[]): Start | undefined {

@@ -18,6 +18,8 @@ import { Disagreement, NoCircuit } from "./failures.ts";
 /** Thrown through the search that waits for its turn, when the other has ended. */
 class Overtaken {}
 
+const tooLarge = "compiling needs too much memory";
+
 /** Called after each level of either search; a verdict ends both. A search `isHeard` while it is the leader. */
 export type ObserveEach = (search: BreadthFirstSearch, isHeard: boolean) => ReturnType<Observe>;
 
@@ -78,7 +80,7 @@ export class Race {
     const rival = {
       isDue: () => this.#isTurnDue(),
       takeTurn: () => this.#lendTurn(),
-      bytes: () => this.#compiled?.bytes ?? 0,
+      bytes: () => this.#compiledBytes(),
     };
     const own = this.#reporterOf(() => this.#interpreter);
     this.#interpreter = new BreadthFirstSearch(tools, { ...this.#settings, rival }, own);
@@ -192,7 +194,7 @@ export class Race {
       pass: async () => {
         markPhase?.("pass");
         await this.#passTurn();
-        if (this.#isOver) throw new Overtaken();
+        if (this.#isOver || this.#isDiscarded) throw new Overtaken();
         markPhase?.("resume");
       },
       ahead: () => this.#interpreter,
@@ -217,6 +219,8 @@ export class Race {
       );
       this.#compiled = search;
       const verdict = await search.run(observe);
+      if (verdict?.kind === "unknown" && verdict.reason === "memory" && this.#hasOverhead(search))
+        throw new NoCircuit(tooLarge);
       if (verdict?.kind === "unknown" && search !== this.#leader) this.#discard();
       else this.#winner = { search, verdict };
     } catch (thrown) {
@@ -237,6 +241,24 @@ export class Race {
     const left = this.#settings.budget.millisecondsLeft() - this.#cutOff;
     if (left < factor * (this.#timeShare - left))
       throw new NoCircuit("compiling needs more than its share of the time limit");
+  }
+
+  /** Whether the interpreter alone would have considerably more memory for its states than the compiled search had. */
+  #hasOverhead(search: BreadthFirstSearch): boolean {
+    const overhead = search.bytes - search.stateBytes + this.#interpreter.bytes;
+    return overhead > tuning.compiled.memory.overhead * this.#settings.budget.memoryBytes;
+  }
+
+  /** Returns the memory of the compiled search, which waits for its turn. While it is behind, it gives way to the
+   *  interpreter, whose table needs room to double. */
+  #compiledBytes(): number {
+    const bytes = this.#compiled?.bytes ?? 0;
+    const fits = 2 * this.#interpreter.bytes + bytes <= this.#settings.budget.memoryBytes;
+    if (bytes === 0 || fits || this.#leader !== this.#interpreter) return bytes;
+    this.#explain(new NoCircuit(tooLarge));
+    this.#discard();
+    this.#resume();
+    return 0;
   }
 
   #discard(): void {

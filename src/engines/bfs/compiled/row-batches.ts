@@ -3,7 +3,7 @@
 // features there are.
 import { tuning } from "../../../runtime/index.ts";
 import { linkBytes, setLink } from "../predecessors.ts";
-import type { Batch } from "../state-batches.ts";
+import type { Batch, QueuedBatch } from "../state-batches.ts";
 import type { NewStates } from "../state-store.ts";
 import type { Row } from "./features.ts";
 import { endOfState } from "./format.ts";
@@ -174,6 +174,23 @@ function grown(list: Uint16Array, by: number): Uint16Array {
   const larger = new Uint16Array(2 * (list.length + by));
   larger.set(list);
   return larger;
+}
+
+/** Returns the states of a batch in parts of at most `size`. */
+export function splitBatch(batch: QueuedBatch, size: number, featureCount: number): readonly QueuedBatch[] {
+  if (batch.count <= size) return [batch];
+  const reader = new RowReader(differencesOf(batch), featureCount);
+  return Array.from({ length: Math.ceil(batch.count / size) }, (_, i): QueuedBatch => {
+    const count = Math.min(size, batch.count - i * size);
+    const head = [...reader.rowAt(i * size), endOfState];
+    const { rest } = reader;
+    reader.rowAt(i * size + count - 1);
+    const tail = rest.subarray(0, rest.length - reader.rest.length);
+    const part = new Uint16Array(head.length + tail.length);
+    part.set(head);
+    part.set(tail, head.length);
+    return { first: batch.first + i * size, count, bytes: new Uint8Array(part.buffer) };
+  });
 }
 
 /** Returns the rows of every `stride`-th state of a batch. */

@@ -1,4 +1,4 @@
-import { tuning, workwatch } from "../../../runtime/index.ts";
+import { abandonAfter, tuning, workwatch } from "../../../runtime/index.ts";
 import { Expander, type State, type Visitor } from "./expander.ts";
 import type { Claim } from "./finding.ts";
 import { type SearchTools, searchTools } from "./search-tools.ts";
@@ -95,13 +95,14 @@ export class ConcreteSteps implements Visitor {
 
   /** Widens the domains by the successors of some states, and by random walks for as long as these find new values.
    *  A walk prefers a successor with a new value, and may restart at any such state. Returns the error that ended
-   *  the walks, if any. */
+   *  the walks, if any. A state that takes too long ends them too. */
   widen(domains: Domains, from: readonly State[], walks: Walks): Claim | null {
     const { random } = this;
     const { min, max, restarts = [], coversExcluded = false, onWidened } = walks;
     const starts = [...restarts, ...from];
     const given = starts.length;
     const unexpanded = [...from];
+    const needed = new Set(from);
     const worked = workwatch();
     let state: State | undefined;
     let weights = new Map<number, number>();
@@ -111,7 +112,10 @@ export class ConcreteSteps implements Visitor {
         weights = new Map();
       }
       state = unexpanded.pop() ?? state;
-      const { states, excluded, error } = this.expand(state, false);
+      const seconds = needed.delete(state) ? tuning.domains.sourceFactor * max : max;
+      const expansion = this.#speculate(state, false, seconds);
+      if (expansion === undefined) return null;
+      const { states, excluded, error } = expansion;
       const { version } = domains;
       const widening = states.filter((successor) => domains.add(successor));
       if (coversExcluded) for (const successor of excluded) domains.add(successor);
@@ -122,12 +126,17 @@ export class ConcreteSteps implements Visitor {
         onWidened?.(widening);
       }
       // beyond an error, values often grow without bound
-      const wrong = error ?? (widening.length > 0 ? this.expand(state).error : null);
+      const wrong = error ?? (widening.length > 0 ? (this.#speculate(state, true, seconds)?.error ?? null) : null);
       this.hasMetError ||= wrong !== null;
       if (wrong !== null && (starts.length > given || unexpanded.length === 0)) return wrong;
       state = this.#draw(state, states, weights);
     }
     return null;
+  }
+
+  /** Like `expand`, for a state that a walk may have reached only by passing an error. Undefined: it takes too long. */
+  #speculate(state: State, checksInvariants: boolean, seconds: number): Expansion | undefined {
+    return abandonAfter(seconds, () => this.expand(state, checksInvariants));
   }
 
   /** Draws a successor that changes the state. Steps that change the same variables have a common weight, which is

@@ -76,8 +76,8 @@ export function exclude(candidate: usize): void {
 
 /** Appends the successors of the recorded steps. The `size` lanes hold the states from this address and index on. */
 export function addCandidates(states: usize, first: u32, size: u32): void {
-  candidates.reserve(recordedSteps * candidateBytes);
-  flips.reserve(4 * recordedFlips); // `addEdges` writes after those of the candidates
+  candidates.reserveForSteps(recordedSteps * candidateBytes);
+  flips.reserveForSteps(4 * recordedFlips); // `addEdges` writes after those of the candidates
   for (let lane: u32 = 0, at = states; lane < size; lane++) {
     at = nextPredecessor(at);
     setEnd(first + lane, at);

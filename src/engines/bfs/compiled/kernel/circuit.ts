@@ -17,6 +17,7 @@ import {
   stepsAtField,
   stepWordsField,
 } from "../format.ts";
+import { allocate } from "./region.ts";
 
 /** The number of features that the circuit knows. */
 export let features: u32 = 0;
@@ -68,6 +69,6 @@ export function openCircuit(at: usize): void {
   stepsProgram = at + 4 * word(at, stepsAtField);
   checksProgram = at + 4 * word(at, checksAtField);
   // each register is one cache line
-  registers = (heap.alloc((word(at, registersField) + 1) * registerBytes) + registerBytes - 1) & ~(registerBytes - 1);
+  registers = (allocate(u64(word(at, registersField) + 1) * registerBytes) + registerBytes - 1) & ~(registerBytes - 1);
   memory.fill(registers, 0xff, registerBytes);
 }

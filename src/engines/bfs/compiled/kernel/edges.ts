@@ -46,7 +46,7 @@ export function clearEdges(count: u32): void {
 
 export function addEdge(fingerprint: u64, difference: u64): void {
   const bytes = 4 * (edgeBits + stepWords);
-  edges.reserve(bytes);
+  edges.reserveForSteps(bytes);
   differences.reserve(8);
   const edge = edges.start + edges.used;
   store<u64>(edge, fingerprint, 4 * edgeLow);

@@ -3,15 +3,18 @@
 //
 // The technique is bit slicing (Biham, FSE 1997). A register holds one bit of 512 states, so four SIMD instructions
 // evaluate a gate for all of them. Start reading at `expand.ts`.
+import { allocate } from "./region.ts";
+
 export { openCircuit } from "./circuit.ts";
 export { checksumsAt, generatedAt, openBatch, takenAt, witnessesAt } from "./batch.ts";
 export { candidateAt, candidateCount, flipCount, flipsAt, isCut, knownAt } from "./candidates.ts";
 export { differenceCount, differencesAt } from "./differences.ts";
 export { edgesAt, edgeWordCount, sourcesAt, sourceWordCount } from "./edges.ts";
 export { check, countAgain, expand } from "./expand.ts";
+export { isTooWide, limitSteps } from "./region.ts";
 export { gateCount } from "./run.ts";
 
 /** Returns the address of so many bytes, into which the host copies the circuit. */
-export function allocate(bytes: usize): usize {
-  return heap.alloc(bytes);
+export function allocateCircuit(bytes: usize): usize {
+  return allocate(bytes);
 }

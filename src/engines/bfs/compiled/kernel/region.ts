@@ -1,3 +1,24 @@
+/** Returns the address of so many bytes, which are never freed. It traps where `heap.alloc` would wrap around at 4 GiB. */
+export function allocate(bytes: u64): usize {
+  const end = heap.alloc(0);
+  if (bytes >= u64(1) << 30 || u64(end) + bytes >= 0xffff0000) unreachable();
+  return heap.alloc(usize(bytes));
+}
+
+/** The bytes that each region for steps may hold in this batch, and whether one has needed more. */
+let maxStepBytes: u32 = 0;
+let hasOverflowed: bool = false;
+
+export function limitSteps(bytes: u32): void {
+  maxStepBytes = bytes;
+  hasOverflowed = false;
+}
+
+/** Whether the last trap means that the batch has too many steps. That depends only on the batch and the circuit. */
+export function isTooWide(): bool {
+  return hasOverflowed;
+}
+
 /** A growing run of bytes. Growth moves it, so its contents refer to each other by offsets. */
 export class Region {
   start: usize = 0;
@@ -5,8 +26,17 @@ export class Region {
   capacity: usize = 0;
 
   /** Makes room for so many further bytes. */
-  reserve(bytes: usize): void {
-    if (this.used + bytes > this.capacity) this.grow(2 * (this.used + bytes));
+  reserve(bytes: u64): void {
+    if (bytes + this.used > this.capacity) this.grow(2 * (bytes + this.used));
+  }
+
+  /** Like `reserve`, for data that grows with the number of steps. It traps beyond the limit of the batch. */
+  reserveForSteps(bytes: u64): void {
+    if (bytes + this.used > maxStepBytes) {
+      hasOverflowed = true;
+      unreachable();
+    }
+    this.reserve(bytes);
   }
 
   /** Empties the region, and returns the address of so many zero bytes. */
@@ -17,10 +47,10 @@ export class Region {
     return this.start;
   }
 
-  grow(capacity: usize): void {
-    const start = heap.alloc(capacity);
+  grow(capacity: u64): void {
+    const start = allocate(capacity);
     memory.copy(start, this.start, this.used);
     this.start = start;
-    this.capacity = capacity;
+    this.capacity = usize(capacity);
   }
 }

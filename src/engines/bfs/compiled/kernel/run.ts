@@ -3,15 +3,18 @@ import { endOp, excludeOp, gatesOp, registerBytes, stepOp, testOp, trapOp } from
 import { registers, word } from "./circuit.ts";
 import { writePrefix } from "./lanes.ts";
 import { addLanes, excludedLanes, lanesWhere, liveLanes, signOf, trappedLanes } from "./masks.ts";
-import { recordSteps } from "./steps.ts";
+import { comparedWrites, recordSteps } from "./steps.ts";
 
 const selected = memory.data(registerBytes, registerBytes);
 
 /** The gates that this instance has evaluated. */
 let gates: f64 = 0;
 
+/** Comparing a feature with its next value costs as much as so many gates. */
+const gatesPerWrite = 3;
+
 export function gateCount(): f64 {
-  return gates;
+  return gates + gatesPerWrite * comparedWrites;
 }
 
 /** Runs a program on the first `count` lanes. It fills `trappedLanes` and `excludedLanes`, and records steps. */

@@ -46,7 +46,9 @@ const selected = memory.data(registerBytes, registerBytes);
 
 /** The number of steps, and that of all their flips. */
 export let recordedSteps: u32 = 0;
-export let recordedFlips: usize = 0;
+export let recordedFlips: u64 = 0;
+/** The writes that this instance has executed. */
+export let comparedWrites: f64 = 0;
 
 /** Returns the address from which the offsets count. */
 export function recordsAt(): usize {
@@ -77,6 +79,7 @@ export function recordSteps(instruction: usize): usize {
   const end = wayBits + 4 * word(instruction, stepWayBits);
   if (!lanesWhere(enabled, word(instruction, stepGuard), liveLanes)) return end;
   appendSteps(instruction, wayBits === end ? 1 : 0);
+  comparedWrites += word(instruction, stepWrites);
   for (let at = writes; at < wayBits; at += 8) {
     const feature = word(at, 0);
     if (lanesUnlike(selected, word(at, 1), registers + (feature + 1) * registerBytes, enabled)) appendFlips(feature);
@@ -99,7 +102,7 @@ function listEnabled(operand: u32): u32 {
 
 function appendSteps(instruction: usize, ways: u16): void {
   const count = countLanes(enabled);
-  records.reserve(count * stepBytes);
+  records.reserveForSteps(count * stepBytes);
   recordedSteps += count;
   recordedFlips += count * word(instruction, stepFlips);
   const start = records.start;
@@ -124,7 +127,7 @@ function appendSteps(instruction: usize, ways: u16): void {
 /** Flips a feature in the last step of each selected lane. */
 function appendFlips(feature: u32): void {
   const count = countLanes(selected);
-  records.reserve(count * flipBytes);
+  records.reserveForSteps(count * flipBytes);
   recordedFlips += count;
   const start = records.start;
   const key = exactKey(feature);
