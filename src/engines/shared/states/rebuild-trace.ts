@@ -186,7 +186,7 @@ function stepTo(values: State, states: readonly TraceState[], tools: SearchTools
 }
 
 /** Returns the first result of `test` on the initial states, or on the successors of the last state, as far as they can
- *  be computed. `follower` copies the state, and computes its action. */
+ *  be computed. `follower` adds the action to the state. */
 function findFollower<T>(
   states: readonly TraceState[],
   { problem, evaluator, facts }: SearchTools,
@@ -202,10 +202,11 @@ function findFollower<T>(
     facts.behaviour = behaviour;
   };
   try {
-    return findStep(evaluator, expr, from, (values, action) => {
+    return findStep(evaluator, expr, from, (reused, action) => {
+      const values = reused.slice(); // a nested evaluation overwrites the original
       const result = test(values, () => {
         restore();
-        return { values: values.slice(), action: from === null ? null : action() };
+        return { values, action: from === null ? null : action() };
       });
       restore();
       return result;
