@@ -1,7 +1,12 @@
 import {
   createConnection,
+  ErrorCodes,
   type InitializeParams,
+  Message,
   type MessageReader,
+  type MessageWriter,
+  type RequestMessage,
+  type ResponseMessage,
   StreamMessageReader,
   StreamMessageWriter,
 } from "vscode-languageserver/node";
@@ -25,8 +30,8 @@ export async function serve(settings: Settings, terminal: Terminal, signals: Sig
     const { answerEditor } = await import("./answer-editor.ts");
     answerEditor(connection, client, settings);
   });
-  const reader = holdUntilReady(new StreamMessageReader(process.stdin), ready);
-  const connection = createConnection(reader, new StreamMessageWriter(process.stdout));
+  const writer = new StreamMessageWriter(process.stdout);
+  const connection = createConnection(holdUntilReady(new StreamMessageReader(process.stdin), writer, ready), writer);
   connection.onInitialize((client) => {
     setImmediate(onInitialized, client); // after the reply is sent
     return { serverInfo: { name: "talus", version }, capabilities: capabilitiesFor(client.capabilities) };
@@ -42,15 +47,24 @@ export async function serve(settings: Settings, terminal: Terminal, signals: Sig
   return exitCodes.ok.code;
 }
 
-/** Makes the reader hold back every message after the first until `ready` resolves. Their order is preserved. */
-function holdUntilReady(reader: MessageReader, ready: Promise<void>): MessageReader {
+/** Makes the reader hold back every message after `initialize` until `ready` resolves. Their order is preserved. As the
+ *  protocol demands, an earlier request is refused, and an earlier notification other than `exit` is dropped. */
+function holdUntilReady(reader: MessageReader, writer: MessageWriter, ready: Promise<void>): MessageReader {
   const listen = reader.listen.bind(reader);
-  let isFirst = true;
+  let isInitializing = false;
+  const refuse = ({ id }: RequestMessage): void => {
+    const error = { code: ErrorCodes.ServerNotInitialized, message: "the first request must be 'initialize'" };
+    const response: ResponseMessage = { jsonrpc: "2.0", id, error };
+    void writer.write(response);
+  };
   reader.listen = (callback) =>
     listen((message) => {
-      if (isFirst) callback(message);
-      else void ready.then(() => callback(message));
-      isFirst = false;
+      if (isInitializing) void ready.then(() => callback(message));
+      else if (Message.isRequest(message)) {
+        isInitializing = message.method === "initialize";
+        if (isInitializing) callback(message);
+        else refuse(message);
+      } else if (Message.isNotification(message) && message.method === "exit") callback(message);
     });
   return reader;
 }

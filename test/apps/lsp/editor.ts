@@ -50,12 +50,17 @@ export class Editor {
     this.connection.listen();
   }
 
-  /** Starts a server in a folder with `files`. */
-  static async start(files: Readonly<Record<string, string>>, capabilities: ClientCapabilities = {}): Promise<Editor> {
+  /** Starts a server in a folder with `files`. `early` runs before the request `initialize`. */
+  static async start(
+    files: Readonly<Record<string, string>>,
+    capabilities: ClientCapabilities = {},
+    early?: (editor: Editor) => Promise<void>,
+  ): Promise<Editor> {
     const directory = mkdtempSync(join(tmpdir(), "talus-lsp-"));
     for (const [name, text] of Object.entries(files)) writeFileSync(join(directory, name), text);
     const editor = new Editor(directory);
     started.push(editor);
+    await early?.(editor);
     const rootUri = pathToFileURL(directory).href;
     await editor.connection.sendRequest(InitializeRequest.type, {
       processId: process.pid,

@@ -46,6 +46,15 @@ test("diagnostics follow edits, and are published for the file that has the faul
   expect(await editor.diagnosticsOf("Count.cfg", (lines) => lines.length === 0)).toEqual([]);
 });
 
+test("before initialize, a notification is dropped and a request is refused", async () => {
+  const editor = await Editor.start({ "Count.tla": count, "Count.cfg": config }, {}, async ({ connection }) => {
+    await connection.sendNotification("$/setTrace", { value: "off" });
+    await expect(connection.sendRequest("workspace/symbol", { query: "" })).rejects.toMatchObject({ code: -32002 });
+  });
+  await editor.open("Count.tla", count);
+  expect(await editor.diagnosticsOf("Count.tla", () => true)).toEqual([]);
+}, 20_000);
+
 test("go to definition works across modules", async () => {
   const user = module("User", "EXTENDS Count", "Both == Fine /\\ Small");
   const editor = await Editor.start({ "Count.tla": count });
