@@ -13,7 +13,7 @@ export interface System {
   readonly read: (path: string) => string;
   /** Runs a program and returns its output. */
   readonly run: (program: string, args: readonly string[]) => string;
-  readonly kill: (pid: number, signal: "SIGKILL" | 0) => void;
+  readonly kill: (pid: number, signal: "SIGKILL" | "SIGTSTP" | 0) => void;
   readonly rename: (from: string, to: string) => void;
   readonly sleep: (milliseconds: number) => void;
   readonly userName: () => string;
@@ -113,6 +113,31 @@ export function startTimeOf(pid: number, system: System = thisSystem): string | 
   // After the command's name in parentheses, the first field is the state ("Z": zombie), and the 20th the start time.
   const { 0: state, 19: startTime = "" } = status.replace(/^.*\) /s, "").split(" ");
   return state === "Z" ? null : startTime;
+}
+
+/** Whether the process may use its terminal: it is not a background job of a shell. True if the system does not say. */
+export function isInForeground(pid: number, system: System = thisSystem): boolean {
+  if (system.platform === "win32") return true;
+  const groups = attempt(() => {
+    if (system.platform !== "linux")
+      return system
+        .run("/bin/ps", ["-o", "pgid=", "-o", "tpgid=", "-p", `${pid}`])
+        .trim()
+        .split(/\s+/);
+    // After the command's name in parentheses, the third field is its process group, and the sixth the terminal's.
+    const { 2: own, 5: foreground } = system
+      .read(`/proc/${pid}/stat`)
+      .replace(/^.*\) /s, "")
+      .split(" ");
+    return [own, foreground];
+  });
+  const [own, foreground] = (groups ?? []).map(Number);
+  return !(foreground > 0) || own === foreground;
+}
+
+/** Suspends this process and the rest of its job, as Ctrl-Z does outside raw mode. Windows has no job control. */
+export function suspendJob(system: System = thisSystem): void {
+  if (system.platform !== "win32") attempt(() => system.kill(0, "SIGTSTP")); // 0 means the own process group
 }
 
 /** The longest pause between two attempts to rename, in milliseconds. */

@@ -35,7 +35,7 @@ export function liveProgress(options: ProgressOptions): Progress {
     if (running.size === 0) return;
     shownAt = options.now();
     const line = statusLine([...running.values()], checked, options);
-    options.overwrite(paint.note(line.slice(0, options.width() - 1)));
+    options.overwrite(paint.note(fitted(line, options.width() - 1)));
   };
   const stopTimer = repeatEvery(0.5, show);
   let ended = false;
@@ -53,6 +53,21 @@ export function liveProgress(options: ProgressOptions): Progress {
       ended = true;
     },
   };
+}
+
+/** Shortens a status line to `columns`. It first loses the count of generated states, and then whole parts from the
+ *  right, the time last. A single part is cut between words. */
+function fitted(line: string, columns: number): string {
+  const parts = line.split(" · ");
+  const isTooLong = (): boolean => parts.join(" · ").length > columns;
+  const isTime = (part: string): boolean => /^[\d.]+ s$/.test(part);
+  const generated = parts.findIndex((part) => part.endsWith(" states generated"));
+  if (isTooLong() && generated >= 0 && parts.some((part) => part.includes(" distinct"))) parts.splice(generated, 1);
+  while (isTooLong() && parts.length > 1) {
+    const last = parts.findLastIndex((part, i) => i > 0 && !isTime(part));
+    parts.splice(last, 1); // -1, for the time, removes it
+  }
+  return isTooLong() ? parts[0].slice(0, Math.max(0, parts[0].lastIndexOf(" ", columns))) : parts.join(" · ");
 }
 
 /** So many finished steps have a line each; later ones at most every second, for a search may have 100,000 of them. */

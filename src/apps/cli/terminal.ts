@@ -1,6 +1,8 @@
 import { terminalText } from "../../core/diagnostic/terminal-text.ts";
 import { escapeGithubLog } from "../../base/escape.ts";
+import { isInForeground } from "../../base/platform.node.ts";
 import { addressRedactor } from "../../commands/cluster/address.ts";
+import { epochMilliseconds } from "../../runtime/clock.ts";
 
 /** The streams of the process and what they can show. */
 export interface Terminal {
@@ -10,13 +12,13 @@ export interface Terminal {
   printCommands(text: string): void;
   /** Diagnostics and progress: stderr. */
   tell(text: string): void;
-  /** Writes over the last line of stderr, which has no line break yet. */
+  /** Writes over the last line of stderr, which has no line break yet. A background job writes only whole lines. */
   overwrite(text: string): void;
   readonly color: boolean; // of stdout
   readonly errorColor: boolean; // of stderr
   /** Whether the locale or the terminal may lack Unicode. */
   readonly ascii: boolean;
-  /** Clears the screen, if stdout is one. */
+  /** Clears the screen, if stdout is one and the job is in the foreground. */
   clear(): void;
   /** Does a person watch stderr? Then the progress is live. */
   readonly live: boolean;
@@ -52,20 +54,38 @@ export function processTerminal(): Terminal {
   const redact = addressRedactor(process.argv.slice(2));
   const escaped = (text: string): string =>
     process.env.GITHUB_ACTIONS === "true" ? escapeGithubLog(redact(text)) : redact(text);
+  const ownsScreen = foregroundTest();
+  const isScreen = process.stdout.isTTY === true && process.env.TERM !== "dumb";
   return {
     print: (text) => out(escaped(terminalText(text, color))),
     printCommands: (text) => out(terminalText(text, false)),
     tell: (text) => errors(escaped(terminalText(text, errorColor))),
-    overwrite: (text) => errors(`\r\u001b[K${terminalText(text, errorColor)}`),
+    overwrite: (text) => {
+      if (ownsScreen()) errors(`\r\u001b[K${terminalText(text, errorColor)}`);
+      else if (text.endsWith("\n")) errors(terminalText(text, errorColor));
+    },
     color,
     errorColor,
     ascii: lacksUnicode(),
-    clear: () => out(process.stdout.isTTY === true && process.env.TERM !== "dumb" ? "\u001b[H\u001b[2J\u001b[3J" : ""),
+    clear: () => out(isScreen && ownsScreen() ? "\u001b[H\u001b[2J\u001b[3J" : ""),
     live: process.stderr.isTTY === true && process.env.TERM !== "dumb",
     failure: () => failure,
     width: Math.max(40, Math.min(process.stdout.columns ?? 100, 140)),
     columns: () => columnsOf(process.stdout),
     errorColumns: () => columnsOf(process.stderr),
+  };
+}
+
+/** The answer is kept for this long, since a program has to be started for it outside Linux. */
+const foregroundMilliseconds = 500;
+
+/** Returns a function that tells whether this process is in the foreground, which `fg` and `bg` change at any time. */
+function foregroundTest(): () => boolean {
+  let [isForeground, testedAt] = [true, -Infinity];
+  return () => {
+    if (epochMilliseconds() - testedAt >= foregroundMilliseconds)
+      [isForeground, testedAt] = [isInForeground(process.pid), epochMilliseconds()];
+    return isForeground;
   };
 }
 

@@ -2,6 +2,7 @@
 import { resolve } from "node:path";
 import { paintFor } from "../../core/diagnostic/index.ts";
 import { fileStamp } from "../../base/file-stamp.node.ts";
+import { isInForeground } from "../../base/platform.node.ts";
 import type { Terminal } from "./terminal.ts";
 import { nextKey, type WatchKey } from "./watch-keys.ts";
 import { callAfter } from "../../runtime/timers.node.ts";
@@ -61,7 +62,7 @@ export async function watchFiles(
     const code = await run(files, key === "explain");
     process.exitCode = code;
     const isIdle = !signal.aborted && !files.stale.aborted;
-    if (isIdle) tell(`Watching for changes; press ${prompt}.`);
+    if (isIdle) tell(`Watching for changes${hasKeys && !isInForeground(process.pid) ? "" : `; press ${prompt}`}.`);
     key = isIdle && hasKeys ? await nextKey(process.stdin, polling) : null;
     if (key !== null) pressed.abort();
     await polling;

@@ -93,7 +93,7 @@ test("a live line fits the terminal, also after a resize", () => {
   vi.advanceTimersByTime(500);
   progress.end();
   width = 80;
-  expect(written).toBe("<over>step 2 of 10 · NoSplitB<over>step 2 of<over>");
+  expect(written).toBe("<over>step 2 of 10 · 0.0 s<over>step 2 of<over>");
 });
 
 test("the status line says what is known, what runs, and the forecast", () => {
@@ -114,5 +114,21 @@ test("the status line says what is known, what runs, and the forecast", () => {
   expect(line()).toBe("checked to step 3 · exploring (12K states) · about 2 min left · 5 s");
   progress.step({ ...common, engine: "bounded", depth: 4, plan: { leader: "bounded", awaits: "a shorter trace" } });
   expect(line()).toBe("error found, seeking a shorter trace · bounded search at step 4 · 5 s");
+  progress.end();
+});
+
+test.each([
+  [120, "step 21 · 21,389,058 states generated · 2,376,562 distinct (182,812/s) · 1,204,117 queued · 13.0 s"],
+  [80, "step 21 · 2,376,562 distinct (182,812/s) · 1,204,117 queued · 13.0 s"],
+  [60, "step 21 · 2,376,562 distinct (182,812/s) · 13.0 s"],
+  [30, "step 21 · 13.0 s"],
+  [10, "step 21"],
+  [7, "step"],
+])("a line of %i columns loses whole parts, and never a part of a number", (columns, line) => {
+  now = 13_000;
+  const progress = liveProgress({ ...options, width: () => columns });
+  const states = { generated: 21_389_058, distinct: 2_376_562, queue: 1_204_117 };
+  progress.step({ depth: 21, seconds: 13, terms: 0, states });
+  expect(written).toBe(`<over>${line}`);
   progress.end();
 });
