@@ -7,15 +7,20 @@ import { tuning } from "./tuning.ts";
 // them can run out alone. Heap limits cover neither typed arrays nor one huge allocation. Those are caught by the
 // watchdog of `supervise.node.ts`, which limits the resident memory of the whole process.
 
-/** Returns the budget of a run without `--memory`, from the bytes of the machine, of its container and of its
- *  control groups. Without a container limit, Node reports undefined, 0 or about 2^64. */
-export function defaultMegabytes(
+/** Returns the memory that the system allows, from the bytes of the machine, of its container and of its control
+ *  groups. Without a container limit, Node reports undefined, 0 or about 2^64. */
+function availableMegabytes(
   machine: number = totalmem(),
   container: number | undefined = process.constrainedMemory(),
   group: number = memoryLimit(),
 ): number {
+  return Math.min(machine, container || Infinity, group) / 2 ** 20;
+}
+
+/** Returns the budget of a run without `--memory`. */
+export function defaultMegabytes(...limits: Parameters<typeof availableMegabytes>): number {
   const { defaultShare, overhead, minHeap } = tuning.memory;
-  const available = Math.min(machine, container || Infinity, group) / 2 ** 20;
+  const available = availableMegabytes(...limits);
   return Math.max(minHeap, Math.floor(Math.min(available * defaultShare, available - overhead)));
 }
 
@@ -46,9 +51,11 @@ export function processesWithin(budget: number = defaultMegabytes()): number {
 /** The key of a flag in shared memory, which is 1 once any thread of a supervised process has loaded Z3. */
 const z3Flag = "talus.z3";
 
-/** Returns a function that gives the resident memory which this process may have. Call it before starting workers. */
-export function residentLimit(budget: number): () => number {
-  const { overhead, reserve, z3 } = tuning.memory;
+/** Returns a function that gives the resident memory which this process may have. Call it before starting workers.
+ *  Z3 gets no more than the budget leaves of the `available` memory, so that Talus ends the run before the system does. */
+export function residentLimit(budget: number, available: number = availableMegabytes()): () => number {
+  const { overhead, reserve } = tuning.memory;
+  const z3 = Math.max(0, Math.min(tuning.memory.z3, available - budget - overhead));
   const hasZ3 = new Int32Array(new SharedArrayBuffer(4));
   setEnvironmentData(z3Flag, hasZ3);
   return () => budget + overhead - reserve + z3 * Atomics.load(hasZ3, 0);

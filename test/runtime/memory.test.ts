@@ -4,7 +4,13 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { frameReader, writeFrame } from "../../src/runtime/frames.node.ts";
-import { defaultMegabytes, heapOfWorker, megabytesOfProcess } from "../../src/runtime/memory.node.ts";
+import {
+  allowForZ3,
+  defaultMegabytes,
+  heapOfWorker,
+  megabytesOfProcess,
+  residentLimit,
+} from "../../src/runtime/memory.node.ts";
 
 // In megabytes. The default is 60% of the available memory, but leaves at least 300. Without a container limit, Node
 // reports 0 or a huge number.
@@ -19,6 +25,19 @@ test.each([
 
 test("the default budget is a share of a parent group's limit, which Node does not report", () => {
   expect(defaultMegabytes(256 * 2 ** 30, 0, 8 * 2 ** 30)).toBe(4915);
+});
+
+test.each([512, 1024, 2048, 3000])("with Z3, the resident limit stays below a container of %i MB", (container) => {
+  const limit = residentLimit(defaultMegabytes(2 ** 40, container * 2 ** 20, Infinity), container);
+  allowForZ3();
+  expect(limit()).toBe(container - 120);
+});
+
+test("on a large machine, Z3 gets its whole allowance", () => {
+  const limit = residentLimit(6000, 10_000);
+  expect(limit()).toBe(6180);
+  allowForZ3();
+  expect(limit()).toBe(7204);
 });
 
 test("workers and processes share one budget", () => {
