@@ -81,14 +81,20 @@ const walk = (label: string): string => `procedure Leaf() { l: return }
 procedure Walk(d = 0) { w: if (d = 0) { call Leaf(); ${label} return }; v: call Walk(d - 1); u: assert d = 1; return }
 { m: call Walk(1) }`;
 
-// Algorithms on which the translation has known pitfalls: a tail call in a recursive procedure (W141), and an initial
-// choice that depends on `self` (W142). Columns: the algorithm's body, and the expected result.
+const viaMacro = "macro Go() { call Q() } procedure Q() { q: return }";
+
+// Algorithms on which the translation has known pitfalls: a tail call in a recursive procedure (W141), an initial choice
+// that depends on `self` (W142), and a call of a fair process in a macro (W144). Columns: the algorithm's body, and the expected result.
 test.each([
   [walk(""), "W141 14"],
   [walk("r:"), "0"],
   ["procedure L() { l: return } procedure W(d = 0) { w: call L(); return } { m: call W(1) }", "0"],
   ["process (p \\in 1..2) variables u = self, y \\in 1..u; { a: assert y = 1 }", "W142 0"],
   ["process (p \\in 1..2) variables u = 2, y \\in 1..u; { a: assert y = 1 }", "14"],
+  [`${viaMacro} fair process (p = 1) { a: Go(); b: Go(); c: skip }`, "W144 0"],
+  [`${viaMacro} procedure R() { r: Go(); s: return } fair+ process (p \\in 1..2) { a: call R() }`, "W144 0"],
+  [`${viaMacro} fair process (p = 1) { a: Go(); b: call Q() }`, "0"],
+  [`${viaMacro} process (p = 1) { a: Go(); b: skip }`, "0"],
   ["procedure Q() variable v \\in {1, 2}; { q: return } { a: call Q() }", "E159 150"],
   ["variable f = <<0, 0>>; { a: f[IF f[1] = 0 THEN 2 ELSE 1] := 1; assert f = <<0, 1>> }", "0"],
 ])("the algorithm %s gives %s", async (body, expected) =>

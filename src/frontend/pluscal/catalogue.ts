@@ -86,6 +86,11 @@ export const plusCalCatalogue = {
       `this does not refer to the ${p.kind} '${p.from}'${p.owner === "" ? "" : ` of ${p.owner}`}, which the translation renames to '${p.to}'`,
     hint: "the translation makes all names unique; give it a name of its own in the algorithm",
   },
+  W144: {
+    text: (p: { procedure: string; process: string }) =>
+      `the fair process '${p.process}' calls '${p.procedure}' only through a macro, so the steps of that procedure are not fair`,
+    hint: "the standard PlusCal translator does the same; call the procedure directly",
+  },
   E156: { text: (p: { opening: string }) => `this '${p.opening}' is not closed before the expression ends` },
   E158: { text: () => "'=' compares; an assignment is written ':='" },
   E159: {

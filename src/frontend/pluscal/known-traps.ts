@@ -1,16 +1,21 @@
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import { isField } from "./block.ts";
 import { plusCalDiagnostic } from "./catalogue.ts";
+import type { Options } from "./options.ts";
 import { type Algorithm, allStatements, type Procedure, type Process } from "./tree.ts";
+import { calledBy } from "./write-fairness.ts";
 
 /**
- * The standard PlusCal translation has two faults, which we reproduce so that both tools have the same states. Warns
- * where an algorithm runs into one (W141, W142). Precondition: macros are expanded.
+ * The standard PlusCal translation has three faults, which we reproduce so that both tools have the same states. Warns
+ * where an algorithm runs into one (W141, W142, W144). Precondition: macros are expanded, and the processes have the
+ * fairness that the options give them.
  */
-export function knownTraps({ procedures, processes }: Algorithm): readonly Diagnostic[] {
+export function knownTraps({ procedures, processes }: Algorithm, options: Options): readonly Diagnostic[] {
+  const fair = options.fairness === "none" ? [] : (processes ?? []).filter(({ fairness }) => fairness !== "none");
   return [
     ...procedures.flatMap((procedure) => lostParameters(procedure, procedures)),
     ...(processes ?? []).flatMap(sharedRanges),
+    ...fair.flatMap((process) => unfairProcedures(process, procedures)),
   ];
 }
 
@@ -47,4 +52,21 @@ function sharedRanges({ relation, variables }: Process): readonly Diagnostic[] {
     if (declaredBy === "=" || dependency === undefined || dependency.text === "self") return [];
     return [plusCalDiagnostic("W142", { name: name.text, other: dependency.text }, dependency.span)];
   });
+}
+
+/**
+ * W144: a fair process passes its fairness on to the procedures that it calls, but the translation collects those calls
+ * before it expands macros. Warns at the first call of each procedure that it misses.
+ */
+function unfairProcedures(process: Process, procedures: readonly Procedure[]): readonly Diagnostic[] {
+  const fair = calledBy(process, procedures);
+  const seen = new Set(fair.map(({ name }) => name.text));
+  const warnings: Diagnostic[] = [];
+  for (const statement of [process, ...fair].flatMap(({ body }) => allStatements(body))) {
+    if (statement.kind !== "call" || seen.has(statement.procedure)) continue;
+    seen.add(statement.procedure);
+    const names = { procedure: statement.procedure, process: process.name.text };
+    warnings.push(plusCalDiagnostic("W144", names, statement.span));
+  }
+  return warnings;
 }

@@ -85,7 +85,7 @@ export function translate(
         checksums: (fairness = options.fairness) =>
           checksumsOfAlgorithm(withFairness(rename(algorithm, true).algorithm, fairness), form.withPc),
       },
-      diagnostics: [...warnings, ...knownTraps(algorithm)],
+      diagnostics: [...warnings, ...knownTraps(withFairness(algorithm, options.fairness), options)],
     };
   } catch (error) {
     if (error instanceof Refusal) return failed([error.diagnostic]);

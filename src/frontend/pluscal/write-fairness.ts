@@ -69,7 +69,7 @@ function notAtLabels(self: Block, labels: readonly string[]): Block {
 }
 
 /** Returns the procedures that a process calls, directly or transitively. */
-function calledBy({ calls }: Process, procedures: readonly Procedure[]): readonly Procedure[] {
+export function calledBy({ calls }: Process, procedures: readonly Procedure[]): readonly Procedure[] {
   const reached = new Set(calls);
   for (const name of reached)
     for (const next of procedures.find((procedure) => procedure.name.text === name)?.calls ?? []) reached.add(next);
