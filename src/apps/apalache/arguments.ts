@@ -86,7 +86,7 @@ export function apalacheHelp(): string {
     return `  ${usage.padEnd(28)}${text}`;
   });
   return [
-    `Usage: talus apalache ${commands.join("|")} [OPTIONS] SPEC.tla\n       talus apalache version\n`,
+    `Usage: talus apalache ${commands.join("|")} [OPTIONS] SPEC.tla\n       talus apalache config --enable-stats=BOOL\n       talus apalache version\n`,
     ...optionLines,
     `\nIgnored: --${ignoredValues.join(" --")}\n         --${ignoredSwitches.join(" --")}\n`,
   ].join("\n");
@@ -97,11 +97,12 @@ export function apalacheHelp(): string {
 export function readApalacheArguments(
   args: readonly string[],
   env: NodeJS.ProcessEnv,
-): ApalacheRequest | "help" | "version" {
+): ApalacheRequest | "help" | "version" | "config" {
   const { rest, libraries } = javaArguments(args, "at.forsyte.apalache.tla.Tool", env);
   const { words, given } = parse(rest);
   if (words[0] === "help" || given.has("help") || given.has("h")) return "help";
   if (words[0] === "version" || given.has("version")) return "version";
+  if (words[0] === "config") return configCommand(words, given);
   const { command, spec } = operands(words);
   const stored = readOptionsFile(given.get("config-file") ?? env.CONFIG_FILE);
   rejectUnknown(given, "");
@@ -161,11 +162,19 @@ function parse(args: readonly string[]): {
   return { words: positional.map(String), given };
 }
 
+/** Apalache's command `config` only turns its usage statistics on or off. Throws `UsageError`. */
+function configCommand([, ...operands]: readonly string[], given: ReadonlyMap<string, string>): "config" {
+  if (operands.length > 0) throw new UsageError(`config takes no operand, but is given '${operands[0]}'`);
+  parseBoolean("--enable-stats", given.get("enable-stats"));
+  rejectUnknown(new Map([...given].filter(([name]) => name !== "enable-stats")), "");
+  return "config";
+}
+
 function operands([name, ...files]: readonly string[]): Pick<ApalacheRequest, "command" | "spec"> {
   const command = commands.find((candidate) => candidate === name);
   if (command === undefined) {
     const problem = name === undefined ? "no command is given" : `the command '${name}' is not supported`;
-    throw new UsageError(problem, `the commands are ${commands.join(", ")} and version`);
+    throw new UsageError(problem, `the commands are ${commands.join(", ")}, config and version`);
   }
   if (files.length !== 1) throw new UsageError(`${command} takes one spec, but is given ${files.length}`);
   if (/\.(json|qnt)$/.test(files[0]))

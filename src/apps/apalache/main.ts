@@ -13,7 +13,8 @@ export const main: DropInMain = async (args, terminal, signals) => {
   try {
     const request = readApalacheArguments(args, process.env);
     if (typeof request === "string") {
-      terminal.print(request === "help" ? apalacheHelp() : `${version}\n`);
+      const config = `Talus collects no statistics, so there is nothing to configure.\n${exitLine(apalacheCodes.ok)}`;
+      terminal.print({ help: apalacheHelp(), version: `${version}\n`, config }[request]);
       return apalacheCodes.ok;
     }
     let depth = -1;

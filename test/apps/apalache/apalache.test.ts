@@ -346,3 +346,15 @@ test.each([
   enterFolder({ "G.tla": module("G", "EXTENDS Apalache, Integers", ...lines) });
   expect((await apalache(`check --length=${length} G.tla`)).output).toContain(`The outcome is: ${outcome}`);
 });
+
+test.each([
+  ["--enable-stats=false", 0, "Talus collects no statistics"],
+  ["--enable-stats", 0, "EXITCODE: OK"],
+  ["--enable-stats true", 0, "EXITCODE: OK"],
+  ["--enable-stats=maybe", 255, "--enable-stats takes true or false, not 'maybe'"],
+  ["--colour=true", 255, "the option --colour is not supported"],
+])("config %s exits with %i, and writes nothing", async (options, code, part) => {
+  const { directory, ...ran } = await talus.run(["apalache", "config", ...options.split(" ")]);
+  expect(ran).toMatchObject({ code, stdout: expect.stringContaining(part) });
+  expect(readdirSync(directory)).toEqual([]);
+});
