@@ -1,6 +1,7 @@
 // Bundles one benchmark of benchmarks.js and runs it: `npm run bench -- NAME ARGUMENTS`.
-import { join, parse } from "node:path";
+import { join, parse, resolve, sep } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
+import { parseArgs } from "node:util";
 import { build } from "esbuild";
 import { bundle } from "../build.js";
 import { benchmarks } from "./benchmarks.js";
@@ -47,13 +48,22 @@ function reject(message) {
   process.exitCode = 64;
 }
 
+/** Whether a benchmark has failed to read a file or folder below its option `--checkouts`. */
+function isMissingCheckout({ code, path }) {
+  const { checkouts } = parseArgs({ options: { checkouts: { type: "string" } }, strict: false }).values;
+  if (code !== "ENOENT" || typeof path !== "string" || typeof checkouts !== "string") return false;
+  return resolve(path).startsWith(resolve(checkouts) + sep);
+}
+
 async function run(name) {
   const { main } = await import(pathToFileURL(await compile(name)).href);
   try {
     if (main !== undefined) process.exitCode = await main(process.argv.slice(2), root);
   } catch (error) {
-    if (!String(error.code).startsWith("ERR_PARSE_ARGS")) throw error;
-    reject(`${name}: ${error.message}`);
+    if (isMissingCheckout(error))
+      reject(`${name}: ${error.path} is missing; bench/README.md says which repositories --checkouts must hold`);
+    else if (String(error.code).startsWith("ERR_PARSE_ARGS")) reject(`${name}: ${error.message}`);
+    else throw error;
   }
 }
 

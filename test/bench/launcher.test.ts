@@ -3,6 +3,7 @@ import { existsSync, readdirSync } from "node:fs";
 import { basename, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
+import { temporaryFolder } from "../temporary-folder.ts";
 
 const bench = fileURLToPath(new URL("../../bench", import.meta.url));
 const launch = (...args: string[]) =>
@@ -19,4 +20,9 @@ test("a wrong name lists every benchmark", () => {
 
 test("a benchmark gets the arguments after its name", () => {
   expect(launch("disk", "--bogus")).toMatchObject({ status: 64, stderr: expect.stringContaining("'--bogus'") });
+});
+
+test("a missing checkout is named", () => {
+  const { status, stderr } = launch("deep", "--checkouts", temporaryFolder(), "guided");
+  expect({ status, stderr }).toEqual({ status: 64, stderr: expect.stringMatching(/^deep: .* is missing; .*\n$/) });
 });
