@@ -158,13 +158,16 @@ test("both evaluators skip the same steps, and what they conclude holds whatever
 }, 3_600_000);
 
 test("a search that chooses undefined values freely succeeds only if every value does", async () => {
+  let successes = 0;
   const isRight = fc.asyncProperty(partialSpecs(), async ({ text }) => {
     const spec = { text, deadlock: false };
     const { verdict } = await search(skipping(problemWith(spec, null)), { choosesUndefined: true });
-    if (verdict.kind === "holds")
-      for (const value of valuesForUndefined) expect(enumerated(problemWith(spec, value))).toBe("none");
+    fc.pre(verdict.kind === "holds"); // only a success counts as a run
+    successes++;
+    for (const value of valuesForUndefined) expect(enumerated(problemWith(spec, value))).toBe("none");
   });
   await fc.assert(isRight, { numRuns: 4 * scale });
+  expect(successes).toBeGreaterThan(0);
 }, 3_600_000);
 
 test("expressions of all kinds are undefined in the same states for both evaluators", async () => {

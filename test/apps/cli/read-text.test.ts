@@ -30,7 +30,7 @@ const unix = process.platform !== "win32";
 const isRoot = process.getuid?.() === 0;
 
 // A file gives its text, or the reason why it cannot be read. A missing file gives neither.
-test.each<{ readonly path: string; readonly text?: string; readonly reason?: string | null; readonly skip?: boolean }>([
+test.for<{ readonly path: string; readonly text?: string; readonly reason?: string | null; readonly skip?: boolean }>([
   { path: at("plain"), text: "漢 é\n" },
   { path: at("marked"), text: "a" },
   { path: at("little"), text: "é = 1" },
@@ -46,8 +46,9 @@ test.each<{ readonly path: string; readonly text?: string; readonly reason?: str
   { path: at("pipe"), reason: "it is a pipe, not a regular file; write the text to a file first", skip: !unix },
   { path: "/dev/zero", reason: "it is a device, not a regular file; write the text to a file first", skip: !unix },
   { path: at("locked"), reason: "permission denied", skip: !unix || isRoot },
-])("reading $path", ({ path, text, reason, skip }) => {
-  if (skip !== true) expect(readText(path)).toEqual({ text: text ?? null, reason: reason ?? null });
+])("reading $path", ({ path, text, reason, skip }, context) => {
+  context.skip(skip === true);
+  expect(readText(path)).toEqual({ text: text ?? null, reason: reason ?? null });
 });
 
 test("no more than the limit is read, whatever size the file reports", () => {

@@ -263,7 +263,8 @@ describe("successors", () => {
       return void expect(failureOf(specOf(xy(next)), () => successors(specOf(xy(next))))).toContain("E520");
     expect(successors(specOf(xy(next)))).toEqual(expected);
   });
-  test.each(cases.filter((c) => !c.next.includes("{} :")).map((c) => ({ ...c, title: c.next.replace(/\s+/g, " ") })))(
+  const withSteps = cases.filter((c) => !c.next.includes("{} :") && c.expected.length > 0);
+  test.each(withSteps.map((c) => ({ ...c, title: c.next.replace(/\s+/g, " ") })))(
     "Next is true of every step found: $title",
     ({ next }) => {
       const spec = specOf(xy(next));

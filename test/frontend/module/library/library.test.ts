@@ -172,7 +172,7 @@ test("an error inside a library module is shown where the user's text enters it"
 });
 
 test("every module resolves, also all of them together", () => {
-  for (const module of libraryModules.keys()) lowered(module, ["TRUE"]);
+  for (const module of libraryModules.keys()) expect(() => lowered(module, ["TRUE"]), module).not.toThrow();
 });
 
 test("the environment is in no message", () => {
