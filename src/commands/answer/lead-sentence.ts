@@ -17,7 +17,10 @@ export function leadSentence({ verdict, others, details, obligations = [] }: Che
   // a depth implies that the assumptions hold
   const checks = required.filter(({ kind }) => kind !== "assumption" || verdict.depth < 0);
   const decided = checks.filter(({ result }) => result.status !== "unchecked");
-  const isAtDepth = ({ result }: Obligation): boolean => result.status === "holds" && result.depth === verdict.depth;
+  // a search to some depth has expanded the states before it
+  const isAtDepth = ({ kind, result }: Obligation): boolean =>
+    (result.status === "holds" ? result.depth : -1) === verdict.depth - (kind === "deadlock" ? 1 : 0) &&
+    (result.status === "holds" || kind === "deadlock");
   const reasons = [...new Set(unknowns.map(whyUnknown))].join("; ");
   if (decided.length === 0 || checks.every(isAtDepth))
     return headline({ ...verdict, reason: "incomplete", detail: reasons });

@@ -113,23 +113,30 @@ export function unknownIn(evidence: Evidence<unknown> | null | undefined): Unkno
 const earn = (claim: Claim): Success => claim as Success;
 
 function decide(obligation: Obligation, evidence: Evidence<unknown>): Obligation {
-  const resultOf = (): ObligationResult => {
-    if (refutedIn(evidence).some((id) => isSame(id, obligation))) return { status: "violated" };
-    const coverage = strongest(evidence.covered, obligation);
-    if (coverage === undefined || !decides(coverage, obligation))
-      return obligation.result.status === "unchecked"
-        ? obligation.result
-        : { status: "unchecked", reason: "no engine decided it" };
-    if (!isAboutBehaviours(obligation))
-      return { status: "proved", within: coverage.isDepthFirst === true ? ["a depth-first search"] : [] };
-    const within = [
-      ...coverage.within.filter((one) => !isFirstStepsRestriction(one)).map((one) => restrictionText([one])),
-      ...(coverage.sampled === undefined ? [] : ["the visited states"]),
-    ];
-    const depth = Math.max(0, coverage.depth);
-    return coverage.extent === "all" ? { status: "proved", within } : { status: "holds", depth, within };
-  };
-  return { ...obligation, result: resultOf() };
+  const result = resultOf(obligation, evidence);
+  if (obligation.kind !== "deadlock" || result.status !== "holds") return { ...obligation, result };
+  // The deepest states are checked but not expanded, so one of them may be a deadlock.
+  if (result.depth > 0) return { ...obligation, result: { ...result, depth: result.depth - 1 } };
+  // A search that was asked to end at the initial states was not asked for deadlocks.
+  const required = obligation.required && strongest(evidence.covered, obligation)?.extent === "stopped";
+  return { ...obligation, required, result: { status: "unchecked", reason: "no state was expanded" } };
+}
+
+function resultOf(obligation: Obligation, evidence: Evidence<unknown>): ObligationResult {
+  if (refutedIn(evidence).some((id) => isSame(id, obligation))) return { status: "violated" };
+  const coverage = strongest(evidence.covered, obligation);
+  if (coverage === undefined || !decides(coverage, obligation))
+    return obligation.result.status === "unchecked"
+      ? obligation.result
+      : { status: "unchecked", reason: "no engine decided it" };
+  if (!isAboutBehaviours(obligation))
+    return { status: "proved", within: coverage.isDepthFirst === true ? ["a depth-first search"] : [] };
+  const within = [
+    ...coverage.within.filter((one) => !isFirstStepsRestriction(one)).map((one) => restrictionText([one])),
+    ...(coverage.sampled === undefined ? [] : ["the visited states"]),
+  ];
+  const depth = Math.max(0, coverage.depth);
+  return coverage.extent === "all" ? { status: "proved", within } : { status: "holds", depth, within };
 }
 
 /**

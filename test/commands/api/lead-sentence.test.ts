@@ -20,7 +20,7 @@ test.each<[run: (model: Model) => Promise<Checked>, config: string, more: string
     (model) => dfs(model, { length: 1 }),
     "PROPERTY Back",
     "",
-    "Back was not checked; Small and deadlock freedom hold up to 1 step",
+    "Back was not checked; Small holds up to 1 step; deadlock freedom holds up to 0 steps",
   ],
   [
     (model) => prove(model, { workers: 1 }),
@@ -32,7 +32,7 @@ test.each<[run: (model: Model) => Promise<Checked>, config: string, more: string
     (model) => explore(model, { depth: 1 }),
     "POSTCONDITION Done",
     "Done == TRUE",
-    "Done was not checked; Small and deadlock freedom hold up to 1 step",
+    "Done was not checked; Small holds up to 1 step; deadlock freedom holds up to 0 steps",
   ],
   [
     dfs,

@@ -85,11 +85,11 @@ const kinds = [
 ] as const;
 
 test.each<[string, Verdict]>([
-  ["all 3 3 3 - - all - -", bounded(3)],
+  ["all 3 3 2 - - all - -", bounded(3)],
   ["all all all all all - all - -", complete(3, { temporal: ["P"] })],
   ["all all all all - - - - -", proved({ properties: ["P", "no deadlock"] })],
   ["all - - - all - - - -", proved({ properties: ["Q"], byStateGraph: ["P"] })],
-  ["all 0 0 0 - - - - -", unknown(0)],
+  ["all 0 0 - - - - - -", unknown(0)],
   ["- - - - - - - - -", unknown(-1)],
   ["all - - - - - - - -", unknown(3, { otherwise: "no error" })],
   ["- - - - - - - - -", rejection],
