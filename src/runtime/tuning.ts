@@ -551,6 +551,8 @@ export const tuning = {
     coverage: { share: 0.5, max: 5 },
     /** The same for saving hints. */
     history: { share: 0.2, max: 1 },
+    /** The least work seconds of the searches for bad prefixes and for disputed values, after the answer. */
+    sideQuery: 2,
     /** The part that a stage gets before the main query, at most `max` seconds, since it delays any counterexample. */
     before: { share: 0.25, max: 20 },
     /** Work beside the main query starts after `delay` seconds, or after this share of a time limit, but not before `min`. */

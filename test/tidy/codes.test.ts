@@ -9,7 +9,7 @@ const entries = sourceFiles(["src", "encodings"], [".ts"]).flatMap((file) =>
 /** Where the codes of a range may be defined, see `diagnosticsOf`. */
 const homes: Readonly<Record<string, RegExp>> = {
   1: /^src\/frontend\/(syntax|pluscal)\//,
-  2: /^src\/frontend\/(module|lower|quint)\//,
+  2: /^src\/frontend\/(module|lower|quint|value-flow)\//,
   3: /^src\/frontend\/(config|lower|generate|value-flow)\//,
   4: /^src\/frontend\/lower\//,
   5: /^(src\/semantics\/(evaluator|verdict)|encodings\/tla)\//,

@@ -1,6 +1,6 @@
 // Decides what `talus apalache check` and `simulate` report. Printing is left to `run-apalache.ts`.
 import { type Checked, isCounterexample, type NoError, noErrorIn, type Verdict } from "../../commands/answer/index.ts";
-import { longestBehaviour } from "../../commands/api/apalache-queries.ts";
+import { completedWarnings, longestBehaviour } from "../../commands/api/apalache-queries.ts";
 import { invariant } from "../../base/invariant.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import type { Trace } from "../../core/trace/index.ts";
@@ -85,14 +85,12 @@ async function search(model: Model, request: SearchRequest, options: Options): P
   const problem = pose(model, { traceInvariants: true }).problem;
   // without a SPECIFICATION, a lasso that violates a temporal property must be closed by a step of Next
   const stutters = model.config?.specification != null || (problem?.liveness.length ?? 0) === 0;
-  const apalacheSemantics: Options = { stutters, choosesUndefined: true, needsLasso: true };
+  const apalacheSemantics: Options = { stutters, choosesUndefined: true, needsLasso: true, length, looksBeyond: false };
   const last = await check(model, {
     ...options,
     ...apalacheSemantics,
     ...(maxErrors > 1 ? { maxErrors, view } : {}),
     engines: maxErrors > 1 || !stutters ? ["bounded"] : ["bounded", "explore", "walks"],
-    length,
-    looksBeyond: false,
     findVacuous: false,
     signal: AbortSignal.any([decided.signal, ...(options.signal === undefined ? [] : [options.signal])]),
     onDraft: (partial) => {
@@ -103,7 +101,10 @@ async function search(model: Model, request: SearchRequest, options: Options): P
   });
   // the abort after an early success may turn the final verdict into `unknown`
   const result = last.verdict.kind === "unknown" ? (earlySuccess ?? last) : last;
-  const { verdict, others, warnings } = result;
+  const { verdict, others } = result;
+  const warnings = decided.signal.aborted
+    ? await completedWarnings(result, { ...options, ...apalacheSemantics })
+    : result.warnings;
   if (verdict.kind !== "holds")
     return { kind: "failed", failures: [verdict, ...others.filter(isCounterexample)], warnings, examples: [] };
   const success = noErrorIn(result);

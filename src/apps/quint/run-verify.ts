@@ -83,7 +83,7 @@ function invalid(diagnostics: readonly Diagnostic[], sources: Sources): Report {
 }
 
 /** These concern `quint run`, the generated module and configuration, or steps beyond the bound. */
-const irrelevantWarnings = ["W292", "W299", "W310", "W365", "W731"];
+const irrelevantWarnings = ["W299", "W310", "W365", "W731"];
 
 interface Searched {
   readonly model: Model;

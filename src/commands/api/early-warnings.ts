@@ -2,12 +2,15 @@ import type { CommandName } from "../answer/index.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import { nothingToCheck } from "../../frontend/config/nothing-to-check.ts";
 import { type Model, pose } from "../../frontend/model/index.ts";
+import { disputeCodes } from "../../frontend/value-flow/index.ts";
 import { withQuintHint } from "../runner/answer/quint-wording.ts";
 import { withExpressions } from "../runner/run-alone.ts";
 import { textsOf } from "../stages/pluscal-texts.ts";
 import type { Options } from "./options.ts";
 
 const searches: readonly CommandName[] = ["check", "prove", "explore", "simulate", "dfs"];
+
+const mayBeWithdrawn = (code: string): boolean => disputeCodes.some((own) => own === code);
 
 /** Returns the warnings of a command that are known before its search. It returns none if the model has errors. If its
  *  PlusCal is in doubt, they are about the text that is checked first. */
@@ -29,7 +32,7 @@ export async function earlyWarnings(
   const vacuous = witnesses.length > 0 ? [] : nothingToCheck(model.lowered, model.config, problem);
   const isQuotable = (file: string): boolean => model.sources.get(file) === given.sources.get(file);
   const warnings = [...diagnostics, ...vacuous].filter(
-    ({ severity, span }) => severity === "warning" && isQuotable(span.file),
+    ({ severity, span, code }) => severity === "warning" && isQuotable(span.file) && !mayBeWithdrawn(code),
   );
   return model.quint === undefined ? warnings : warnings.map(withQuintHint);
 }

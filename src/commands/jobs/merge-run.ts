@@ -44,6 +44,7 @@ import { asSample } from "../../engines/shared/states/as-sample.ts";
 import { migrateCoverage } from "./migrate-answer.ts";
 import { answerOf } from "../runner/answer/answer-of.ts";
 import { bugWarning } from "../task/bug-warning.ts";
+import { completedWarnings } from "../runner/completed-warnings.ts";
 import { plans } from "../runner/plans.ts";
 import { runPlan } from "../runner/run-plan.ts";
 import type { Search } from "../runner/stage.ts";
@@ -113,8 +114,11 @@ async function mergeOneText(model: Model, read: ReadFile, options: Options): Pro
       return bugs.length === 0 ? joined : answerOf({ ...joined, warnings: [...joined.warnings, ...bugs] });
     };
     const limits = { signal: options.signal, timeoutSeconds: run.budget.deadline.left() ?? undefined };
-    const merge = (): Promise<Checked> =>
-      runPlan(plans.mergedAnswer, { name: "merge", search, loadEngine: loadStrategy }, instance, limits);
+    const merge = async (): Promise<Checked> => {
+      const command = { name: "merge", search, loadEngine: loadStrategy } as const;
+      const answer = await runPlan(plans.mergedAnswer, command, instance, limits);
+      return { ...answer, warnings: await completedWarnings(answer, limits) };
+    };
     return { constants, answer: await withValueOrderOf(instance, merge) };
   });
   const merged = await Promise.all(merging);

@@ -2,6 +2,7 @@
 // place for evidence. So it cannot change a verdict, and a crash in it costs only its advice.
 import type { Checked, Details } from "../answer/index.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
+import type { Dispute } from "../../frontend/value-flow/index.ts";
 import { bugReport, orBugReport } from "../stages/goals/or-bug-report.ts";
 import type { Options } from "../task/options.ts";
 import type { Command, Part, Query, Stage, Work } from "./stage.ts";
@@ -14,8 +15,8 @@ type AdviceDetail =
 export interface Advice {
   readonly details?: Pick<Details, AdviceDetail> & { readonly [K in Exclude<keyof Details, AdviceDetail>]?: never };
   readonly warnings?: readonly Diagnostic[];
-  /** The code of the answer's warnings that `warnings` renew. */
-  readonly renews?: "W603";
+  /** The codes of the answer's warnings that `warnings` renew. */
+  readonly renews?: readonly ("W603" | Dispute["code"])[];
 }
 
 /** Like `Part`, with `advise` in place of `join`, and without a way to answer or change the main query. */
@@ -48,8 +49,8 @@ export function advisory(name: string, advisor: Advisor): Stage {
       work == null ? undefined : async (turn) => record(await orBugReport(() => work(turn), name));
     const part = guarded(() => advisor(query, command));
     const join = (main: Checked): Checked => {
-      const { details, warnings = [], renews } = guarded(() => part?.advise(main)) ?? {};
-      const kept = main.warnings.filter(({ code }) => code !== renews);
+      const { details, warnings = [], renews = [] } = guarded(() => part?.advise(main)) ?? {};
+      const kept = main.warnings.filter(({ code }) => !renews.some((renewed) => renewed === code));
       return {
         ...main,
         details: { ...main.details, ...details },

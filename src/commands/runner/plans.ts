@@ -1,6 +1,8 @@
 import type { Stage } from "./stage.ts";
+import { badPrefixes } from "../stages/bad-prefixes.ts";
 import { coverage } from "../stages/coverage.ts";
 import { diagnosis } from "../stages/diagnosis.ts";
+import { disputedValues } from "../stages/disputed-values.ts";
 import { explanation } from "../stages/explanation.ts";
 import { fairnessAdvice } from "../stages/fairness-advice.ts";
 import { fit } from "../stages/fit.ts";
@@ -28,6 +30,8 @@ export const plans = {
     valueCounts,
     diagnosis,
     coverage,
+    badPrefixes,
+    disputedValues,
     plusCalTexts,
     witnesses,
     explanation,
@@ -35,16 +39,28 @@ export const plans = {
     hintsFirst,
     foldOrders,
   ],
-  prove: [fairnessAdvice, valueCounts, diagnosis, coverage, plusCalTexts, witnesses, foldOrders],
-  explore: [valueCounts, diagnosis, coverage, plusCalTexts, witnesses, foldOrders],
-  simulate: [history, plusCalTexts, witnesses, hintsFirst],
-  dfs: [plusCalTexts],
-  induct: [plusCalTexts],
+  prove: [
+    fairnessAdvice,
+    valueCounts,
+    diagnosis,
+    coverage,
+    badPrefixes,
+    disputedValues,
+    plusCalTexts,
+    witnesses,
+    foldOrders,
+  ],
+  explore: [valueCounts, diagnosis, coverage, badPrefixes, disputedValues, plusCalTexts, witnesses, foldOrders],
+  simulate: [history, disputedValues, plusCalTexts, witnesses, hintsFirst],
+  dfs: [disputedValues, plusCalTexts],
+  induct: [disputedValues, plusCalTexts],
   /** A query for Apalache's notion of deadlock. */
   longestBehaviour: [undefinedValues],
+  /** For merged jobs, and for `talus apalache`, which ends a search as soon as it has its answer. */
+  warnings: [badPrefixes, disputedValues],
   /** `talus test` tries engines for a model, and then completes the answer of the one that it has chosen. */
   testEngine: [plusCalTexts, witnesses, foldOrders],
-  testAnswer: [coverage],
+  testAnswer: [coverage, badPrefixes, disputedValues],
   /** Jobs, on a cluster or in a folder, are about one text. Their merged answer is about one set of constants. */
   jobs: [plusCalTexts],
   mergedAnswer: [witnesses],

@@ -28,7 +28,7 @@ export const coverage = advisory("goals", (query, { name, loadEngine }) => {
     const scope = scopeOfGoals(query, answer);
     if (isEmpty(scope)) return null; // the run has said so, which is more urgent
     const reportsEmpty = (warnings: readonly Diagnostic[]): boolean => {
-      if (warnings.length > 0) advice = { warnings, renews: "W603" };
+      if (warnings.length > 0) advice = { warnings, renews: ["W603"] };
       return warnings.length > 0;
     };
     const emptiness = emptinessWarnings(problem);
@@ -43,7 +43,7 @@ export const coverage = advisory("goals", (query, { name, loadEngine }) => {
       const own = { ...answer, warnings: answer.warnings.filter(({ code }) => code === "W603") };
       const { warnings, details } = reports.reduce((sofar: Checked, report) => report.addTo(sofar, table), own);
       const { untaken, innerActions } = details;
-      advice = { warnings, renews: "W603", details: { untaken, innerActions, goals: details.goals } };
+      advice = { warnings, renews: ["W603"], details: { untaken, innerActions, goals: details.goals } };
     };
     if (goals.length === 0 && !mayBeEmpty) {
       addReports();

@@ -20,6 +20,7 @@ import { startingWith } from "./first-steps.ts";
 import type { Model } from "./model.ts";
 import { missingConfigCodes, overridesOf } from "./overrides-of.ts";
 import { valueWarnings } from "./value-warnings.ts";
+import { disputesIn, disputeWarnings } from "../value-flow/index.ts";
 import { applyMutation, comparingSteps } from "../mutation/apply-mutation.ts";
 
 /**
@@ -114,7 +115,8 @@ export function pose(model: Model, can: Abilities = {}, more: readonly string[] 
     strict: strict === null ? null : restrict(strict),
     // on demand: workers and derived models need only the problem
     get diagnostics() {
-      return [...diagnostics, ...generated.diagnostics, ...valueWarnings(model, written)];
+      const disputes = mutation === undefined ? disputesIn(generated.problem, model.quint !== undefined) : [];
+      return [...diagnostics, ...generated.diagnostics, ...valueWarnings(model, written), ...disputeWarnings(disputes)];
     },
   };
 }

@@ -33,11 +33,6 @@ export const quintCatalogue = {
       `'${p.path}' is checked as given: \`quint compile\` may have merged declarations of the same name, and dropped assumptions`,
     hint: "check the .qnt file instead",
   },
-  W292: {
-    text: (p: { symbol: string }) =>
-      `an operand of this '${p.symbol}' may be negative, and the result may then differ from that of \`quint run\``,
-    hint: "Talus rounds down, like `quint verify`: -7 / 2 is -4 and -7 % 2 is 1; `quint run` gives -3 and -1",
-  },
   W293: {
     text: () => "this fold may depend on the order of the set, and its result may then differ from that of `quint run`",
     hint: "a run without errors is `unknown` unless Talus can show that for every order; foldl over a list has one order",

@@ -3,7 +3,6 @@ import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import type { Omission } from "../../core/diagnostic/omission.ts";
 import { quintDiagnostic } from "./catalogue.ts";
 import { abandonedCompositions, competingActions, initialReads, sampledConditions } from "./early-actions.ts";
-import { negativeDivisions } from "./negative-division.ts";
 import { lastSegment, type QuintExpr } from "./quint-ir.ts";
 import { reentrantCalls } from "./reentrant-calls.ts";
 import type { Target } from "./scope.ts";
@@ -13,7 +12,7 @@ export interface Differences {
   readonly omissions: readonly Omission[];
 }
 
-/** Returns W292 to W299 for the reached expressions whose value may differ in Quint's simulator. W293 to W298 may hide a
+/** Returns W293 to W299 for the reached expressions whose value may differ in Quint's simulator. W293 to W298 may hide a
  *  violation that the simulator finds, and so are omissions too. `formulas` are those of the run, with its `inits`. */
 export function simulatorDifferences(
   { reached, passed, eager, output, places, globals, folds, checksFolds }: Target,
@@ -25,9 +24,6 @@ export function simulatorDifferences(
     [...new Map(found.map((e) => [e.id, e])).values()].map((e) =>
       warning(operatorOf(e), places.spans.get(e.id) ?? noSpan),
     );
-  const divisions = warn(negativeDivisions(reached, output), (name, span) =>
-    quintDiagnostic("W292", { symbol: name === "idiv" ? "/" : "%" }, span),
-  );
   // such a spec is written for `quint verify`, which reads it as Talus does
   const reads = warn(initialReads(reached, inits), (name, span) => quintDiagnostic("W299", { name }, span));
   const others = [
@@ -38,7 +34,7 @@ export function simulatorDifferences(
     ...warn(abandonedCompositions(reached, passed), (_, span) => quintDiagnostic("W297", {}, span)),
     ...warn(eager.skippedActions, (_, span) => quintDiagnostic("W298", {}, span)),
   ];
-  return { warnings: [...divisions, ...reads, ...others], omissions: others.map(omissionOf) };
+  return { warnings: [...reads, ...others], omissions: others.map(omissionOf) };
 }
 
 /** Returns the omission for a warning about a difference from the simulator. */

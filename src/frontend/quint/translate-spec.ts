@@ -141,7 +141,7 @@ function generate(compiled: Compiled, request: ModelRequest, checksFolds = false
 /** Returns the translation whose folds take every order where they can, and are checked elsewhere. */
 function inEveryOrder(compiled: Compiled, request: ModelRequest, sorted: Generated): Generated | undefined {
   // inlining could hide another difference from its analysis
-  const hasOthers = sorted.warnings.some(({ code }) => code !== "W292" && code !== "W293");
+  const hasOthers = sorted.warnings.some(({ code }) => code !== "W293");
   if (hasOthers) return undefined;
   const { output, init, next, invariants } = compiled;
   const orders = new EveryOrder(output, [init, next, ...invariants], sorted.folds);

@@ -18,8 +18,21 @@ const missingString = ({ subject, tested, possible, near, property }: MissingStr
   (property === null ? "" : `, so ${property} may check less than intended`) +
   (near === null ? "" : `; did you mean ${near}?`);
 
-/** Comparisons that can never be true, and checks that are true by accident. */
+interface Disputed {
+  readonly symbol: string;
+  /** A search has met such operands. */
+  readonly isCertain: boolean;
+}
+
+const negativeOperand = ({ symbol, isCertain }: Disputed): string =>
+  `an operand of this '${symbol}' ${isCertain ? "is negative in a checked behaviour" : "may be negative"}, and other tools then round differently`;
+
+/** Comparisons that can never be true, checks that are true by accident, and values on which other tools disagree. */
 export const valueFlowCatalogue = {
+  W292: {
+    text: negativeOperand,
+    hint: "Talus rounds down: -7 / 2 and 7 / -2 are -4, and -7 % 2 is 1; `quint run` gives -3, -3 and -1, and so may `quint verify`",
+  },
   W360: {
     text: missingString,
     hint: "one of the two strings is probably misspelled",
@@ -49,6 +62,15 @@ export const valueFlowCatalogue = {
     text: (p: { isExists: boolean; names: string }) =>
       `this ${p.isExists ? "disjunct" : "conjunct"} is inside the quantifier over ${p.names}, so it is lost when the set is empty`,
     hint: "a quantifier extends as far as possible: put it in parentheses, or use a bulleted list",
+  },
+  W366: {
+    text: negativeOperand,
+    hint: "Talus rounds down, like TLC; Apalache gives -3 for 7 \\div -2, which TLA+ leaves undefined, and rounds constants towards zero",
+  },
+  W367: {
+    text: ({ isCertain }: Disputed) =>
+      `this Map ${isCertain ? "has two values for one key in a checked behaviour" : "may have two values for one key"}, and other tools then disagree`,
+    hint: "Talus takes the last value, like `quint run`; `quint verify` takes the first",
   },
 } as const satisfies Catalogue;
 

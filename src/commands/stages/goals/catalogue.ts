@@ -1,6 +1,6 @@
 import { type Catalogue, diagnosticsOf } from "../../../core/diagnostic/diagnostic.ts";
 
-/** The diagnostics about premises that a run has not made true, and about witnesses. */
+/** The diagnostics about premises that a run has not made true, about witnesses, and about bad prefixes. */
 export const premiseCatalogue = {
   W612: {
     text: (p: { name: string; isSet: boolean; isAboutAllStates: boolean }) =>
@@ -22,6 +22,11 @@ export const premiseCatalogue = {
   W616: {
     text: (p: { name: string }) => `Next never calls the action ${p.name}, so the witness is read as a formula`,
     hint: "a step of any other action may satisfy it; add the action to Next, or put the witness in parentheses",
+  },
+  N619: {
+    text: (p: { names: readonly string[]; length: number }) =>
+      `a limited search has not decided whether up to ${p.length} steps violate ${p.names.join(", ")} whatever follows them`,
+    hint: "such steps are not a counterexample without a fair continuation; `talus check --engine bounded` searches for them longer",
   },
 } as const satisfies Catalogue;
 

@@ -9,9 +9,9 @@ import { withinLimits } from "../../portfolio/strategy.ts";
 import { tuning } from "../../../runtime/index.ts";
 import { defaultLength, type Options } from "../../task/options.ts";
 import { inlineOptions } from "../../task/run.ts";
-import { auxiliaryQuery } from "../../runner/auxiliary-query.ts";
 import { runAlone } from "../../runner/run-alone.ts";
 import type { Command, Query, Search, Turn } from "../../runner/stage.ts";
+import { sideQuery } from "../side-query.ts";
 
 /** The goals of a finished run. `model` poses the problem of the table. */
 export interface GoalTask extends Omit<Query, "search">, Pick<Command, "loadEngine"> {
@@ -78,19 +78,15 @@ export async function askForEmptiness(task: GoalTask, { budget, ask }: Turn): Pr
   const { model, table, answer, loadEngine } = task;
   const isProof = strongest(answer.covered, evaluation)?.basis.kind !== "search" && coveredDepth(answer) === Infinity;
   if (!isProof || loadEngine === undefined || budget.spent() !== null) return [];
-  const { memoryMegabytes, encoding, poll } = task.options;
-  const { signal } = budget.child({ workSeconds: workFor(answer, task.isThorough).engine });
-  const own = { length: 1, findVacuous: true, crossCheck: false, workers: 1, besideOthers: true };
-  const strategy = withinLimits(await loadEngine("bounded"));
+  const share = budget.child({ workSeconds: workFor(answer, task.isThorough).engine });
+  const own = { length: 1, findVacuous: true, crossCheck: false };
   const behaviours = { ...model, problem: problemOfGoals(table.problem, []) };
-  const { warnings } = await ask({
-    ...auxiliaryQuery(behaviours, { ...inlineOptions, ...own, memoryMegabytes, encoding, signal, poll }),
-    search: (one, options) => runAlone("check", strategy, one, options),
-  });
+  const { warnings } = await ask(sideQuery(behaviours, task.options, await loadEngine("bounded"), share, own));
   return warnings.filter(({ code }) => code === "W601" || code === "W602");
 }
 
-function engineOf(answer: Checked, canProve: boolean): EngineName {
+/** Returns the engine that is the most likely to answer another query about the same behaviours. */
+export function engineOf(answer: Checked, canProve: boolean): EngineName {
   if (proofIn(answer) !== undefined) return canProve ? "proof" : "diagrams";
   return answer.engine === "bmc" ? "bounded" : answer.engine === "diagrams" ? "diagrams" : "explore";
 }

@@ -1,0 +1,89 @@
+// Tests the warnings of NOTE(disputed values), which come from the text alone, against the behaviours that a run has checked.
+import type { Checked } from "../answer/index.ts";
+import { conditional, literal } from "../../core/ir/build.ts";
+import type { Check, Problem } from "../../core/ir/ir.ts";
+import {
+  type Dispute,
+  disputeCodes,
+  disputesIn,
+  disputeWarnings,
+  failingOnDisputes,
+  placeOf,
+} from "../../frontend/value-flow/index.ts";
+import { tuning } from "../../runtime/index.ts";
+import { isCounterexample, isSuccess } from "../../semantics/verdict/verdict.ts";
+import { type Advice, advisory } from "../runner/advisory.ts";
+import type { Query, Turn, Work } from "../runner/stage.ts";
+import { coveredDepth, engineOf, workFor } from "./goals/decide-goals.ts";
+import { sideQuery } from "./side-query.ts";
+
+/** Confirms or withdraws each warning. One that a search within the budget does not decide keeps its "may". */
+export const disputedValues = advisory("disputed values", (query) => {
+  if (query.options.besideOthers === true) return null;
+  let advice: Advice | null = null;
+  const after = (answer: Checked): Work | null => {
+    const { problem, model, warnings } = answer;
+    if (problem === null || !warnings.some(({ code }) => disputeCodes.some((own) => own === code))) return null;
+    return async (turn) => {
+      const disputes = disputesIn(problem, model.quint !== undefined);
+      const { confirmed, open } = await searchDisputes(disputes, problem, answer, query, turn);
+      const kept = disputes.filter((one) => open.includes(one) || confirmed.has(placeOf(one.expr.span)));
+      advice = { warnings: disputeWarnings(kept, confirmed), renews: disputeCodes };
+    };
+  };
+  return { after, advise: () => advice };
+});
+
+/** Returns the places at which a disputed value occurs, and the disputes that are neither confirmed nor excluded. */
+async function searchDisputes(
+  disputes: readonly Dispute[],
+  problem: Problem,
+  answer: Checked,
+  { options }: Query,
+  { budget, ask }: Turn,
+): Promise<{ readonly confirmed: ReadonlySet<string>; readonly open: readonly Dispute[] }> {
+  const length = Math.min(
+    checkedLength(answer),
+    options.looksBeyond === false ? (options.length ?? Infinity) : Infinity,
+  );
+  const { loadStrategy } = await import("../portfolio/strategies.ts");
+  const needsSolver = length < Infinity && (problem.program.skipsUndefined === true || answer.engine === "chained");
+  const engine = await loadStrategy(needsSolver ? "bounded" : engineOf(answer, false));
+  const share = budget.child({ workSeconds: Math.max(tuning.stages.sideQuery, workFor(answer, false).engine) });
+  const { undefinedValues, choosesUndefined, seed } = options;
+  const bound = length < Infinity ? { length, bound: length, depth: length } : { length: answer.depth + 1 };
+  const own = { undefinedValues, choosesUndefined, seed, crossCheck: false, ...bound };
+  const confirmed = new Set<string>();
+  let open = disputes;
+  while (open.length > 0 && share.spent() === null) {
+    const failing = withoutVerdicts(failingOnDisputes(problem, open), isSuccess(answer.verdict));
+    const found = await ask(sideQuery({ ...answer.model, problem: failing }, options, engine, share, own));
+    if (isSuccess(found.verdict) && coveredDepth(found) >= length) return { confirmed, open: [] };
+    const place = "diagnostic" in found.verdict ? placeOf(found.verdict.diagnostic.span) : null;
+    const isMet = ({ expr }: Dispute): boolean => placeOf(expr.span) === place;
+    if (place === null || found.verdict.kind === "evaluation-error" || !open.some(isMet)) break;
+    confirmed.add(place);
+    open = open.filter((one) => !isMet(one));
+  }
+  return { confirmed, open };
+}
+
+/** Returns the number of steps that the answer is about. */
+function checkedLength(answer: Checked): number {
+  const { verdict, bound } = answer;
+  if (!isCounterexample(verdict) || verdict.trace.hypothesis !== undefined) {
+    const depth = coveredDepth(answer);
+    return depth < 0 ? (bound ?? Infinity) : depth;
+  }
+  // a deadlock has expanded its last state
+  return verdict.trace.states.length - (verdict.kind === "deadlock" ? 0 : 1);
+}
+
+/** Returns a problem that still evaluates its checks, but violates none. Temporal properties stay only if they hold. */
+function withoutVerdicts(problem: Problem, keepsTemporal: boolean): Problem {
+  const evaluated = (check: Check): Check =>
+    check.role === "required" ? { ...check, expr: conditional(check.expr, literal(true), literal(true)) } : check;
+  const checks = problem.checks.filter(({ role }) => role !== "possible").map(evaluated);
+  const liveness = keepsTemporal ? problem.liveness : [];
+  return { ...problem, checks, liveness, checkDeadlock: false, postcondition: null, periodic: null, alias: null };
+}
