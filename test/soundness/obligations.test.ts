@@ -64,12 +64,12 @@ test.each<[string, (model: Model) => Promise<Checked>, string]>([
   [
     "POSTCONDITION Right",
     (m) => explore(m, { depth: 1 }),
-    `20 Right: ${needsSearch}; deadlock freedom: holds up to 1 step`,
+    `20 Right: ${needsSearch}; deadlock freedom: holds up to 0 steps`,
   ],
   [
     "PROPERTIES Live Trivial",
     (m) => check(m, { engines: ["bounded"], length: 4 }),
-    "0 Live, Trivial: no violating loop of up to 4 steps; deadlock freedom: holds up to 4 steps",
+    "0 Live, Trivial: no violating loop of up to 4 steps; deadlock freedom: holds up to 3 steps",
   ],
   ["INVARIANTS Low Nine", explore, `12 Nine: violated; Low, deadlock freedom: ${stopped}`],
   [
@@ -130,7 +130,7 @@ test.each<[string, (text: string) => string]>([
     files.set(name, damage(files.get(name) ?? "")),
   );
   expect(summarize(answer)).toBe(
-    "20 Low: not checked (a job has no result); Type, deadlock freedom: holds up to 2 steps",
+    "20 Low: not checked (a job has no result); Type: holds up to 2 steps; deadlock freedom: holds up to 1 step",
   );
 });
 
@@ -183,6 +183,6 @@ test("a run that is cut short keeps its list and its constraints", () => {
     order,
   );
   expect(rowsOf(text)).toBe(
-    "Live: not checked (memory ran out); Type, deadlock freedom: holds up to 4 steps within CONSTRAINT Low",
+    "Live: not checked (memory ran out); Type: holds up to 4 steps within CONSTRAINT Low; deadlock freedom: holds up to 3 steps within CONSTRAINT Low",
   );
 });

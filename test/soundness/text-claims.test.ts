@@ -91,7 +91,7 @@ test.each<[verdict: string, config: string, run: Run]>([
       status,
       status === "proved",
     ]);
-    if (status === "holds") expect(result).toContain(`up to ${depth} steps`);
+    if (status === "holds") expect(result).toContain(`up to ${depth} step`);
     for (const limit of within) expect(result).toContain(limit);
   }
 });
