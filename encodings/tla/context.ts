@@ -123,6 +123,8 @@ export interface Machine {
   strings: FreshStrings | null;
   /** Whether an EXCEPT at this span fails for a key outside the domain, where the explicit evaluator warns. */
   mayWarn: (except: Span) => boolean;
+  /** The calls whose names become `LabelSym.inner`. Absent: none. */
+  innerActions?: ReadonlyMap<Expr, string>;
   /** Is told each predicate that is encoded. */
   onPredicate: (encoded: EncodedPredicate) => void;
   /** What measures the cost of expressions; null: nothing does. */

@@ -38,6 +38,10 @@ const rows: readonly (readonly [names: RegExp, range: (usual: number) => TuningR
   [/^stages\.(reserve|before\.share)$/, (usual) => real(usual / 100, 0.5)],
   [/^goals\.(witnesses\.work|complete\.maxWithView)$/, (usual) => real(0, headroom * usual)],
   [/^compiled\.encoding\.(maxInvariant|whole)$/, (usual) => real(0, headroom * usual)],
+  [/^induction\.(step\.isShared|minimizesLater)$/, () => integer(0, 1)],
+  [/^induction\.afterFailure\./, () => real(0.001, never)],
+  [/^lemmas\.suggest\.sufficient$/, (usual) => real(0, headroom * usual)],
+  [/^lemmas\.suggest\.(remembersAtoms|keepsTables)$/, () => integer(0, 1)],
   [/^scheduler\./, (usual) => real(usual / 10, 10 * usual)],
   // Work seconds, though their defaults may be whole numbers.
   [

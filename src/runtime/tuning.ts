@@ -963,6 +963,24 @@ export const tuning = {
     query: 1,
   },
 
+  /** The order of work in an induction. */
+  induction: {
+    step: {
+      /** 1: the parts of an induction and its advice share one encoded step. 0: each encodes its own. */
+      isShared: 1,
+      /** The terms of the steps that are stored. A term takes about 100 bytes, with its share of the guarded values. */
+      maxTerms: 4_000_000,
+      /** A kept step is encoded again once the lemmas of earlier runs have multiplied its terms by `growth`, plus `slack`. */
+      growth: 4,
+      slack: 200_000,
+    },
+    /** 1: a counterexample to induction is minimized only when it is needed. 0: as soon as it is found. */
+    minimizesLater: 1,
+    /** Once an obligation fails, one that needs more than `query` is postponed, and after `patience` all that need a case
+     *  split. */
+    afterFailure: { query: 0.3, patience: 0.5 },
+  },
+
   /** The results of `induct` that a long-lived client keeps. */
   keptResults: {
     /** All of them are copied to each run, which takes a few milliseconds per megabyte. */
@@ -1067,10 +1085,21 @@ export const tuning = {
     blockingQuery: 0.5,
     /** Mined candidates are reported before Spacer only if they are this few: pruning them takes a query for each. */
     maxReported: 40,
-    /** The suggestions of `induct`: the work and size of the sample, the total work, the obligations that get
-     *  suggestions, the lemmas for each, and the further work for lemmas that leave no counterexample,
-     *  with the conflicts of each query. */
-    suggest: { sample: 0.25, states: 4000, seconds: 1.5, obligations: 3, count: 2, sufficient: 1.5, conflicts: 1000 },
+    /** The suggestions of `induct`: the work and size of the sample, the work of the miner, the number of its lemmas, the
+     *  further work for lemmas that leave no counterexample, with the conflicts of each query, and the work of the query
+     *  that confirms them. */
+    suggest: {
+      sample: 0.25,
+      states: 4000,
+      seconds: 1.5,
+      count: 2,
+      sufficient: 1.5,
+      conflicts: 1000,
+      confirmation: 0.5,
+      /** Switches: atoms are memoized within a state, and a long-lived process keeps the truth tables. */
+      remembersAtoms: 1,
+      keepsTables: 1,
+    },
   },
 
   /** The test whether the invariants are inductive as written. Houdini repeats it later, with a large budget. */

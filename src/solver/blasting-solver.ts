@@ -4,7 +4,8 @@ import { satSolver } from "./sat-solver.ts";
 import type { Answer, CheckLimits, Solver } from "./solver.ts";
 import type { Term, TermTable } from "./term/term-table.ts";
 
-const inconclusive = { kind: "unknown", reason: "incomplete", detail: "bit-blasting is inconclusive" } as const;
+/** The answer where the approximation has one that does not carry over. */
+export const inconclusive = { kind: "unknown", reason: "incomplete", detail: "bit-blasting is inconclusive" } as const;
 
 /** Returns a solver for terms with integers, which bit-blasts them for a SAT solver at the next check. With an
  *  approximate precision, only one of "sat" and "unsat" carries over to the original terms; the other becomes

@@ -320,7 +320,13 @@ function application(ax: ActionContext, e: Extract<Expr, { kind: "apply" }>, sta
     ax.label === undefined
       ? undefined
       : { name: definition.name, span: definition.body.span, arguments: labelArguments(cx, e, definition.parameters) };
-  return explore({ ...ax, cx: derive(ax.cx, { env, depth: cx.depth + 1 }), label }, definition.body, start);
+  const entered = withInnerAction(start, ax.cx.machine.innerActions?.get(e));
+  return explore({ ...ax, cx: derive(ax.cx, { env, depth: cx.depth + 1 }), label }, definition.body, entered);
+}
+
+function withInnerAction(o: Outcome, inner: string | undefined): Outcome {
+  if (inner === undefined) return o;
+  return { ...o, labels: o.labels.map(({ guard, value }) => ({ guard, value: value && { ...value, inner } })) };
 }
 
 /** The arguments that are values; actions and operators are not shown. */

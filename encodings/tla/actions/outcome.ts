@@ -19,6 +19,8 @@ export interface LabelSym {
   readonly name: string;
   readonly arguments: readonly { readonly name: string; readonly value: Sym }[];
   readonly span: Span;
+  /** The last of `Machine.innerActions` that the outcome has entered. */
+  readonly inner?: string;
 }
 
 /** One way through an action (or through Init): the condition for it, and what it has assigned so far, by

@@ -6,12 +6,12 @@ import type { Terminal } from "./terminal.ts";
 /** If a run ends this soon after its first verdict, only the final one is shown. */
 const graceSeconds = 0.3;
 
-/** Prints a verdict while the run still looks for a shorter counterexample, or a more general proof. */
+/** Prints a verdict while the run still looks for a shorter counterexample, a more general proof, or advice. */
 export class EarlyVerdict {
   readonly #terminal: Terminal;
   /** The text of the newest verdict. */
   #latest = "";
-  /** The text that was printed early; empty if none was. At most one is printed. */
+  /** The text that was printed early; empty if none was. Later it is only extended. */
   #shown = "";
   /** Cancels the timer. It is set from the first verdict on. */
   #cancel: (() => void) | undefined;
@@ -21,14 +21,19 @@ export class EarlyVerdict {
   }
 
   /** Receives a partial result. The first verdict starts a timer, which prints the newest one. */
-  offer({ early }: Outcome): void {
+  offer({ early, json }: Outcome): void {
     if (early === undefined) return;
     this.#latest = early;
-    this.#cancel ??= deadlineIn(graceSeconds).onExpiry(() => {
-      this.#shown = this.#latest;
-      this.#terminal.overwrite("");
-      this.#terminal.print(wrapWords(this.#shown, this.#terminal.columns()));
-    });
+    if (this.#shown !== "" && json.command === "induct" && early.startsWith(this.#shown)) this.#print();
+    this.#cancel ??= deadlineIn(graceSeconds).onExpiry(() => this.#print());
+  }
+
+  #print(): void {
+    const added = this.#latest.slice(this.#shown.length);
+    if (added === "") return;
+    this.#shown = this.#latest;
+    if (this.#terminal.live) this.#terminal.overwrite("");
+    this.#terminal.print(wrapWords(added, this.#terminal.columns()));
   }
 
   /** Cancels any pending output. */

@@ -39,8 +39,8 @@ export interface Outcome {
   readonly configured?: Pick<Config, "invariants" | "properties"> | null;
   /** The warnings about premises that are never true, which an editor marks. */
   readonly vacuous?: readonly Diagnostic[];
-  /** The beginning of `text` that can be shown before the run ends: a counterexample, its explanation, or the headline
-   *  of a proof. */
+  /** The beginning of `text` that can be shown before the run ends: a counterexample, its explanation, the headline
+   *  of a proof, or the finished parts of an induction. */
   readonly early?: string | undefined;
   /** Its traces have states only with `--json`. */
   readonly json: Report;
@@ -89,7 +89,7 @@ export function outcomeOf(answer: Answer, order: RunOrder, now: number, printed:
     obligations: answer.kind === "checked" && answer.details.mutation === undefined ? answer.obligations : undefined,
     configured: config && { invariants: config.invariants, properties: config.properties },
     vacuous: warnings.filter(({ code }) => code === "W612"),
-    early: answer.command === "explain" ? settledText(sections) : earlyText(answer, order),
+    early: answer.command === "explain" ? settledText(sections) : earlyText(answer, sections, order),
     json: toJson(settings.json ? timed : withoutStates(timed)),
     files: directory === null ? [] : [...files(), ...(settings.html ? resultPageFiles(answer) : [])],
     directory,
@@ -117,8 +117,12 @@ function settledText(sections: readonly Section[]): string | undefined {
   return late < 0 ? undefined : textOf(sections.slice(0, late));
 }
 
-function earlyText(answer: Answer, order: RunOrder): string | undefined {
+function earlyText(answer: Answer, sections: readonly Section[], order: RunOrder): string | undefined {
   if (answer.kind !== "checked" || answer.details.sweep !== undefined) return undefined;
+  const awaited = answer.details.induction?.awaits;
+  // a failure has no late section once only its supports are missing, but an explanation or a profile would be inserted
+  const isWhole = !order.settings.explain && answer.details.profile === undefined;
+  if (awaited !== undefined) return settledText(sections) ?? (isWhole ? textOf(sections) : undefined);
   const text = (): string => inLanguageOf(answer.model, () => verdictsText(answer, styleOf(order)));
   if (answer.details.isShortest !== undefined) return text();
   const isProof =
@@ -127,8 +131,17 @@ function earlyText(answer: Answer, order: RunOrder): string | undefined {
 }
 
 /** The text shows what each step changes, but JSON repeats whole states, which may not fit in memory. */
-const withoutStates = (answer: Answer): Answer =>
-  answer.kind === "checked" ? { ...answer, shown: ({ variables }) => ({ variables, states: [] }) } : answer;
+function withoutStates(answer: Answer): Answer {
+  if (answer.kind !== "checked") return answer;
+  const { details } = answer;
+  // JSON would also explain each counterexample to induction
+  const induction = details.induction && {
+    ...details.induction,
+    obligations: details.induction.obligations.map((one) => ({ ...one, counterexamples: [] })),
+  };
+  const shown: Checked["shown"] = ({ variables }) => ({ variables, states: [] });
+  return { ...answer, shown, details: { ...details, ...(induction && { induction }) } };
+}
 
 /** Time, sizes and the speed of a search. */
 function summaryOf(answer: Answer): string {

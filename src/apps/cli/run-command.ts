@@ -81,8 +81,9 @@ async function runOnce(
   const early = new EarlyVerdict(terminal);
   const improves = command === "check" || command === "prove";
   const isOnScreen = progress !== noProgress && terminal.live && terminal.columns() < Infinity;
-  // the explanation of a saved trace only grows, so a pipe gets the same text in either case
-  const onlyGrows = command === "explain" && settings.options.trace !== undefined && !settings.json;
+  // the text of an induction, or about a saved trace, only grows, so a pipe gets the same text in either case
+  const explainsTrace = command === "explain" && settings.options.trace !== undefined;
+  const onlyGrows = (explainsTrace || command === "induct") && !settings.json;
   const isWatched = onlyGrows || (isOnScreen && (improves || command === "explain"));
   const stopping = (): void => {
     progress.note("Stopping; press Ctrl-C again to stop immediately.");

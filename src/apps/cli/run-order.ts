@@ -30,6 +30,9 @@ interface Supervisor extends Pick<Options, "signal" | "poll"> {
 /** Caches syntax trees, for a child process that is reused for several runs. */
 const parse = rememberParsed();
 
+/** What `induct` keeps in such a child, beside the results that the parent stores. */
+const memory = {};
+
 /** Reads the model, runs the command, and returns the formatted answer. */
 export async function runOrder(order: RunOrder, { emit, signal, poll }: Supervisor): Promise<Outcome> {
   const { command, settings, kept } = order;
@@ -47,6 +50,8 @@ export async function runOrder(order: RunOrder, { emit, signal, poll }: Supervis
   const early = order.warnsEarly === true ? await earlyWarnings(command, model, given) : [];
   if (early.length > 0) emit({ kind: "warnings", text: messagesOf(early, model.sources, order) });
   const format = (answer: Answer): Outcome => outcomeOf(answer, order, epochMilliseconds(), early);
+  const onResult = (key: string, text: string): void => emit({ kind: "keep", key, text });
+  const { verbose, full, json, html, explain, out } = settings;
   // a function, because the time that is left is computed anew for the explanation
   const currentOptions = (): Options => ({
     ...given,
@@ -56,7 +61,8 @@ export async function runOrder(order: RunOrder, { emit, signal, poll }: Supervis
     onProgress: (progress) => emit({ kind: "step", progress }),
     onNote: (text) => emit({ kind: "note", text }),
     onProfile: (profile) => emit({ kind: "profile", forms: profileForms(profile, model, order) }),
-    keptResults: kept && { entries: kept, digest: hashOf, onResult: (key, text) => emit({ kind: "keep", key, text }) },
+    keptResults: kept && { entries: kept, digest: hashOf, onResult, memory },
+    showsOneCounterexample: !(verbose || full || json || html || explain) && out === null,
     hints: hintStoreOf(order, emit),
     onDraft: (draft) => emit({ kind: "draft", outcome: format(draft) }),
   });

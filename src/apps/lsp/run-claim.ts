@@ -1,5 +1,6 @@
 import { terminalText } from "../../core/diagnostic/terminal-text.ts";
 import { reportBug } from "../cli/bug-report.ts";
+import { noteVerdict } from "../cli/note-verdict.ts";
 import type { Outcome } from "../cli/outcome.ts";
 import { runSupervised } from "../cli/run-supervised.ts";
 import { noSettings, type Settings } from "../cli/settings.ts";
@@ -73,9 +74,8 @@ export async function runClaim(
   };
   const job = { command, settings, color: false, width: 100, startedAt: epochMilliseconds(), texts };
   try {
-    return answerOf(
-      await runSupervised(job, reporter, { soon: signal, now: signal }, { session, hints: session.hints }),
-    );
+    const hooks = { session, hints: session.hints, onDraft: noteVerdict(reporter) };
+    return answerOf(await runSupervised(job, reporter, { soon: signal, now: signal }, hooks));
   } catch (error) {
     const headline = systemRefusal(error) ?? reportBug(error, ["lsp", command, claim.path]).message.trim();
     return resultWithoutRun("unknown", headline);

@@ -1,6 +1,7 @@
 import { basename, dirname } from "node:path";
 import { terminalText } from "../../core/diagnostic/terminal-text.ts";
 import { newInductionSession } from "../cli/induction-session.ts";
+import { noteVerdict } from "../cli/note-verdict.ts";
 import { hashOf } from "../../commands/suite/inputs.ts";
 import { type GivenOptions, optionsOf } from "../cli/options.ts";
 import { readOptions } from "../cli/read-options.ts";
@@ -70,7 +71,7 @@ export async function callTool(
     folders: [...withoutDiskRoots([".", dirname(path)]), ...server.allowRead, ...roots],
     environment: server.allowEnvironment,
   });
-  const hooks = { session, hints: input["hints"] === true ? session.hints : undefined };
+  const hooks = { session, hints: input["hints"] === true ? session.hints : undefined, onDraft: noteVerdict(reporter) };
   const outcome =
     command === "test"
       ? await testOutcome(withPaths(settings, roots), accessFor, reporter, signal)

@@ -33,6 +33,7 @@ import type { Obligation } from "../../semantics/verdict/obligation.ts";
 import type { Evidence } from "../../semantics/verdict/evidence.ts";
 import type { FitInstance } from "./fit.ts";
 import type { QueryScope } from "./scope.ts";
+import type { LemmaRow } from "./lemma-row.ts";
 import type { LemmaTest } from "./lemma-test.ts";
 import type { Stepping, TraceValues } from "./stepped.ts";
 import type { ListedGoal } from "./listed-goal.ts";
@@ -273,6 +274,8 @@ export interface Induction {
   readonly addedTypes?: string | undefined;
   /** The configured invariants that were added to `candidate`, and proved with it, because it lacked types. */
   readonly addedInvariants?: readonly string[];
+  /** What the type conjuncts of a Quint spec say beyond its declared types. They are part of `candidate`. */
+  readonly narrowings?: readonly string[];
   /** For a proof, the conjuncts of the candidate that can be removed together. */
   readonly unneeded?: readonly string[];
   /** The names of the assumptions that could not be decided. The induction does not use them. */
@@ -280,6 +283,16 @@ export interface Induction {
   /** Whether the conjuncts with a failed obligation are false or only weak. Absent in a partial result. */
   readonly lemmaTests?: readonly LemmaTest[];
   readonly suggestions?: Suggestions | undefined;
+  /** What was known of a failed induction before the advice. Absent in a partial result that has no rows yet. */
+  readonly first?: {
+    readonly rows: readonly LemmaRow[];
+    /** The lemmas that Init or a sampled behaviour refutes. */
+    readonly refuted: readonly string[];
+    /** The index of the obligation that the conjectures aim at: the first that fails for another lemma, or -1. */
+    readonly target: number;
+  };
+  /** Set in a partial result whose verdict is final: the part that comes next. All earlier parts are final too. */
+  readonly awaits?: "rows" | "counterexample" | "conjectures" | "searches" | "supports" | undefined;
 }
 
 /** Conjectured lemmas. Each holds in all sampled reachable states, and is not proved. */
@@ -287,8 +300,16 @@ export interface Suggestions {
   readonly sampledStates: number;
   /** The search ran out of work, so it may have missed a lemma. */
   readonly isCutShort?: true;
+  /** The search for sufficient lemmas ran out of work. */
+  readonly isUnranked?: true;
+  /** `suffices` covers only states with small integers, sets and sequences. */
+  readonly isForSmallStates?: true;
   readonly lemmas: readonly {
-    /** A name that the spec does not use, and the lemma in TLA+. */
+    /** The spec defines it already, and `text` is its name. */
+    readonly isDefined?: true;
+    /** The solver has found that the first failed obligation holds with it, or with all that have "together". */
+    readonly suffices?: "alone" | "together";
+    /** A name that the spec does not use, and the lemma in the language of the spec. */
     readonly name: string;
     readonly text: string;
     /** The obligations whose first counterexample it excludes. */

@@ -4,9 +4,15 @@ import type { Checked, Induction } from "../answer/index.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import { untypedVariables } from "../../proofs/induction/candidate-states.ts";
 import { decideAssumptions } from "../../proofs/induction/decide-assumptions.ts";
-import { type Obligation, type Share, undecided, unfinished } from "../../proofs/induction/obligation.ts";
+import { type Obligation, postponed, type Share, undecided, unfinished } from "../../proofs/induction/obligation.ts";
 import { withFiniteRanges } from "../../proofs/induction/finite-ranges.ts";
 import { ResultCache } from "../../proofs/induction/result-cache.ts";
+import { StepStore } from "../../proofs/induction/step-store.ts";
+import type { TheoremModule } from "../../proofs/certificate/tlaps/theorem-module.ts";
+import type { ProvedSizes } from "../../proofs/generalization/proved-sizes.ts";
+import { lemmaRows } from "../answer/lemma-row.ts";
+import { explainFailure, type Findings } from "../induct/explain-failure.ts";
+import { withChanges } from "../induct/mark-changes.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import type { Model } from "../../frontend/model/index.ts";
 import { runDiagnostic, unusableSolver } from "../task/catalogue.ts";
@@ -16,12 +22,17 @@ import { begin, type Run } from "../task/run.ts";
 import { refused } from "../runner/answer/refused.ts";
 import { workersFor } from "../task/workers.ts";
 import type { OptionsOf } from "./options.ts";
-import { adviceFor, missingTypes, unneededIn } from "../induct/advice.ts";
+import { missingTypes, narrowingsOf, unneededIn } from "../induct/advice.ts";
 import {
-  concludeInduction,
+  crossCheckedResult,
   type Decided,
+  Decision,
   decideInduction,
+  generalized,
+  isProved,
+  type OnDecided,
   resultOf,
+  type Settings,
   withHypothesis,
 } from "../induct/decide-induction.ts";
 import { needsTypes, type InductionTask, posedInduction } from "../induct/pose-induction.ts";
@@ -46,6 +57,7 @@ export interface InductOptions
     | "onProfile"
     | "onDraft"
     | "keptResults"
+    | "showsOneCounterexample"
   > {
   readonly candidate: readonly string[];
   /** The part of the obligations to decide. If it is absent, all are decided. */
@@ -55,23 +67,31 @@ export interface InductOptions
 }
 
 /** Checks an inductive invariant, conjunct by conjunct and action by action: Init => Inv, Inv /\ Next => Inv', Inv =>
- *  Safety. `details.induction` has the obligations; a counterexample to induction has two states. */
+ *  Safety. `details.induction` has the obligations; a counterexample to induction has two states. `onDraft` gets the
+ *  verdict as soon as it is final, with `details.induction.awaits`, and then each further part. */
 export async function induct(given: Model, options: InductOptions): Promise<Checked> {
-  const search: Search = (model, own) => inductIn(begin(own), model, { ...options, ...own });
+  const memory = options.keptResults?.memory ?? {};
+  const steps = (memory.steps ??= new StepStore(true));
+  steps.beginRun();
+  const search: Search = (model, own) => inductIn({ run: begin(own), steps }, model, { ...options, ...own });
   return runPlan(plans.induct, { name: "induct", search }, given, options);
 }
 
-/** Implements `induct` within a run that has already begun. A proof never rests on the cache of earlier runs
- *  (`keptResults`): if all obligations hold with its help, they are decided again without it. If the candidate
- *  leaves variables open, it is tried with the configured invariants, and then with inferred `types`. A trial
- *  with those invariants (`isTrial`) counts only if it is a proof, so it needs no advice. */
-async function inductIn(
-  run: Run,
-  given: Model,
-  options: InductOptions,
-  types: readonly string[] = [],
-  isTrial = false,
-): Promise<Checked> {
+/** One attempt at an induction. */
+interface Attempt {
+  readonly run: Run;
+  readonly steps: StepStore;
+  /** Inferred conjuncts that precede the candidate. */
+  readonly types?: readonly string[];
+  /** The attempt counts only if it is a proof, so it needs no advice. */
+  readonly isTrial?: boolean;
+}
+
+/** Implements `induct` within a run that has already begun. A proof never rests on earlier runs (`keptResults`): if all
+ *  obligations hold with their results or their step, they are decided again without. If the candidate leaves
+ *  variables open, it is tried with the configured invariants, and then with inferred types. */
+async function inductIn(attempt: Attempt, given: Model, options: InductOptions): Promise<Checked> {
+  const { run, steps, types = [], isTrial = false } = attempt;
   const { model, task, diagnostics: taskDiagnostics } = posedInduction(given, { ...options, types });
   if (task === null) return refused("induct", model, taskDiagnostics, run);
   const { problem, candidate, safety } = task;
@@ -82,40 +102,85 @@ async function inductIn(
   const { length = 1 } = options;
   const uncheckedAssumptions = unchecked.map(({ name }) => name);
   const added = { parts: [...types, ...options.candidate], missing: types, addedTypes: task.inferred?.name };
-  const stated = { candidate, safety, length, uncheckedAssumptions, ...added };
+  const stated = { candidate, safety, length, uncheckedAssumptions, ...added, ...narrowingsOf(model, task) };
   if (assumptionFailure !== null) {
     const report = { ...evidenceOf([assumptionFailure]), depth: -1, engine: "induction", solver: "none" };
     return checked("induct", model, problem, report, diagnostics, run);
   }
   const mayInfer = types.length === 0 && options.share === undefined && !isTrial;
   const lacksTypes = mayInfer && needsTypes(problem.program, candidate);
-  const proof = lacksTypes ? await proofWithInvariants(run, model, options) : null;
+  const proof = lacksTypes ? await proofWithInvariants(attempt, model, options) : null;
   if (proof !== null) return proof;
   const needed = lacksTypes ? await missingTypes(model, task, run, cache) : null;
-  if (needed !== null && canAdd(needed, model, options, run)) return inductIn(run, model, options, needed);
-  const explained = withFiniteRanges(task);
-  const onDecided = draftListener(model, explained.problem, stated, options, run);
-  const decided = options.decided ?? (await decide(task, options, run, cache, onDecided));
-  if ("code" in decided) return refused("induct", model, [...diagnostics, decided], run);
-  if (kept !== undefined && cache.isTrusted && decided.obligations.every((o) => o.answer === "holds")) {
+  if (needed !== null && canAdd(needed, model, options, run))
+    return inductIn({ ...attempt, types: needed }, model, options);
+  const posed: Posed = { model, task, explained: withFiniteRanges(task), stated, diagnostics, cache, options };
+  const mayBeReplaced =
+    mayInfer && (untypedVariables(problem.program, candidate).length > 0 || invariantsToAdd(model, options).length > 0);
+  const decision = await decide(attempt, posed, draftListener(posed, run, mayBeReplaced));
+  if ("code" in decision) return refused("induct", model, [...diagnostics, decision], run);
+  if (kept !== undefined && (cache.isTrusted || steps.hasLentOld) && isProved(decision)) {
     run.reporter.note("All obligations hold. Checking them again without the cache.");
-    return inductIn(run, model, { ...options, keptResults: { ...kept, entries: new Map() } }, types, isTrial);
+    steps.clear();
+    return inductIn(attempt, model, { ...options, keptResults: { ...kept, entries: new Map() } });
   }
-  const mayLackTypes = mayInfer && decided.obligations.some((o) => o.answer === "unknown");
-  const isUnencoded = mayLackTypes && decided.obligations.some((o) => o.isPlaceholder);
-  const lateProof = isUnencoded && !lacksTypes ? await proofWithInvariants(run, model, options) : null;
+  const isUnknown = ({ answer, reason }: Obligation): boolean => answer === "unknown" && reason !== postponed;
+  const mayLackTypes = mayInfer && decision.obligations.some(isUnknown);
+  const isUnencoded = mayLackTypes && decision.obligations.some((o) => o.isPlaceholder);
+  const lateProof = isUnencoded && !lacksTypes ? await proofWithInvariants(attempt, model, options) : null;
   if (lateProof !== null) return lateProof;
   const missing = mayLackTypes ? (needed ?? (await missingTypes(model, task, run, cache))) : types;
-  if (isUnencoded && canAdd(missing, model, options, run)) return inductIn(run, model, options, missing);
-  const obligations = withHypothesis(decided.obligations, stated);
-  const tester = lemmaTester(model, explained.problem, run);
-  const advice =
-    options.share === undefined && !isTrial ? await adviceFor(model, explained, obligations, run, cache, tester) : {};
-  const unneeded = unneededIn(task, length, obligations);
-  const induction: Induction = { ...stated, obligations, empty: decided.empty, missing, ...advice, unneeded };
-  const { report, theorem } = await concludeInduction(model, task, induction, decided, run);
-  const shown = obligations.some((o) => o.answer === "fails") ? explained.problem : problem;
-  return checked("induct", model, shown, report, diagnostics, run, { induction, ...(theorem && { theorem }) });
+  if (isUnencoded && canAdd(missing, model, options, run))
+    return inductIn({ ...attempt, types: missing }, model, options);
+  try {
+    return await completed(attempt, { ...posed, stated: { ...stated, missing } }, decision);
+  } finally {
+    decision.dispose();
+  }
+}
+
+/** An induction that is ready to be decided. */
+interface Posed {
+  readonly model: Model;
+  readonly task: InductionTask;
+  /** The task in which counterexamples are explained; see `withFiniteRanges`. */
+  readonly explained: InductionTask;
+  readonly stated: Omit<Induction, "obligations" | "empty">;
+  readonly diagnostics: readonly Diagnostic[];
+  readonly cache: ResultCache;
+  readonly options: InductOptions;
+}
+
+/** Announces the verdict of a decision, and adds what follows it: the advice on a failure, or the supports and the other
+ *  sizes of a proof. */
+async function completed(attempt: Attempt, posed: Posed, decision: Decision): Promise<Checked> {
+  const { run, steps, isTrial = false } = attempt;
+  const { model, task, explained, stated, diagnostics, cache, options } = posed;
+  const isFailed = decision.obligations.some((o) => o.answer === "fails");
+  const inductionOf = (findings: Findings): Induction => ({ ...stated, empty: decision.summary.empty, ...findings });
+  const answerOf = (induction: Induction, sizes?: ProvedSizes, theorem?: TheoremModule | null): Checked => {
+    const report = crossCheckedResult(task, induction, decision.summary, run, sizes);
+    const { problem } = isFailed ? explained : task;
+    return checked("induct", model, problem, report, diagnostics, run, { induction, ...(theorem && { theorem }) });
+  };
+  const publish = (findings: Findings): void =>
+    options.onDraft?.(answerOf(inductionOf(findings)), run.budget.millisecondsLeft());
+  let findings: Findings = { obligations: decision.obligations };
+  if (isFailed && options.share === undefined && !isTrial) {
+    publish({ ...findings, awaits: "rows" });
+    const tester = lemmaTester(model, explained.problem, run);
+    const showsAll = options.showsOneCounterexample !== true;
+    const bench = { model, task: explained, settings: settingsOf(options), budget: run.budget, cache, steps };
+    findings = await explainFailure({ ...bench, tester, showsAll }, decision, publish);
+  } else if (isProved(decision) || !isTrial) {
+    if (isProved(decision) && options.share === undefined) publish({ ...findings, awaits: "supports" });
+    await decision.findSupport();
+    findings = { obligations: decision.obligations };
+    withChanges(lemmaRows(decision.obligations), decision.obligations, model.request.spec, cache);
+  }
+  const induction = { ...inductionOf(findings), unneeded: unneededIn(task, stated.length, findings.obligations) };
+  const { sizes, theorem } = await generalized(model, task, induction, run);
+  return answerOf(induction, sizes, theorem);
 }
 
 function lemmaTester(model: Model, problem: Problem, run: Run): LemmaTester {
@@ -129,16 +194,29 @@ function lemmaTester(model: Model, problem: Problem, run: Run): LemmaTester {
 
 /** Tries the conjunction of the configured invariants and the candidate, in half of the time that is left. They are
  *  proved like any other conjunct. Returns null unless they give each variable a type, and the result is a proof. */
-async function proofWithInvariants(run: Run, model: Model, options: InductOptions): Promise<Checked | null> {
-  const addedInvariants = requestedChecks(model).invariants.filter((name) => !options.candidate.includes(name));
-  if (addedInvariants.length === 0 || options.decided !== undefined || model.quint !== undefined) return null;
-  const extended = { ...options, candidate: [...addedInvariants, ...options.candidate], onDraft: undefined };
+async function proofWithInvariants(attempt: Attempt, model: Model, options: InductOptions): Promise<Checked | null> {
+  const addedInvariants = invariantsToAdd(model, options);
+  if (addedInvariants.length === 0) return null;
+  const asProof = (answer: Checked): Checked | null => {
+    const { induction } = answer.details;
+    if (answer.verdict.kind !== "proved" || induction === undefined) return null;
+    return { ...answer, details: { ...answer.details, induction: { ...induction, addedInvariants } } };
+  };
+  const { run } = attempt;
+  const onDraft = (draft: Checked): void => {
+    const proof = asProof(draft);
+    if (proof !== null) options.onDraft?.(proof, run.budget.millisecondsLeft());
+  };
+  const extended = { ...options, candidate: [...addedInvariants, ...options.candidate], onDraft };
   const { task } = posedInduction(model, extended);
   if (task === null || needsTypes(task.problem.program, task.candidate)) return null;
-  const answer = await inductIn({ ...run, budget: run.budget.child({ timeShare: 0.5 }) }, model, extended, [], true);
-  const { induction } = answer.details;
-  if (answer.verdict.kind !== "proved" || induction === undefined) return null;
-  return { ...answer, details: { ...answer.details, induction: { ...induction, addedInvariants } } };
+  const trial = { ...attempt, run: { ...run, budget: run.budget.child({ timeShare: 0.5 }) }, isTrial: true };
+  return asProof(await inductIn(trial, model, extended));
+}
+
+function invariantsToAdd(model: Model, { candidate, decided }: InductOptions): readonly string[] {
+  if (decided !== undefined || model.quint !== undefined) return [];
+  return requestedChecks(model).invariants.filter((name) => !candidate.includes(name));
 }
 
 /** Whether the induction can still be run, and these conjuncts give each variable a type. */
@@ -158,56 +236,47 @@ export function taskOfInduction(model: Model, options: InductOptions): Induction
   return posedInduction(model, options).task;
 }
 
-type OnDecided = (obligations: readonly Obligation[]) => void;
-
-/** Returns a listener that hands the obligations so far to `onDraft`, so that they survive a later limit. A draft is
- *  never a proof. */
-function draftListener(
-  model: Model,
-  problem: Problem,
-  stated: Omit<Induction, "obligations" | "empty">,
-  options: InductOptions,
-  run: Run,
-): OnDecided | undefined {
+/** Returns a listener that hands the obligations so far to `onDraft`, so that they survive a later limit. Such a draft is
+ *  never a proof. It announces a failure, unless the candidate `mayBeReplaced` by one with more conjuncts. */
+function draftListener(posed: Posed, run: Run, mayBeReplaced: boolean): OnDecided | undefined {
+  const { model, stated, diagnostics, options } = posed;
+  const { problem } = posed.explained;
   const { solver = "auto", onDraft } = options;
   if (onDraft === undefined) return undefined;
   const conjunct = { ...stated.candidate, name: "..." };
   // A placeholder for the obligations that are still open. It keeps the verdict from being "proved".
   const rest: Obligation = { kind: "safety", conjunct, action: null, steps: 0, ...undecided, reason: unfinished };
-  return (known) => {
-    const obligations = [...withHypothesis(known, stated), rest];
-    const induction: Induction = { ...stated, obligations, empty: [] };
+  return (known, isRefuted) => {
+    const awaits = isRefuted && !mayBeReplaced ? "rows" : undefined;
+    const induction: Induction = { ...stated, obligations: [...known, rest], empty: [], awaits };
     const report = { ...resultOf(induction, problem), engine: "induction", solver };
-    onDraft(checked("induct", model, problem, report, [], run, { induction }), run.budget.millisecondsLeft());
+    onDraft(checked("induct", model, problem, report, diagnostics, run, { induction }), run.budget.millisecondsLeft());
   };
 }
 
-/** Decides the obligations on this machine. Returns a diagnostic if the solver cannot be used. */
-async function decide(
-  task: InductionTask,
-  options: InductOptions,
-  run: Run,
-  cache: ResultCache,
-  onDecided: OnDecided | undefined,
-): Promise<Decided | Diagnostic> {
+function settingsOf(options: InductOptions): Settings {
   const { length = 1, maxErrors = 1, solver = "auto", encoding = "auto", share } = options;
-  const settings = {
-    length,
+  return {
+    ...{ length, maxErrors, solver, encoding, share },
     size: options.maxSize ?? tuning.integerProofs.size,
-    maxErrors,
-    solver,
-    encoding,
-    share,
-    onDecided,
-    kept: options.keptResults && cache,
     workers: workersFor(options.workers),
     secondsAlone: options.workers === undefined ? tuning.secondsAlone : 0,
   };
+}
+
+/** Decides the obligations on this machine, unless jobs have. Returns a diagnostic if the solver cannot be used. */
+async function decide(
+  { run, steps }: Attempt,
+  { task, stated, cache, options }: Posed,
+  onDecided: OnDecided | undefined,
+): Promise<Decision | Diagnostic> {
+  if (options.decided !== undefined) return new Decision(options.decided, (all) => withHypothesis(all, stated));
+  const settings = { ...settingsOf(options), kept: options.keptResults && cache, steps };
   try {
     return await run.engine(task.problem.program, ({ profiler }) =>
-      decideInduction(task, settings, { ...run, profiler }),
+      decideInduction(task, stated, settings, { ...run, profiler }, onDecided),
     );
   } catch (error) {
-    return unusableSolver(solver, error);
+    return unusableSolver(settings.solver, error);
   }
 }

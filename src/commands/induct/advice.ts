@@ -1,6 +1,5 @@
-// Advice on how to repair or shorten the user's invariant.
+// Advice on how to type or shorten the user's invariant.
 import { tuning } from "../../runtime/index.ts";
-import type { Induction } from "../answer/index.ts";
 import { untypedVariables } from "../../proofs/induction/candidate-states.ts";
 import type { Obligation } from "../../proofs/induction/obligation.ts";
 import type { ResultCache } from "../../proofs/induction/result-cache.ts";
@@ -10,32 +9,15 @@ import { checksOf } from "../../core/ir/checks-of.ts";
 import { createEvaluator } from "../../semantics/evaluator/index.ts";
 import { mentionsWideSet } from "../../../encodings/first-order/unenumerated.ts";
 import type { Model } from "../../frontend/model/index.ts";
+import { inLanguageOf } from "../../core/trace/quint-notation.ts";
+import { printValue } from "../../core/value/index.ts";
+import type { Narrowing } from "../../proofs/induction/type-sets.ts";
+import type { Induction } from "../answer/index.ts";
 import { startsWide } from "../../proofs/has-wide-integers.ts";
 import { reachableSample } from "./reachable-sample.ts";
-import { suggestLemmas } from "./suggest-lemmas.ts";
 import { suggestTypes } from "./suggest-types.ts";
-import { falseLemmas } from "../answer/lemma-test.ts";
-import { testFailingLemmas, type LemmaTester } from "./test-failing-lemmas.ts";
 import type { ProofRun } from "../../proofs/task.ts";
 import type { InductionTask } from "./pose-induction.ts";
-
-/** Returns the help with an unfinished proof: the tests of failing lemmas, and new lemmas. */
-export async function adviceFor(
-  model: Model,
-  task: InductionTask,
-  obligations: readonly Obligation[],
-  run: ProofRun,
-  cache: ResultCache,
-  tester: LemmaTester,
-): Promise<Pick<Induction, "lemmaTests" | "suggestions">> {
-  const { problem, safety } = task;
-  const isFailed = obligations.some((o) => o.answer === "fails");
-  const lemmaTests = isFailed ? await testFailingLemmas(problem, safety, obligations, tester, cache) : undefined;
-  const sample = reachableSample(problem, cache, lemmaTests);
-  const weak = obligations.filter((o) => !falseLemmas(lemmaTests).some(({ lemma }) => lemma.name === o.conjunct.name));
-  const suggestions = await suggestLemmas(model, task, weak, sample, run.budget, cache);
-  return { lemmaTests, suggestions };
-}
 
 /** Suggests type conjuncts for the variables that the candidate leaves untyped. */
 export async function missingTypes(
@@ -55,6 +37,17 @@ export async function missingTypes(
   return finite.length > 0 || run.budget.spent() !== null
     ? finite
     : suggestTypes(model, problem, candidate, untyped, reachableSample(problem, cache)());
+}
+
+/** Says what the type conjuncts of a Quint spec add to its declared types, as a field to spread. */
+export function narrowingsOf(model: Model, { narrowings }: InductionTask): Pick<Induction, "narrowings"> {
+  const textOf = ({ kind, subject, set }: Narrowing): string => {
+    if (kind === "strings") return `each str is in ${printValue(set)}`;
+    return kind === "keys"
+      ? `${subject}.keys() == ${printValue(set)}`
+      : `${subject}.keys().subseteq(${printValue(set)})`;
+  };
+  return narrowings.length === 0 ? {} : { narrowings: inLanguageOf(model, () => narrowings.map(textOf)) };
 }
 
 /** Returns the lemmas that neither the safety properties nor the invariants of the configuration need. */

@@ -5,7 +5,9 @@ import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import { withoutWellTyped } from "../../proofs/induction/typed-candidate.ts";
 import { isSampleWithin, type Sample, seededSampleOf } from "../../engines/shared/cross-check/index.ts";
 import { checkInductive, type InductOptions, type InductReport } from "../../proofs/induction/check-inductive.ts";
-import { type Obligation, omissionsOf } from "../../proofs/induction/obligation.ts";
+import { type Obligation, omissionsOf, type Question } from "../../proofs/induction/obligation.ts";
+import { DeferredWork } from "../../proofs/induction/deferred-work.ts";
+import { withFailures } from "../../proofs/induction/join-proofs.ts";
 import { splitConjuncts } from "../../semantics/problem/split-conjuncts.ts";
 import { noStates } from "../../semantics/verdict/no-states.ts";
 import { untakenFindings } from "../../semantics/verdict/untaken.ts";
@@ -16,7 +18,7 @@ import type { Model } from "../../frontend/model/index.ts";
 import { crossChecked } from "../../engines/shared/cross-check/cross-checked.ts";
 import { claimedSets } from "../../../encodings/first-order/claimed-sets.ts";
 import { invariantsWithin } from "../../semantics/problem/invariants-within.ts";
-import { provedSizes } from "../../proofs/generalization/proved-sizes.ts";
+import { type ProvedSizes, provedSizes } from "../../proofs/generalization/proved-sizes.ts";
 import { theoremOf } from "../../proofs/certificate/tlaps/theorem-of.ts";
 import { firstInitialState } from "../../proofs/induction/first-initial-state.ts";
 import type { Value } from "../../core/value/index.ts";
@@ -33,49 +35,120 @@ export type Decided = Pick<Induction, "obligations" | "empty"> & Pick<InductRepo
 /** The options of `checkInductive` that the command chooses. */
 export type Settings = Pick<
   InductOptions,
-  "length" | "size" | "maxErrors" | "solver" | "encoding" | "share" | "kept" | "onDecided" | "workers" | "secondsAlone"
+  "length" | "size" | "maxErrors" | "solver" | "encoding" | "share" | "kept" | "steps" | "workers" | "secondsAlone"
 >;
 
-/** Decides the obligations on this machine. Throws `SolverUnavailable`. */
+/** Receives the obligations that are known so far. `isRefuted`: one of them shows that the candidate is not inductive, and
+ *  the final list will too. */
+export type OnDecided = (obligations: readonly Obligation[], isRefuted: boolean) => void;
+
+/** The obligations of an induction, with the work on them that its verdict does not need; see `DeferredWork`. Invariant:
+ *  each obligation keeps its index, and no method changes the verdict. */
+export class Decision {
+  readonly summary: Omit<Decided, "obligations">;
+  /** As the induction lists them, */
+  unrevised: readonly Obligation[];
+  /** and as the answer does. */
+  obligations: readonly Obligation[];
+  readonly #revised: (obligations: readonly Obligation[]) => readonly Obligation[];
+  readonly #deferred: DeferredWork | undefined;
+
+  constructor(
+    { obligations, empty, stats, solver }: Decided,
+    revised: (obligations: readonly Obligation[]) => readonly Obligation[],
+    deferred?: DeferredWork,
+  ) {
+    this.summary = { empty, stats, solver };
+    this.unrevised = obligations;
+    this.obligations = revised(obligations);
+    this.#revised = revised;
+    this.#deferred = deferred;
+  }
+
+  /** Minimizes the counterexamples of the wanted ones among `unrevised`. */
+  async minimize(isWanted: (o: Obligation) => boolean): Promise<void> {
+    this.#update(await this.#deferred?.minimize(this.unrevised, isWanted));
+  }
+
+  async decidePostponed(): Promise<void> {
+    this.#update(await this.#deferred?.decide(this.unrevised));
+  }
+
+  async findSupport(): Promise<void> {
+    this.#update(await this.#deferred?.withSupport(this.unrevised));
+  }
+
+  /** Ends the solvers of the deferred work. */
+  dispose(): void {
+    this.#deferred?.dispose();
+  }
+
+  #update(obligations: readonly Obligation[] | undefined): void {
+    if (obligations === undefined) return;
+    this.unrevised = obligations;
+    this.obligations = this.#revised(obligations);
+  }
+}
+
+/** Decides on this machine the obligations that the verdict needs; for a job, all of its share. Throws
+ *  `SolverUnavailable`. */
 export async function decideInduction(
   { problem, constantInit, candidate, safety, view, annotations, inferred }: InductionTask,
-  { onDecided, ...settings }: Settings,
+  stated: Pick<Induction, "parts" | "safety">,
+  settings: Settings,
   { budget, profiler, reporter, crossCheck }: ProofRun,
-): Promise<Decided> {
+  onDecided?: OnDecided,
+): Promise<Decision> {
   const guessed = inferred === null ? [] : splitConjuncts(problem.program, inferred);
   let initial: readonly Value[] | undefined;
-  const revised = (obligations: readonly Obligation[]): readonly Obligation[] =>
-    unlessOnlyInferred(
-      obligations.map((o) => withoutWellTyped(o, problem.program, annotations)),
-      guessed,
-    );
+  const revised = (obligations: readonly Obligation[]): readonly Obligation[] => {
+    const illTyped = obligations.map((o) => withoutWellTyped(o, problem.program, annotations));
+    return withHypothesis(unlessOnlyInferred(illTyped, guessed), stated);
+  };
+  let latest: readonly Obligation[] = [];
+  // a pass that ends at an unsupported expression is dropped, with its failures
+  const withRefutation = (known: readonly Obligation[]): readonly Obligation[] =>
+    deferred?.refutation == null ? known : withFailures(known, [deferred.refutation]);
+  const report = (known: readonly Obligation[]): void => {
+    latest = known;
+    onDecided?.(revised(withRefutation(known)), deferred?.refutation != null);
+  };
+  const countsAlways = ({ conjunct }: Question): boolean =>
+    !conjunct.name.startsWith("@type(") && (guessed.length === 0 || !isInferred(conjunct, guessed));
+  const deferred: DeferredWork | undefined =
+    settings.share === undefined
+      ? new DeferredWork({ budget, countsAlways, onRefuted: () => report(latest) })
+      : undefined;
   const walks = crossCheck ? await seededSampleOf(problem, budget) : undefined;
   const isUsable = (s: Sample): boolean => isSampleWithin(withOnlyInvariants(problem, safety), s, candidate);
   const options: InductOptions = {
     ...settings,
     ...(constantInit === null ? {} : { constantInit }),
-    budget,
-    profiler,
-    candidate,
-    safety,
-    view,
+    ...{ budget, profiler, candidate, safety, view, deferred },
     sample: walks === undefined || settings.share === undefined || isUsable(walks) ? walks : undefined,
     complete: false,
     perAction: true,
-    onDecided: onDecided && ((known) => onDecided(revised(known))),
+    onDecided: onDecided && report,
     triesAll: true,
     findsSupport: true,
     preferredState: () => (initial ??= firstInitialState(problem)),
   };
-  const report = await checkInductive(problem, options, reporter);
-  return { ...report, obligations: revised(report.obligations), empty: vacuityWarningsOf(report, problem) };
+  const found = await checkInductive(problem, options, reporter);
+  const decided = {
+    ...found,
+    obligations: withRefutation(found.obligations),
+    empty: vacuityWarningsOf(found, problem),
+  };
+  return new Decision(decided, revised, deferred);
 }
+
+/** A conjunct `type(x)` fails only together with those that imply it. */
+const isInferred = ({ name }: NamedExpr, types: readonly NamedExpr[]): boolean =>
+  name.startsWith("type(") || types.some((t) => t.name === name);
 
 /** Withdraws the failures if all are about inferred types: the user's candidate may be inductive with other types. */
 function unlessOnlyInferred(obligations: readonly Obligation[], types: readonly NamedExpr[]): readonly Obligation[] {
-  // a conjunct `type(x)` fails only together with those that imply it
-  const isInferred = ({ name }: NamedExpr): boolean => name.startsWith("type(") || types.some((t) => t.name === name);
-  if (types.length === 0 || obligations.some((o) => o.answer === "fails" && !isInferred(o.conjunct)))
+  if (types.length === 0 || obligations.some((o) => o.answer === "fails" && !isInferred(o.conjunct, types)))
     return obligations;
   return obligations.map((o) => {
     const reason = `the inferred type ${o.conjunct.name} is not inductive: add it to the spec to see a counterexample`;
@@ -133,37 +206,47 @@ export function resultOf(induction: Induction, problem: Problem, anySize?: AnySi
   return withOmissions({ ...evidenceOf([], [assumed, proof]), refuted }, omissionsOf(obligations));
 }
 
-/** Like `resultOf`, but a proof is generalized to other sizes of the constants if possible, and cross-checked. */
-export async function concludeInduction(
-  model: Model,
-  { problem, constantInit, candidate, safety, isEquivalent, inferred }: InductionTask,
+/** Like `resultOf`, with the statistics of the run. A proof is cross-checked. */
+export function crossCheckedResult(
+  { problem, candidate, safety }: InductionTask,
   induction: Induction,
-  { empty: vacuityWarnings, stats, solver }: Decided,
+  { empty: vacuityWarnings, stats, solver }: Decision["summary"],
   run: ProofRun,
-): Promise<{ readonly report: Evidence; readonly theorem: TheoremModule | null }> {
-  const { length, uncheckedAssumptions = [] } = induction;
-  const isProved = induction.obligations.every(({ answer }) => answer === "holds");
-  const mayGeneralize =
-    isProved && constantInit === null && length === 1 && isEquivalent && uncheckedAssumptions.length === 0;
-  const sizes =
-    mayGeneralize && model.lowered !== null
-      ? await provedSizes(model.lowered, withOnlyInvariants(problem, safety), candidate, run)
-      : undefined;
-  const anySize = sizes?.anySize;
-  const sets = claimedSets(problem.program, anySize?.claim);
-  const theorem = inferred !== null ? null : theoremOf(model, problem, candidate.name, safety, sets);
-  const warnings = isProved ? vacuityWarnings : [];
+  sizes?: ProvedSizes,
+): Evidence {
   // W716 is due if either proof was not cross-checked
   const counts = [stats, sizes?.stats].flatMap((own) => own?.crossCheckedActions ?? []);
   const report = {
-    ...resultOf(induction, problem, anySize),
+    ...resultOf(induction, problem, sizes?.anySize),
     engine: "induction",
-    warnings,
+    warnings: isProved(induction) ? vacuityWarnings : [],
     stats: counts.length === 0 ? stats : { ...stats, crossCheckedActions: Math.min(...counts) },
     solver,
   };
   const claimed = candidateIsInvariant(problem) ? [candidate, ...safety] : safety;
-  return { report: crossChecked(problem, report, run, withOnlyInvariants(problem, claimed)), theorem };
+  return crossChecked(problem, report, run, withOnlyInvariants(problem, claimed));
+}
+
+/** Whether all obligations hold. */
+export const isProved = ({ obligations }: Pick<Induction, "obligations">): boolean =>
+  obligations.every(({ answer }) => answer === "holds");
+
+/** Generalizes a proof to other sizes of the constants if possible, and states the theorem for TLAPS. */
+export async function generalized(
+  model: Model,
+  { problem, constantInit, candidate, safety, isEquivalent, inferred }: InductionTask,
+  induction: Induction,
+  run: ProofRun,
+): Promise<{ readonly sizes: ProvedSizes | undefined; readonly theorem: TheoremModule | null }> {
+  const { length, uncheckedAssumptions = [] } = induction;
+  const mayGeneralize =
+    isProved(induction) && constantInit === null && length === 1 && isEquivalent && uncheckedAssumptions.length === 0;
+  const sizes =
+    mayGeneralize && model.lowered !== null
+      ? await provedSizes(model.lowered, withOnlyInvariants(problem, safety), candidate, run)
+      : undefined;
+  const sets = claimedSets(problem.program, sizes?.anySize.claim);
+  return { sizes, theorem: inferred !== null ? null : theoremOf(model, problem, candidate.name, safety, sets) };
 }
 
 /** Returns the problem with these invariants as its only checks. Its constraints are kept. */

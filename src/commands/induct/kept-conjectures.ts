@@ -14,13 +14,30 @@ export interface Failed {
 }
 
 /** The result of mining. */
-export interface Conjectures {
-  readonly found: readonly Expr[];
-  /** The number of counterexamples after which a limit ended the search; null if it processed all. */
-  readonly stoppedAfter: number | null;
+export interface Conjectures extends Ranking {
   /** The miner ran out of work. */
   readonly isCutShort: boolean;
 }
+
+/** Conjectures, the best first. */
+export interface Ranking {
+  readonly found: readonly Expr[];
+  /** The solver has found that so many of the first suffice together; 0 if it has not. */
+  readonly sufficient: number;
+  /** That holds only for states with small integers, sets and sequences. */
+  readonly isForSmallStates: boolean;
+  /** The search for sufficient ones ran out of work. */
+  readonly isUnranked: boolean;
+}
+
+/** The result of a search that was not made. */
+export const noConjectures: Conjectures = {
+  found: [],
+  sufficient: 0,
+  isForSmallStates: false,
+  isUnranked: false,
+  isCutShort: false,
+};
 
 /** An expression that can be carried over to another program, with the names of the definitions that it applies. */
 interface PortableExpr {
@@ -31,43 +48,33 @@ interface PortableExpr {
 
 interface CachedConjectures extends Omit<Conjectures, "found"> {
   readonly found: readonly PortableExpr[];
-  /** Identifies the counterexamples that the miner used. */
-  readonly counterexamples: string;
 }
 
 /**
- * Returns the cached conjectures of the last run if they still apply, and otherwise those of `mine`, which returns null
+ * Returns the cached conjectures of an earlier run if they still apply, and otherwise those of `mine`, which returns null
  * if it was interrupted.
  *
- * They apply if Init, Next and the counterexamples that the miner used are unchanged, and each conjecture reaches the
- * same definitions and still `isPlausible`. Mining again might prefer a predicate that the spec has gained since.
+ * They apply if Init, Next, the hypothesis and the counterexample are unchanged, and each conjecture reaches the same
+ * definitions and still `isPlausible`. Mining again might prefer a predicate that the spec has gained since.
  */
 export async function keptConjectures(
   program: Program,
   cache: ResultCache,
-  failed: readonly Failed[],
+  hypothesis: Expr,
+  { obligation, state }: Failed,
   isPlausible: (conjecture: Expr) => boolean,
   mine: () => Promise<Conjectures | null>,
 ): Promise<Conjectures> {
-  const counterexampleKey = ({ stoppedAfter }: Pick<Conjectures, "stoppedAfter">): string =>
-    JSON.stringify(
-      failed
-        .slice(0, stoppedAfter ?? Infinity)
-        .map(({ obligation, state }) => [keyOf(obligation), state.map(exactText)]),
-    );
-  const entry = cache.reachableEntry<CachedConjectures>(["conjectures"]);
+  const data = ["conjectures", keyOf(obligation), state.map(exactText)];
+  const entry = cache.reachableEntry<CachedConjectures>(data, [hypothesis, obligation.conjunct.expr]);
   const cached = entry.get();
-  if (cached !== undefined && cached.counterexamples === counterexampleKey(cached)) {
+  if (cached !== undefined) {
     const found = cached.found.flatMap((portable) => fromPortable(program, portable, cache) ?? []);
     if (found.length === cached.found.length && found.every(isPlausible)) return { ...cached, found };
   }
   const mined = await mine();
-  if (mined === null) return { found: [], stoppedAfter: 0, isCutShort: false };
-  entry.set({
-    ...mined,
-    found: mined.found.map((e) => toPortable(program, e, cache)),
-    counterexamples: counterexampleKey(mined),
-  });
+  if (mined === null) return noConjectures;
+  entry.set({ ...mined, found: mined.found.map((e) => toPortable(program, e, cache)) });
   return mined;
 }
 

@@ -14,6 +14,9 @@ import { runDiagnostic } from "../task/catalogue.ts";
 import { givenFor, including } from "../../frontend/model/read-model.ts";
 import { untypedVariables } from "../../proofs/induction/candidate-states.ts";
 import { evaluatedParts, reachable } from "../../core/ir/reachable.ts";
+import type { Value } from "../../core/value/index.ts";
+import { sampleOf } from "../../engines/shared/cross-check/index.ts";
+import type { Narrowing } from "../../proofs/induction/type-sets.ts";
 import { throughNames } from "../../core/ir/through-names.ts";
 
 /** The names or expressions that the user has given. */
@@ -39,6 +42,7 @@ export interface InductionTask {
   readonly inferred: NamedExpr | null;
   /** The type annotations of the variables. */
   readonly annotations: Types;
+  readonly narrowings: readonly Narrowing[];
   readonly safety: readonly NamedExpr[];
   readonly view: NamedExpr | null;
 }
@@ -99,7 +103,10 @@ function taskOf(
     safety?.problem == null
       ? checksOf(problem, "required", "state").filter((p) => !proved.includes(p.name))
       : namedIn(safety.problem, options.safety ?? []);
-  const { program, ...typed } = typedCandidate(extended, written, () => annotatedTypes(lowered, model.sources).types);
+  const declared = (): Types => model.quint?.types ?? annotatedTypes(lowered, model.sources).types;
+  const sample = (): readonly (readonly Value[])[] =>
+    sampleOf(problem).walks.flatMap(({ states }) => states.map(({ values }) => values));
+  const { program, ...typed } = typedCandidate(extended, written, declared, model.quint && sample);
   const task = {
     ...typed,
     inferred,

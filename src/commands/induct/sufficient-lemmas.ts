@@ -1,20 +1,16 @@
 import { remember } from "../../base/remember.ts";
 import { type Answer, budgetSpent } from "../../solver/solver.ts";
-import { assumedBy, candidateStates } from "../../proofs/induction/candidate-states.ts";
-import { evaluable } from "../../proofs/induction/obligation.ts";
+import { blastingSolver, inconclusive } from "../../solver/blasting-solver.ts";
 import { smallSolver } from "../../proofs/induction/small-search.ts";
-import { decodability } from "../../engines/shared/cross-check/index.ts";
 import type { Expr } from "../../core/ir/ir.ts";
 import { decodeState } from "../../../encodings/tla/index.ts";
-import { createMachine } from "../../../encodings/unrolling/create-machine.ts";
-import { holdsIn } from "../../../encodings/unrolling/holds-in.ts";
 import { type Budget, tuning } from "../../runtime/index.ts";
-import { FALSE, not, type Term } from "../../solver/term/term-table.ts";
-import { type IntegerSystem, integerSystem } from "../../proofs/integers/integer-system.ts";
+import type { Term } from "../../solver/term/term-table.ts";
 import type { Row } from "../../proofs/integers/scopes.ts";
 import type { Conjecture } from "../../proofs/lemmas/lemma-miner.ts";
-import type { Failed } from "./kept-conjectures.ts";
-import type { InductionTask } from "./pose-induction.ts";
+import type { Workbench } from "./explain-failure.ts";
+import { type FailureFormulas, failureFormulas } from "./failure-formulas.ts";
+import { type Failed, noConjectures, type Ranking } from "./kept-conjectures.ts";
 import { WorkShare } from "./work-share.ts";
 
 /** The source of conjectures. */
@@ -34,46 +30,73 @@ const maxNeeded = 3;
 const maxUnpreserved = 3;
 
 /**
- * Returns a few conjectures with which the failed obligations seem to hold in all small states, if possible one that every step
- * preserves; none if it finds none. A minimized counterexample is often excluded for a trivial reason, so the SAT solver
- * supplies others, as in counterexample-guided inductive synthesis. Nothing here is a proof.
+ * Returns a few conjectures with which the first failed obligation seems to hold; none if it finds none. It prefers one
+ * that every step preserves, and that repairs the other obligations too. A minimized counterexample is often excluded for
+ * a trivial reason, so the SAT solver supplies others, as in counterexample-guided inductive synthesis.
  */
 export async function sufficientLemmas(
-  task: InductionTask,
+  bench: Workbench,
   failed: readonly Failed[],
   learner: Learner,
-  budget: Budget,
-): Promise<readonly Expr[]> {
-  const share = new WorkShare(budget, tuning.lemmas.suggest.sufficient);
-  const encoded = share.run(() => encode(task, failed, learner.types()));
-  if (encoded === undefined) return [];
-  const { machine, current, next } = encoded.system;
-  const solver = smallSolver(machine.m.terms, tuning.lemmas.suggest.conflicts);
-  const before = remember((e: Expr) => holdsIn(machine, e, current.state));
+): Promise<Ranking> {
+  const { budget } = bench;
+  const { sufficient: seconds, conflicts } = tuning.lemmas.suggest;
+  let share = new WorkShare(budget, Infinity);
+  const formulas = failureFormulas(bench, () => share.isOver());
+  share = new WorkShare(budget, seconds);
+  const types = formulas && share.encode(() => learner.types().map(formulas.before));
+  const failures = formulas && share.encode(() => failed.map(({ obligation }) => formulas.fails(obligation)));
+  if (formulas === undefined || types === undefined || failures === undefined)
+    return { ...noConjectures, isUnranked: share.isSpent };
+  const { machine, state, before } = formulas;
+  const solver = smallSolver(machine.m.terms, conflicts);
   const check = async (lemmas: readonly Expr[], more: () => readonly Term[]): Promise<Answer> => {
-    const query = share.run(() => [...lemmas.map(before), ...more()]);
+    const query = share.encode(() => [...lemmas.map(before), ...more()]);
     return query === undefined ? budgetSpent : solver.check(query, { budget });
   };
-  const bad = failed.map(({ state }) => state);
-  const search: Search = {
+  const bad = [failed[0].state];
+  const isPreserved = remember(async (e: Expr) => (await check([e], () => formulas.breaks(e))).kind === "unsat");
+  const searchAgainst = (fails: Term): Search => ({
     async test(lemmas) {
-      const answer = await check(lemmas, () => [encoded.fails]);
-      if (answer.kind === "sat") bad.unshift(decodeState(machine.m, current.state, null, answer.model).values);
+      const answer = await check(lemmas, () => [fails]);
+      if (answer.kind === "sat") bad.unshift(decodeState(machine.m, state, null, answer.model).values);
       return answer.kind;
     },
-    isPreserved: async (e) =>
-      (await check([e], () => [next.when, not(holdsIn(machine, e, next.state))])).kind === "unsat",
+    isPreserved,
     conjectures(excluded) {
       const found = learner.against([...bad], excluded === "all" ? bad.length : 0);
       return () => share.run(() => found.next().value?.expr);
     },
-  };
+  });
   try {
-    solver.assert(current.when);
-    const several = await severalLemmas(search, learner.first);
-    if (several.length === 1 && (await search.isPreserved(several[0]))) return several;
-    const one = await oneLemma(search);
-    return one === undefined ? several : [one];
+    for (const t of [formulas.hypothesis, ...types]) solver.assert(t);
+    let found = await bestLemmas(searchAgainst(failures[0]), learner.first);
+    const isUnranked = found.length === 0 && share.isSpent;
+    if (found.length === 1 && failed.length > 1) {
+      const search = searchAgainst(machine.m.terms.any(failures));
+      const general = (await search.test(found)) === "sat" ? await oneLemma(search) : undefined;
+      if (general !== undefined && (await isPreserved(general))) found = [general];
+    }
+    share = new WorkShare(budget, tuning.lemmas.suggest.confirmation);
+    const assumed = found.length === 0 ? undefined : share.encode(() => found.map(before));
+    const suffices = assumed !== undefined && (await isRefuted(formulas, [...assumed, failures[0]], budget));
+    return { found, sufficient: suffices ? found.length : 0, isForSmallStates: !formulas.isExact(), isUnranked };
+  } finally {
+    solver.dispose();
+  }
+}
+
+/** Whether no state of the candidate with small integers satisfies these terms. Unlike the queries of the search, this one
+ *  assumes no sampled types, and a spent limit does not count as a refutation. */
+async function isRefuted(
+  { machine, hypothesis }: FailureFormulas,
+  terms: readonly Term[],
+  budget: Budget,
+): Promise<boolean> {
+  const solver = blastingSolver(machine.m.terms, "small");
+  try {
+    for (const t of [hypothesis, ...terms]) solver.assert(t);
+    return (await solver.check([], { budget, workSeconds: tuning.lemmas.suggest.confirmation })) === inconclusive;
   } finally {
     solver.dispose();
   }
@@ -85,6 +108,14 @@ interface Search {
   isPreserved(lemma: Expr): Promise<boolean>;
   /** Returns a source of conjectures against the remembered counterexamples, the best first. */
   conjectures(excluded: "latest" | "all"): () => Expr | undefined;
+}
+
+/** Returns one conjecture that leaves no counterexample if there is one, and else several. */
+async function bestLemmas(search: Search, first: readonly Expr[]): Promise<readonly Expr[]> {
+  const several = await severalLemmas(search, first);
+  if (several.length === 1 && (await search.isPreserved(several[0]))) return several;
+  const one = await oneLemma(search);
+  return one === undefined ? several : [one];
 }
 
 /** Adds conjectures until no counterexample is left, and then drops those that are not needed. */
@@ -116,27 +147,4 @@ async function oneLemma(search: Search): Promise<Expr | undefined> {
     sufficient.push(lemma);
   }
   return sufficient.at(0);
-}
-
-/** Encodes a step from the candidate, and the condition that one of the failed conjuncts is violated. */
-function encode(
-  { problem, candidate, constantInit }: InductionTask,
-  failed: readonly Failed[],
-  types: readonly Expr[],
-): { readonly system: IntegerSystem; readonly fails: Term } | undefined {
-  const { size } = tuning.integerProofs;
-  const machine = createMachine(problem.program, "mixed", { unwinding: size });
-  const { terms } = machine.m;
-  const assumed = assumedBy({ candidate, constantInit: constantInit ?? undefined });
-  const { step, holds } = candidateStates(machine, assumed, size);
-  if (step.taken === FALSE || !step.state.every(decodability(machine))) return undefined;
-  const typed = types.map((type) => holdsIn(machine, type, step.state));
-  const system = integerSystem(machine, { ...problem, checkDeadlock: false }, step, [...holds, ...typed]);
-  if (system.next.when === FALSE) return undefined;
-  const violations = failed.map(({ obligation: { kind, conjunct } }) => {
-    if (conjunct.name.endsWith(evaluable(""))) return system.bad;
-    const { when, state } = kind === "safety" ? system.current : system.next;
-    return terms.and(when, not(holdsIn(machine, conjunct.expr, state)));
-  });
-  return { system, fails: terms.any(violations) };
 }

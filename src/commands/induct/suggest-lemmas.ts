@@ -4,12 +4,12 @@ import type { Suggestions } from "../answer/answer.ts";
 import { remember } from "../../base/remember.ts";
 import { Probe } from "../../engines/shared/cross-check/probe.ts";
 import type { Obligation } from "../../proofs/induction/obligation.ts";
-import type { ResultCache } from "../../proofs/induction/result-cache.ts";
+import { assumedBy } from "../../proofs/induction/candidate-states.ts";
 import type { Expr, NamedExpr, Problem, VariableId } from "../../core/ir/ir.ts";
 import { mapParts } from "../../core/ir/map-parts.ts";
 import { mentionedVariables } from "../../core/ir/mentioned-variables.ts";
 import type { Model } from "../../frontend/model/index.ts";
-import { type Budget, checkpoint, tuning } from "../../runtime/index.ts";
+import { checkpoint, tuning } from "../../runtime/index.ts";
 import { mineCandidates } from "../../proofs/integers/mine-candidates.ts";
 import type { Row } from "../../proofs/integers/scopes.ts";
 import { badVariants } from "../../proofs/lemmas/bad-variants.ts";
@@ -19,10 +19,17 @@ import { proofModule } from "../../proofs/candidates/proof-module.ts";
 import { typeInvariant } from "../../proofs/integers/type-invariant.ts";
 import { withLengths } from "../../proofs/candidates/search-types.ts";
 import { type Learner, sufficientLemmas } from "./sufficient-lemmas.ts";
-import type { InductionTask } from "./pose-induction.ts";
+import type { Workbench } from "./explain-failure.ts";
+import { quintPrinter } from "./quint-printer.ts";
 import { WorkShare } from "./work-share.ts";
-import { type Conjectures, type Failed, keptConjectures } from "./kept-conjectures.ts";
-import { minerFor, namesFor, sampledTypes, specPrinter } from "../../proofs/candidates/lemma-module.ts";
+import { type Conjectures, type Failed, keptConjectures, noConjectures } from "./kept-conjectures.ts";
+import {
+  minerFor,
+  namesFor,
+  sampledTypes,
+  type SpecPrinter,
+  specPrinter,
+} from "../../proofs/candidates/lemma-module.ts";
 
 /**
  * The miner prefers cheap formulas; a comparison costs 1. Linear inequalities may compare unrelated numbers, so they
@@ -42,93 +49,111 @@ function withLazyUnions(type: Expr): Expr {
   return e.kind === "builtin" && e.operator === "UNION" ? { ...e, isLazy: true } : e;
 }
 
-/** Returns conjectures that exclude the first states of the counterexamples to induction, and hold in a sample of the
- *  reachable states; undefined if a complete search finds none. */
+/** Finds conjectures that exclude the counterexample to the first of these failed obligations, and hold in a sample of
+ *  the reachable states. Returns a function that tells which counterexamples of some obligations they exclude; undefined
+ *  if a complete search finds none. */
 export async function suggestLemmas(
-  model: Model,
-  task: InductionTask,
+  bench: Workbench,
   obligations: readonly Obligation[],
   sample: () => readonly Row[],
-  budget: Budget,
-  cache: ResultCache,
-): Promise<Suggestions | undefined> {
+): Promise<((obligations: readonly Obligation[]) => Suggestions) | undefined> {
+  const { model, task, budget, cache } = bench;
   const { problem, candidate } = task;
-  const failed = obligations.flatMap((obligation) => {
-    const state = firstState(obligation, problem);
-    return state === null ? [] : [{ obligation, state }];
-  });
-  if (failed.length === 0 || budget.spent() !== null) return undefined;
+  const withStates = (some: readonly Obligation[]): readonly Failed[] =>
+    some.flatMap((obligation) => {
+      const state = firstState(obligation, problem);
+      return state === null ? [] : [{ obligation, state }];
+    });
+  const failed = withStates(obligations);
+  if (failed.length === 0 || failed[0].obligation !== obligations[0] || budget.spent() !== null) return undefined;
   const samples = sample();
   if (samples.length === 0) return undefined;
-  const print = specPrinter(model, problem);
+  const print = printerFor(model, problem);
   const probe = new Probe(problem, undefined, Infinity);
   const truth = (expr: Expr, state: Row): unknown => probe.truth({ ...candidate, expr }, 1, state);
   const isPlausible = (e: Expr): boolean => print(e) !== null && samples.every((state) => truth(e, state) === true);
-  const { found, isCutShort } = await keptConjectures(problem.program, cache, failed, isPlausible, () =>
-    mineLemmas(model, task, failed, samples, budget),
+  const { found, sufficient, isCutShort, isUnranked, isForSmallStates } = await keptConjectures(
+    problem.program,
+    cache,
+    assumedBy({ candidate, constantInit: task.constantInit ?? undefined }).expr,
+    failed[0],
+    isPlausible,
+    () => mineLemmas(bench, failed, samples),
   );
+  if (found.length === 0 && !isCutShort) return undefined;
   const names = namesFor(model, problem.program);
   let number = 0;
   const nextName = (): string => (names.mayBind(`Lemma${++number}`) ? `Lemma${number}` : nextName());
-  const lemmas = found.map((expr) => ({
+  const lemmas = found.map((expr, i) => ({
     name: nextName(),
     text: print(expr) ?? "",
-    excludes: failed
-      .filter(({ state }) => truth(expr, state) === false)
-      .map(({ obligation: { conjunct, action } }) => ({ conjunct: conjunct.name, action })),
+    ...(expr.kind === "apply" && expr.arguments.length === 0 && { isDefined: true as const }),
+    ...(i < sufficient && { suffices: sufficient === 1 ? ("alone" as const) : ("together" as const) }),
   }));
-  if (isCutShort) return { sampledStates: samples.length, lemmas, isCutShort };
-  return lemmas.length === 0 ? undefined : { sampledStates: samples.length, lemmas };
+  const flags = { ...(isCutShort && { isCutShort }), ...(isUnranked && { isUnranked }) };
+  return (latest) => ({
+    sampledStates: samples.length,
+    lemmas: lemmas.map((lemma, i) => ({
+      ...lemma,
+      excludes: withStates(latest)
+        .filter(({ state }) => truth(found[i], state) === false)
+        .map(({ obligation: { conjunct, action } }) => ({ conjunct: conjunct.name, action })),
+    })),
+    ...flags,
+    ...(sufficient > 0 && isForSmallStates && { isForSmallStates }),
+  });
 }
 
-/** Mines lemmas against the counterexamples in turn. Returns null if the budget is spent. */
+const printerFor = (model: Model, problem: Problem): SpecPrinter =>
+  model.quint === undefined ? specPrinter(model, problem) : quintPrinter(model, model.quint, problem);
+
+/** Mines lemmas against the first counterexample, and ranks them. Returns null if the budget is spent. */
 async function mineLemmas(
-  model: Model,
-  task: InductionTask,
+  bench: Workbench,
   failed: readonly Failed[],
   samples: readonly Row[],
-  budget: Budget,
 ): Promise<Conjectures | null> {
+  const { model, task, budget } = bench;
   const { problem, candidate } = task;
-  const limits = tuning.lemmas.suggest;
-  const print = specPrinter(model, problem);
-  const share = new WorkShare(budget, limits.seconds);
+  const [{ obligation, state }] = failed;
+  const print = printerFor(model, problem);
+  const share = new WorkShare(budget, tuning.lemmas.suggest.seconds);
   const prepared = share.run(() => {
     const module = proofModule(model, problem);
-    const types = sampledTypes(module.glossary, [...samples, ...failed.map(({ state }) => state)]);
+    const types = sampledTypes(module.glossary, [...samples, state]);
     const linear = mineCandidates(types, spread(samples, 2 * tuning.lemmas.seeds), [], module.glossary, 0);
     const more = linear.slice(0, tuning.integerProofs.candidates).map((expr) => ({ expr, cost: linearCost }));
-    const miner = minerFor(module, types, samples, (e) => print(e) !== null, { more, isAdvice: true });
+    const miner = minerFor(module, types, samples, (e) => print(e) !== null, {
+      more,
+      isAdvice: true,
+      tables: bench.cache.tableSource(),
+    });
     const unbounded = types.map((type) => withLengths(type, () => undefined));
     return { miner, types: () => typeInvariant(unbounded, module.glossary).map(withLazyUnions) };
   });
+  await checkpoint(budget.signal);
   if (budget.spent() !== null) return null;
-  if (prepared === undefined) return { found: [], stoppedAfter: share.isSpent ? 0 : null, isCutShort: share.isSpent };
+  if (prepared === undefined) return { ...noConjectures, isCutShort: share.isSpent };
   const { miner, types } = prepared;
   const probe = new Probe(problem);
-  const found: Expr[] = [];
-  let addressed = 0;
-  let stoppedAfter: number | null = null;
-  for (const [i, { obligation, state }] of failed.entries()) {
-    await checkpoint(budget.signal);
-    share.run(() => {
-      if (addressed === limits.obligations || found.some((lemma) => !miner.holds(lemma, state))) return;
-      // no lemma makes a false conjunct inductive
-      if (samples.some((sample) => miner.fails(obligation.conjunct.expr, sample))) return;
-      addressed++;
-      const isBad = counterexampleTest(problem, candidate, obligation, miner, probe);
-      const bad = badVariants(state, samples, isBad, (limit) => probe.sampler.below(limit));
-      const conjectures = miner.against(bad, maxLiterals, unreadPenalty(model, problem, obligation));
-      for (const lemma of diverseLemmas(problem, conjectures)) found.push(lemma);
-    });
-    if (addressed === limits.obligations || share.isSpent) stoppedAfter ??= i + 1;
-  }
+  const first: Expr[] = [];
+  share.run(() => {
+    // no lemma makes a false conjunct inductive
+    if (samples.some((sample) => miner.fails(obligation.conjunct.expr, sample))) return;
+    const isBad = counterexampleTest(problem, candidate, obligation, miner, probe);
+    const bad = badVariants(state, samples, isBad, (limit) => probe.sampler.below(limit));
+    const conjectures = miner.against(bad, maxLiterals, unreadPenalty(model, problem, obligation));
+    for (const lemma of diverseLemmas(problem, conjectures)) first.push(lemma);
+  });
+  await checkpoint(budget.signal);
+  if (budget.spent() !== null) return null;
+  if (first.length === 0) return { ...noConjectures, isCutShort: share.isSpent };
   const against: Learner["against"] = (bad, minExcluded) =>
     miner.against(bad, maxLiterals, witnessPenalty, minExcluded);
-  const best = found.length === 0 ? [] : await sufficientLemmas(task, failed, { first: found, against, types }, budget);
+  const best = await sufficientLemmas(bench, failed, { first, against, types });
   if (budget.spent() !== null) return null;
-  const others = found.filter((lemma) => !best.map(print).includes(print(lemma)));
-  return { found: [...best, ...others], stoppedAfter, isCutShort: share.isSpent && best.length === 0 };
+  const others = first.filter((lemma) => !best.found.map(print).includes(print(lemma)));
+  return { ...best, found: [...best.found, ...others], isCutShort: share.isSpent && best.found.length === 0 };
 }
 
 /**

@@ -10,24 +10,27 @@ import { splitConjuncts } from "../../semantics/problem/split-conjuncts.ts";
 import { isCounterexample } from "../../semantics/verdict/verdict.ts";
 import { tuning, type Budget } from "../../runtime/index.ts";
 import type { EngineName } from "../answer/engine-names.ts";
-import type { UnrefutedLemma } from "../answer/lemma-test.ts";
+import { falseLemmas, type UnrefutedLemma } from "../answer/lemma-test.ts";
 import { Probe } from "../../engines/shared/cross-check/probe.ts";
 import { constraintsOf } from "../../semantics/verdict/restriction.ts";
+import { sampleOf, statesWithin } from "../../engines/shared/cross-check/sample.ts";
+import { confirm } from "../../semantics/verdict/confirm.ts";
 import { keptSample } from "./reachable-sample.ts";
 
 /** After a failed induction, searches the reachable states to tell the false conjuncts ("lemmas") of the candidate from
  *  those that are only too weak. The results are in the order of the obligations. Only conjuncts with a failed
  *  obligation are tested: if any conjunct is false in a reachable state, the first one to become false fails an
- *  obligation. */
+ *  obligation. The `known` tests are not repeated. */
 export async function testFailingLemmas(
   problem: Problem,
   safety: readonly NamedExpr[],
   obligations: readonly Obligation[],
   tester: LemmaTester,
   cache: ResultCache,
+  known: readonly LemmaTest[] = [],
 ): Promise<readonly LemmaTest[]> {
   const lemmas = new Map<string, NamedExpr>();
-  const tests = new Map<string, LemmaTest>();
+  const tests = new Map(known.map((test) => [test.lemma.name, test]));
   for (const { kind, conjunct: lemma, counterexamples } of obligations) {
     const verdict = counterexamples.at(0);
     // Skip the failures in which Init, Next or a constraint cannot be evaluated: they say nothing about the lemma.
@@ -56,6 +59,37 @@ export async function testFailingLemmas(
     .map((test) =>
       test.status === "false" ? { ...test, invariants: consistingOf(problem.program, test.lemma, invariants) } : test,
     );
+}
+
+/** Returns the tests of the lemmas that are false in an initial state or on a walk of the cross-check's sample. The
+ *  searches then only look for a shorter behaviour. */
+export async function testSampledLemmas(
+  problem: Problem,
+  safety: readonly NamedExpr[],
+  obligations: readonly Obligation[],
+  tester: LemmaTester,
+  cache: ResultCache,
+): Promise<readonly LemmaTest[]> {
+  const failed = obligations.filter(({ counterexamples }) => counterexamples.at(0)?.kind === "violated");
+  const probe = new Probe(problem);
+  const walks = sampleOf(problem).walks.map((walk) => ({ variables: walk.variables, states: statesWithin(walk) }));
+  const sampled = new Map<string, LemmaTest>();
+  for (const [name, [{ kind, conjunct: lemma }]] of groupBy(failed, ({ conjunct }) => conjunct.name)) {
+    if (kind === "initiation") continue;
+    const [trace] = walks
+      .flatMap((walk) => {
+        const last = walk.states.findIndex(({ values }, i) => probe.truth(lemma, i + 1, values) === false);
+        return last < 0 ? [] : [{ ...walk, states: walk.states.slice(0, last + 1) }];
+      })
+      .sort((a, b) => a.states.length - b.states.length);
+    if (trace === undefined) continue;
+    const check = { ...lemma, role: "required", about: "state" } as const;
+    const counterexample = confirm(problem, trace, { kind: "violated", check });
+    if (isCounterexample(counterexample)) sampled.set(name, { lemma, status: "false", counterexample });
+  }
+  const refuted = obligations.filter(({ kind, conjunct }) => kind === "initiation" || sampled.has(conjunct.name));
+  const shortest = falseLemmas(await testFailingLemmas(problem, safety, refuted, tester, cache));
+  return testFailingLemmas(problem, safety, refuted, tester, cache, [...sampled.values(), ...shortest]);
 }
 
 /** Returns the names of the predicates whose only conjunct is the lemma. */

@@ -14,6 +14,17 @@ export class WorkShare {
     this.#seconds = seconds;
   }
 
+  /** Whether the work or the budget is spent. */
+  isOver(): boolean {
+    this.isSpent ||= this.#worked() >= this.#seconds;
+    return this.isSpent || this.#budget.spent() !== null;
+  }
+
+  /** Like `run`, for a machine that polls `isOver`. That leaves its tables intact, which abandoning it might not. */
+  encode<T>(compute: () => T): T | undefined {
+    return this.isOver() ? undefined : unlessUnsupported(compute);
+  }
+
   /** Returns undefined if the work runs out, or the spec is not supported. */
   run<T>(compute: () => T): T | undefined {
     const ticks = Math.floor((this.#seconds - this.#worked()) * ticksPerSecond);

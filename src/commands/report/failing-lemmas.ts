@@ -10,9 +10,10 @@ import type { Counterexample } from "../../semantics/verdict/verdict.ts";
 import { problemOfObligation } from "../induct/problem-of-obligation.ts";
 
 /** For a lemma that `induct` could not prove, says whether it is false or only too weak, and how much was searched to
- *  find out. */
-export function lemmaSentence(test: LemmaTest): string {
-  const { name } = test.lemma;
+ *  find out. `names` may add further lemmas with the same result, unless it is false. */
+export function lemmaSentence(test: LemmaTest, names: readonly string[] = [test.lemma.name]): string {
+  const name = names.join(", ");
+  const isPlural = names.length > 1;
   switch (test.status) {
     case "false": {
       const { kind, trace } = test.counterexample;
@@ -22,22 +23,22 @@ export function lemmaSentence(test: LemmaTest): string {
       return `${name} ${fault} in ${where}: correct it or the spec.`;
     }
     case "true":
-      return `${name} holds in every reachable state${within(test)}: strengthen the candidate.`;
+      return `${name} ${isPlural ? "hold" : "holds"} in every reachable state${within(test)}: strengthen the candidate.`;
     case "untested":
-      return `${name} was not tested, because the spec has a reachable error. ${headline(test.error)}`;
+      return `${name} ${isPlural ? "were" : "was"} not tested, because the spec has a reachable error. ${headline(test.error)}`;
     case "unrefuted":
-      return unrefutedSentence(test);
+      return unrefutedSentence(test, name, isPlural);
   }
 }
 
-function unrefutedSentence(test: UnrefutedLemma): string {
-  const { lemma, depth, states, walks } = test;
+function unrefutedSentence(test: UnrefutedLemma, name: string, isPlural: boolean): string {
+  const { depth, states, walks } = test;
   const covered: string[] = [];
   if (depth >= 0) covered.push(depth === 0 ? "in the initial states" : `up to ${steps(depth)}`);
   if (states > 1) covered.push(`in ${plural(states, "reachable state")}`);
   if (walks !== 0) covered.push(`on ${plural(walks, "random walk")}`);
-  if (covered.length === 0) return `${lemma.name} may be false or weak: a short search covered no reachable state.`;
-  return `${lemma.name} may only be weak: it holds ${new Intl.ListFormat("en-GB").format(covered)}${within(test)}.`;
+  if (covered.length === 0) return `${name} may be false or weak: a short search covered no reachable state.`;
+  return `${name} may only be weak: ${isPlural ? "they hold" : "it holds"} ${new Intl.ListFormat("en-GB").format(covered)}${within(test)}.`;
 }
 
 type Explanation = ReturnType<typeof explainBriefly>;

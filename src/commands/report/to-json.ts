@@ -228,6 +228,7 @@ function detailFields({ details, model }: Checked): Partial<Report> {
     ...(details.fairnessTrial === undefined ? {} : { fairnessTrial: details.fairnessTrial }),
     ...(details.starvation === undefined ? {} : { starvation: starvationJson(details.starvation) }),
     ...(induction === undefined ? {} : { obligations: obligationsJson(induction, model), missing: induction.missing }),
+    ...(induction?.narrowings && { narrowings: induction.narrowings }),
     ...(induction?.addedInvariants && { addedInvariants: induction.addedInvariants }),
     ...(induction?.suggestions === undefined ? {} : { suggestions: induction.suggestions }),
     ...(induction?.unneeded?.length ? { unneeded: induction.unneeded } : {}),

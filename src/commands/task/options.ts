@@ -202,6 +202,8 @@ export interface PlainOptions extends Omit<StorageOptions, "onCheckpoint"> {
   readonly needsLasso?: boolean;
   /** Set by a portfolio: only an error within this many steps is the verdict. Default: an error at any depth is. */
   readonly bound?: number;
+  /** `induct` minimizes only the counterexample that its text shows without `verbose`. Default false. */
+  readonly showsOneCounterexample?: boolean;
   /** Set by a portfolio, with `keepGoing`: the checks that other strategies have found errors of. */
   readonly failed?: readonly string[];
   /** Set by a portfolio: the maximum number of steps of a walk. Default 100. */

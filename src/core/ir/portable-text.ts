@@ -41,3 +41,17 @@ export function portableText(program: Program, expressions: readonly Argument[])
   }
   return JSON.stringify(records);
 }
+
+/** Returns the nodes that `portableText` serializes. For equal texts, they correspond by position. */
+export function portableNodes(program: Program, expressions: readonly Argument[]): readonly Argument[] {
+  const nodes: Argument[] = [];
+  const definitions = new Set<DefId>();
+  const visit = (e: Argument): void => {
+    nodes.push(e);
+    if (e.kind === "apply") definitions.add(e.definition);
+    children(e).forEach(visit);
+  };
+  expressions.forEach(visit);
+  for (const id of definitions) visit(program.definitions[id].body);
+  return nodes;
+}

@@ -42,6 +42,12 @@ export interface PartialCall {
 export const inLanguageOf = <T>({ quint }: { readonly quint?: QuintSpec }, work: () => T): T =>
   withNotation(quint && quintNotation(quint.types), work);
 
+/** Writes a value in Quint. Without a `type`, it takes one from the declared `types`. */
+export function quintValue(value: Value, type: Type | undefined, types: Types): string {
+  const { print, typed } = quintNotation(type === undefined ? types : new Map([["value", type]]));
+  return print(type === undefined ? value : typed("value", value));
+}
+
 /**
  * Returns Quint's notation. In TLA+, lists, tuples and maps over 1..n are the same values, and so are records, variants
  * and maps over strings, so printing needs a type. A variable or a part of one uses its declared type. Any other value

@@ -12,6 +12,7 @@ import type { Row } from "../integers/scopes.ts";
 import { statedCandidates } from "../integers/stated-candidates.ts";
 import { typeOf } from "../integers/type-of.ts";
 import { type Conjecture, LemmaMiner } from "../lemmas/lemma-miner.ts";
+import type { TableSource } from "../lemmas/kept-tables.ts";
 import { specLanguage } from "../lemmas/spec-language.ts";
 import { spread } from "../lemmas/vocabulary.ts";
 import { effectLemmas } from "../predicates/effect-lemmas.ts";
@@ -68,8 +69,14 @@ export function minerFor(
   canPrint: (e: Expr) => boolean,
   {
     more = [],
+    tables,
     ...mode
-  }: { readonly more?: readonly Conjecture[]; readonly isBasic?: boolean; readonly isAdvice?: boolean },
+  }: {
+    readonly more?: readonly Conjecture[];
+    readonly isBasic?: boolean;
+    readonly isAdvice?: boolean;
+    readonly tables?: TableSource | undefined;
+  },
 ): LemmaMiner {
   const stated = statedCandidates(problem, predicates());
   const effects = problem.next === null ? [] : effectLemmas(problem.program, problem.next);
@@ -79,7 +86,7 @@ export function minerFor(
     ...more,
   ].filter(({ expr }) => !hasEffect(problem.program, expr));
   const language = specLanguage(problem, glossary, spread(samples, statesForQuorums), canPrint);
-  return new LemmaMiner({ language: { ...language, ...mode }, types, samples, given, canPrint });
+  return new LemmaMiner({ language: { ...language, ...mode }, types, samples, given, canPrint, tables });
 }
 
 /** Whether the spec names a set of quorums. */

@@ -39,34 +39,17 @@ export interface CandidateStates {
  *  Precondition of every proof by induction: no state in which the candidate is TRUE is missing. So it also throws where
  *  picking a value may fail although the membership test succeeds; see `losesStates`. The exception is `size` > 0: sets and
  *  sequences that nothing bounds then have up to so many elements, and `machine.omissions` records it. */
-export function candidateStates(machine: Machine, candidate: NamedExpr, size = 0): CandidateStates {
+export function candidateStates(
+  machine: Machine,
+  candidate: NamedExpr,
+  size = 0,
+  { step, isExploredWhole, choosesStrings }: TypedState = typedState(machine, candidate, size),
+): CandidateStates {
   const { program } = machine;
-  const picking = size === 0 ? machine : { ...machine, limits: { ...machine.limits, size } };
-  const conjuncts = classified(program, candidate);
-  const constant = conjuncts.filter((c) => c.assignment?.constant === true);
-  const dependent = conjuncts.filter((c) => c.assignment?.constant === false);
-  const others = conjuncts.filter((c) => c.assignment === null);
-  const all = conjuncts.map((c) => c.expr);
-  const bounded = ({ expr, assignment }: (typeof conjuncts)[number]): Expr =>
-    assignment === null ? expr : withBounds(picking, assignment, all);
-  const explored = (parts: typeof conjuncts): Step =>
-    initialStep(picking, { kind: "and", items: parts.map(bounded), span: candidate.span });
-  let step = explored([...constant, ...dependent]);
-  const isExploredWhole = openVariables(step).length > 0;
-  if (isExploredWhole) step = explored([...constant, ...dependent, ...others]);
+  const { constant, dependent, others } = partition(program, candidate);
   const hasSequences = [...constant, ...dependent].some((c) => isSequenceType(program, c.assignment?.expr ?? c.expr));
-  const isShape = (e: Expr): boolean => isExploredWhole || (hasSequences && boundsLength(picking, e));
-  const wrong = step.failures.find((f) => f.guard === TRUE || (f.guard !== FALSE && losesStates[f.kind]));
-  if (wrong !== undefined && wrong.kind !== "unassigned")
-    throw new Unsupported(
-      `the elements of a set in ${candidate.name} cannot be enumerated: ${wrong.kind === "infinite" ? "the set is infinite" : "some cannot be evaluated or compared"}`,
-      wrong.span,
-    );
-  refuseOpen(
-    step,
-    candidate,
-    untypedVariables(program, candidate).map((v) => v.name),
-  );
+  const isShape = (e: Expr): boolean => isExploredWhole || (hasSequences && boundsLength(sized(machine, size), e));
+  const freshBefore = machine.strings?.fresh.size;
   // after a failure the picked value may lie outside its set; and a union may be unable to test its own elements
   const isPickedExactly = step.failures.length === 0;
   const doubtful = constant.filter((c) => !isPickedExactly || hasUnion(program, c.expr));
@@ -74,7 +57,8 @@ export function candidateStates(machine: Machine, candidate: NamedExpr, size = 0
     const { holds, fails, failures } = predicate(machine, withGreatestWitness(program, c.expr), step.state, null);
     if (isPickedExactly && doubtful.includes(c) && failures.every((f) => isInfinite(f) || isLimit(f))) return [];
     // whether a quantifier meets an undefined operand depends on the order of the strings that fresh ones stand for
-    const doubts = machine.strings?.chosenAt == null ? failures.filter(isInfinite) : failures;
+    const hasFresh = choosesStrings || machine.strings?.fresh.size !== freshBefore;
+    const doubts = hasFresh ? failures : failures.filter(isInfinite);
     const doubt = machine.m.terms.any(doubts.map(({ guard }) => guard));
     const role = c.assignment !== null ? "type" : isShape(c.expr) ? "shape" : "lemma";
     const conditions = [holds, not(fails)].map((t) => machine.m.terms.or(t, doubt));
@@ -86,6 +70,62 @@ export function candidateStates(machine: Machine, candidate: NamedExpr, size = 0
     tests,
     doubts: tests.flatMap((t) => t.doubts),
     assumesLimits: [step, ...tests].some(({ failures }) => failures.some(isLimit)),
+  };
+}
+
+/** A guarded state that ranges over the types of a candidate. */
+export interface TypedState {
+  readonly step: Step;
+  /** The types left a variable open, so the other conjuncts were explored too. */
+  readonly isExploredWhole: boolean;
+  readonly choosesStrings: boolean;
+}
+
+/** Picks the state of `candidateStates`, and throws what that throws. */
+export function typedState(machine: Machine, candidate: NamedExpr, size: number): TypedState {
+  const picking = sized(machine, size);
+  let step = initialStep(picking, typeFormula(machine, candidate, size));
+  const isExploredWhole = openVariables(step).length > 0;
+  if (isExploredWhole) step = initialStep(picking, typeFormula(machine, candidate, size, true));
+  const wrong = step.failures.find((f) => f.guard === TRUE || (f.guard !== FALSE && losesStates[f.kind]));
+  if (wrong !== undefined && wrong.kind !== "unassigned")
+    throw new Unsupported(
+      `the elements of a set in ${candidate.name} cannot be enumerated: ${wrong.kind === "infinite" ? "the set is infinite" : "some cannot be evaluated or compared"}`,
+      wrong.span,
+    );
+  refuseOpen(
+    step,
+    candidate,
+    untypedVariables(machine.program, candidate).map((v) => v.name),
+  );
+  return { step, isExploredWhole, choosesStrings: machine.strings?.chosenAt != null };
+}
+
+/** Returns the formula that `typedState` explores: the types, with the bounds of sequences that other conjuncts give.
+ *  `isWhole`: those conjuncts follow. Throws `Unsupported`. */
+export function typeFormula(machine: Machine, candidate: NamedExpr, size: number, isWhole = false): Expr {
+  const { all, constant, dependent, others } = partition(machine.program, candidate);
+  const written = all.map((c) => c.expr);
+  const items = [...constant, ...dependent, ...(isWhole ? others : [])].map(({ expr, assignment }) =>
+    assignment === null ? expr : withBounds(sized(machine, size), assignment, written),
+  );
+  return { kind: "and", items, span: candidate.span };
+}
+
+const sized = (machine: Machine, size: number): Machine =>
+  size === 0 ? machine : { ...machine, limits: { ...machine.limits, size } };
+
+/** Divides the conjuncts by whether they assign a variable, and whether from a constant set. */
+function partition(
+  program: Program,
+  candidate: NamedExpr,
+): Readonly<Record<"all" | "constant" | "dependent" | "others", ReturnType<typeof classified>>> {
+  const all = classified(program, candidate);
+  return {
+    all,
+    constant: all.filter((c) => c.assignment?.constant === true),
+    dependent: all.filter((c) => c.assignment?.constant === false),
+    others: all.filter((c) => c.assignment === null),
   };
 }
 

@@ -1,25 +1,24 @@
 import { type Budget, stopwatch, tuning } from "../../runtime/index.ts";
 import { invariant } from "../../base/invariant.ts";
-import { chooseEncoding } from "../../../encodings/index.ts";
 import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
 import { createSolver, isProgram, isSolverName, type Solver } from "../../solver/index.ts";
 import { fewUnfoldings, isUnsupported, type Machine } from "../../../encodings/tla/index.ts";
 import type { TermTable } from "../../solver/term/term-table.ts";
-import { mentionedStrings, stringsIn } from "../../semantics/problem/mentioned-strings.ts";
-import { assumedBy } from "./candidate-states.ts";
 import { SmallSearch } from "./small-search.ts";
 import { locationOf } from "../../../encodings/tla/context.ts";
-import { omit } from "../../../encodings/tla/omit.ts";
-import { createMachine } from "../../../encodings/unrolling/create-machine.ts";
 import { type Disagreement, Probe, type Sample, testInvariant } from "../../engines/shared/cross-check/index.ts";
 import type { LabelAction } from "../../semantics/actions/index.ts";
 import type { Reporter } from "../../semantics/verdict/report.ts";
 import type { Path } from "./cross-check-first-order.ts";
 import { FiniteSupport, withSupport } from "./finite-support.ts";
 import { ProofCache } from "./proof-cache.ts";
-import { withWitness } from "./with-witness.ts";
+import { Witness } from "./witness.ts";
+import type { DeferredWork } from "./deferred-work.ts";
+import type { EncodedStep, StepRequest } from "./encoded-step.ts";
+import { stepRequest } from "./step-request.ts";
+import { StepStore } from "./step-store.ts";
 import { Induction } from "./induction.ts";
-import { evaluable, infiniteSet, type Obligation, type Share, undecided } from "./obligation.ts";
+import { evaluable, infiniteSet, type Obligation, postponed, type Share, undecided } from "./obligation.ts";
 import type { ResultCache } from "./result-cache.ts";
 import type { RefuteOptions } from "./refute.ts";
 import type { Decision } from "./unbounded-induction.ts";
@@ -52,6 +51,12 @@ export interface InductOptions {
   readonly kept?: ResultCache | undefined;
   /** Set by `checkInductive`, from `kept`. */
   readonly cache?: ProofCache | undefined;
+  /** Lends the step. The caller must not report a proof if it then `hasLentOld`. Absent: the induction encodes its own. */
+  readonly steps?: StepStore | undefined;
+  /** Takes the work that the verdict does not need. Absent: the report is complete. */
+  readonly deferred?: DeferredWork | undefined;
+  /** Set by `SmallSearch`: whether a failure counts. */
+  readonly confirms?: (failed: Obligation) => boolean;
   readonly view: NamedExpr | null;
   /** Failed obligations of a pass with a smaller `size`. Their counterexamples are kept. */
   readonly refuted?: readonly Obligation[];
@@ -116,8 +121,9 @@ export async function checkInductive(
     options.length >= 1 && options.maxErrors >= 1,
     "k-induction assumes at least one state, and an obligation has at least one counterexample",
   );
-  const { kept } = options;
-  return checkOnce(problem, { ...options, cache: kept && new ProofCache(problem.program, options, kept) }, reporter);
+  const { kept, steps = new StepStore() } = options;
+  const cache = kept && new ProofCache(problem.program, options, kept);
+  return checkOnce(problem, { ...options, cache, steps }, reporter);
 }
 
 async function checkOnce(problem: Problem, options: InductOptions, reporter: Reporter): Promise<InductReport> {
@@ -144,7 +150,8 @@ async function checkOnce(problem: Problem, options: InductOptions, reporter: Rep
   };
   // larger values are costly, and needed only for counterexamples
   const parts = await partsWith(options.size === undefined ? undefined : 1);
-  const isUndecided = parts.some((part) => part.isTruncated || part.obligations.some((o) => o.answer === "unknown"));
+  const isUnknown = (o: Obligation): boolean => o.answer === "unknown" && o.reason !== postponed;
+  const isUndecided = parts.some((part) => part.isTruncated || part.obligations.some(isUnknown));
   const small =
     isUndecided && options.triesAll === true && options.share === undefined
       ? new SmallSearch(problem, options, parts, (...pass) => checkWithin(...pass, reporter, elapsed, Infinity))
@@ -153,7 +160,10 @@ async function checkOnce(problem: Problem, options: InductOptions, reporter: Rep
     isUndecided && options.size !== undefined
       ? await (await import("./unbounded-induction.ts")).decideUnbounded(problem, options, parts, partsWith, small)
       : { obligations: parts.flatMap((part) => part.obligations) };
-  const report = reportOf(problem, options, parts, await withSupport(obligations, supports, options));
+  const { deferred } = options;
+  if (deferred !== undefined) deferred.withSupport = (all) => withSupport(all, supports, options);
+  const listed = deferred === undefined ? await withSupport(obligations, supports, options) : obligations;
+  const report = reportOf(problem, options, parts, listed);
   return crossCheckedActions === undefined ? report : { ...report, stats: { ...report.stats, crossCheckedActions } };
 }
 
@@ -173,11 +183,13 @@ async function checkWithin(
   let hasInfiniteStep = false;
   const run = async <T>(
     kind: Obligation["kind"],
-    part: (induction: Induction) => Promise<T>,
+    prepare: (request: StepRequest) => Prepared<T>,
     unwinding = 0,
   ): Promise<Part<T>> => {
-    const machine = machineFor(problem, options, unfoldings, unwinding);
-    const { solver, witness } = await solversFor(machine.m.terms, options);
+    const { machine, part } = prepare(stepRequest(problem, options, { unfoldings, unwinding }));
+    const solver = await solverFor(machine.m.terms, options, false);
+    const witness = new Witness(() => solverFor(machine.m.terms, options, true));
+    options.deferred?.own(witness);
     const known = (): readonly Obligation[] =>
       machine.omissions.length === 0 ? obligations : obligations.map((o) => upToSize(o, options.size, machine));
     const onSettled = (): void => {
@@ -185,18 +197,8 @@ async function checkWithin(
       options.onDecided?.(unlessInfinite(all, all, hasInfiniteStep || induction.hasInfiniteStep));
     };
     const support = supportFor(problem, machine, options);
-    const induction = new Induction({
-      problem,
-      machine,
-      solver,
-      witness,
-      options,
-      reporter,
-      probe,
-      support,
-      elapsed,
-      onSettled,
-    });
+    const context = { problem, machine, solver, witness, options, reporter, probe, support, elapsed, onSettled };
+    const induction = new Induction(context);
     const obligations: Obligation[] = induction.obligations;
     const whole = { kind, conjunct: options.candidate, action: null, steps: 0 };
     let result: T | null = null;
@@ -204,7 +206,7 @@ async function checkWithin(
       result = await part(induction);
     } catch (error) {
       if (!isUnsupported(error)) throw error;
-      if (unwinding < maxUnwinding && machine.exceeded.has("unwinding")) return run(kind, part, maxUnwinding);
+      if (unwinding < maxUnwinding && machine.exceeded.has("unwinding")) return run(kind, prepare, maxUnwinding);
       if (machine.isTooDeep) tooDeep();
       await induction.settle();
       obligations.push({
@@ -216,6 +218,7 @@ async function checkWithin(
       });
     } finally {
       solver.dispose();
+      witness.dispose();
     }
     // at this size, no action may be enabled
     if (kind === "consecution" && obligations.length === 0 && machine.omissions.length > 0)
@@ -236,42 +239,43 @@ async function checkWithin(
       terms: machine.m.terms.size,
     };
   };
-  const initiation = await run("initiation", (induction) => induction.initiation());
-  const consecution = await run("consecution", (induction) => induction.consecution());
-  const safety = await run("safety", (induction) => induction.safety());
+  const initiation = await run("initiation", ({ machine }) => ({ machine, part: (one) => one.initiation() }));
+  const consecution = await run(
+    "consecution",
+    onStep(options, (one, step) => one.consecution(step)),
+  );
+  const safety = await run(
+    "safety",
+    onStep(options, (one, step) => one.safety(step)),
+  );
   return withdrawInfinite([initiation, consecution, safety], hasInfiniteStep);
 }
 
-async function solversFor(terms: TermTable, options: InductOptions): Promise<ReturnType<typeof withWitness>> {
-  const { solver } = options;
-  invariant(isSolverName(solver), "the solver is one of the known ones");
-  const create = async (isWitness: boolean): Promise<Solver> =>
-    options.createSolver?.(terms, isWitness) ??
-    createSolver(solver, terms, isWitness ? {} : { isProving: options.isProving });
-  return withWitness(await create(false), () => create(true));
+/** A part of an induction, and the machine that it needs. */
+interface Prepared<T> {
+  readonly machine: Machine;
+  readonly part: (induction: Induction) => Promise<T>;
 }
 
-/** With `unwinding`, the machine only finds counterexamples: an omission keeps its obligations from holding. */
-function machineFor(problem: Problem, options: InductOptions, unfoldings: number, unwinding: number): Machine {
-  const { program } = problem;
-  const encoding = chooseEncoding(options.encoding, options.solver);
-  const machine = createMachine(program, encoding, { unfoldings, unwinding }, options.profiler ?? null);
-  if (unwinding > 0) omit(machine, `intervals were unwound to ${unwinding} elements`, options.candidate.span);
-  if (options.triesAll !== true || options.length > 1) return machine;
-  // NOTE(fresh strings) covers an assumed state too, since each of its strings is a choice
-  const own = [assumedBy(options), ...options.safety].map(({ expr }) => expr);
-  let all: ReadonlySet<string> | undefined;
-  const mentioned = (): ReadonlySet<string> =>
-    (all ??= new Set([...mentionedStrings(problem), ...stringsIn(program, own)]));
-  machine.strings = {
-    mentioned,
-    fresh: new Set(),
-    numbered: new Map(),
-    chosenAt: null,
-    areInspected: false,
-    isStrict: true,
+/** Prepares a part that borrows the encoded step. */
+function onStep<T>(
+  { steps }: InductOptions,
+  part: (induction: Induction, step: EncodedStep) => Promise<T>,
+): (request: StepRequest) => Prepared<T> {
+  invariant(steps !== undefined, "`checkInductive` has chosen a store");
+  return (request) => {
+    const step = steps.borrow(request);
+    return { machine: step.machine, part: (induction) => part(induction, step) };
   };
-  return machine;
+}
+
+async function solverFor(terms: TermTable, options: InductOptions, isWitness: boolean): Promise<Solver> {
+  const { solver } = options;
+  invariant(isSolverName(solver), "the solver is one of the known ones");
+  return (
+    options.createSolver?.(terms, isWitness) ??
+    createSolver(solver, terms, isWitness ? {} : { isProving: options.isProving })
+  );
 }
 
 const supportFor = (problem: Problem, machine: Machine, options: InductOptions): FiniteSupport | null =>

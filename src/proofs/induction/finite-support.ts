@@ -2,6 +2,7 @@
 // shows the user which lemmas are unneeded, and tells the cache which edits leave a proof valid.
 import { groupBy } from "../../base/group-by.ts";
 import { remember } from "../../base/remember.ts";
+import { literal } from "../../core/ir/build.ts";
 import type { Expr, NamedExpr, Problem } from "../../core/ir/ir.ts";
 import { evaluatedParts, reachable } from "../../core/ir/reachable.ts";
 import { splitNext } from "../../core/ir/split-next.ts";
@@ -102,9 +103,23 @@ export class FiniteSupport {
     this.#options.cache?.record(subjects);
   }
 
+  /** Returns a function that records a result later, under the assertions so far. */
+  recorder(): (query: Query, result: Obligation) => void {
+    const asserted = this.#asserted.length;
+    return (query, { answer, kind }) => {
+      if (answer !== "holds" || kind === "initiation") return;
+      this.#proved.push({ ...query, asserted });
+      const subject = this.#subjectOf(query);
+      if (subject === null) return;
+      this.#options.cache?.record([query.error === FALSE ? subject : afterPreceding(subject, query)]);
+    };
+  }
+
   /** Returns the support of the proved obligations with these keys, for as many as `budget` allows. */
   async find(keys: ReadonlySet<string>, budget: Budget): Promise<ReadonlyMap<string, readonly string[]>> {
-    const wanted = this.#proved.filter(({ question }) => keys.has(keyOf(question)));
+    const wanted = this.#proved
+      .filter(({ question }) => keys.has(keyOf(question)))
+      .sort((a, b) => a.asserted - b.asserted);
     const found = new Map<Proved, readonly string[]>();
     if (wanted.length === 0) return new Map();
     const solver = await createSolver("auto", this.#machine.m.terms, { selfCheck: false });
@@ -174,12 +189,16 @@ export class FiniteSupport {
   readonly #disjunctsOf = remember((label: string | null): readonly Expr[] => {
     const { program, next } = this.#problem;
     if (next === null) return [];
+    const inner = this.#machine.innerActions ?? new Map<Expr, string>();
+    const callsIn = (e: Expr): readonly Extract<Expr, { kind: "apply" }>[] =>
+      [...reachable(e, (part) => evaluatedParts(part, program))].filter((part) => part.kind === "apply");
     const mayHaveLabel = (e: Expr): boolean =>
-      [...reachable(e, (part) => evaluatedParts(part, program))].some(
-        (part) => part.kind === "apply" && program.definitions[part.definition].name === label,
-      );
-    const disjuncts = splitNext(program, next).filter(({ name, expr }) => name === label || mayHaveLabel(expr));
-    return label === "Next" || disjuncts.length === 0 ? [next] : disjuncts.map(({ expr }) => expr);
+      callsIn(e).some((call) => [program.definitions[call.definition].name, inner.get(call)].includes(label ?? ""));
+    const own = splitNext(program, next, inner).filter(({ name, expr }) => name === label || mayHaveLabel(expr));
+    const disjuncts = label === "Next" || own.length === 0 ? [next] : own.map(({ expr }) => expr);
+    // an edit elsewhere in Next can turn a helper into an action, which then takes steps out of this column
+    const names = disjuncts.flatMap(callsIn).map((call) => inner.get(call) ?? "");
+    return [...disjuncts, literal(names.some((name) => name !== "") ? names.join() : "")];
   });
 }
 

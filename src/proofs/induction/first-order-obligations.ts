@@ -11,6 +11,7 @@ import { noSpan as span } from "../../base/span.ts";
 import type { Evaluator } from "../../semantics/evaluator/index.ts";
 import { NotLifted } from "../../../encodings/first-order/lifted.ts";
 import { type Claimed, type Known, SizeQuestions } from "../../../encodings/first-order/size-questions.ts";
+import { innerActions } from "../../semantics/actions/index.ts";
 import { splitConjuncts } from "../../semantics/problem/split-conjuncts.ts";
 import { assignmentsAndTests, assumedBy, untypedVariables } from "./candidate-states.ts";
 import type { InductOptions } from "./check-inductive.ts";
@@ -111,7 +112,9 @@ export function firstOrderObligations(
     ...stateClaims.map((claims) =>
       stateGroup("steps", claims, (queries, assumed, claim) => queries.follows(premisesOf(assumed), claim)),
     ),
-    ...splitNext(program, next).map((action) => actionGroup(program, action, conjuncts, stepChecks, within)),
+    ...splitNext(program, next, options.triesAll === true ? innerActions(program, next) : undefined).map((action) =>
+      actionGroup(program, action, conjuncts, stepChecks, within),
+    ),
   ];
   let encodable: Promise<Hypothesis> | undefined;
   const hypothesis = (): Promise<Hypothesis> => (encodable ??= hypothesisOf(problem, options, evaluator));

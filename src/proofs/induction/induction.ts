@@ -2,7 +2,7 @@ import { invariant } from "../../base/invariant.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
 import type { Check, NamedExpr, Problem } from "../../core/ir/ir.ts";
 import type { Wrong } from "../../core/ir/wrong.ts";
-import { every, tuning } from "../../runtime/index.ts";
+import { tuning } from "../../runtime/index.ts";
 import { knowsIntegers } from "../../solver/names.ts";
 import type { Answer, CheckLimits, Solver } from "../../solver/solver.ts";
 import {
@@ -34,28 +34,17 @@ import {
 } from "../../engines/shared/cross-check/index.ts";
 import { type LabelAction, labelActions } from "../../semantics/actions/index.ts";
 import type { Reporter } from "../../semantics/verdict/report.ts";
-import { isCounterexample } from "../../semantics/verdict/verdict.ts";
 import { splitConjuncts } from "../../semantics/problem/split-conjuncts.ts";
 import { type Broken, brokenConjuncts, grouped, isDoubt, type Split } from "./broken-conjuncts.ts";
-import { assumedBy, candidateStates, isInfinite } from "./candidate-states.ts";
+import { assumedBy, isInfinite } from "./candidate-states.ts";
 import type { InductOptions } from "./check-inductive.ts";
 import { ClauseProver } from "./clause-prover.ts";
 import type { Path } from "./cross-check-first-order.ts";
-import { type Claim, decide } from "./decide.ts";
-import type { FiniteSupport, Query } from "./finite-support.ts";
-import {
-  type Obligation,
-  type Question,
-  conjunctOf,
-  describe,
-  fromCache,
-  keyOf,
-  leftToOthers,
-  undecided,
-  isSettled,
-} from "./obligation.ts";
-import { passesThrough } from "./passes-through.ts";
-import { type Refutable, refute, type RefuteOptions } from "./refute.ts";
+import type { FiniteSupport } from "./finite-support.ts";
+import type { EncodedStep } from "./encoded-step.ts";
+import { type Obligation, type Question, conjunctOf, isSettled } from "./obligation.ts";
+import { type Asked, Batch, checkUnlessSpent } from "./batch.ts";
+import type { Witness } from "./witness.ts";
 import { append } from "../../base/group-by.ts";
 
 /** What the parts of an induction proof work with. */
@@ -63,8 +52,8 @@ export interface InductionContext {
   readonly problem: Problem;
   readonly machine: Machine;
   readonly solver: Solver;
-  /** Returns another solver with the same assertions; see NOTE(witness). */
-  readonly witness: () => Promise<Solver>;
+  /** Gets the same assertions; see NOTE(witness). */
+  readonly witness: Witness;
   readonly options: InductOptions;
   readonly reporter: Reporter;
   /** The explicit evaluator of the cross-check; null where that is off. */
@@ -77,24 +66,17 @@ export interface InductionContext {
   readonly onSettled: () => void;
 }
 
+/** Returns the name of the action under which the obligations list the steps with this label. */
+export const columnOf = (label: Step["labels"][number]["value"]): string => label?.inner ?? label?.name ?? "Next";
+
 /** When an action is taken, and the ways to take it: with other arguments, or from another place in the spec. */
 interface Taken {
   readonly guard: Term;
   readonly ways: Split;
 }
 
-const excluded: Answer = { kind: "unsat", core: [FALSE] };
-
-/** An obligation that is not decided; it fails where all of `bad` hold. */
-interface Asked extends Claim, Refutable, Query {
-  /** The conjunct that `bad` violates. */
-  readonly broken?: Broken;
-}
-
-/** One of the three parts of an induction proof, over the terms of one machine. Obligations are collected for as long as
- *  nothing more is asserted, and then answered. NOTE(witness): which of them the solver has seen before
- *  depends on the cache and the job, and so does the model that it finds. So counterexamples come from a solver of their own, which is
- *  asked for nothing else, in the order of the obligations. */
+/** One of the three parts of an induction proof, with a solver of its own. Obligations are collected for as long as
+ *  nothing more is asserted, and then answered as a `Batch`. */
 export class Induction {
   /** In the order in which they were asked. */
   readonly obligations: Obligation[] = [];
@@ -119,7 +101,7 @@ export class Induction {
 
   constructor(context: InductionContext) {
     this.#cx = context;
-    if (context.probe !== null) context.machine.onPredicate = (encoded) => this.#predicates.push(encoded);
+    context.machine.onPredicate = context.probe === null ? () => {} : (encoded) => this.#predicates.push(encoded);
   }
 
   /** Init => P, and in k-induction also P after each of the first k - 1 steps. False where there is no initial state. */
@@ -155,16 +137,16 @@ export class Induction {
   }
 
   /** P /\ Next => P', with P in as many states as k says. Comes back with the actions that no state of P allows, where
-   *  each action is looked at by itself. */
-  async consecution(): Promise<readonly LabelAction[]> {
+   *  each action is looked at by itself. Precondition, also of `safety`: the machine is that of `step`. */
+  async consecution(step: EncodedStep): Promise<readonly LabelAction[]> {
     const { problem, machine, options, solver } = this.#cx;
     invariant(problem.next !== null, "there is a next-state relation");
-    await this.#appendCandidate();
+    await this.#appendCandidate(step);
     for (let k = 1; ; k++) {
       const before = this.#last();
       this.#exclude(restrictions(machine, problem, before, null).targets);
       await this.#within(before, null);
-      await this.#appendSuccessor(nextStep(machine, problem.next, before));
+      await this.#appendSuccessor(k === 1 ? step.next() : nextStep(machine, problem.next, before));
       this.#exclude(restrictions(machine, problem, before, this.#last()).targets);
       if (k === options.length) break;
       await this.#within(before, this.#last());
@@ -187,26 +169,27 @@ export class Induction {
         this.#ask(question, broken, guard === TRUE ? [] : [guard], this.#fromCandidate(), ways);
       }
     }
-    await this.settle(
-      new ClauseProver(machine, solver.name, conjuncts, (cube, limits) => this.#check(cube, solver, limits)),
-    );
+    await this.settle(new ClauseProver(machine, solver.name, conjuncts, (cube, limits) => this.#check(cube, limits)));
     await this.#crossCheck("anywhere");
     this.#testFormulas(this.#steps, false);
     if (!options.perAction || (options.share?.rest ?? 0) > 0) return []; // another job looks at the actions
+    // after a failure, only a truncated part has a use for them
+    if (options.deferred?.refutation != null && machine.omissions.length === 0) return [];
     const impossible: LabelAction[] = [];
+    const { labels, taken } = this.#steps[this.#steps.length - 1];
     for (const action of labelActions(problem.program, problem.next)) {
       if (action.isPartial) continue; // it may be taken under another label
-      const guard = possible.get(action.name)?.guard ?? FALSE;
+      const own = labels.filter(({ value }) => (value?.name ?? "Next") === action.name);
+      const guard = action.name === "Next" ? taken : machine.m.terms.any(own.map((label) => label.guard));
       if (guard === FALSE || !(await this.#isPossible(guard))) impossible.push(action);
     }
     return impossible;
   }
 
   /** P => Safety, and from P the next-state relation can be evaluated. */
-  async safety(): Promise<void> {
+  async safety(step: EncodedStep): Promise<void> {
     const { problem, machine, options } = this.#cx;
-    invariant(problem.next !== null, "there is a next-state relation");
-    await this.#appendCandidate();
+    await this.#appendCandidate(step);
     for (const property of options.safety) {
       for (const broken of this.#broken(property)) {
         this.#ask(
@@ -220,7 +203,7 @@ export class Induction {
     // the step from these states is not asserted: a deadlock is a state without one
     const state = this.#last();
     await this.#within(state, null);
-    const expansion = nextStep(machine, problem.next, state);
+    const expansion = step.next();
     await this.#assert(expansion.inputs);
     this.#exclude(expansionTargets(machine, problem, expansion, !options.complete), this.#fromCandidate(), expansion);
     await this.settle();
@@ -241,7 +224,8 @@ export class Induction {
 
   /** Only a success is cross-checked, and not a truncated one: sampled states may be larger. */
   #isSuccess(): boolean {
-    return this.#cx.machine.omissions.length === 0 && this.obligations.every(isSettled);
+    const { machine, options } = this.#cx;
+    return machine.omissions.length === 0 && options.deferred?.refutation == null && this.obligations.every(isSettled);
   }
 
   #testFormulas(steps: readonly Step[], usesEnabled: boolean): void {
@@ -298,7 +282,12 @@ export class Induction {
   async #assert(terms: readonly Term[]): Promise<void> {
     await this.settle();
     this.#cx.support?.assert(terms);
-    for (const t of terms) this.#cx.solver.assert(t);
+    for (const t of terms) this.#assertInBoth(t);
+  }
+
+  #assertInBoth(t: Term): void {
+    this.#cx.solver.assert(t);
+    this.#cx.witness.assert(t);
   }
 
   /** A target of bounded checking as an obligation: nothing that is asserted so far makes it true. */
@@ -319,16 +308,16 @@ export class Induction {
   }
 
   /** All states that the candidate allows. */
-  async #appendCandidate(): Promise<void> {
-    const { machine, options, solver, support } = this.#cx;
-    const states = candidateStates(machine, assumedBy(options), options.size);
+  async #appendCandidate(encoded: EncodedStep): Promise<void> {
+    const { options, support } = this.#cx;
+    const states = encoded.states();
     const { step, holds, doubts, assumesLimits } = states;
     this.assumesLimits = assumesLimits;
     await this.#append(step, [...step.failures.filter(isLimit), ...doubts]);
     // The condition that a conjunct cannot fail has a gate for each of its clauses. If that is asserted first, asserting
     // the conjunct fixes those gates, and no query propagates through them.
     const hasManyClauses = options.isProving === true && states.tests.length >= tuning.clauses.minConjuncts;
-    for (const t of hasManyClauses ? holds.toReversed() : holds) solver.assert(t);
+    for (const t of hasManyClauses ? holds.toReversed() : holds) this.#assertInBoth(t);
     support?.assume(states);
   }
 
@@ -361,7 +350,7 @@ export class Induction {
     const { terms } = this.#cx.machine.m;
     const last = this.#steps[this.#steps.length - 1];
     const guards = new Map<string, Term[]>();
-    for (const { guard, value } of last.labels) append(guards, value?.name ?? "Next", guard);
+    for (const { guard, value } of last.labels) append(guards, columnOf(value), guard);
     const rest = terms.and(last.taken, not(terms.any([...guards.values()].flat())));
     if (rest !== FALSE && (await this.#check([rest])).kind !== "unsat") append(guards, "Next", rest);
     return new Map(
@@ -386,98 +375,21 @@ export class Induction {
     const asked = this.#open;
     this.#open = [];
     if (asked.length === 0) return;
-    const { machine, options, reporter, solver, support, elapsed } = this.#cx;
+    const { options, support, onSettled } = this.#cx;
     const { share = { rest: 0, of: 1 } } = options;
     const own = asked.filter((_, i) => (this.#asked + i) % share.of === share.rest);
     this.#asked += asked.length;
-    const known = new Map<Asked, Obligation>();
-    for (const one of own) {
-      const result = await this.#withoutSearch(one);
-      if (result !== null) known.set(one, result);
-    }
-    const fresh = own.filter((one) => !known.has(one));
-    const progress = { depth: this.#steps.length - 1, terms: machine.m.terms.size };
-    const isReportDue = every(tuning.progress);
-    const answers = await decide(fresh, async ({ question, broken }, terms, limits) => {
-      if (terms.includes(FALSE)) return excluded;
-      const phase = describe(question, options.candidate.name);
-      // a machine-made invariant has thousands of obligations, most of which take less time than their report
-      if (fresh.length < tuning.clauses.many || isReportDue())
-        reporter.step({ ...progress, seconds: elapsed(), phase, solver: solver.name });
-      if (broken !== undefined && (await clauses?.proves(broken))) return excluded;
-      return this.#check(terms, solver, limits);
-    });
-    for (const one of asked) {
-      const found = answers.get(one);
-      if (found === undefined) {
-        this.obligations.push(known.get(one) ?? { ...one.question, ...undecided, reason: leftToOthers });
-        continue;
-      }
-      const { answer, seconds } = found;
-      const decided: Omit<Obligation, "seconds"> =
-        answer.kind === "sat"
-          ? await this.#refute(one)
-          : {
-              ...one.question,
-              answer: answer.kind === "unsat" ? "holds" : "unknown",
-              counterexamples: [],
-              reason: answer.kind === "unsat" ? null : (answer.detail ?? answer.reason),
-            };
-      this.obligations.push({ ...decided, seconds });
-      if (decided.answer === "fails" && !this.#hasFailed) this.#cx.onSettled();
-      this.#hasFailed ||= decided.answer === "fails";
+    const batch = new Batch(this.#cx, { steps: [...this.#steps], doubts: [...this.#doubts] });
+    for await (const result of batch.results(asked, own, clauses)) {
+      this.obligations.push(result);
+      if (result.answer === "fails" && !this.#hasFailed) onSettled();
+      this.#hasFailed ||= result.answer === "fails";
     }
     support?.record(asked, this.obligations.slice(-asked.length));
-    this.#cx.onSettled();
+    onSettled();
   }
 
-  /** Returns the result of an obligation that an earlier pass or run has settled, or that this pass skips. */
-  async #withoutSearch(asked: Asked): Promise<Obligation | null> {
-    const { machine, options, support } = this.#cx;
-    const { question } = asked;
-    const key = keyOf(question);
-    const refuted = options.refuted?.find((o) => keyOf(o) === key);
-    if (refuted !== undefined) return refuted;
-    const proof = support?.lookUp(asked) ?? null;
-    if (proof !== null) return { ...question, ...fromCache(proof) };
-    const states = options.maxErrors === 1 ? options.cache?.counterexampleOf(question).get() : undefined;
-    const same = states === undefined ? FALSE : passesThrough(machine, this.#steps, states);
-    if (same !== FALSE) {
-      // it has been minimized, and the solver only has to propagate
-      const found = await this.#search({ ...asked, bad: [...asked.bad, same] }, { maxErrors: 1, view: null });
-      if (found.answer === "fails") return { ...found, seconds: 0, isCached: true };
-    }
-    const isSkipped = states === undefined && options.skipped?.has(key) === true;
-    return isSkipped ? { ...question, ...undecided, reason: "interrupted" } : null;
-  }
-
-  /** Looks for the counterexamples of an obligation whose query is satisfiable. */
-  async #refute(asked: Asked): Promise<Omit<Obligation, "seconds">> {
-    const { options } = this.#cx;
-    const found = await this.#search(asked, options);
-    invariant(found.answer === "fails" || found.reason !== null, "two solvers agree that an obligation fails");
-    const first = found.counterexamples.find(isCounterexample)?.trace.states;
-    if (first !== undefined) options.cache?.counterexampleOf(asked.question).set(first.map(({ values }) => values));
-    return found;
-  }
-
-  /** See NOTE(witness). */
-  async #search(asked: Asked, options: RefuteOptions): Promise<Omit<Obligation, "seconds">> {
-    const witness = await this.#cx.witness();
-    const query = { ...asked, doubts: [...asked.doubts, ...this.#doubts] };
-    const found = await refute(this.#cx.machine, this.#steps, query, options, (terms, limits) =>
-      this.#check(terms, witness, limits),
-    );
-    return { ...asked.question, ...found };
-  }
-
-  async #check(
-    assumptions: readonly Term[],
-    solver: Pick<Solver, "check"> = this.#cx.solver,
-    limits: CheckLimits = {},
-  ): Promise<Answer> {
-    const { budget } = this.#cx.options;
-    const reason = budget.spent();
-    return reason === null ? solver.check(assumptions, { ...limits, budget }) : { kind: "unknown", reason };
+  #check(assumptions: readonly Term[], limits?: CheckLimits): Promise<Answer> {
+    return checkUnlessSpent(this.#cx.options.budget, this.#cx.solver, assumptions, limits);
   }
 }

@@ -53,6 +53,9 @@ export function fromCache(support: readonly string[]): Omit<Obligation, keyof Qu
 /** The reason of an obligation that is not in the share. */
 export const leftToOthers = "it is left to another job";
 
+/** The reason of a hard obligation that waits, because another one fails; see `DeferredWork`. */
+export const postponed = "it was postponed, since another obligation fails";
+
 /** The reason of an obligation that the quantifier-free check cannot decide. */
 export const infiniteSet = "an infinite set cannot be enumerated";
 

@@ -25,6 +25,11 @@ interface CachedProof {
   readonly size: number | null;
 }
 
+interface CachedCounterexample {
+  readonly states: readonly (readonly Value[])[];
+  readonly isMinimized: boolean;
+}
+
 interface Conjunct extends NamedExpr {
   readonly digest: string | null;
   readonly isType: boolean;
@@ -87,7 +92,7 @@ export class ProofCache {
 
   /** Returns the entry for the states of the obligation's last counterexample. They are only a hint, which the solver
    *  and the replay check again, so the key has just the names and the types. */
-  counterexampleOf(question: Question): Entry<readonly (readonly Value[])[]> {
+  counterexampleOf(question: Question): Entry<CachedCounterexample> {
     const types = this.#conjuncts.filter(({ isType }) => isType).map(({ expr }) => expr);
     return this.#results.entry(["counterexample", this.#settings, keyOf(question)], types);
   }

@@ -37,6 +37,8 @@ export interface RefuteOptions {
   readonly preferredState?: () => readonly Value[];
   /** If present, a counterexample whose replay takes more work is dropped. */
   readonly replaySeconds?: number;
+  /** A model of `bad`, which saves the first query. */
+  readonly model?: Assignment;
 }
 
 type Check = (terms: readonly Term[], limits?: CheckLimits) => Promise<Answer>;
@@ -48,7 +50,7 @@ export async function refute(
   machine: Machine,
   steps: readonly Step[],
   { bad, claimOf, problem, doubts, expansion }: Refutable,
-  { maxErrors, view, preferredState, replaySeconds }: RefuteOptions,
+  { maxErrors, view, preferredState, replaySeconds, model: known }: RefuteOptions,
   check: Check,
 ): Promise<Pick<Obligation, "answer" | "counterexamples" | "reason" | "obstacle">> {
   const { m, program } = machine;
@@ -59,7 +61,8 @@ export async function refute(
   while (counterexamples.length < maxErrors) {
     const query = [...bad, ...blocked];
     const worked = workwatch();
-    const answer = await check(query);
+    const isKnown = known !== undefined && counterexamples.length === 0 && !known.truth(doubt);
+    const answer: Answer = isKnown ? { kind: "sat", model: known } : await check(query);
     if (answer.kind === "unknown") reason = answer.detail ?? answer.reason;
     if (answer.kind === "unsat" && counterexamples.length === 0 && doubt !== FALSE)
       return { answer: "unknown", counterexamples, reason: reasonFor(doubts), obstacle: obstacleIn(doubts) };

@@ -63,6 +63,7 @@ export class SmallSearch {
         ...this.#options,
         ...{ candidate, safety, budget, skipped, refuted: known, size, createSolver },
         ...{ findsSupport: false, sample: undefined, onDecided: undefined },
+        confirms: (o) => this.#failsAsWritten(o),
         replaySeconds: tuning.integerProofs.smallReplay,
       });
       const found = parts.flatMap((part) => part.obligations).filter((o) => o.answer === "fails");

@@ -1,14 +1,14 @@
 import { call, literal, reference } from "../../core/ir/build.ts";
 import type { Definition, DefId, Expr, NamedExpr, Program, Variable } from "../../core/ir/ir.ts";
-import { reachable } from "../../core/ir/reachable.ts";
 import type { Type, Types } from "../../core/trace/type.ts";
-import { atomsIn, domainList, makeSet, modelValue, rangeList, type Value } from "../../core/value/index.ts";
+import { domainList, rangeList, type Value } from "../../core/value/index.ts";
 import { asOperand } from "../../semantics/problem/as-operand.ts";
 import { splitConjuncts } from "../../semantics/problem/split-conjuncts.ts";
 import { definesGen } from "../../frontend/generate/generator.ts";
 import { levelOf } from "../../frontend/lower/levels.ts";
 import { untypedVariables } from "./candidate-states.ts";
 import { domainOf, factsIn, impliedType, listedValues } from "./implied-type.ts";
+import { type Narrowing, TypeSets, typeOfString } from "./type-sets.ts";
 import type { Obligation } from "./obligation.ts";
 
 /** A candidate that is extended by type conjuncts `x \in S`, and the program that defines its conjuncts. */
@@ -19,35 +19,46 @@ export interface TypedCandidate {
   readonly isEquivalent: boolean;
   /** The annotations that the conjuncts `@type(x)` come from. */
   readonly annotations: Types;
+  /** What those conjuncts say beyond the declared types of a Quint spec. */
+  readonly narrowings: readonly Narrowing[];
 }
 
 /**
  * An induction starts from an arbitrary state of the candidate, so each variable needs a conjunct `x \in S`. This adds
  * one for each variable that has none: a type that the candidate implies, or else that of Apalache's `@type`
- * annotation. A conjunct `x = Gen(n)` is dropped, since a proof has no size bound.
+ * annotation. For a Quint spec, which declares the types, `sample` gives reachable states.
+ * A conjunct `x = Gen(n)` is dropped, since a proof has no size bound.
  *
  * Nothing here is trusted: the added conjuncts are proved like the others.
  */
-export function typedCandidate(program: Program, given: NamedExpr, annotations: () => Types): TypedCandidate {
+export function typedCandidate(
+  program: Program,
+  given: NamedExpr,
+  annotations: () => Types,
+  sample?: () => readonly (readonly Value[])[],
+): TypedCandidate {
   const all = splitConjuncts(program, given);
   const kept = all.filter(({ expr }) => !isGenerated(program, expr));
   const withoutGen = { ...given, expr: conjunction([literal(true), ...kept.map(({ expr }) => expr)], given) };
   const untyped = untypedVariables(program, withoutGen);
   const facts = untyped.length === 0 ? [] : factsIn(program, withoutGen.expr);
   const types = untyped.length === 0 ? new Map<string, Type>() : annotations();
-  const added = untyped.flatMap((variable) => typeConjunct(program, variable, facts, types.get(variable.name)) ?? []);
+  const sets = new TypeSets(program, types, sample);
+  const added = untyped.flatMap((one) => typeConjunct(program, one, facts, types.get(one.name), sets) ?? []);
   const conjuncts = [...kept, ...added];
   if (conjuncts.length === 0 || (added.length === 0 && kept.length === all.length))
-    return { program, candidate: given, isEquivalent: true, annotations: new Map() };
+    return { program, candidate: given, isEquivalent: true, annotations: new Map(), narrowings: [] };
   const defined = withDefinitions(program, conjuncts);
   const annotated = added.filter(({ isImplied }) => !isImplied).map(({ name }) => name);
   const base = kept.length === all.length ? given.name : `${asOperand(given.name)} without Gen`;
-  const name = annotated.length === 0 ? base : [asOperand(base), ...annotated].join(" /\\ ");
+  const listed = sample !== undefined && annotated.length > 1 ? ["@types"] : annotated;
+  const name = annotated.length === 0 ? base : [asOperand(base), ...listed].join(" /\\ ");
   return {
     program: defined.program,
     candidate: { ...given, name, expr: conjunction(defined.references, given) },
     isEquivalent: name === given.name,
     annotations: types,
+    narrowings: sets.narrowings,
   };
 }
 
@@ -86,7 +97,7 @@ export function withoutWellTyped(o: Obligation, { variables }: Program, annotati
     return last !== undefined && !mayHaveType(last.values[variable.id], type);
   });
   if (counterexamples.length > 0) return { ...o, counterexamples };
-  const reason = `${variable.name} takes a value that ${o.conjunct.name} does not list, such as a computed string: add a conjunct ${variable.name} \\in S`;
+  const reason = `${variable.name} takes a value that ${o.conjunct.name} does not list, such as a computed string or a new key: add a conjunct ${variable.name} \\in S`;
   return { ...o, answer: "unknown", counterexamples, reason };
 }
 
@@ -128,9 +139,6 @@ function scalarTypes(value: boolean | number | bigint | string): readonly string
   return typeof value === "boolean" ? ["Bool"] : ["Int", "Real"];
 }
 
-/** Returns the type of a string. In Apalache, "a_OF_NODE" has the uninterpreted type NODE. */
-const typeOfString = (text: string): string => /_OF_([A-Z_][A-Z0-9_]*)$/.exec(text)?.[1] ?? "Str";
-
 const conjunction = (items: readonly Expr[], { span }: NamedExpr): Expr => ({ kind: "and", items, span });
 
 /** Whether `e` is `x = Gen(n)`, which may also be written with Apalache's `:=`. */
@@ -144,58 +152,18 @@ function isGenerated(program: Program, e: Expr): boolean {
 /** Returns the conjunct `type(x)` if the facts imply one, else `@type(x)` from the annotation, else null. */
 function typeConjunct(
   program: Program,
-  { id, name, span }: Variable,
+  declared: Variable,
   facts: readonly Expr[],
   annotation: Type | undefined,
+  sets: TypeSets,
 ): (NamedExpr & { readonly isImplied: boolean }) | null {
+  const { id, name, span } = declared;
   const variable: Expr = { kind: "variable", variable: id, span };
   // an annotation must not widen an explicit list of values; it only shows that they are comparable
   const listed = annotation === undefined ? null : listedValues(program, variable, facts);
   const implied = impliedType(program, variable, facts) ?? listed;
-  const set = implied ?? (annotation && setOfType(program, annotation, domainOf(program, variable, facts))) ?? null;
+  const set = implied ?? (annotation && sets.of(declared, annotation, domainOf(program, variable, facts))) ?? null;
   if (set === null) return null;
   const expr = { ...call("\\in", variable, set), span };
   return { name: `${implied === null ? "@" : ""}type(${name})`, expr, span, isImplied: implied !== null };
-}
-
-/** Returns the values of a type; null for a variant, and for a function without a known `domain`. */
-function setOfType(program: Program, type: Type, domain: Expr | null = null): Expr | null {
-  const of = (part: Type): Expr | null => setOfType(program, part);
-  const { span } = literal(true);
-  switch (type.kind) {
-    case "name":
-      if (type.name === "Int") return call("Int");
-      return literal(makeSet(type.name === "Bool" ? [false, true] : atomsOf(program, type.name)));
-    case "Set":
-    case "Seq": {
-      const element = of(type.element);
-      return element && call(type.kind === "Set" ? "SUBSET" : "Seq", element);
-    }
-    case "tuple": {
-      const factors = type.elements.flatMap((part) => of(part) ?? []);
-      return factors.length === type.elements.length ? { kind: "product", factors, span } : null;
-    }
-    case "record": {
-      const fields = [...type.fields].flatMap(([name, part]) =>
-        [of(part) ?? []].flat().map((value) => ({ name, value })),
-      );
-      return fields.length === type.fields.size ? { kind: "record-set", fields, span } : null;
-    }
-    case "function": {
-      const range = of(type.value);
-      return domain && range && call("->", domain, range);
-    }
-    case "variant":
-      return null;
-  }
-}
-
-/** The values of Str or of an uninterpreted type: the model values, and the spec's strings of that type. */
-function atomsOf(program: Program, type: string): readonly Value[] {
-  const strings = program.definitions
-    .filter(({ span }) => !span.file.startsWith("<"))
-    .flatMap(({ body }) => [...reachable(body)])
-    .flatMap((e) => (e.kind === "literal" ? atomsIn(e.value) : []))
-    .filter((text) => typeof text === "string" && typeOfString(text) === type);
-  return [...strings, ...program.modelValues.map((name) => modelValue(name))];
 }

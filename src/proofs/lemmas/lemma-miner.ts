@@ -6,6 +6,8 @@ import { tuning } from "../../runtime/index.ts";
 import { isFunction, rangeList, type Value } from "../../core/value/index.ts";
 import { elementsIn, type Row } from "../integers/scopes.ts";
 import { binderCost, clausesOf, type Penalty, type Prefix, prefixOf, type Scored } from "./separating-clauses.ts";
+import type { TableSource } from "./kept-tables.ts";
+import type { TruthTable } from "./truth-table.ts";
 import type { SpecLanguage } from "./spec-language.ts";
 import { spread, vocabulariesOf } from "./vocabulary.ts";
 
@@ -25,6 +27,8 @@ export interface MinerOptions {
   /** Formulas that compete with the mined clauses. */
   readonly given: readonly Conjecture[];
   readonly canPrint: (e: Expr) => boolean;
+  /** For advice: the tables of an earlier run. */
+  readonly tables?: TableSource | undefined;
 }
 
 /** Longer clauses are searched only if no shorter one excludes the state. */
@@ -145,26 +149,29 @@ export class LemmaMiner {
 
   /** Returns the valuations of each state that are not in the table of the prefix. */
   #novel(prefix: Prefix, states: readonly Row[]): readonly (readonly Int32Array[])[] {
-    const { table, valuations } = prefix;
-    if (!this.#options.language.isAdvice) return states.map((state) => table.novel(valuations(state)));
+    if (!this.#options.language.isAdvice) return states.map((state) => prefix.table.novel(prefix.valuations(state)));
     const valuationsOf = this.#valuations(prefix);
     if (valuationsOf(states[0]).length === 0) return [[]];
     this.#seed(prefix);
-    return states.map((state) => table.novel(valuationsOf(state)));
+    return states.map((state) => prefix.table.novel(valuationsOf(state)));
   }
 
   readonly #valuations = remember(({ valuations }: Prefix) => remember(valuations));
 
-  /** Fills a table once, and returns the number of instances. */
-  readonly #seed = remember(({ table, valuations }: Prefix): number => {
-    let count = 0;
-    for (const state of this.#seeds) {
-      if (count > maxSeedRows) break;
-      const rows = valuations(state);
-      table.add(rows);
-      count += rows.length;
-    }
-    return count;
+  /** Fills a table once. */
+  readonly #seed = remember((prefix: Prefix): TruthTable => {
+    const fill = (): TruthTable => {
+      let count = 0;
+      for (const state of this.#seeds) {
+        if (count > maxSeedRows) break;
+        const rows = prefix.valuations(state);
+        prefix.table.add(rows);
+        count += rows.length;
+      }
+      return prefix.table;
+    };
+    prefix.table = this.#options.tables?.(prefix, fill) ?? fill();
+    return prefix.table;
   });
 
   /** Returns the given formulas that exclude the first bad state, and hold in all tabulated states. */

@@ -24,7 +24,8 @@ export interface Scored {
 
 /** A quantifier prefix with its atoms, and their valuations in the states that every lemma must admit. */
 export interface Prefix extends Vocabulary {
-  readonly table: TruthTable;
+  /** Replaced if an earlier run has filled it. */
+  table: TruthTable;
   /**
    * Returns a bit mask of the atoms that may complete a clause. A clause must use each binder over a constant set;
    * otherwise a shorter quantifier prefix already yields it.

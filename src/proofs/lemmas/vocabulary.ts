@@ -10,6 +10,7 @@ import { spend, ticks } from "../../runtime/index.ts";
 import type { Glossary } from "../integers/glossary.ts";
 import { type Binder, closure, elementsIn, type Row, type Scope, scopesOf } from "../integers/scopes.ts";
 import { type Atom, atomsOf } from "./atoms.ts";
+import { AtomMemo } from "./atom-memo.ts";
 import { anyMessageScopes } from "./any-message-scopes.ts";
 import type { Quorums, SpecLanguage } from "./spec-language.ts";
 
@@ -62,11 +63,12 @@ function vocabularyOf(scope: Scope, language: SpecLanguage): Vocabulary {
   const { binders } = scope;
   const memberships = membershipsOf(scope);
   const rows = spread(scope.rows, trialRows);
-  const plain = atomsOf(scope, rows, language).slice(0, maxAtoms);
+  const memo = new AtomMemo(language);
+  const plain = memo.wrap(atomsOf(scope, rows, language).slice(0, maxAtoms), binders.length);
   const allowsQuorums = binders.length <= 2 && memberships === 0;
   const groups: readonly Group[] = [
     { atoms: plain, truths: (row) => plain.map(({ holds }) => holds(row)) },
-    ...(allowsQuorums ? language.quorums.map((quorums) => quorumAtoms(scope, rows, quorums, language)) : []),
+    ...(allowsQuorums ? language.quorums.map((quorums) => quorumAtoms(scope, rows, quorums, language, memo)) : []),
   ];
   const atoms = groups.flatMap((group) => group.atoms);
   const valuation = (row: Row): Int32Array => {
@@ -83,7 +85,10 @@ function vocabularyOf(scope: Scope, language: SpecLanguage): Vocabulary {
     exclusiveFrom: language.isBasic ? plain.length : atoms.length,
     memberships,
     identity: startsWithTwins ? atoms.findIndex(({ expr, uses }) => uses === 0b11 && isIdentity(expr)) : -1,
-    valuations: (state) => instancesIn(state, binders).map(valuation),
+    valuations: (state) => {
+      memo.clear();
+      return instancesIn(state, binders).map(valuation);
+    },
   };
 }
 
@@ -161,10 +166,17 @@ function memberTests(scope: Scope, rows: readonly Row[], quorums: Quorums, langu
 }
 
 /** Returns the atoms `\E Q \in Quorum : \A n \in Q : test`, for each test of the member `n` and some negations. */
-function quorumAtoms(scope: Scope, rows: readonly Row[], quorums: Quorums, language: SpecLanguage): Group {
+function quorumAtoms(
+  scope: Scope,
+  rows: readonly Row[],
+  quorums: Quorums,
+  language: SpecLanguage,
+  memo: AtomMemo,
+): Group {
   const { compile } = language;
   const { elements } = quorums.members;
-  const { quorum, member, memberBit, tests } = memberTests(scope, rows, quorums, language);
+  const { quorum, member, memberBit, tests: plainTests } = memberTests(scope, rows, quorums, language);
+  const tests = memo.wrap(plainTests, scope.binders.length + 1);
   const signed = tests
     .flatMap((test, i) => [{ test, i, isNegated: false }, ...(test.isTwoSided ? [{ test, i, isNegated: true }] : [])])
     .slice(0, maxAtoms / 2);

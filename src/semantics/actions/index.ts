@@ -7,6 +7,7 @@
 export { type ActionNode, nodesTo } from "./action-node.ts";
 export { actionTree, type Call, definitionKey, keyOf } from "./action-tree.ts";
 export { withCallersAsLabels } from "./callers-as-labels.ts";
+export { innerActions } from "./inner-actions.ts";
 export { type Action, type LabelAction, labelActions, listActions, wrapperLabels } from "./list-actions.ts";
 export { anyOf, restrict } from "./restrict.ts";
 export { isBareNext, type Path, type Step, StepPaths } from "./step-paths.ts";

@@ -70,10 +70,8 @@ test("a failed induction shows one counterexample, and --verbose all", async () 
   const config = `${behaviours} INVARIANTS TypeOK Alone`;
   const { stdout } = await run(line, gate, config);
   expect(stdout.match(/^Counterexample to induction/gm)).toHaveLength(1);
-  expect(stdout).toMatch(
-    /Failing obligations.*\n {2}Enter does not preserve TypeOK.2.*\n {2}Enter does not preserve Alone {2}M.tla:9\n/,
-  );
-  expect(stdout).toContain("! Alone holds in every reachable state");
+  expect(stdout).toMatch(/ TypeOK.2 +broken by Enter\n.* Alone +broken by Enter\n/);
+  expect(stdout).toContain("! TypeOK.2, Alone hold in every reachable state");
   expect(stdout).not.toContain("not checked");
   expect((await run(`${line} --verbose`, gate, config)).stdout.match(/^Counterexample to induction/gm)).toHaveLength(2);
 });

@@ -141,6 +141,8 @@ export const examples: Readonly<Record<string, string>> = {
   "--continue": "| --inv Few",
   "--max-error": "2 | --inv Few",
   "explore --max-error": "1 | --inv Few --continue",
+  "induct --max-error": "2 | --inv Few --full", // otherwise a false lemma gets only its behaviour
+  "induct --view": "Zero | --inv Few --max-error 2 --full",
   "--undefined": "skip | --next Lax",
   "--view": "Zero | --inv Few --max-error 2",
   "--simulate": "",

@@ -111,7 +111,7 @@ describe.skipIf(!hasRedis)("a queue", () => {
     const candidate = ["--inv", "n \\in 0..9,n < 9"];
     const induct = ["induct", "Count.tla", "--const", "Most=4", ...candidate, "-q", "--cluster", server.url];
     const induced = await talus.run(induct, {}, { directory });
-    expect(induced.stdout).toMatch(/is not an inductive invariant: 1 of 6 obligations fail/);
+    expect(induced.stdout).toMatch(/is not an inductive invariant\./);
     const sizes = await talus.run([...induct, "--sweep", "Most=2,Most=4"], {}, { directory });
     expect(sizes.stdout).toMatch(/^Most=2 +\(n .* is not an inductive invariant\.\nMost=4/);
     expect(swept.stderr + induced.stderr).not.toContain("W751");

@@ -73,8 +73,8 @@ test.runIf(hasQuint).each<[words: readonly string[], exitCode: number, output: s
   [["mutate", ...fenced, "--mutant", "3"], 0, "lease.qnt:26"],
   [
     ["induct", spec, "--main", "fenced", "--inv", "token >= 0"],
-    20,
-    "does not constrain phase, granted, token, inFlight, log: add a conjunct such as phase.in(S)",
+    0,
+    'phase.keys() == Set("ann", "bob")\n  each str is in Set("ann", "bob")\n',
   ],
   [["check", ...fenced, "--check-deadlock"], 11, "--main fenced"],
 ])("talus %j", async (words, exit, text) => {

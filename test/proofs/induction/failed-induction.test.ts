@@ -36,8 +36,8 @@ async function inductOn(lines: readonly string[], config = "", maxSize?: number)
 }
 
 test.each([
-  ["a \\in 0..3", "Inv does not imply Same: 1 of"],
-  ["a \\in 0..2", "Inv is not an inductive invariant: 2 of"],
+  ["a \\in 0..3", "Inv does not imply Same.\n"],
+  ["a \\in 0..2", "Inv is not an inductive invariant.\n"],
 ])("with %s, the headline says which kind of obligation fails", async (type, headline) => {
   const lines = ["VARIABLES a, b", "Init == a = 0 /\\ b = 0", "Next == a' = (a + 1) % 4 /\\ b' = (b + 1) % 4"];
   const { text } = await inductOn([...lines, `Inv == ${type} /\\ b \\in 0..3`, "Same == a = b"], "INVARIANT Same");

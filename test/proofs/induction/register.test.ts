@@ -74,11 +74,13 @@ Kept == \E Q \in Majority : \A r \in Q : stored[r] >= finished
 test("the conjectures relate messages to the state of their client", async () => {
   const model = modelOfLines([register], "INIT Init NEXT Next CONSTANTS Replica = {r1} Client = {c1, c2}");
   const candidate = ["Types", "NeverStale", "Fresh", "Kept"];
-  const { verdict, details } = await induct(model, { candidate, workers: 1, maxSize: 1 });
-  expect(verdict.kind).toBe("violated");
-  const lemmas = details.induction?.suggestions?.lemmas.map(({ text }) => text);
-  expect(lemmas).toContain("\\A m \\in msgs : op[m.client] >= m.op");
-  expect(lemmas).toContain(
+  const lemmasWith = async (more: readonly string[]): Promise<readonly string[] | undefined> => {
+    const { details } = await induct(model, { candidate: [...candidate, ...more], workers: 1, maxSize: 1 });
+    return details.induction?.suggestions?.lemmas.map(({ text }) => text);
+  };
+  const first = "\\A m \\in msgs : op[m.client] >= m.op";
+  expect(await lemmasWith([])).toContain(first);
+  expect(await lemmasWith([first])).toContain(
     '\\A m \\in msgs : m.type = "ack" /\\ op[m.client] = m.op => stored[m.replica] >= version[m.client]',
   );
 });

@@ -2,7 +2,8 @@
 import { paintFor, wrapWords } from "../../../core/diagnostic/index.ts";
 import { failedCheck, isCounterexample } from "../../../semantics/verdict/verdict.ts";
 import { type Checked, isAboutUndefined } from "../../answer/index.ts";
-import { lemmaRows } from "./induction-text.ts";
+import { firstConjectureLines, syntaxOf } from "./conjectures-text.ts";
+import { closingRows } from "./lemma-rows-text.ts";
 import { obligationRows } from "./obligations-text.ts";
 import { essential, type Section, textOf } from "./section.ts";
 import type { Style } from "./style.ts";
@@ -11,10 +12,14 @@ import type { Style } from "./style.ts";
 const maxShortLines = 12;
 
 /** Returns a row for each check, and the options that change what counts as an error. The rows of a failed induction
- *  are its failing conjuncts, and are shown whatever `listsChecks` says. */
+ *  are its broken lemmas and first conjecture, and are shown whatever `listsChecks` says. */
 export function checkRows(answer: Checked, style: Style, listsChecks: boolean): readonly string[] {
   const { induction } = answer.details;
-  if (induction?.obligations.some((one) => one.answer === "fails") === true) return lemmaRows(induction, style);
+  if (induction?.obligations.some((one) => one.answer === "fails") === true)
+    return [
+      ...closingRows(answer, induction, style),
+      ...(style.brief === true ? [] : firstConjectureLines(induction, syntaxOf(answer))),
+    ];
   if (!listsChecks) return [];
   const { faint } = paintFor(style.color);
   return [

@@ -1,73 +1,74 @@
 import type { Checked, Induction } from "../../answer/answer.ts";
 import { type Hypothesis, withoutVariables } from "../../../core/trace/index.ts";
 import { assumedSentence, headline } from "../../answer/headline.ts";
-import { plural } from "../../../base/format-count.ts";
 import { falseLemmas } from "../../answer/lemma-test.ts";
 import { describe, type Obligation } from "../../../proofs/induction/obligation.ts";
-import { paintFor, type Sources } from "../../../core/diagnostic/index.ts";
+import { undefinedAction } from "../../induct/undefined-action.ts";
+import { paintFor, renderPlace, type Sources } from "../../../core/diagnostic/index.ts";
 import type { NamedExpr } from "../../../core/ir/ir.ts";
 import { type Counterexample, isCounterexample } from "../../../semantics/verdict/verdict.ts";
 import { explainObligation } from "../failing-lemmas.ts";
-import { layoutOf, placeNote } from "./explain-layout.ts";
+import { layoutOf } from "./explain-layout.ts";
 import { whyLines } from "./explain-text.ts";
 import type { Style } from "./style.ts";
 import { displayedTrace, traceText } from "./trace-text.ts";
-import { essential, plain, type Section, titled, traceSections } from "./section.ts";
+import { shortName, standIn } from "./short-name.ts";
+import { essential, type Section, traceSections } from "./section.ts";
 
 /** The maximum length of a conjunct whose text is quoted. */
 const maxConjunctLength = 300;
 
-/** The number of failures that get a line each. */
-const maxFailures = 8;
+/** Returns the counterexample that a failed induction shows first: a behaviour for a lemma that was refuted at once, or
+ *  else a counterexample to induction. Those of a false lemma are left out, since no strengthening removes them all. */
+export function firstCounterexample(answer: Checked, induction: Induction, style: Style): readonly Section[] {
+  const refuted = falseLemmas(induction.lemmaTests).find(({ lemma }) => induction.first?.refuted.includes(lemma.name));
+  if (refuted !== undefined) return behaviourSections(answer, refuted, style);
+  const shown = firstShown(induction);
+  return shown === undefined ? [] : obligationSections(answer, shown, induction, style);
+}
 
-/** Returns the counterexamples of a failed induction: a behaviour for a false lemma, or else a counterexample to
- *  induction, and a line for each failure. `verbose` shows one for every failure. Those to the induction of a
- *  false lemma are shown only on request, since no strengthening removes them all. */
-export function counterexampleSections(answer: Checked, induction: Induction, style: Style): readonly Section[] {
-  const { obligations, candidate, lemmaTests = [] } = induction;
-  const paint = paintFor(style.color);
-  const refuted = falseLemmas(lemmaTests);
-  const showsAll = style.verbose === true || style.full === true;
-  const isExplained = (obligation: Obligation): boolean =>
-    answer.details.explanation !== undefined && obligation.counterexamples.includes(answer.verdict);
-  const isOfFalseLemma = ({ conjunct }: Obligation): boolean =>
-    refuted.some(({ lemma }) => lemma.name === conjunct.name);
-  const failed = obligations.filter(({ counterexamples }) => counterexamples.length > 0);
-  const isShown = (obligation: Obligation): boolean => {
-    if (isOfFalseLemma(obligation))
-      return (style.full === true || isExplained(obligation)) && obligation.kind !== "initiation";
-    return showsAll || isExplained(obligation) || (refuted.length === 0 && obligation === failed[0]);
-  };
-  const behaviours = showsAll ? refuted : refuted.slice(0, 1);
-  // the list also names the failure that is shown, whose title may have scrolled away
-  const listed = showsAll || failed.every(isShown) ? [] : failed;
+function firstShown({ obligations, first }: Induction): Obligation | undefined {
+  if (first === undefined) return obligations.find(({ counterexamples }) => counterexamples.length > 0);
+  return first.refuted.length > 0 ? undefined : obligations[first.target];
+}
+
+/** Returns the counterexamples that follow the conjectures: a behaviour if only the searches have found a false lemma,
+ *  and the counterexample that `--explain` is about. */
+export function laterCounterexamples(answer: Checked, induction: Induction, style: Style): readonly Section[] {
+  const refuted = induction.first?.refuted.length === 0 ? falseLemmas(induction.lemmaTests).slice(0, 1) : [];
+  const explained = induction.obligations.filter(
+    (obligation) =>
+      isExplained(answer, obligation) && obligation !== firstShown(induction) && obligation.kind !== "initiation",
+  );
   return [
-    ...behaviours.flatMap(({ lemma, counterexample }) =>
-      underTitle(
-        paint.strong(`Behaviour that violates ${lemma.name}`),
-        bodyLines(answer, lemma, counterexample, style),
-      ),
-    ),
-    ...failed.filter(isShown).flatMap((obligation) => obligationSections(answer, obligation, candidate.name, style)),
-    ...failureSections(listed, answer, style),
+    ...refuted.flatMap((test) => behaviourSections(answer, test, style)),
+    ...explained.flatMap((obligation) => obligationSections(answer, obligation, induction, style)),
   ];
 }
 
-function failureSections(failed: readonly Obligation[], { model }: Checked, style: Style): readonly Section[] {
-  if (failed.length === 0) return [];
-  const layout = layoutOf(style.color, style.width, model.sources);
-  const lines = failed
-    .slice(0, maxFailures)
-    .map((obligation) => `  ${failureText(obligation)}${placeNote(obligation.conjunct.expr.span, layout)}`);
-  const more = failed.length > lines.length ? [`  and ${failed.length - lines.length} more`] : [];
-  const title = `${layout.paint.strong("Failing obligations")}${layout.paint.faint(" (--verbose shows each counterexample)")}`;
-  return [plain("\n"), titled(`${[title, ...lines, ...more].join("\n")}\n`)];
+/** Returns a behaviour for each false lemma, and the counterexamples to induction of the others. `full` adds those of the
+ *  false ones. */
+export function allCounterexamples(answer: Checked, induction: Induction, style: Style): readonly Section[] {
+  const refuted = falseLemmas(induction.lemmaTests);
+  const isShown = (obligation: Obligation): boolean =>
+    !refuted.some(({ lemma }) => lemma.name === obligation.conjunct.name) ||
+    ((style.full === true || isExplained(answer, obligation)) && obligation.kind !== "initiation");
+  return [
+    ...refuted.flatMap((test) => behaviourSections(answer, test, style)),
+    ...induction.obligations.filter(isShown).flatMap((one) => obligationSections(answer, one, induction, style)),
+  ];
 }
 
-function failureText({ kind, conjunct: { name }, action, steps }: Obligation): string {
-  if (kind === "safety") return `The candidate does not imply ${name}`;
-  if (kind === "consecution") return `${action ?? "Next"} does not preserve ${name}`;
-  return steps === 0 ? `Init does not imply ${name}` : `${name} fails ${plural(steps, "step")} after Init`;
+const isExplained = ({ details, verdict }: Checked, { counterexamples }: Obligation): boolean =>
+  details.explanation !== undefined && counterexamples.includes(verdict);
+
+function behaviourSections(
+  answer: Checked,
+  { lemma, counterexample }: ReturnType<typeof falseLemmas>[number],
+  style: Style,
+): readonly Section[] {
+  const title = paintFor(style.color).strong(`Behaviour that violates ${lemma.name}`);
+  return underTitle(title, bodyLines(answer, lemma, counterexample, style));
 }
 
 const underTitle = (title: string, lines: readonly string[]): readonly Section[] => [
@@ -79,21 +80,23 @@ const underTitle = (title: string, lines: readonly string[]): readonly Section[]
 function obligationSections(
   answer: Checked,
   obligation: Obligation,
-  candidate: string,
+  { candidate }: Induction,
   style: Style,
 ): readonly Section[] {
   const { counterexamples, conjunct } = obligation;
   const kind = obligation.kind === "initiation" ? "Counterexample" : "Counterexample to induction";
   return counterexamples.flatMap((verdict, i) => {
     const number = counterexamples.length > 1 ? ` ${i + 1}` : "";
-    const title = `${kind}${number} for ${describe(obligation, candidate)}`;
+    const title = `${kind}${number} for ${describe(obligation, shortName(candidate))}`;
     const body = isCounterexample(verdict) ? bodyLines(answer, conjunct, verdict, style) : [`  ${headline(verdict)}`];
     return underTitle(paintFor(style.color).strong(title), body);
   });
 }
 
-/** A saved trace spells out the inferred types. The text has shown them already. */
-function withNamedTypes(hypothesis: Hypothesis, induction: Induction | undefined): Hypothesis {
+/** A saved trace spells out the candidate and its inferred types. The text has shown them already. */
+function abbreviated(hypothesis: Hypothesis, induction: Induction | undefined): Hypothesis {
+  if (induction !== undefined && shortName(induction.candidate) === standIn)
+    return { ...hypothesis, candidate: [standIn] };
   if (induction?.addedTypes === undefined) return hypothesis;
   return {
     ...hypothesis,
@@ -117,10 +120,12 @@ function bodyLines(answer: Checked, conjunct: NamedExpr, verdict: Counterexample
   const claim =
     verdict.kind === "violated"
       ? `In the last state ${conjunct.name} is false${textOf(conjunct, model.sources)}`
-      : headline(verdict, { isTitled: true });
+      : errorSentence(answer, verdict);
+  const place = "diagnostic" in verdict ? renderPlace(verdict.diagnostic.span, model.sources, style).trimEnd() : "";
   return [
     `  ${claim}`,
-    ...(hypothesis === undefined ? [] : [`  ${assumedSentence(withNamedTypes(hypothesis, answer.details.induction))}`]),
+    ...(place === "" ? [] : [place]),
+    ...(hypothesis === undefined ? [] : [`  ${assumedSentence(abbreviated(hypothesis, answer.details.induction))}`]),
     "",
     traceText(withoutVariables(displayedTrace(answer, verdict.trace, style), hidden), style, model).trimEnd(),
     ...(hidden.length === 0 ? [] : ["", paint.faint(`Not read here: ${hidden.join(", ")} (--full shows them).`)]),
@@ -132,6 +137,14 @@ function bodyLines(answer: Checked, conjunct: NamedExpr, verdict: Counterexample
           ...whyLines(why, layoutOf(style.color, style.width, model.sources)),
         ]),
   ];
+}
+
+/** Says what cannot be evaluated, and names the action in place of Next. */
+function errorSentence({ problem }: Checked, verdict: Counterexample): string {
+  const sentence = headline(verdict, { isTitled: true });
+  const action = problem && undefinedAction(problem, verdict);
+  if (action === null) return sentence;
+  return sentence.startsWith("Next ") ? action + sentence.slice("Next".length) : `In ${action}: ${sentence}`;
 }
 
 /** Returns the end of the sentence about a conjunct: its text on one line, or only a full stop if that is too long. */

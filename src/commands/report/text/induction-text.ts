@@ -1,41 +1,72 @@
 import { fileAndLine, type Paint, paintFor } from "../../../core/diagnostic/index.ts";
 import { firstOpen, isImplication, unfinished } from "../../../proofs/induction/obligation.ts";
-import type { Checked, Induction, Suggestions } from "../../answer/answer.ts";
+import type { Checked, Induction } from "../../answer/answer.ts";
 import { within } from "../../answer/headline.ts";
 import { trustedProgram, trustLines, sizesLines } from "../qualifications.ts";
-import { counterexampleSections } from "./counterexamples-text.ts";
-import { lemmaSentence } from "../failing-lemmas.ts";
-import { markedRow } from "./marks.ts";
-import { proofLines } from "./proof-table-text.ts";
+import { lemmaRows } from "../../answer/lemma-row.ts";
+import { conjectureLines, syntaxOf } from "./conjectures-text.ts";
+import { allCounterexamples, firstCounterexample, laterCounterexamples } from "./counterexamples-text.ts";
+import { lateRows, rowLines } from "./lemma-rows-text.ts";
+import { proofLines, undecidedLines } from "./proof-table-text.ts";
 import type { Style } from "./style.ts";
-import { opening, plain, type Section } from "./section.ts";
-import { formatCount } from "../../../base/format-count.ts";
+import { essential, plain, type Section } from "./section.ts";
 
-/** Returns the output of `induct`: whether the candidate is inductive, its obligations or a counterexample,
- *  and suggestions. */
+/** Returns the output of `induct`: whether the candidate is inductive, its obligations or a counterexample, and
+ *  conjectures. The sections are in the order in which they become known, and that which a partial result `awaits` is late. */
 export function inductionSections(answer: Checked, induction: Induction, style: Style): readonly Section[] {
-  const paint = paintFor(style.color);
-  const linesOf = (lines: readonly string[]): string => lines.map((line) => `${line}\n`).join("");
-  const head = [
-    sentence(answer, induction, paint),
+  const late = (...parts: readonly Induction["awaits"][]): readonly Section[] =>
+    induction.awaits !== undefined && parts.includes(induction.awaits) ? [{ ...plain(""), isLate: true }] : [];
+  const verdict = sentence(answer, induction, paintFor(style.color));
+  const caveats = [
     ...(answer.verdict.kind === "proved" ? sizesLines(answer.verdict, answer) : []),
     ...trustLines(trustedProgram(answer.verdict, answer.solver)),
   ];
-  const table = proofLines(induction, style);
+  const headline = [verdict, ...caveats].join("\n");
+  const isFailed = induction.obligations.some((o) => o.answer === "fails");
+  const listsAll = !isFailed || style.verbose === true || style.full === true;
+  const lead = [{ ...essential(`${verdict}\n`), headline }, ...late(listsAll ? induction.awaits : "rows")];
+  const notes = [...obstacleLines(answer, induction), ...missingLines(induction)];
+  const conjectures = linesOf(conjectureLines(induction, syntaxOf(answer)));
+  if (listsAll) {
+    const table = proofLines(induction, style);
+    return [
+      ...lead,
+      { ...linesOf(caveats), kind: "essential" },
+      linesOf([...addedLines(induction), ...(table.length === 0 ? [] : ["", ...table]), ...notes]),
+      ...allCounterexamples(answer, induction, style),
+      conjectures,
+    ];
+  }
+  const decidedLater = rowLines(answer, lateRows(induction), [], style);
   return [
-    opening(head.join("\n")),
-    plain(linesOf(addedLines(induction))),
-    plain(linesOf([...(table.length === 0 ? [] : ["", ...table]), ...obstacleLines(answer, induction)])),
-    plain(linesOf(missingLines(induction))),
-    ...counterexampleSections(answer, induction, style),
-    plain(linesOf(suggestionLines(induction.suggestions))),
+    ...lead,
+    linesOf([...caveats, "", ...firstRowLines(answer, induction, style)]),
+    ...late("counterexample"),
+    linesOf(missingLines(induction)),
+    ...firstCounterexample(answer, induction, style),
+    ...late("conjectures"),
+    conjectures,
+    ...late("searches"),
+    linesOf(decidedLater.length === 0 ? [] : ["", "The postponed obligations give:", ...decidedLater]),
+    linesOf([...undecidedLines(induction, style), ...obstacleLines(answer, induction)]),
+    ...laterCounterexamples(answer, induction, style),
   ];
 }
 
-/** Returns the closing rows of a failed induction: whether each failing conjunct is false, or only not inductive. */
-export function lemmaRows({ lemmaTests = [] }: Induction, style: Style): readonly string[] {
-  const marks = { false: "failed", true: "weak", unrefuted: "weak", untested: "open" } as const;
-  return lemmaTests.map((test) => markedRow(marks[test.status], lemmaSentence(test), style));
+const linesOf = (lines: readonly string[]): Section => plain(lines.map((line) => `${line}\n`).join(""));
+
+function firstRowLines(answer: Checked, { first, obligations }: Induction, style: Style): readonly string[] {
+  const rows = first?.rows ?? lemmaRows(obligations);
+  const listed = obligations.filter(({ reason }) => reason !== unfinished);
+  const cached = listed.filter(({ isCached }) => isCached).length;
+  const notes = [
+    ...(rows.some(({ status }) => status === "preserved")
+      ? ["Preserved is not proved: each step assumes the whole candidate."]
+      : []),
+    ...(cached > 0 ? [`Results of earlier runs: ${cached} of ${listed.length} (cached)`] : []),
+  ];
+  const { faint } = paintFor(style.color);
+  return [...rowLines(answer, rows, first?.refuted ?? [], style), ...notes.map((note) => faint(`  ${note}`))];
 }
 
 function addedLines({ addedInvariants: names }: Induction): readonly string[] {
@@ -59,8 +90,14 @@ function obstacleLines(
   return ["", "The search for counterexamples is incomplete because of:", ...new Set(lines)];
 }
 
-/** Returns a definition with the types that the candidate lacks, ready to paste. */
-function missingLines({ missing, addedTypes }: Induction): readonly string[] {
+/** Returns a definition with the types that the candidate lacks, ready to paste, or what was added to those of Quint. */
+function missingLines({ missing, addedTypes, narrowings }: Induction): readonly string[] {
+  if (narrowings !== undefined)
+    return [
+      "",
+      "Talus has added these facts to the declared types, and checked them with the other conjuncts:",
+      ...narrowings.map((fact) => `  ${fact}`),
+    ];
   if (missing.length === 0) return [];
   return [
     "",
@@ -75,41 +112,16 @@ function missingLines({ missing, addedTypes }: Induction): readonly string[] {
 
 function sentence({ verdict }: Checked, induction: Induction, paint: Paint): string {
   const { safety, length, obligations } = induction;
-  const { name } = induction.candidate;
+  const name = induction.candidate.name.replace(/( \/\\ @type\(\S+\)){3,}$/, " /\\ @types");
   const kind = length === 1 ? "an inductive invariant" : `an invariant by induction over ${length} states`;
   const failed = obligations.filter(({ answer }) => answer === "fails");
-  const total = obligations.filter(({ reason }) => reason !== unfinished).length;
   const names = failed.map(({ conjunct }) => conjunct.name).join(", ");
   const fault = failed.every(isImplication) ? `does not imply ${names}` : `is not ${kind}`;
-  if (failed.length > 0) return paint.error(`${name} ${fault}: ${failed.length} of ${total} obligations fail.`);
+  if (failed.length > 0) return paint.error(`${name} ${fault}.`);
   const open = firstOpen(obligations);
   if (open !== undefined) return paint.warning(`Unknown: ${open.reason ?? "an obligation was not decided"}.`);
   if (verdict.kind === "unknown") return paint.warning(`Unknown: ${verdict.detail}.`);
   const implied = safety.length === 0 ? "" : ` and implies ${safety.map((property) => property.name).join(", ")}`;
   const limits = verdict.kind === "proved" ? within(verdict) : "";
   return paint.good(`${name} is ${kind}${limits}${implied}: it holds in every reachable state${limits}.`);
-}
-
-/** Shows the lemmas that `induct` conjectures, as definitions that can be pasted. A comment names the counterexamples
- *  that a lemma excludes; consecutive lemmas with the same comment share it. */
-function suggestionLines(suggestions: Suggestions | undefined): readonly string[] {
-  if (suggestions === undefined) return [];
-  const { sampledStates, lemmas, isCutShort } = suggestions;
-  if (lemmas.length === 0) return ["", "The search for conjectures ran out of work before it found one."];
-  const comments = lemmas.map(({ excludes: [first, ...others] }) => {
-    if (first === undefined) return "\\* excludes other counterexamples to the same obligations";
-    const more = others.length === 0 ? "" : `, and ${others.length} more`;
-    const step = first.action === null ? "" : ` under ${first.action}`;
-    return `\\* excludes the counterexample for ${first.conjunct}${step}${more}`;
-  });
-  const states = `${formatCount(sampledStates)} sampled reachable ${sampledStates === 1 ? "state" : "states"}`;
-  return [
-    "",
-    `Conjectures, true in ${states} but not proved. Add one to the spec, and its name to --inv:`,
-    ...lemmas.flatMap(({ name, text }, i) => [
-      ...(comments[i] === comments[i - 1] ? [] : ["", comments[i]]),
-      `${name} == ${text}`,
-    ]),
-    ...(isCutShort ? ["", "The search for further conjectures ran out of work."] : []),
-  ];
 }

@@ -4,6 +4,7 @@ import type { Induction } from "../../answer/answer.ts";
 import { describe, firstOpen, type Obligation, statusOf, unfinished } from "../../../proofs/induction/obligation.ts";
 import { type Paint, paintFor } from "../../../core/diagnostic/index.ts";
 import { type ProofTable, proofTable } from "../proof-table.ts";
+import { shortName } from "./short-name.ts";
 import type { Style } from "./style.ts";
 
 /** A proof with more obligations shows only the open part of its table. */
@@ -23,24 +24,15 @@ const marks = {
 const markWidth = "unknown".length;
 
 /** Lists the obligations of an induction and the unneeded lemmas. `full` lists every obligation with the lemmas that
- *  its proof uses. A failed induction lists only its undecided obligations, unless `verbose`. */
+ *  its proof uses. */
 export function proofLines(induction: Induction, style: Style): readonly string[] {
   const { candidate, unneeded = [] } = induction;
   const obligations = induction.obligations.filter((obligation) => obligation.reason !== unfinished);
   const hasFailed = obligations.some((obligation) => obligation.answer === "fails");
   const headlineReason = hasFailed ? null : firstOpen(induction.obligations)?.reason;
-  const lineOf = (obligation: Obligation): string => obligationLine(obligation, candidate.name, headlineReason, style);
+  const lineOf = (obligation: Obligation): string =>
+    obligationLine(obligation, shortName(candidate), headlineReason, style);
   const unneededLines = unneeded.length === 0 ? [] : ["", `The proof does not need ${unneeded.join(", ")}.`];
-  if (hasFailed && style.verbose !== true && style.full !== true) {
-    const undecided = obligations.filter((obligation) => statusOf(obligation) === "undecided");
-    const more = undecided.length - maxUndecided;
-    const cached = obligations.filter(({ isCached }) => isCached).length;
-    return [
-      ...undecided.slice(0, maxUndecided).map(lineOf),
-      ...(more > 0 ? [`  ${more} more are undecided.`] : []),
-      ...(cached > 0 ? [`  Results of earlier runs: ${cached} of ${obligations.length} (cached)`] : []),
-    ];
-  }
   if (obligations.length <= maxListed || style.full === true) return [...obligations.map(lineOf), ...unneededLines];
   // After a failure, larger sizes are not tried, so an obligation that holds up to some size does not count as open.
   const isOpen = (obligation: Obligation): boolean =>
@@ -48,6 +40,20 @@ export function proofLines(induction: Induction, style: Style): readonly string[
   const table = proofTable(induction);
   const open = [...gridLines(table, isOpen, style), ...table.others.filter(isOpen).map(lineOf)];
   return [...open, `  ${countText(obligations, isOpen)}`, ...unneededLines];
+}
+
+/** Says why the first few obligations are undecided, beside a counterexample. For one that was merely not reached,
+ *  its row says all. */
+export function undecidedLines({ obligations, candidate }: Induction, style: Style): readonly string[] {
+  const undecided = obligations.filter(
+    (one) => statusOf(one) === "undecided" && ![unfinished, "interrupted"].includes(one.reason ?? ""),
+  );
+  const more = undecided.length - maxUndecided;
+  return [
+    ...(undecided.length === 0 ? [] : [""]),
+    ...undecided.slice(0, maxUndecided).map((one) => obligationLine(one, shortName(candidate), null, style)),
+    ...(more > 0 ? [`  ${more} more are undecided.`] : []),
+  ];
 }
 
 type IsOpen = (obligation: Obligation) => boolean;

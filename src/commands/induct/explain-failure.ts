@@ -1,0 +1,95 @@
+// What follows the verdict of a failed induction, in the order in which a person needs it. Each part is published when
+// it is known, and no later part changes it.
+import type { Model } from "../../frontend/model/index.ts";
+import { evaluable, type Obligation } from "../../proofs/induction/obligation.ts";
+import type { ResultCache } from "../../proofs/induction/result-cache.ts";
+import type { StepStore } from "../../proofs/induction/step-store.ts";
+import type { Budget } from "../../runtime/index.ts";
+import type { Induction, LemmaTest } from "../answer/index.ts";
+import { lemmaRows } from "../answer/lemma-row.ts";
+import { falseLemmas } from "../answer/lemma-test.ts";
+import type { Decision, Settings } from "./decide-induction.ts";
+import { withChanges } from "./mark-changes.ts";
+import type { InductionTask } from "./pose-induction.ts";
+import { reachableSample } from "./reachable-sample.ts";
+import { suggestLemmas } from "./suggest-lemmas.ts";
+import { type LemmaTester, testFailingLemmas, testSampledLemmas } from "./test-failing-lemmas.ts";
+
+/** The inputs of the advice. */
+export interface Workbench {
+  readonly model: Model;
+  readonly task: InductionTask;
+  readonly settings: Settings;
+  readonly budget: Budget;
+  readonly cache: ResultCache;
+  readonly steps: StepStore;
+  readonly tester: LemmaTester;
+  /** Whether the client shows more than one counterexample. */
+  readonly showsAll: boolean;
+}
+
+/** The fields of an `Induction` that grow after its verdict. */
+export type Findings = Pick<Induction, "obligations" | "awaits" | "first" | "lemmaTests" | "suggestions">;
+
+/** Whether the text draws on a counterexample even if it is not the target: as the behaviour of a false lemma, or for the
+ *  place of an undefined expression. */
+const isQuoted = ({ kind, conjunct }: Obligation): boolean =>
+  kind === "initiation" || conjunct.name.endsWith(evaluable(""));
+
+/** Returns the obligations with the advice on them. Precondition: one of them fails. */
+export async function explainFailure(
+  bench: Workbench,
+  decision: Decision,
+  publish: (findings: Findings) => void,
+): Promise<Findings> {
+  const { model, task, cache, tester } = bench;
+  const { problem, safety } = task;
+  const rowsNow = (): ReturnType<typeof lemmaRows> =>
+    withChanges(lemmaRows(decision.obligations), decision.obligations, model.request.spec, cache);
+  await decision.minimize(isQuoted);
+  const early = await testSampledLemmas(problem, safety, decision.obligations, tester, cache);
+  const refuted = falseLemmas(early).map(({ lemma }) => lemma.name);
+  const isWeak = (o: Obligation): boolean => o.answer === "fails" && !refuted.includes(o.conjunct.name);
+  const target = decision.obligations.findIndex(isWeak);
+  const first = { rows: rowsNow(), refuted, target };
+  let findings: Omit<Findings, "obligations"> = { first, lemmaTests: early };
+  const publishBefore = (awaits: Findings["awaits"]): void =>
+    publish({ ...findings, obligations: decision.obligations, awaits });
+  publishBefore("counterexample");
+
+  await decision.minimize((o) => o === decision.unrevised[target]);
+  publishBefore("conjectures");
+
+  const { suggest, tests } = await conjectures(bench, decision.obligations.filter(isWeak), early);
+  findings = { ...findings, suggestions: suggest?.(decision.obligations.filter(isWeak)) };
+  publishBefore("searches");
+
+  await decision.decidePostponed();
+  await decision.minimize((o) => bench.showsAll || isQuoted(o));
+  rowsNow(); // the next run compares its rows with the final ones
+  const lemmaTests = await testFailingLemmas(problem, safety, decision.obligations, tester, cache, tests);
+  reachableSample(problem, cache, lemmaTests); // later conjectures must hold in the refuting behaviours
+  findings = { first, lemmaTests, suggestions: suggest?.(decision.obligations.filter(isWeak)) };
+  publishBefore("supports");
+
+  await decision.findSupport();
+  return { ...findings, obligations: decision.obligations };
+}
+
+/** Returns the conjectures, and the tests so far. A property that the candidate does not imply is a likely conjecture, so
+ *  it is tested before it is suggested. */
+async function conjectures(
+  bench: Workbench,
+  weak: readonly Obligation[],
+  known: readonly LemmaTest[],
+): Promise<{ readonly suggest: Awaited<ReturnType<typeof suggestLemmas>>; readonly tests: readonly LemmaTest[] }> {
+  const { task, cache, tester } = bench;
+  const suggestAfter = (tests: readonly LemmaTest[]): ReturnType<typeof suggestLemmas> =>
+    suggestLemmas(bench, weak, reachableSample(task.problem, cache, tests));
+  const suggest = await suggestAfter(known);
+  const texts = suggest?.([]).lemmas.map(({ text }) => text) ?? [];
+  const suggested = weak.filter(({ conjunct }) => texts.includes(conjunct.name));
+  const found = await testFailingLemmas(task.problem, task.safety, suggested, tester, cache);
+  const tests = [...known, ...found];
+  return { suggest: falseLemmas(found).length === 0 ? suggest : await suggestAfter(tests), tests };
+}

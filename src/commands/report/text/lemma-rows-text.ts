@@ -1,0 +1,125 @@
+// The rows of a failed induction: first what the actions do to each lemma, and at the end what to do about the broken ones.
+import { groupBy } from "../../../base/group-by.ts";
+import { fileAndLine, paintFor } from "../../../core/diagnostic/index.ts";
+import { isCounterexample } from "../../../semantics/verdict/verdict.ts";
+import { undefinedAction } from "../../induct/undefined-action.ts";
+import type { Checked, Induction } from "../../answer/answer.ts";
+import { type LemmaRow, lemmaRows } from "../../answer/lemma-row.ts";
+import type { LemmaTest } from "../../answer/lemma-test.ts";
+import { lemmaSentence } from "../failing-lemmas.ts";
+import { type Mark, markedRow } from "./marks.ts";
+import type { Style } from "./style.ts";
+
+/** With more lemmas than this that are not broken or open, those with the same result share a row. */
+const maxSeparateRows = 12;
+/** Longer names do not widen the column of names. */
+const maxNameWidth = 32;
+/** The closing has at most so many rows about lemmas, and a row so many names. */
+const maxClosingRows = 4;
+const maxNames = 6;
+
+const evaluableSuffix = " can be evaluated";
+
+/** Returns the rows of these lemmas. The conjuncts of one definition share a row if they are all preserved. */
+export function rowLines(
+  answer: Checked,
+  rows: readonly LemmaRow[],
+  refuted: readonly string[],
+  style: Style,
+): readonly string[] {
+  const shown = rows.filter(({ name, status }) => status !== "implied" || !name.endsWith(evaluableSuffix));
+  const isFine = ({ status, change }: LemmaRow): boolean => status !== "broken" && status !== "open" && !change;
+  const stemOf = ({ name }: LemmaRow): string => name.replace(/(\.\d+)+$/, "").replace(/^@type\(.*/, "@types");
+  const resultOf = (row: LemmaRow): string =>
+    row.name.endsWith(evaluableSuffix) ? evaluationText(answer, row) : resultText(row, refuted.includes(row.name));
+  const byStem = groupBy(shown, stemOf);
+  const isCrowded = new Set(shown.filter(isFine).map(stemOf)).size > maxSeparateRows;
+  const groups = groupBy(shown, (row) => (isFine(row) ? `${isCrowded ? "" : stemOf(row)} ${resultOf(row)}` : row.name));
+  const named = [...groups.values()].map((group) => {
+    const isWhole = (row: LemmaRow): boolean => byStem.get(stemOf(row))?.every((one) => group.includes(one)) === true;
+    const nameOf = (row: LemmaRow): string => {
+      if (isFine(row) && isWhole(row)) return stemOf(row);
+      return isFine(row) && group.length > 1 && stemOf(row) === "@types" ? "other @types" : subjectOf(row);
+    };
+    const names = new Set(group.map(nameOf));
+    return { row: group[0], names: [...names].join(", ").replaceAll(/\s+/g, " ") };
+  });
+  const width = Math.max(0, ...named.map(({ names }) => names.length).filter((length) => length <= maxNameWidth));
+  const { strong } = paintFor(style.color);
+  return named.map(({ row, names }) => {
+    const change = row.change === undefined ? "" : strong(` (${row.change})`);
+    return markedRow(markOf(row), `${names.padEnd(width)}  ${resultOf(row)}${change}`, style);
+  });
+}
+
+/** A preserved lemma has no tick, which stands for a proof. */
+const markOf = ({ status }: LemmaRow): Mark =>
+  status === "broken" ? "failed" : status === "open" ? "open" : "skipped";
+
+const subjectOf = ({ name }: LemmaRow): string =>
+  name.endsWith(evaluableSuffix) ? name.slice(0, -evaluableSuffix.length) : name;
+
+/** Names the action, the expression and the line at which a formula is undefined. */
+function evaluationText({ details, problem, model: { sources } }: Checked, { name, status }: LemmaRow): string {
+  if (status !== "broken") return status === "open" ? "open: it may be undefined" : "can be evaluated";
+  const failed = details.induction?.obligations.find((o) => o.answer === "fails" && o.conjunct.name === name);
+  const verdict = failed?.counterexamples.at(0);
+  if (verdict === undefined || problem === null || !isCounterexample(verdict) || !("diagnostic" in verdict))
+    return "cannot be evaluated";
+  const { span } = verdict.diagnostic;
+  const action = undefinedAction(problem, verdict);
+  const [text, ...rest] = (sources.get(span.file) ?? "").slice(span.start, span.end).split("\n");
+  const quoted = text === "" ? "" : `: ${text.trim()}${rest.length > 0 ? " ..." : ""}`;
+  return `cannot be evaluated${action === null ? "" : ` in ${action}`}${quoted}  ${fileAndLine(span, sources)}`.trimEnd();
+}
+
+function resultText({ status, broken, open, size }: LemmaRow, isRefuted: boolean): string {
+  const bound = size === undefined ? "" : `, up to size ${size}`;
+  if (status === "preserved") return `preserved by every action${bound}`;
+  if (status === "implied") return `implied by the candidate${bound}`;
+  const actions = (places: LemmaRow["open"]): readonly string[] => places.filter((place) => place !== null);
+  const breaking = actions(broken).filter((place) => place !== "Init");
+  return [
+    ...(broken.includes("Init") ? ["not implied by Init"] : isRefuted ? ["false in a reachable state"] : []),
+    ...(breaking.length > 0 ? [`broken by ${breaking.join(", ")}`] : []),
+    ...(broken.includes(null) ? ["not implied by the candidate"] : []),
+    ...(actions(open).length > 0 ? [`open for ${actions(open).join(", ")}`] : open.length > 0 ? ["open"] : []),
+  ].join("; ");
+}
+
+/** Returns the rows that differ from those that were shown first, since postponed obligations were decided. */
+export function lateRows({ first, obligations }: Induction): readonly LemmaRow[] {
+  if (first === undefined) return [];
+  const keyOf = ({ name, broken, open }: LemmaRow): string => JSON.stringify([name, broken, open]);
+  const shown = new Set(first.rows.map(keyOf));
+  return lemmaRows(obligations).filter((row) => !shown.has(keyOf(row)));
+}
+
+/** Returns the closing rows: whether the broken lemmas are false, or only not inductive. */
+export function closingRows(
+  answer: Checked,
+  { obligations, lemmaTests = [] }: Induction,
+  style: Style,
+): readonly string[] {
+  const marks = { false: "failed", true: "weak", unrefuted: "weak", untested: "open" } as const;
+  const isFalse = (test: LemmaTest): number => Number(test.status === "false");
+  const withoutName = (test: LemmaTest): string => (isFalse(test) ? test.lemma.name : lemmaSentence(test, [""]));
+  const groups = groupBy(
+    lemmaTests.toSorted((a, b) => isFalse(b) - isFalse(a)),
+    withoutName,
+  );
+  const tested = [...groups.values()].map((group) => {
+    const names = group.map(({ lemma }) => lemma.name);
+    return { names, line: markedRow(marks[group[0].status], lemmaSentence(group[0], few(names)), style) };
+  });
+  const untested = lemmaRows(obligations)
+    .filter(({ name, status }) => status === "broken" && !lemmaTests.some(({ lemma }) => lemma.name === name))
+    .map((row) => ({ names: [subjectOf(row)], line: rowLines(answer, [row], [], style)[0] }));
+  const all = [...tested, ...untested];
+  const rest = all.slice(maxClosingRows).flatMap(({ names }) => names);
+  const more = rest.length === 0 ? [] : [markedRow("failed", `Also broken: ${few(rest).join(", ")}.`, style)];
+  return [...all.slice(0, maxClosingRows).map(({ line }) => line), ...more];
+}
+
+const few = (names: readonly string[]): readonly string[] =>
+  names.length <= maxNames ? names : [...names.slice(0, maxNames - 1), `${names.length - maxNames + 1} more`];

@@ -1,0 +1,40 @@
+// `induct` takes the domains of a Quint spec from its declared types, and writes its conjectures in Quint.
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, test } from "vitest";
+import { induct, readModel, toText } from "../../../src/index.ts";
+import { temporaryFolder } from "../../temporary-folder.ts";
+import { hasQuint, useOwnCache } from "./quint.ts";
+
+useOwnCache();
+const source = readFileSync(new URL("induct.qnt", import.meta.url), "utf8");
+
+async function run(main: string, candidate: readonly string[], text = source) {
+  const spec = join(temporaryFolder({ "induct.qnt": text }), "induct.qnt");
+  const answer = await induct(await readModel({ spec, main, invariants: candidate }), { candidate, workers: 1 });
+  const conjecture = answer.details.induction?.suggestions?.lemmas.at(0)?.text ?? "";
+  return { verdict: answer.verdict.kind, text: toText(answer, { color: false, width: 200 }), conjecture };
+}
+
+describe.runIf(hasQuint)("induct on Quint", () => {
+  test.each([
+    ["gate", "alone", 'each str is in Set("blue", "red")'],
+    ["desks", "distinct", 'desk.keys() == Set("a", "b")'],
+  ])("%s needs no types, and its first conjecture completes the proof", async (main, invariant, fact) => {
+    const weak = await run(main, [invariant]);
+    expect([weak.verdict, weak.text]).toEqual(["violated", expect.stringContaining(`\n  ${fact}\n`)]);
+    expect(weak.text).toContain(`\nval Lemma1 = ${weak.conjecture}\n`);
+    const pasted = source.replace(`val ${invariant} `, `val Lemma1 = ${weak.conjecture}\n  $&`);
+    expect((await run(main, [invariant, "Lemma1"], pasted)).verdict).toBe("proved");
+  });
+
+  test("a map that grows has some of the sampled keys", async () => {
+    const { verdict, text } = await run("ledger", ["allTrue"]);
+    expect([verdict, text]).toEqual(["proved", expect.stringContaining("seen.keys().subseteq(Set(1, 2))")]);
+  });
+
+  test("keys that the sample has missed give no proof and no counterexample", async () => {
+    const { verdict, text } = await run("late", ["started"]);
+    expect([verdict, text]).toEqual(["unknown", expect.stringContaining("a new key")]);
+  });
+});
