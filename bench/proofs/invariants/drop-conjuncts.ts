@@ -22,7 +22,7 @@ const maxCpuSeconds = 30;
 interface Settings {
   readonly root: string;
   readonly checkouts: string;
-  /** Matches runs such as "Voting VotesSafe". */
+  /** Matches runs such as "Voting VotesSafe #2". */
   readonly only: string;
   readonly talus: string;
   readonly fresh: boolean;
@@ -63,6 +63,32 @@ export async function dropConjuncts(settings: Settings): Promise<number> {
   return runs.some(({ verdict = "error" }) => verdict === "error") ? 1 : 0;
 }
 
+/** Prints the time until the first line of the text, and with another build `before` the geometric mean of the ratios over
+ *  the runs that it refutes. */
+export async function timeVerdicts(settings: Settings, before: string | undefined): Promise<number> {
+  const ratios: number[] = [];
+  console.log("| spec | without | seconds | other build |\n|---|---|---:|---:|");
+  for (const { row, name, out } of rows.flatMap((one) => weaken(settings, one)).sort((a, b) => a.index - b.index)) {
+    const firstLine = async (talus: string): Promise<{ readonly seconds: number; readonly isRefuted: boolean }> => {
+      const input = [`${row.module}.tla`, "--config", "Induct.cfg", ...row.options, "--workers", "1"];
+      const { stdout, seconds } = await runProcess([process.execPath, talus, "induct", ...input], {
+        cwd: out,
+        isOver: (usage, text) => text.includes("\n") || usage.seconds > maxCpuSeconds,
+      });
+      return { seconds, isRefuted: /^.* (is not an inductive|does not imply)/.test(stdout) };
+    };
+    const own = await firstLine(settings.talus);
+    const other = before === undefined ? undefined : await firstLine(before);
+    if (other?.isRefuted === true) ratios.push(other.seconds / own.seconds);
+    const cells = [own, other].map((one) => one && `${one.seconds.toFixed(1)}${one.isRefuted ? "" : " (not refuted)"}`);
+    console.log(`| ${[row.name, name, ...cells].join(" | ")} |`);
+  }
+  const mean = Math.exp(ratios.reduce((sum, ratio) => sum + Math.log(ratio), 0) / ratios.length);
+  if (ratios.length > 0)
+    console.log(`\n${ratios.length} refuted runs: the verdict comes ${mean.toFixed(1)} times as soon.`);
+  return 0;
+}
+
 function weaken({ root, checkouts, only }: Settings, row: Row): readonly Weakened[] {
   const copy = (name: string): string => {
     const out = join(root, "bench/results/invariants/drop", `${row.name}-${name}`.replaceAll(/\W+/g, "-"));
@@ -70,7 +96,7 @@ function weaken({ root, checkouts, only }: Settings, row: Row): readonly Weakene
     return out;
   };
   return spread(conjunctsOf(row, copy("published")), maxConjuncts).flatMap(({ name, span }, index) => {
-    if (!new RegExp(only).test(`${row.name} ${name}`)) return [];
+    if (!new RegExp(only).test(`${row.name} ${name} #${index}`)) return [];
     const out = copy(name);
     const text = readFileSync(join(out, span.file), "utf8");
     writeFileSync(join(out, span.file), `${text.slice(0, span.start)}TRUE${text.slice(span.end)}`);

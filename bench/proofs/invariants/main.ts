@@ -1,12 +1,14 @@
 // invariants: `induct` on public specs with the inductive invariants of their authors, and on a mutant of each that lacks
 // a guard. Input: a folder of checkouts, named OWNER+NAME. Output: Markdown. The JSON reports are kept in
-// bench/results/invariants, so a run can be resumed. The part `drop` is in `drop-conjuncts.ts`.
+// bench/results/invariants, so a run can be resumed. The parts `drop` and `verdicts` are in `drop-conjuncts.ts`, and
+// `rounds` is in `time-rounds.ts`.
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { runProcess } from "../../run-process.ts";
-import { dropConjuncts } from "./drop-conjuncts.ts";
+import { dropConjuncts, timeVerdicts } from "./drop-conjuncts.ts";
 import { prepare } from "./prepare.ts";
+import { timeRounds } from "./time-rounds.ts";
 import { groups, revisions } from "./rows.ts";
 
 /** The fields of the report that are read here, and the measurement. */
@@ -22,17 +24,28 @@ interface Measured {
  *  error, and 64 for wrong usage. */
 export async function main(args: readonly string[], root: string): Promise<number> {
   const text = { type: "string" } as const;
-  const options = { checkouts: text, only: text, talus: text, timeout: text, fresh: { type: "boolean" } } as const;
+  const options = {
+    checkouts: text,
+    only: text,
+    talus: text,
+    before: text,
+    timeout: text,
+    fresh: { type: "boolean" },
+  } as const;
   const { values, positionals } = parseArgs({ args: [...args], options, allowPositionals: true });
   const { checkouts, only = "", talus = join(root, "bin/talus.js"), timeout = "120", fresh = false } = values;
+  const before = values.before === undefined ? undefined : resolve(values.before);
+  if (positionals.join() === "rounds") return timeRounds(root, resolve(talus), before);
   if (checkouts === undefined) {
     const folders = Object.entries(revisions).map(([name, revision]) => `${name} at ${revision}`);
     console.log(`--checkouts DIR is required; DIR holds ${folders.join(", ")}`);
     return 64;
   }
   if (positionals.length > 0) {
-    if (positionals.join() === "drop") return dropConjuncts({ root, checkouts, only, talus: resolve(talus), fresh });
-    console.log("the only part is drop");
+    const settings = { root, checkouts, only, talus: resolve(talus), fresh };
+    if (positionals.join() === "drop") return dropConjuncts(settings);
+    if (positionals.join() === "verdicts") return timeVerdicts(settings, before);
+    console.log("the parts are drop, verdicts and rounds");
     return 64;
   }
   let isRight = true;
