@@ -973,12 +973,14 @@ export const tuning = {
       /** A kept step is encoded again once the lemmas of earlier runs have multiplied its terms by `growth`, plus `slack`. */
       growth: 4,
       slack: 200_000,
+      /** And after so many runs, since a lazy set in its table refers to the program of its lemma. */
+      maxRuns: 30,
     },
     /** 1: a counterexample to induction is minimized only when it is needed. 0: as soon as it is found. */
     minimizesLater: 1,
     /** Once an obligation fails, one that needs more than `query` is postponed, and after `patience` all that need a case
-     *  split. */
-    afterFailure: { query: 0.3, patience: 0.5 },
+     *  split. `undefinedQuery` asks whether the failure hides an evaluation error of a later lemma. */
+    afterFailure: { query: 0.3, patience: 0.5, undefinedQuery: 0.02 },
   },
 
   /** The results of `induct` that a long-lived client keeps. */
@@ -1096,6 +1098,8 @@ export const tuning = {
       sufficient: 1.5,
       conflicts: 1000,
       confirmation: 0.5,
+      /** Encoding a step for that, if the induction has used only smaller sets. */
+      encoding: 1.5,
       /** Switches: atoms are memoized within a state, and a long-lived process keeps the truth tables. */
       remembersAtoms: 1,
       keepsTables: 1,

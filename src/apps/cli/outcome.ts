@@ -120,8 +120,11 @@ function settledText(sections: readonly Section[]): string | undefined {
 function earlyText(answer: Answer, sections: readonly Section[], order: RunOrder): string | undefined {
   if (answer.kind !== "checked" || answer.details.sweep !== undefined) return undefined;
   const awaited = answer.details.induction?.awaits;
-  // a failure has no late section once only its supports are missing, but an explanation or a profile would be inserted
-  const isWhole = !order.settings.explain && answer.details.profile === undefined;
+  // an explanation replaces a part of the counterexample
+  if (order.settings.explain && awaited !== undefined && awaited !== "rows" && awaited !== "counterexample")
+    return undefined;
+  // a failure has no late section once only its supports are missing, but a profile would still change
+  const isWhole = answer.details.profile === undefined;
   if (awaited !== undefined) return settledText(sections) ?? (isWhole ? textOf(sections) : undefined);
   const text = (): string => inLanguageOf(answer.model, () => verdictsText(answer, styleOf(order)));
   if (answer.details.isShortest !== undefined) return text();

@@ -1,5 +1,5 @@
 import { groupBy } from "../../base/group-by.ts";
-import { type Obligation, unfinished } from "../../proofs/induction/obligation.ts";
+import { evaluable, type Obligation, unfinished } from "../../proofs/induction/obligation.ts";
 
 /** What an induction has found out about one conjunct of the candidate or of a safety property. */
 export interface LemmaRow {
@@ -8,12 +8,14 @@ export interface LemmaRow {
    * - "preserved": Init implies it, and every action preserves it if the whole candidate holds before. That is no proof.
    * - "implied": the candidate implies it; it is not one of its conjuncts.
    * - "broken": an obligation fails.
-   * - "open": none fails, and one is undecided.
+   * - "open": none fails, and one is undecided, or it may be undefined.
    */
   readonly status: "preserved" | "implied" | "broken" | "open";
-  /** Where it fails, and where it is undecided: "Init", an action, or null for a state of the candidate. */
+  /** Where it fails, and where it is undecided: "Init", a step after it, an action, or null for a state of the candidate. */
   readonly broken: readonly (string | null)[];
   readonly open: readonly (string | null)[];
+  /** The actions after which it may be undefined, in a state that violates an earlier conjunct. */
+  readonly undefinedAfter: readonly (string | null)[];
   /** The rest was decided only for sets and sequences of up to so many elements. */
   readonly size?: number | undefined;
   /** How it differs from the last run of the same client. */
@@ -22,29 +24,37 @@ export interface LemmaRow {
 
 /** Returns a row for each conjunct, in the order of the obligations. */
 export function lemmaRows(obligations: readonly Obligation[]): readonly LemmaRow[] {
-  const isMissing = (o: Obligation): boolean => o.reason === unfinished || (o.isPlaceholder === true && isOpen(o));
-  const mayLackSteps = obligations.some((o) => isMissing(o) && (o.kind === "consecution" || o.reason === unfinished));
+  // a placeholder that holds up to a size says that no action is enabled there
+  const isMissing = (o: Obligation): boolean => o.isPlaceholder === true && o.answer === "unknown";
+  const mayLackSteps = obligations.some((o) => o.reason === unfinished || (isMissing(o) && o.kind === "consecution"));
   const lacksInit = obligations.some((o) => isMissing(o) && o.kind === "initiation");
   const listed = obligations.filter((o) => o.reason !== unfinished && o.isPlaceholder !== true);
-  const hasSteps = (own: readonly Obligation[]): boolean => own.some(({ kind }) => kind === "consecution");
-  const actions = new Set(listed.flatMap((o) => (o.kind === "consecution" ? [placeOf(o)] : [])));
+  const actions = new Set(listed.filter(isStep).map(placeOf));
   return [...groupBy(listed, ({ conjunct }) => conjunct.name)].map(([name, own]): LemmaRow => {
     const places = (test: (o: Obligation) => boolean): readonly (string | null)[] => [
       ...new Set(own.filter(test).map(placeOf)),
     ];
-    const isLemma = own.some(({ kind }) => kind !== "safety") && !name.endsWith(" can be evaluated");
-    const unreached = [...actions].filter((action) => !places(() => true).includes(action));
-    const missing = [...(lacksInit ? ["Init"] : []), ...(mayLackSteps ? (hasSteps(own) ? unreached : ["Next"]) : [])];
+    const isLemma = own.some((o) => o.kind !== "safety" && !isOutside(o)) && !name.endsWith(evaluable(""));
+    const unreached = own.some(isStep) ? [...actions].filter((action) => !places(isStep).includes(action)) : ["Next"];
+    const missing = [...(lacksInit ? ["Init"] : []), ...(mayLackSteps ? unreached : [])];
     const broken = places((o) => o.answer === "fails");
     const open = [...new Set([...places(isOpen), ...(isLemma ? missing : [])])].filter((one) => !broken.includes(one));
+    const undefinedAfter = places((o) => o.mayBeUndefined === true);
     const sizes = own.flatMap(({ size }) => size ?? []);
-    const status = broken.length > 0 ? "broken" : open.length > 0 ? "open" : isLemma ? "preserved" : "implied";
-    return { name, status, broken, open, ...(sizes.length > 0 && { size: Math.min(...sizes) }) };
+    const isUnsettled = open.length + undefinedAfter.length > 0;
+    const status = broken.length > 0 ? "broken" : isUnsettled ? "open" : isLemma ? "preserved" : "implied";
+    return { name, status, broken, open, undefinedAfter, ...(sizes.length > 0 && { size: Math.min(...sizes) }) };
   });
 }
 
 const isOpen = ({ answer, size }: Obligation): boolean => answer === "unknown" && size === undefined;
 
-function placeOf({ kind, action }: Obligation): string | null {
-  return kind === "initiation" ? "Init" : kind === "consecution" ? (action ?? "Next") : action;
+/** Whether the obligation is about a safety property after a step outside an ACTION_CONSTRAINT. */
+const isOutside = ({ action }: Obligation): boolean => action?.startsWith("~") === true;
+
+const isStep = (o: Obligation): boolean => o.kind === "consecution" && !isOutside(o);
+
+function placeOf({ kind, action, steps }: Obligation): string | null {
+  if (kind === "initiation") return steps === 0 ? "Init" : `step ${steps} after Init`;
+  return kind === "consecution" ? (action ?? "Next") : action;
 }

@@ -176,7 +176,7 @@ async function completed(attempt: Attempt, posed: Posed, decision: Decision): Pr
     if (isProved(decision) && options.share === undefined) publish({ ...findings, awaits: "supports" });
     await decision.findSupport();
     findings = { obligations: decision.obligations };
-    withChanges(lemmaRows(decision.obligations), decision.obligations, model.request.spec, cache);
+    withChanges(lemmaRows(decision.obligations), decision.obligations, model.request.spec, cache, run.budget);
   }
   const induction = { ...inductionOf(findings), unneeded: unneededIn(task, stated.length, findings.obligations) };
   const { sizes, theorem } = await generalized(model, task, induction, run);

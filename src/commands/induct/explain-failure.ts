@@ -45,7 +45,7 @@ export async function explainFailure(
   const { model, task, cache, tester } = bench;
   const { problem, safety } = task;
   const rowsNow = (): ReturnType<typeof lemmaRows> =>
-    withChanges(lemmaRows(decision.obligations), decision.obligations, model.request.spec, cache);
+    withChanges(lemmaRows(decision.obligations), decision.obligations, model.request.spec, cache, bench.budget);
   await decision.minimize(isQuoted);
   const early = await testSampledLemmas(problem, safety, decision.obligations, tester, cache);
   const refuted = falseLemmas(early).map(({ lemma }) => lemma.name);

@@ -30,19 +30,20 @@ export interface FailureFormulas {
 }
 
 /** Borrows the step of the induction; undefined if there is none. Further predicates are encoded by a machine of their
- *  own, until it `isOverdue`, so that the obligations learn nothing from them. */
+ *  own, so that the obligations learn nothing from them. All encoding ends once it `isOverdue`. */
 export function failureFormulas(bench: Workbench, isOverdue: () => boolean): FailureFormulas | undefined {
   const { problem, candidate, constantInit, safety } = bench.task;
   // with fewer elements, any lemma that demands a further message would seem to suffice
   const size = Math.max(bench.settings.size ?? 0, tuning.integerProofs.size);
   const options = { ...bench.settings, size, candidate, safety, triesAll: true, ...(constantInit && { constantInit }) };
   const formulasWith = (unwinding: number): FailureFormulas | undefined => {
-    const step = bench.steps.borrow(stepRequest(problem, options, { unfoldings: Infinity, unwinding }));
+    const request = stepRequest(problem, options, { unfoldings: Infinity, unwinding });
+    const step = bench.steps.borrow({ ...request, machine: { ...request.machine, isOverdue } });
     const limits = { ...step.machine.limits, unwinding: size };
     const machine = { ...sideMachine(step.machine, isOverdue), limits };
     return unlessUnsupported(() => formulasOf(bench, step, machine));
   };
-  return formulasWith(0) ?? formulasWith(size);
+  return formulasWith(0) ?? (isOverdue() ? undefined : formulasWith(size));
 }
 
 function formulasOf(
@@ -82,6 +83,7 @@ function formulasOf(
     breaks: (e) => [isTaken, isWithin, not(after(e))],
     isExact: () =>
       encoded.machine.omissions.length + machine.omissions.length + terms.integers.variables === 0 &&
+      encoded.machine.strings?.chosenAt == null &&
       !step.failures.some(isInfinite),
   };
 }

@@ -1,6 +1,7 @@
 import type { NamedExpr } from "../../core/ir/ir.ts";
 import type { Obligation } from "../../proofs/induction/obligation.ts";
 import type { ResultCache } from "../../proofs/induction/result-cache.ts";
+import type { Budget } from "../../runtime/index.ts";
 import type { LemmaRow } from "../answer/lemma-row.ts";
 
 /** A row of an earlier run, with the digest of its formula. */
@@ -9,12 +10,13 @@ interface EarlierRow extends Pick<LemmaRow, "name" | "broken"> {
 }
 
 /** Marks the rows that the edits since the last run on this spec have repaired or broken, and keeps the rows for the
- *  next run. A lemma is recognized by its formula, or else by its name. */
+ *  next run unless the budget is spent. A lemma is recognized by its formula, or else by its name. */
 export function withChanges(
   rows: readonly LemmaRow[],
   obligations: readonly Obligation[],
   spec: string,
   cache: ResultCache,
+  budget: Budget,
 ): readonly LemmaRow[] {
   const conjuncts = new Map<string, NamedExpr>(obligations.map(({ conjunct }) => [conjunct.name, conjunct]));
   const current = rows.map(({ name, broken }): EarlierRow => {
@@ -24,7 +26,7 @@ export function withChanges(
   });
   const entry = cache.entry<readonly EarlierRow[]>(["rows", spec], []);
   const earlier = entry.get();
-  entry.set(current);
+  if (budget.spent() === null) entry.set(current);
   if (earlier === undefined) return rows;
   // the name of a numbered conjunct passes to another one when a conjunct is inserted
   const hasMoved = ({ digest }: EarlierRow): boolean => digest !== null && current.some((now) => now.digest === digest);

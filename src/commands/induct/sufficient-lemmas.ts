@@ -41,13 +41,13 @@ export async function sufficientLemmas(
 ): Promise<Ranking> {
   const { budget } = bench;
   const { sufficient: seconds, conflicts } = tuning.lemmas.suggest;
-  let share = new WorkShare(budget, Infinity);
+  let share = new WorkShare(budget, tuning.lemmas.suggest.encoding);
   const formulas = failureFormulas(bench, () => share.isOver());
+  if (formulas === undefined) return { ...noConjectures, isUnranked: share.isSpent };
   share = new WorkShare(budget, seconds);
-  const types = formulas && share.encode(() => learner.types().map(formulas.before));
-  const failures = formulas && share.encode(() => failed.map(({ obligation }) => formulas.fails(obligation)));
-  if (formulas === undefined || types === undefined || failures === undefined)
-    return { ...noConjectures, isUnranked: share.isSpent };
+  const types = share.encode(() => learner.types().map(formulas.before));
+  const failures = share.encode(() => failed.map(({ obligation }) => formulas.fails(obligation)));
+  if (types === undefined || failures === undefined) return { ...noConjectures, isUnranked: share.isSpent };
   const { machine, state, before } = formulas;
   const solver = smallSolver(machine.m.terms, conflicts);
   const check = async (lemmas: readonly Expr[], more: () => readonly Term[]): Promise<Answer> => {
@@ -79,24 +79,26 @@ export async function sufficientLemmas(
     }
     share = new WorkShare(budget, tuning.lemmas.suggest.confirmation);
     const assumed = found.length === 0 ? undefined : share.encode(() => found.map(before));
-    const suffices = assumed !== undefined && (await isRefuted(formulas, [...assumed, failures[0]], budget));
+    const suffices = assumed !== undefined && (await excludesAll(formulas, failures[0], assumed, budget));
     return { found, sufficient: suffices ? found.length : 0, isForSmallStates: !formulas.isExact(), isUnranked };
   } finally {
     solver.dispose();
   }
 }
 
-/** Whether no state of the candidate with small integers satisfies these terms. Unlike the queries of the search, this one
- *  assumes no sampled types, and a spent limit does not count as a refutation. */
-async function isRefuted(
+/** Whether the obligation fails in some states with small integers, and in none of those in which the lemmas hold. Unlike
+ *  the queries of the search, these assume no sampled types, and a spent limit does not count as a refutation. */
+async function excludesAll(
   { machine, hypothesis }: FailureFormulas,
-  terms: readonly Term[],
+  fails: Term,
+  lemmas: readonly Term[],
   budget: Budget,
 ): Promise<boolean> {
   const solver = blastingSolver(machine.m.terms, "small");
+  const limits = { budget, workSeconds: tuning.lemmas.suggest.confirmation };
   try {
-    for (const t of [hypothesis, ...terms]) solver.assert(t);
-    return (await solver.check([], { budget, workSeconds: tuning.lemmas.suggest.confirmation })) === inconclusive;
+    for (const t of [hypothesis, fails]) solver.assert(t);
+    return (await solver.check(lemmas, limits)) === inconclusive && (await solver.check([], limits)).kind === "sat";
   } finally {
     solver.dispose();
   }

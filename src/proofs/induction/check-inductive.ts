@@ -358,7 +358,7 @@ function reportOf(
     solver: parts.map(({ solver }) => solver).find(isProgram) ?? parts[parts.length - 1].solver,
     stats: {
       solverSeconds: parts.reduce((sum, { seconds }) => sum + seconds, 0),
-      terms: parts.reduce((sum, { terms }) => sum + terms, 0),
+      terms: parts[0].terms + Math.max(parts[1].terms, parts[2].terms), // these two share a table
     },
   };
 }

@@ -1,7 +1,7 @@
 // The verdict of a failed induction needs one replayed counterexample. Everything else can wait until the user has seen
 // it: minimizing counterexamples, deciding the hard obligations, and finding supports.
 import type { Budget } from "../../runtime/index.ts";
-import { infiniteSet, isImplication, type Obligation, postponed, type Question } from "./obligation.ts";
+import { evaluable, infiniteSet, isImplication, type Obligation, postponed, type Question } from "./obligation.ts";
 
 export interface DeferralOptions {
   /** That of the whole run: the share of the pass that has deferred some work may be spent by then. */
@@ -62,7 +62,7 @@ export class DeferredWork {
   /** Decides the postponed obligations. One that the budget leaves undecided gets its reason. */
   async decide(all: readonly Obligation[]): Promise<readonly Obligation[]> {
     // after a constraint that enumerates an infinite set, the encoding may lack steps
-    const isExact = all.every((o) => o.reason !== infiniteSet);
+    const isExact = all.every((o) => o.reason !== infiniteSet || !o.conjunct.name.endsWith(evaluable("")));
     const decided = await this.#perform(this.#decisions, all, (o) => isExact && o.reason === postponed);
     const reason = this.options.budget.spent() ?? infiniteSet;
     return decided.map((o) => (o.reason === postponed ? { ...o, reason } : o));

@@ -194,7 +194,13 @@ export class FiniteSupport {
       [...reachable(e, (part) => evaluatedParts(part, program))].filter((part) => part.kind === "apply");
     const mayHaveLabel = (e: Expr): boolean =>
       callsIn(e).some((call) => [program.definitions[call.definition].name, inner.get(call)].includes(label ?? ""));
-    const own = splitNext(program, next, inner).filter(({ name, expr }) => name === label || mayHaveLabel(expr));
+    // A step may stay in the column of an outer action although it passes an inner one, if that assigns nothing more. So
+    // only an action without inner ones can do without the rest of its conjunction's alternatives.
+    const calls = [...inner].flatMap(([call, name]) => (name === label ? [call] : []));
+    const isLeaf = calls.length > 0 && calls.flatMap(callsIn).every((call) => (inner.get(call) ?? label) === label);
+    const own = splitNext(program, next, isLeaf ? inner : undefined).filter(
+      ({ name, expr }) => name === label || mayHaveLabel(expr),
+    );
     const disjuncts = label === "Next" || own.length === 0 ? [next] : own.map(({ expr }) => expr);
     // an edit elsewhere in Next can turn a helper into an action, which then takes steps out of this column
     const names = disjuncts.flatMap(callsIn).map((call) => inner.get(call) ?? "");

@@ -45,7 +45,7 @@ import type { EncodedStep } from "./encoded-step.ts";
 import { type Obligation, type Question, conjunctOf, isSettled } from "./obligation.ts";
 import { type Asked, Batch, checkUnlessSpent } from "./batch.ts";
 import type { Witness } from "./witness.ts";
-import { append } from "../../base/group-by.ts";
+import { append, groupBy } from "../../base/group-by.ts";
 
 /** What the parts of an induction proof work with. */
 export interface InductionContext {
@@ -170,6 +170,7 @@ export class Induction {
       }
     }
     await this.settle(new ClauseProver(machine, solver.name, conjuncts, (cube, limits) => this.#check(cube, limits)));
+    if (options.deferred?.refutation != null) await this.#markUndefined(conjuncts, possible);
     await this.#crossCheck("anywhere");
     this.#testFormulas(this.#steps, false);
     if (!options.perAction || (options.share?.rest ?? 0) > 0) return []; // another job looks at the actions
@@ -183,7 +184,28 @@ export class Induction {
       const guard = action.name === "Next" ? taken : machine.m.terms.any(own.map((label) => label.guard));
       if (guard === FALSE || !(await this.#isPossible(guard))) impossible.push(action);
     }
-    return impossible;
+    if (machine.omissions.length === 0) return impossible;
+    // the obligations have the names of the inner actions
+    const disabled = (name: string | undefined): LabelAction | undefined => impossible.find((one) => one.name === name);
+    const inner = [...groupBy(labels, ({ value }) => columnOf(value))].flatMap(([name, own]) => {
+      const outer = own.map(({ value }) => disabled(value?.name));
+      return outer[0] === undefined || outer.includes(undefined) || disabled(name) ? [] : [{ ...outer[0], name }];
+    });
+    return [...impossible, ...inner];
+  }
+
+  /** Sets `mayBeUndefined` where a short search finds such a step. */
+  async #markUndefined(conjuncts: readonly Broken[], actions: ReadonlyMap<string, Taken>): Promise<void> {
+    const breaking = new Set<string | null>();
+    for (const [i, o] of this.obligations.entries()) {
+      if (o.kind !== "consecution") continue;
+      if (o.answer === "fails") breaking.add(o.action);
+      const error = conjuncts.find(({ conjunct }) => conjunct === o.conjunct)?.error ?? FALSE;
+      const guard = actions.get(o.action ?? "")?.guard;
+      if (o.answer !== "holds" || !breaking.has(o.action) || error === FALSE || guard === undefined) continue;
+      const answer = await this.#check([guard, error], { workSeconds: tuning.induction.afterFailure.undefinedQuery });
+      if (answer.kind === "sat") this.obligations[i] = { ...o, mayBeUndefined: true };
+    }
   }
 
   /** P => Safety, and from P the next-state relation can be evaluated. */

@@ -68,8 +68,9 @@ function joinSection(
   const isWorthListing = (o: Obligation): boolean =>
     o.conjunct.name !== nextIsEvaluable || (o.support?.length ?? 0) > 0;
   const shown = hasProgress ? listed.filter((o) => o.isPlaceholder !== true) : listed;
-  const updated = shown.map((o) => (isOpen(o) ? withFirstOrderResult(o, results) : o));
   const keys = new Set(shown.map(keyOf));
+  const unlisted = isPartial ? [] : results.filter((o) => !keys.has(keyOf(o)) && o.answer !== "holds");
+  const updated = shown.map((o) => (isOpen(o) ? withFirstOrderResult(o, results, unlisted) : o));
   const missing = isPartial && hasProgress ? results.filter((o) => !keys.has(keyOf(o)) && isWorthListing(o)) : [];
   const placeholder = listed.find((o) => o.isPlaceholder === true);
   const joined = [...updated, ...missing.map((o) => (isOpen(o) ? { ...o, obstacle: placeholder?.obstacle } : o))];
@@ -81,12 +82,18 @@ function joinSection(
   return [...joined.filter((o) => keyOf(o) !== keyOf(obstacle)), { ...obstacle, ...undecided }];
 }
 
-/** Updates an open obligation from the first-order results that cover it. */
-function withFirstOrderResult(o: Obligation, results: readonly Obligation[]): Obligation {
+/** Updates an open obligation from the first-order results that cover it. The `unlisted` ones are unproved and have no
+ *  obligation of their own, so their steps may belong to this one. */
+function withFirstOrderResult(
+  o: Obligation,
+  results: readonly Obligation[],
+  unlisted: readonly Obligation[],
+): Obligation {
   const sameKey = results.filter((result) => keyOf(result) === keyOf(o));
   const sameConjunct = results.filter(({ kind, conjunct }) => kind === o.kind && conjunct.name === o.conjunct.name);
+  const exact = sameConjunct.some((result) => unlisted.includes(result)) ? [] : sameKey;
   // the methods may name actions differently, so without an exact match, a wider set of results must all hold
-  const narrowest = [sameKey, sameConjunct].find((matches) => matches.length > 0) ?? results;
+  const narrowest = [exact, sameConjunct].find((matches) => matches.length > 0) ?? results;
   const needed = o.isPlaceholder === true ? results : narrowest;
   const seconds = sameKey.reduce((sum, result) => sum + result.seconds, o.seconds);
   if (isProved(needed)) {

@@ -10,7 +10,7 @@ import { modelValue, type Value } from "../../core/value/index.ts";
 import { currentTable, setForModel } from "../../core/value/model-value-table.ts";
 import { isUnsupported, type Machine, type Step } from "../../../encodings/tla/index.ts";
 import type { LabelSym } from "../../../encodings/tla/actions/outcome.ts";
-import { type TypedState, typeFormula } from "./candidate-states.ts";
+import { isInfinite, type TypedState, typeFormula } from "./candidate-states.ts";
 import { EncodedStep, type StepRequest, type Transition } from "./encoded-step.ts";
 
 /** All that the encoding of a request reads, besides its size. */
@@ -45,11 +45,11 @@ export function sourceOf({ machine, encoding, candidate, next, size }: StepReque
   };
 }
 
-/** Returns what `portableText` leaves out of a node, but an encoding may show: the names of a label's arguments. */
+/** Returns what `portableText` leaves out of a node, but an encoding depends on, such as the names of a label's arguments. */
 function shownIn(program: Program, e: Argument): unknown {
   if (e.kind === "exists") return e.bindings.map(({ variable }) => variable.name);
   if (e.kind === "apply") return program.definitions[e.definition].parameters.map(({ name }) => name);
-  return e.kind === "builtin" && e.isLazy === true;
+  return e.kind === "builtin" && [e.isLazy, e.suffix];
 }
 
 /** The facts that an encoding leaves in its machine. */
@@ -66,11 +66,13 @@ export class PortableStep {
   readonly #mentioned: string | null;
   readonly #restorers = new Map(currentTable().restorers);
 
-  /** Precondition: the machine has encoded nothing but the transition. Returns null if that has failed, or if it
-   *  depends on the lemmas. */
+  /** Precondition: the machine has encoded nothing but the transition. Returns null if that has failed, if it
+   *  depends on the lemmas, or if a variable may get a value that cannot be listed, which is kept as an expression. */
   static of(source: StepSource, machine: Machine, { typed, next }: Transition): PortableStep | null {
-    const isPortable = !(typed instanceof Error || next instanceof Error || typed.isExploredWhole);
-    return isPortable ? new PortableStep(source, machine, typed, next) : null;
+    if (typed instanceof Error || next instanceof Error || typed.isExploredWhole) return null;
+    return [typed.step, next].some(({ failures }) => failures.some(isInfinite))
+      ? null
+      : new PortableStep(source, machine, typed, next);
   }
 
   private constructor(source: StepSource, machine: Machine, typed: TypedState, next: Step) {

@@ -13,7 +13,8 @@ interface Stored {
   readonly firstTerms: number;
   /** The step of the latest borrower; null if this run has not used it. */
   lent: EncodedStep | null;
-  isFromEarlierRun: boolean;
+  /** The number of runs that have begun since it was encoded. */
+  readonly age: number;
 }
 
 /**
@@ -58,7 +59,7 @@ export class StepStore {
       terms: sizeOf(terms),
       firstTerms: terms.size,
       lent: null,
-      isFromEarlierRun: false,
+      age: 0,
     };
     return this.#lend(stored, new EncodedStep(request, transition));
   }
@@ -66,12 +67,12 @@ export class StepStore {
   /** Starts another run. It drops the steps that the last run has not used, and those whose tables have filled up with
    *  the terms of old lemmas. */
   beginRun(): void {
-    const { growth, slack, maxTerms } = tuning.induction.step;
+    const { growth, slack, maxTerms, maxRuns } = tuning.induction.step;
     this.hasLentOld = false;
     this.#stored = this.#stored
-      .filter(({ portable, lent }) => portable !== null && lent !== null)
+      .filter(({ portable, lent, age }) => portable !== null && lent !== null && age < maxRuns)
       .filter(({ terms, firstTerms }) => terms() <= Math.min(maxTerms, growth * firstTerms + slack))
-      .map((one) => ({ ...one, lent: null, isFromEarlierRun: true }));
+      .map((one) => ({ ...one, lent: null, age: one.age + 1 }));
   }
 
   /** Forgets all steps. */
@@ -82,7 +83,7 @@ export class StepStore {
 
   #lend(stored: Stored, step: EncodedStep): EncodedStep {
     stored.lent = step;
-    this.hasLentOld ||= stored.isFromEarlierRun;
+    this.hasLentOld ||= stored.age > 0;
     step.machine.profiler?.attach(stored.terms);
     let room: number = tuning.induction.step.maxTerms;
     const others = this.#stored.filter((one) => one !== stored).toReversed();

@@ -31,7 +31,9 @@ export function rowLines(
   const isFine = ({ status, change }: LemmaRow): boolean => status !== "broken" && status !== "open" && !change;
   const stemOf = ({ name }: LemmaRow): string => name.replace(/(\.\d+)+$/, "").replace(/^@type\(.*/, "@types");
   const resultOf = (row: LemmaRow): string =>
-    row.name.endsWith(evaluableSuffix) ? evaluationText(answer, row) : resultText(row, refuted.includes(row.name));
+    row.name.endsWith(evaluableSuffix)
+      ? evaluationText(answer, row)
+      : resultText(row, refuted.includes(row.name), answer.details.induction?.length ?? 1);
   const byStem = groupBy(shown, stemOf);
   const isCrowded = new Set(shown.filter(isFine).map(stemOf)).size > maxSeparateRows;
   const groups = groupBy(shown, (row) => (isFine(row) ? `${isCrowded ? "" : stemOf(row)} ${resultOf(row)}` : row.name));
@@ -73,9 +75,13 @@ function evaluationText({ details, problem, model: { sources } }: Checked, { nam
   return `cannot be evaluated${action === null ? "" : ` in ${action}`}${quoted}  ${fileAndLine(span, sources)}`.trimEnd();
 }
 
-function resultText({ status, broken, open, size }: LemmaRow, isRefuted: boolean): string {
+function resultText(
+  { status, broken, open, undefinedAfter, size }: LemmaRow,
+  isRefuted: boolean,
+  length: number,
+): string {
   const bound = size === undefined ? "" : `, up to size ${size}`;
-  if (status === "preserved") return `preserved by every action${bound}`;
+  if (status === "preserved") return `preserved by every action${length > 1 ? ` after ${length} states` : ""}${bound}`;
   if (status === "implied") return `implied by the candidate${bound}`;
   const actions = (places: LemmaRow["open"]): readonly string[] => places.filter((place) => place !== null);
   const breaking = actions(broken).filter((place) => place !== "Init");
@@ -84,6 +90,7 @@ function resultText({ status, broken, open, size }: LemmaRow, isRefuted: boolean
     ...(breaking.length > 0 ? [`broken by ${breaking.join(", ")}`] : []),
     ...(broken.includes(null) ? ["not implied by the candidate"] : []),
     ...(actions(open).length > 0 ? [`open for ${actions(open).join(", ")}`] : open.length > 0 ? ["open"] : []),
+    ...(undefinedAfter.length > 0 ? [`undefined where ${undefinedAfter.join(", ")} breaks an earlier lemma`] : []),
   ].join("; ");
 }
 
