@@ -91,6 +91,12 @@ export function quintPrinter(model: Model, quint: QuintSpec, { program }: Proble
         const body = print(bindings.length === 0 ? e.body : { ...e, bindings }, inner);
         return atom(`${receiver(range)}.${e.kind}(${variable.name} => ${body.text})`);
       }
+      case "filter": {
+        const { variable, set } = e.binding;
+        const range = variable.tuple === null ? part(set) : unprintable();
+        const test = print(e.body, new Map(locals).set(variable.id, atom(variable.name, elementOf(range.type))));
+        return atom(`${receiver(range)}.filter(${variable.name} => ${test.text})`, range.type);
+      }
       case "set":
         return atom(`Set(${listed(e.elements.map((one) => part(one, elementOf(expected))))})`, expected);
       case "select":

@@ -11,7 +11,9 @@ import { mentionedVariables } from "../../core/ir/mentioned-variables.ts";
 import type { Model } from "../../frontend/model/index.ts";
 import { checkpoint, tuning } from "../../runtime/index.ts";
 import { mineCandidates } from "../../proofs/integers/mine-candidates.ts";
-import type { Row } from "../../proofs/integers/scopes.ts";
+import { isNumeric, type Row } from "../../proofs/integers/scopes.ts";
+import { factsIn } from "../../proofs/induction/implied-type.ts";
+import { boundedQuantities } from "../../proofs/lemmas/bounded-quantities.ts";
 import { badVariants } from "../../proofs/lemmas/bad-variants.ts";
 import type { Conjecture, LemmaMiner, Penalty } from "../../proofs/lemmas/lemma-miner.ts";
 import { spread } from "../../proofs/lemmas/vocabulary.ts";
@@ -36,6 +38,8 @@ import {
  * are priced to win only if no clause of two literals does as well.
  */
 const linearCost = 2.6;
+/** A formula of `boundedQuantities` is made of the user's own terms. */
+const trackingCost = 1.2;
 const maxLiterals = 4;
 /** An atom about a variable that the counterexample does not read costs as much as two other atoms. */
 const unreadCost = 1;
@@ -122,7 +126,12 @@ async function mineLemmas(
     const module = proofModule(model, problem);
     const types = sampledTypes(module.glossary, [...samples, state]);
     const linear = mineCandidates(types, spread(samples, 2 * tuning.lemmas.seeds), [], module.glossary, 0);
-    const more = linear.slice(0, tuning.integerProofs.candidates).map((expr) => ({ expr, cost: linearCost }));
+    const counters = module.glossary.variables.filter((_, v) => isNumeric(types[v]));
+    const tracking = boundedQuantities(problem.program, factsIn(problem.program, candidate.expr), counters);
+    const more = [
+      ...linear.slice(0, tuning.integerProofs.candidates).map((expr) => ({ expr, cost: linearCost })),
+      ...tracking.map((expr) => ({ expr, cost: trackingCost })),
+    ];
     const miner = minerFor(module, types, samples, (e) => print(e) !== null, {
       more,
       isAdvice: true,

@@ -54,9 +54,21 @@ const echo = [
   'Safe == \\A n \\in done : [type |-> "ask", node |-> n] \\in msgs',
 ];
 
+/** Safe needs the lemma that the counter tracks the size of a set. */
+const seats = [
+  "VARIABLES seated, taken",
+  "Init == seated = [n \\in 1..5 |-> FALSE] /\\ taken = 0",
+  "Sit(n) == ~seated[n] /\\ taken < 3 /\\ seated' = [seated EXCEPT ![n] = TRUE] /\\ taken' = taken + 1",
+  "Rise(n) == seated[n] /\\ seated' = [seated EXCEPT ![n] = FALSE] /\\ taken' = taken - 1",
+  "Next == \\E n \\in 1..5 : Sit(n) \\/ Rise(n)",
+  "TypeOK == seated \\in [1..5 -> BOOLEAN] /\\ taken \\in 0..3",
+  "Safe == LET present == {n \\in 1..5 : seated[n]} IN Cardinality(present) <= 3",
+];
+
 test.each([
   // Columns: the missing lemma, the spec, and the form of the first suggestion.
   ["a bound on the elements of a set", finiteTickets, /\\A \w \\in sent : issued >= \w/],
+  ["a counter for a bounded quantity", seats, /Cardinality\(.*\) (=|<=|\\leq) taken/],
   ["a quorum", election, /\\E \w \\in Majority : \\A/],
   ["a message that must have been sent", echo, /\\E \w \\in msgs : .*"ask"/],
   ["the spec's own predicate", [...finiteTickets, "Sent == \\A n \\in sent : n <= issued"], /== Sent$/],
