@@ -6,6 +6,8 @@ import type { Reporter, StateProgress, StepProgress } from "../../commands/api/o
 /** A reporter that writes to a person; `end` leaves the terminal clean and must be called before anything else is
  *  printed. Steps that are reported afterwards are not shown. */
 export interface Progress extends Reporter {
+  /** Tells a sentence, and begins all later ones with it. Absent where each line stays on the screen. */
+  readonly pin?: (sentence: string) => void;
   end(): void;
 }
 
@@ -220,11 +222,19 @@ function describeStates(
 
 /** Progress as sentences, for a client that shows them in its own way. */
 export function toldProgress(length: number, tell: (sentence: string) => void): Progress {
+  let pinned = "";
   const write = (text: string): void => {
-    if (text.trim() !== "") tell(text.trim());
+    if (text.trim() !== "") tell(pinned + text.trim());
+  };
+  const pin = (sentence: string): void => {
+    write(sentence);
+    pinned = `${sentence} `;
   };
   const now = epochMilliseconds;
-  return liveProgress({ length, color: false, write, overwrite: write, now, startedAt: now(), width: () => 200 });
+  return {
+    ...liveProgress({ length, color: false, write, overwrite: write, now, startedAt: now(), width: () => 200 }),
+    pin,
+  };
 }
 
 /** Formats the predicted size and duration of a search, as in `8.3M states, 2 min`. A forecast is rough, so the numbers

@@ -37,6 +37,7 @@ import {
 } from "../induct/decide-induction.ts";
 import { needsTypes, type InductionTask, posedInduction } from "../induct/pose-induction.ts";
 import type { LemmaTester } from "../induct/test-failing-lemmas.ts";
+import { invariantsWithin } from "../../semantics/problem/invariants-within.ts";
 import { evidenceOf } from "../../semantics/verdict/evidence.ts";
 import { plans } from "../runner/plans.ts";
 import { runPlan } from "../runner/run-plan.ts";
@@ -115,8 +116,9 @@ async function inductIn(attempt: Attempt, given: Model, options: InductOptions):
   if (needed !== null && canAdd(needed, model, options, run))
     return inductIn({ ...attempt, types: needed }, model, options);
   const posed: Posed = { model, task, explained: withFiniteRanges(task), stated, diagnostics, cache, options };
-  const mayBeReplaced =
-    mayInfer && (untypedVariables(problem.program, candidate).length > 0 || invariantsToAdd(model, options).length > 0);
+  const within = invariantsWithin(problem, candidate);
+  const mayGainInvariants = invariantsToAdd(model, options).some((name) => !within.includes(name));
+  const mayBeReplaced = mayInfer && (mayGainInvariants || untypedVariables(problem.program, candidate).length > 0);
   const decision = await decide(attempt, posed, draftListener(posed, run, mayBeReplaced));
   if ("code" in decision) return refused("induct", model, [...diagnostics, decision], run);
   if (kept !== undefined && (cache.isTrusted || steps.hasLentOld) && isProved(decision)) {

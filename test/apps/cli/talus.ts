@@ -15,6 +15,8 @@ export interface Settings {
   readonly interruptAfter?: number;
   /** Ctrl-C when stderr says this for the first time. */
   readonly interruptAt?: string;
+  /** Ctrl-C when stdout does. */
+  readonly interruptAtOutput?: string;
   /** Called in order, each when stderr has said its text since the one before; Ctrl-C follows the last. */
   readonly reactions?: readonly (readonly [text: string, react: (directory: string) => void])[];
   /** Ctrl-C when a file of this path exists; it may be relative to the run's directory. */
@@ -159,6 +161,9 @@ function launch(args: readonly string[], directory: string, settings: Settings):
       stderr += text;
       react(text);
       if (interruptAt !== undefined && stderr.includes(interruptAt)) interrupt();
+    });
+    child.stdout?.on("data", () => {
+      if (settings.interruptAtOutput !== undefined && stdout.includes(settings.interruptAtOutput)) interrupt();
     });
     child.on("close", (code) => {
       clearInterval(look);

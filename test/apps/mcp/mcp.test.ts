@@ -213,11 +213,19 @@ test("induct reuses the obligations of earlier calls, but not for a proof", asyn
   const first = await induct("n # 7");
   expect(first.text).toMatch(/^Verdict: violated\n.* does not imply n < 7[^]*Counterexample/);
   expect(first.text).toMatch(/Conjectures[^]*strengthen the candidate/);
+  expect(first.text).toContain("n \\in 0..9  preserved");
   expect(first.text).not.toContain("cached");
   expect((await induct("n # 7", "n # 8")).text).toMatch(/Results of earlier runs: [1-6] of 7 \(cached\)/);
   const last = await induct("n # 7", "Fine");
   expect([last.verdict, last.text.includes("cached")]).toEqual(["proved", false]);
   expect((await call("induct", { spec: "Count.tla" })).text).toMatch(/^Input validation error/);
+});
+
+test("induct reports its verdict as progress, before the advice", async () => {
+  const messages: unknown[] = [];
+  const input = { spec: "Count.tla", inv: ["n \\in 0..9", "n # 4"] };
+  await client.callTool({ name: "induct", arguments: input }, { onprogress: ({ message }) => messages.push(message) });
+  expect(messages).toContainEqual(expect.stringMatching(/ is not an inductive invariant\.$/));
 });
 
 test("a long answer is truncated in the middle, and saved in full to a file", async () => {

@@ -16,13 +16,18 @@ import { essential, plain, type Section } from "./section.ts";
 export function inductionSections(answer: Checked, induction: Induction, style: Style): readonly Section[] {
   const late = (...parts: readonly Induction["awaits"][]): readonly Section[] =>
     induction.awaits !== undefined && parts.includes(induction.awaits) ? [{ ...plain(""), isLate: true }] : [];
-  const verdict = sentence(answer, induction, paintFor(style.color));
+  const paint = paintFor(style.color);
+  const verdict = sentence(answer, induction, paint);
   const caveats = [
     ...(answer.verdict.kind === "proved" ? sizesLines(answer.verdict, answer) : []),
     ...trustLines(trustedProgram(answer.verdict, answer.solver)),
   ];
-  const headline = [verdict, ...caveats].join("\n");
   const isFailed = induction.obligations.some((o) => o.answer === "fails");
+  const repeated =
+    isFailed && nameOf(induction).length > maxRepeatedName
+      ? sentence(answer, induction, paint, "The candidate")
+      : verdict;
+  const headline = [repeated, ...caveats].join("\n");
   const listsAll = !isFailed || style.verbose === true || style.full === true;
   const lead = [{ ...essential(`${verdict}\n`), headline }, ...late(listsAll ? induction.awaits : "rows")];
   const notes = [...obstacleLines(answer, induction), ...missingLines(induction)];
@@ -110,9 +115,13 @@ function missingLines({ missing, addedTypes, narrowings }: Induction): readonly 
   ];
 }
 
-function sentence({ verdict }: Checked, induction: Induction, paint: Paint): string {
+/** The closing of a failure calls a longer one "the candidate". */
+const maxRepeatedName = 60;
+
+const nameOf = ({ candidate }: Induction): string => candidate.name.replace(/( \/\\ @type\(\S+\)){3,}$/, " /\\ @types");
+
+function sentence({ verdict }: Checked, induction: Induction, paint: Paint, name = nameOf(induction)): string {
   const { safety, length, obligations } = induction;
-  const name = induction.candidate.name.replace(/( \/\\ @type\(\S+\)){3,}$/, " /\\ @types");
   const kind = length === 1 ? "an inductive invariant" : `an invariant by induction over ${length} states`;
   const failed = obligations.filter(({ answer }) => answer === "fails");
   const names = failed.map(({ conjunct }) => conjunct.name).join(", ");

@@ -14,9 +14,11 @@ import type { Style } from "./style.ts";
 const maxSeparateRows = 12;
 /** Longer names do not widen the column of names. */
 const maxNameWidth = 32;
-/** The closing has at most so many rows about lemmas, and a row so many names. */
-const maxClosingRows = 4;
-const maxNames = 6;
+/** The rows of the closing fill at most so many lines of 80 columns, besides one row that names the other lemmas. With the
+ *  first conjecture and the verdict, that makes 15. */
+const maxClosingLines = 7;
+/** The characters of the names in one such row. */
+const maxNamesLength = 100;
 
 const evaluableSuffix = " can be evaluated";
 
@@ -29,7 +31,8 @@ export function rowLines(
 ): readonly string[] {
   const shown = rows.filter(({ name, status }) => status !== "implied" || !name.endsWith(evaluableSuffix));
   const isFine = ({ status, change }: LemmaRow): boolean => status !== "broken" && status !== "open" && !change;
-  const stemOf = ({ name }: LemmaRow): string => name.replace(/(\.\d+)+$/, "").replace(/^@type\(.*/, "@types");
+  const stemOf = ({ name }: LemmaRow): string =>
+    name.replace(/^([\w!]+|\(.*\))(?:\.\d+)+$/s, "$1").replace(/^@type\(.*/, "@types");
   const resultOf = (row: LemmaRow): string =>
     row.name.endsWith(evaluableSuffix)
       ? evaluationText(answer, row)
@@ -123,10 +126,14 @@ export function closingRows(
     .filter(({ name, status }) => status === "broken" && !lemmaTests.some(({ lemma }) => lemma.name === name))
     .map((row) => ({ names: [subjectOf(row)], line: rowLines(answer, [row], [], style)[0] }));
   const all = [...tested, ...untested];
-  const rest = all.slice(maxClosingRows).flatMap(({ names }) => names);
+  let lines = 0;
+  const fitting = all.filter(({ line }, i) => (lines += Math.ceil(line.length / 80)) <= maxClosingLines || i === 0);
+  const rest = all.slice(fitting.length).flatMap(({ names }) => names);
   const more = rest.length === 0 ? [] : [markedRow("failed", `Also broken: ${few(rest).join(", ")}.`, style)];
-  return [...all.slice(0, maxClosingRows).map(({ line }) => line), ...more];
+  return [...fitting.map(({ line }) => line), ...more];
 }
 
-const few = (names: readonly string[]): readonly string[] =>
-  names.length <= maxNames ? names : [...names.slice(0, maxNames - 1), `${names.length - maxNames + 1} more`];
+function few(names: readonly string[]): readonly string[] {
+  const count = Math.max(1, names.filter((_, i) => names.slice(0, i + 1).join(", ").length <= maxNamesLength).length);
+  return count === names.length ? names : [...names.slice(0, count), `${names.length - count} more`];
+}
