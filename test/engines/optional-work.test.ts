@@ -1,7 +1,7 @@
 // Optional work may evaluate a state that no search reaches, so it must survive one that takes forever.
 import { expect, test } from "vitest";
 import { ConcreteSteps } from "../../src/engines/shared/states/concrete-steps.ts";
-import { Domains } from "../../src/engines/shared/states/domains.ts";
+import { Domains } from "../../encodings/finite-domains/domains.ts";
 import { minimizeVerdict } from "../../src/engines/simulation/minimize-verdict.ts";
 import { Budget, abandonAfter, withWorkLimit } from "../../src/runtime/index.ts";
 import type { Verdict } from "../../src/semantics/verdict/verdict.ts";

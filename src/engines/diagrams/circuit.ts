@@ -22,8 +22,8 @@ import { spend, ticks } from "../../runtime/index.ts";
 import { disjuncts } from "../../solver/term/disjuncts.ts";
 import { FALSE, nodeKind, not, type Term, type TermTable, TRUE } from "../../solver/term/term-table.ts";
 import { proofMachine } from "../../../encodings/finite-domains/proof-machine.ts";
-import type { Domains, Slot } from "../shared/states/domains.ts";
-import { SymbolicState, type Update } from "../shared/states/symbolic-state.ts";
+import type { Domains, Slot } from "../../../encodings/finite-domains/domains.ts";
+import { SymbolicState, type Update } from "../../../encodings/finite-domains/symbolic-state.ts";
 
 /** One branch through Next. Its terms are over the current state and over inputs, which stand for its choices. */
 export interface Transition extends Branch, Pick<Update, "writes"> {

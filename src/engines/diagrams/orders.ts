@@ -2,7 +2,7 @@
 import { compareValues, exactText, type Value } from "../../core/value/index.ts";
 import { spend, ticks, tuning, workwatch } from "../../runtime/index.ts";
 import type { Circuit } from "./circuit.ts";
-import { aFunction, aSet, type Domains, keyOf, type Slot, split } from "../shared/states/domains.ts";
+import { aFunction, aSet, type Domains, keyOf, type Slot, split } from "../../../encodings/finite-domains/domains.ts";
 
 export type Order = readonly Slot[];
 

@@ -4,7 +4,7 @@ import { abandonAfter, LimitReached, tuning, workwatch } from "../../runtime/ind
 import type { State } from "../shared/states/expander.ts";
 import { Circuit } from "./circuit.ts";
 import type { ConcreteSteps } from "../shared/states/concrete-steps.ts";
-import { type DomainLimits, Domains } from "../shared/states/domains.ts";
+import { type DomainLimits, Domains } from "../../../encodings/finite-domains/domains.ts";
 import { candidateOrders, extendedOrder, type Order } from "./orders.ts";
 import { Relations } from "./relations.ts";
 import { Saturation } from "./saturation.ts";

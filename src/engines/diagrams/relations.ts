@@ -8,7 +8,7 @@ import { remember } from "../../base/remember.ts";
 import { spend, ticks } from "../../runtime/index.ts";
 import { FALSE, nodeKind, not, type Term, TRUE } from "../../solver/term/term-table.ts";
 import type { Circuit, Condition, Transition } from "./circuit.ts";
-import type { Slot } from "../shared/states/domains.ts";
+import type { Slot } from "../../../encodings/finite-domains/domains.ts";
 import { AND, Formulas, OR } from "./formulas.ts";
 import { ONE, ZERO } from "./node-table.ts";
 

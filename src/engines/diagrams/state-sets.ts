@@ -1,7 +1,7 @@
 import { groupBy } from "../../base/group-by.ts";
 import { remember } from "../../base/remember.ts";
 import { spend, ticks } from "../../runtime/index.ts";
-import type { Slot } from "../shared/states/domains.ts";
+import type { Slot } from "../../../encodings/finite-domains/domains.ts";
 import { NodeTable, ONE, ZERO } from "./node-table.ts";
 import { missing, PairMap } from "./pair-map.ts";
 import type { Relation, Relations } from "./relations.ts";

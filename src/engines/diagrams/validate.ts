@@ -4,7 +4,7 @@ import { Judge } from "../../semantics/evaluator/index.ts";
 import { tuning, workwatch } from "../../runtime/index.ts";
 import type { State } from "../shared/states/expander.ts";
 import type { ConcreteSteps } from "../shared/states/concrete-steps.ts";
-import type { Domains } from "../shared/states/domains.ts";
+import type { Domains } from "../../../encodings/finite-domains/domains.ts";
 import { leadInto } from "./lead-into.ts";
 import type { Diagram } from "./state-sets.ts";
 

@@ -4,7 +4,7 @@ import { check } from "../../../src/commands/api/check.ts";
 import { Circuit } from "../../../src/engines/diagrams/circuit.ts";
 import { ConcreteSteps } from "../../../src/engines/shared/states/concrete-steps.ts";
 import { Saturation } from "../../../src/engines/diagrams/saturation.ts";
-import { SymbolicState } from "../../../src/engines/shared/states/symbolic-state.ts";
+import { SymbolicState } from "../../../encodings/finite-domains/symbolic-state.ts";
 import { diagrams } from "../../commands/portfolio/alone.ts";
 import { toText } from "../../../src/commands/report/index.ts";
 import { withTuning } from "../../override-tuning.ts";

@@ -7,7 +7,7 @@
 import { hashEntry, hashValue, secondWord } from "../../../core/value/hash.ts";
 import type { Value } from "../../../core/value/value.ts";
 import { spend, ticks } from "../../../runtime/index.ts";
-import { absent, keyOf, type Label, type Slot, split } from "../../shared/states/domains.ts";
+import { absent, keyOf, type Label, type Slot, split } from "../../../../encodings/finite-domains/domains.ts";
 import type { State } from "../../shared/states/expander.ts";
 import { MixedSum } from "../../shared/symmetry/image-hashes.ts";
 import { type Permutation, permute } from "../../shared/symmetry/symmetry.ts";

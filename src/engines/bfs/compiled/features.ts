@@ -14,7 +14,7 @@ import {
   labelOf,
   type Slot,
   split,
-} from "../../shared/states/domains.ts";
+} from "../../../../encodings/finite-domains/domains.ts";
 import type { State } from "../../shared/states/expander.ts";
 import { NoCircuit } from "./failures.ts";
 import { endOfState } from "./format.ts";

@@ -15,7 +15,7 @@ import type { State } from "../../shared/states/expander.ts";
 import { not, type Term, TRUE } from "../../../solver/term/term-table.ts";
 import type { Transition } from "../circuit.ts";
 import type { ConcreteSteps } from "../../shared/states/concrete-steps.ts";
-import type { Domains } from "../../shared/states/domains.ts";
+import type { Domains } from "../../../../encodings/finite-domains/domains.ts";
 import { ZERO } from "../node-table.ts";
 import type { Vector } from "../state-sets.ts";
 import type { Predicates } from "./predicates.ts";

@@ -13,7 +13,7 @@ import { randomFrom } from "../../../semantics/evaluator/runtime/random.ts";
 import type { Verdict } from "../../../semantics/verdict/verdict.ts";
 import { Unsupported } from "../../../../encodings/tla/index.ts";
 import { noSpan } from "../../../base/span.ts";
-import type { Domains } from "./domains.ts";
+import type { Domains } from "../../../../encodings/finite-domains/domains.ts";
 
 /** The initial states or the successors of a state that satisfy the constraints, up to the first error. */
 export interface Expansion {

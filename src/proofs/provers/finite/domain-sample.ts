@@ -11,7 +11,14 @@ import { evaluation } from "../../../semantics/verdict/obligation.ts";
 import { silentReporter } from "../../../semantics/verdict/report.ts";
 import { abandonAfter, tuning } from "../../../runtime/index.ts";
 import { ConcreteSteps } from "../../../engines/shared/states/concrete-steps.ts";
-import { aFunction, aSet, Domains, DomainsTooLarge, keyOf, type Slot } from "../../../engines/shared/states/domains.ts";
+import {
+  aFunction,
+  aSet,
+  Domains,
+  DomainsTooLarge,
+  keyOf,
+  type Slot,
+} from "../../../../encodings/finite-domains/domains.ts";
 import type { State } from "../../../engines/shared/states/expander.ts";
 import type { FunctionShape, Shape } from "../../../../encodings/finite-domains/shape.ts";
 import type { ProveOptions } from "../../task.ts";

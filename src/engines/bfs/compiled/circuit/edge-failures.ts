@@ -8,8 +8,8 @@ import type { Machine } from "../../../../../encodings/tla/index.ts";
 import { equal } from "../../../../../encodings/tla/values/equal.ts";
 import type { Expr } from "../../../../core/ir/ir.ts";
 import { nodeKind, not, type Term, type TermTable, TRUE } from "../../../../solver/term/term-table.ts";
-import type { Domains } from "../../../shared/states/domains.ts";
-import { SymbolicState } from "../../../shared/states/symbolic-state.ts";
+import type { Domains } from "../../../../../encodings/finite-domains/domains.ts";
+import { SymbolicState } from "../../../../../encodings/finite-domains/symbolic-state.ts";
 import { coneOf, operandsOf } from "./cone.ts";
 import type { Trap } from "./list-steps.ts";
 

@@ -4,7 +4,7 @@ import { type Machine, Unsupported } from "../../../../../encodings/tla/index.ts
 import { emptyPath, type Path } from "../../../../../encodings/tla/path.ts";
 import { mostComposites } from "../../../../../encodings/unrolling/create-machine.ts";
 import { noSpan } from "../../../../base/span.ts";
-import { SymbolicState } from "../../../shared/states/symbolic-state.ts";
+import { SymbolicState } from "../../../../../encodings/finite-domains/symbolic-state.ts";
 import type { Row } from "../features.ts";
 import type { CircuitRequest } from "./circuit-request.ts";
 import { gatesOf } from "./gates.ts";

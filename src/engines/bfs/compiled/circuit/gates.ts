@@ -2,7 +2,7 @@
 import { Unsupported } from "../../../../../encodings/tla/index.ts";
 import { noSpan } from "../../../../base/span.ts";
 import { nodeKind, type Term, type TermTable } from "../../../../solver/term/term-table.ts";
-import type { SymbolicState } from "../../../shared/states/symbolic-state.ts";
+import type { SymbolicState } from "../../../../../encodings/finite-domains/symbolic-state.ts";
 import type { Features } from "../features.ts";
 import { coneOf, operandsOf } from "./cone.ts";
 

@@ -1,5 +1,5 @@
 import { sortOf } from "../../../../../encodings/tla/values/parts.ts";
-import { absent, type Composite, Domains, keyOf, type Slot } from "../../../shared/states/domains.ts";
+import { absent, type Composite, Domains, keyOf, type Slot } from "../../../../../encodings/finite-domains/domains.ts";
 
 /** Whether no comparison between two values of a slot can fail, as that of a number with a string does. It may wrongly
  *  return false. */

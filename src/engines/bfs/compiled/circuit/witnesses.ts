@@ -3,7 +3,7 @@
 import type { Machine } from "../../../../../encodings/tla/index.ts";
 import { spend } from "../../../../runtime/index.ts";
 import { nodeKind, type Term, type TermTable } from "../../../../solver/term/term-table.ts";
-import type { SymbolicState } from "../../../shared/states/symbolic-state.ts";
+import type { SymbolicState } from "../../../../../encodings/finite-domains/symbolic-state.ts";
 import type { Features, Row } from "../features.ts";
 import { operandsOf } from "./cone.ts";
 

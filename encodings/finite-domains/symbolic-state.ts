@@ -1,13 +1,13 @@
 // Converts between slots and the guarded values of the symbolic evaluator.
-import { atMostOne } from "../../../../encodings/cardinality/index.ts";
-import { remember } from "../../../base/remember.ts";
-import type { Machine } from "../../../../encodings/tla/index.ts";
-import { mergeAll, scalarsOf } from "../../../../encodings/tla/values/merge.ts";
-import { isScalar, partsOf } from "../../../../encodings/tla/values/parts.ts";
-import type { Guarded, PlainSym, Sym } from "../../../../encodings/tla/values/sym.ts";
-import type { SymTable } from "../../../../encodings/tla/values/sym-table.ts";
-import { spend, ticks } from "../../../runtime/index.ts";
-import { FALSE, not, type Term, TRUE } from "../../../solver/term/term-table.ts";
+import { atMostOne } from "../cardinality/index.ts";
+import { remember } from "../../src/base/remember.ts";
+import type { Machine } from "../tla/index.ts";
+import { mergeAll, scalarsOf } from "../tla/values/merge.ts";
+import { isScalar, partsOf } from "../tla/values/parts.ts";
+import type { Guarded, PlainSym, Sym } from "../tla/values/sym.ts";
+import type { SymTable } from "../tla/values/sym-table.ts";
+import { spend, ticks } from "../../src/runtime/index.ts";
+import { FALSE, not, type Term, TRUE } from "../../src/solver/term/term-table.ts";
 import { absent, aSet, type Composite, type Domains, keyOf, type Label, type Slot } from "./domains.ts";
 import { hasLabel, MemberMatcher } from "./member-matcher.ts";
 

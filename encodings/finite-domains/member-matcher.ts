@@ -1,15 +1,15 @@
 // Matches the cells of a symbolic set or function with the slots of the domains.
-import { Unsupported } from "../../../../encodings/tla/index.ts";
-import { cellsOfFunction, cellsOfSet } from "../../../../encodings/tla/values/cells.ts";
-import { scalarsOf } from "../../../../encodings/tla/values/merge.ts";
-import { isScalar, isSequence, isSet } from "../../../../encodings/tla/values/parts.ts";
-import type { FunctionCell, Ground, PlainSym, Sym } from "../../../../encodings/tla/values/sym.ts";
-import type { SymTable } from "../../../../encodings/tla/values/sym-table.ts";
-import { remember } from "../../../base/remember.ts";
-import { noSpan } from "../../../base/span.ts";
-import { isInteger } from "../../../core/value/index.ts";
-import { spend, ticks } from "../../../runtime/index.ts";
-import { FALSE, not, type Term, TRUE } from "../../../solver/term/term-table.ts";
+import { Unsupported } from "../tla/index.ts";
+import { cellsOfFunction, cellsOfSet } from "../tla/values/cells.ts";
+import { scalarsOf } from "../tla/values/merge.ts";
+import { isScalar, isSequence, isSet } from "../tla/values/parts.ts";
+import type { FunctionCell, Ground, PlainSym, Sym } from "../tla/values/sym.ts";
+import type { SymTable } from "../tla/values/sym-table.ts";
+import { remember } from "../../src/base/remember.ts";
+import { noSpan } from "../../src/base/span.ts";
+import { isInteger } from "../../src/core/value/index.ts";
+import { spend, ticks } from "../../src/runtime/index.ts";
+import { FALSE, not, type Term, TRUE } from "../../src/solver/term/term-table.ts";
 import { aFunction, aSet, type Composite, keyOf, type Label, labelOf } from "./domains.ts";
 
 /** Precondition: the domains do not grow while it is used. */

@@ -1,11 +1,12 @@
 // Splits states into slots, and collects the values of each from concrete states. The slots are the variables of the
 // decision diagrams; the provers derive their state bits from them, and the compiled search its features.
-import { domainList, isFunction, makeFunction, makeSet, rangeList, type Value } from "../../../core/value/index.ts";
-import type { Variable, VariableId } from "../../../core/ir/ir.ts";
-import { StateMap } from "../../../core/value/state-map.ts";
-import { Unsupported } from "../../../../encodings/tla/index.ts";
-import { spend, ticks } from "../../../runtime/index.ts";
-import type { State } from "./expander.ts";
+import { domainList, isFunction, makeFunction, makeSet, rangeList, type Value } from "../../src/core/value/index.ts";
+import type { Variable, VariableId } from "../../src/core/ir/ir.ts";
+import { StateMap } from "../../src/core/value/state-map.ts";
+import { Unsupported } from "../tla/index.ts";
+import { spend, ticks } from "../../src/runtime/index.ts";
+
+type State = readonly Value[];
 
 export const absent = Symbol("absent");
 export const aSet = Symbol("set");
