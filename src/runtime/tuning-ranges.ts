@@ -37,11 +37,16 @@ const rows: readonly (readonly [names: RegExp, range: (usual: number) => TuningR
   [/[gG]rowth$|^bounded\.recordRetryFactor$|^guided\.growth\.(factor|resolution)$/, (usual) => real(1.001, 4 * usual)],
   [/^stages\.(reserve|before\.share)$/, (usual) => real(usual / 100, 0.5)],
   [/^goals\.(witnesses\.work|complete\.maxWithView)$/, (usual) => real(0, headroom * usual)],
-  [/^compiled\.encoding\.(maxInvariant|whole)$/, (usual) => real(0, headroom * usual)],
   [/^induction\.(step\.isShared|minimizesLater)$/, () => integer(0, 1)],
   [/^induction\.afterFailure\./, () => real(0.001, never)],
   [/^lemmas\.suggest\.sufficient$/, (usual) => real(0, headroom * usual)],
   [/^lemmas\.suggest\.(remembersAtoms|keepsTables)$/, () => integer(0, 1)],
+  [/^compiled\.encoding\.(maxInvariant|whole)$|^compiled\.settledAfter$/, (usual) => real(0, headroom * usual)],
+  // 0 turns an optimization off.
+  [
+    /^compiled\.(digits\.restarts|encoding\.splitsBelowGuards)$|^encoding\.maxMergedParts$/,
+    (usual) => integer(0, headroom * usual),
+  ],
   [/^scheduler\./, (usual) => real(usual / 10, 10 * usual)],
   // Work seconds, though their defaults may be whole numbers.
   [

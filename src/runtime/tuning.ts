@@ -14,6 +14,8 @@ export const ticks = {
   explicitStep: 6,
   /** One element of a value that is built, compared or hashed. */
   element: 3,
+  /** One argument of `f @@ g`, which is sorted into the result. */
+  joinedPair: 12,
   /** A state that a search generates or expands, and each of its variables. */
   state: 30,
   variable: 3,
@@ -39,6 +41,8 @@ export const ticks = {
   kernelState: 7,
   kernelHash: 0.1,
   kernelGate: 0.15,
+  /** A batch of the kernel, however few states it has. */
+  kernelBatch: 1500,
   /** An edge that the compiled search adds to a state graph. */
   kernelEdge: 7,
   /** One level of a breadth-first search, apart from its states. */
@@ -127,6 +131,10 @@ export const tuning = {
      * The default budget, as a fraction of the machine's or container's memory. The rest is for Z3 and other programs.
      */
     defaultShare: 0.6,
+    /** An evaluation counts the values that it builds, and builds at most about this many bytes in a work second. Optional
+     *  ones get `optionalShare` of the budget. */
+    bytesPerWorkSecond: 1e9,
+    optionalShare: 0.25,
     /** Resident memory beyond the budget, as the guide states it: two Node processes, code, stacks, young objects. */
     overhead: 300,
     /** The part of `overhead` for the parent process, and for growth between two samples of the watchdog. */
@@ -364,6 +372,18 @@ export const tuning = {
     minTurn: { first: 0.3, later: 0.1 },
     /** A slot with more labels is probably a counter or a hash, and each of its values costs gates. */
     maxLabels: 1024,
+    /** If its labels are integers, they become up to `max` binary digits, like those of each slot with this `share` of
+     *  `maxLabels`. That starts the search again, at most `restarts` times; 0 turns it off. */
+    digits: { max: 128, share: 1 / 8, restarts: 8 },
+    /** The lines of Print that wait for the end of their level. */
+    maxKeptLines: 200_000,
+    /** A search that is not compiled says why after this much work. */
+    noteDelay: 2,
+    /** Compiling is hopeless if `rate` states trap for each one of the kernel: at once if a part of Next has no encoding,
+     *  and otherwise after so many `circuits`. */
+    hopeless: { rate: 9, circuits: 3 },
+    /** A forecast is provisional until the compiled search has done this much work besides compiling. */
+    settledAfter: 5,
     /** Each feature has a key for each permutation, and each candidate a hash. */
     maxPermutations: 1000,
     /** A batch has a few runs of the kernel, and takes about a millisecond. */
@@ -372,8 +392,9 @@ export const tuning = {
      *  kernel needs several times as much. */
     stepBytes: { share: 1 / 64, min: 2 ** 18, max: 2 ** 23 },
     /** The threads get `threadShare` of the memory budget; with its waiting results, each needs `perKernel` times its
-     *  kernel. If the memory runs out, and more than `overhead` of it is not for states, the interpreter goes on. */
-    memory: { threadShare: 0.25, perKernel: 3, overhead: 0.1 },
+     *  kernel. If the memory runs out, the interpreter goes on if it would save `overhead` of it. It is taken to need
+     *  `packedState` bytes for a state. */
+    memory: { threadShare: 0.25, perKernel: 3, overhead: 0.1, packedState: 64 },
     /** The batches that a thread is given in advance, so that it never waits for a message. */
     batchesAhead: 3,
     /** Its rounds are this much longer than the interpreter's, since all threads wait at the end of one. */
@@ -386,8 +407,17 @@ export const tuning = {
      *  go as deep as the search will be with `lookAhead` times its states. */
     walks: { min: 0.15, share: 0.5, idleShare: 1 / 3, lookAhead: 1000, maxSteps: 200, maxStates: 4096 },
     /** The states that select the branches to encode: trapped ones, and those of the compiled search's and the
-     *  interpreter's queue. Walks start from `starts` of the former two. */
-    sample: { maxTrapped: 1024, queued: 1024, deeper: 256, starts: 256 },
+     *  interpreter's queue. Walks start from `starts` of the former two. A later search gets `maxKept` states, among them
+     *  some that have brought new values, which have `wideners` features in all, and may spend `reading` on them. */
+    sample: {
+      maxTrapped: 1024,
+      queued: 1024,
+      deeper: 256,
+      starts: 256,
+      maxKept: 2000,
+      wideners: 1_000_000,
+      reading: 1.5,
+    },
     /** After an encoding of less work than `whole`, the next has all branches. The work of one action or check is
      *  limited by the allowance, within `minPart` and `maxPart`. An invariant that needs more than `maxInvariant` is
      *  interpreted; that is below `minPart`, so that one attempt settles it. A term takes `bytesPerTerm` of the memory
@@ -399,6 +429,8 @@ export const tuning = {
       maxPart: 30,
       maxInvariant: 0.7,
       bytesPerTerm: 1000,
+      /** 0: an action is one part, even if it has all of Next below a guard. */
+      splitsBelowGuards: 1,
       forecast: { minInstances: 50, share: 0.5 },
     },
     /** An interpreted invariant remembers up to 2 to this power of the values in which it has held, in 8 bytes each. */
@@ -411,6 +443,8 @@ export const tuning = {
   forecast: {
     /** The fraction of all levels that is averaged in one window. */
     window: 1 / 6,
+    /** Within a level, the next one is extrapolated from at least this part of it. */
+    minPart: 0.25,
     /** Windows whose sizes differ by less than this fraction count as equal. */
     tolerance: 0.05,
     /** Finite models have plateaus too, but rarely one that is still flat at this depth. */
@@ -446,6 +480,12 @@ export const tuning = {
     /** Scheduler slices in which a state may finish after Ctrl-C; a longer one loses the work since the last
      *  checkpoint. */
     slicesToFinish: 100,
+  },
+
+  /** The symbolic evaluator. */
+  encoding: {
+    /** The parts of all remembered merges of `f[x]`, at about 30 bytes each; 0 turns that off. */
+    maxMergedParts: 500_000,
   },
 
   /** Bounded model checking. */
@@ -825,9 +865,9 @@ export const tuning = {
 
   /** Budgets of optional steps. Counted work may be up to twice the real time, so each is twice the intended time. */
   budgets: {
-    /** The successors or the checks of one state that the search itself may never reach. An evaluation counts the values
-     *  that it builds, so this bounds its memory too: to about 50 MB. */
+    /** The successors or the checks of one state that the search itself may never reach: at first, and at most. */
     speculation: 0.05,
+    maxSpeculation: 4,
     /** One evaluation in a call of the library may take this long although its time limit has passed. */
     lateEvaluation: 0.25,
     /** Whether Init allows values outside the ranges of `Gen`; without an answer all values are generated. */
@@ -1126,6 +1166,9 @@ export const tuning = {
      *  times its work so far. Until it has done `trusted` work, it is promising whatever its forecast. That earns it
      *  nothing before the second `evenStart`. */
     forecast: { inReach: 600, soon: 8, trusted: 2, evenStart: 2 },
+    /** While its forecast is provisional, for at most `work`, an explicit search is not stalled. It is promising if the
+     *  forecast is within `reach` times the usual limit, and an undecided run then waits up to the second `until`. */
+    provisional: { work: 25, reach: 20, until: 25 },
     /** The work of a bounded search grows about as this power of its depth, from `minDepth` on. It is promising if it is
      *  forecast to cover the default bound with `inReach` in all, and finishing if at most `soon` of that is left. */
     bounded: { exponent: 4, minDepth: 4, inReach: 3, soon: 1 },

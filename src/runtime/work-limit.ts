@@ -1,5 +1,6 @@
 // Ends a computation that has done too much counted work. One that reaches checkpoints takes a `Budget.child` instead.
 import { LimitReached } from "./limit-reached.ts";
+import { tuning } from "./tuning.ts";
 import { Account, currentAccount, observeWork, spend, switchTo, ticksOf, ticksPerSecond, ticksSpent } from "./work.ts";
 
 /** Thrown through a computation to abandon it. Code that catches errors must rethrow it. */
@@ -54,6 +55,10 @@ export function metered<T>(maxTicks: number, run: () => T): { readonly result?: 
  *  undefined if it was abandoned. */
 export const abandonAfter = <T>(workSeconds: number, run: () => T): T | undefined =>
   runWithin(limitWork(currentAccount(), workSeconds * ticksPerSecond), run)?.result;
+
+/** Returns `seconds`, or less if an optional evaluation of that much work could exhaust the memory. */
+export const affordableWork = (memoryBytes: number, seconds: number): number =>
+  Math.min(seconds, (tuning.memory.optionalShare * memoryBytes) / tuning.memory.bytesPerWorkSecond);
 
 /** Like `abandonAfter`, but muted work counts too. Returns whether the computation has finished. */
 export function finishesWithin(maxTicks: number, run: () => void): boolean {
