@@ -242,6 +242,7 @@ export function overlay(f: Outcome, g: Outcome, site: Site): Value {
   const right = functionOperand(g, "@@", site);
   if (everyOrder.isOn) requireComparable(domainList(left), domainList(right));
   const pairs = [...pairsOf(left), ...pairsOf(right)];
+  spend(pairs.length * ticks.joinedPair);
   try {
     pairs.sort((a, b) => strictCompare(a[0], b[0]));
     return makeFunction(pairs);

@@ -1,3 +1,4 @@
+import { spend, ticks } from "../../../runtime/index.ts";
 import { domainList, isFunction, rangeList } from "../../../core/value/apply.ts";
 import { functionOfSorted, makeSet, makeTuple, modelValue, recordOfSorted } from "../../../core/value/construct.ts";
 import { printValue } from "../../../core/value/print.ts";
@@ -128,6 +129,7 @@ function requireFinite(value: Value): void {
 }
 
 function withParts(whole: Value, parts: readonly Value[], make: (parts: readonly Value[]) => Value): Value {
+  spend(parts.length * ticks.element);
   const all = parts.map(requireListed);
   return all.every((part, i) => part === parts[i]) ? whole : make(all);
 }
