@@ -38,7 +38,7 @@ export interface KnownSoFar {
 /** Returns the outcome of a run that was cut short, with its profile so far. */
 export function outcomeOfCutShort(reason: CutReason, known: KnownSoFar, order: RunOrder): Outcome {
   if (known.draft !== undefined)
-    return outcomeOfPartial(reason, withoutEarlySuccess(reason, known.draft, order), order);
+    return outcomeOfPartial(reason, withoutEarlySuccess(reason, known.draft, order), order, known);
   const phase = known.isCompiling === true ? "Quint's compiler had not finished" : "";
   const cause = cutCauses[reason];
   const { command, settings } = order;
@@ -97,8 +97,10 @@ function withoutEarlySuccess(reason: CutReason, partial: Outcome, { settings }: 
 }
 
 /** Turns a partial result into the outcome, with a warning that says what ended the run. */
-function outcomeOfPartial(reason: CutReason, partial: Outcome, { color, width, startedAt }: RunOrder): Outcome {
-  const warning = cliDiagnostic("W705", { cause: causeOf(reason) }, noSpan);
+function outcomeOfPartial(reason: CutReason, partial: Outcome, order: RunOrder, known: KnownSoFar): Outcome {
+  const { color, width, startedAt } = order;
+  const seen = known.isErrorReachable === true ? " after an error was seen, but before a trace confirmed it" : "";
+  const warning = cliDiagnostic("W705", { cause: `${causeOf(reason)}${seen}` }, noSpan);
   const wallSeconds = (epochMilliseconds() - startedAt) / 1000;
   const { json } = partial;
   const isUnknown = json.verdict === "unknown";

@@ -1,4 +1,6 @@
 import type { EngineName, EngineSummary } from "../answer/index.ts";
+import { noSpan } from "../../base/span.ts";
+import { engineDiagnostic } from "../../semantics/verdict/catalogue.ts";
 import { unknownIn } from "../../semantics/verdict/conclude.ts";
 import { evidenceOf } from "../../semantics/verdict/evidence.ts";
 import type { Obligation } from "../../semantics/verdict/obligation.ts";
@@ -46,12 +48,14 @@ export function bestOf(given: readonly Attempt[], cut: Cut, obligations?: readon
   // an action is never taken (W603, W608) only if no engine took it
   const lists = attempts.map(({ answer }) => answer?.details.untaken).filter((list) => list !== undefined);
   const untaken = lists.length > 0 ? untakenByAll(lists) : undefined;
+  const isUnconfirmed = attempts.some((a) => isExplicitSearch(a) && a.isErrorReachable === true && a.answer !== own);
   return {
     ...own,
     warnings: [
       ...warnings.filter(({ code }) => code !== "W603" && code !== "W608"),
       ...attempts.flatMap(({ answer }) => answer?.warnings.filter(({ code }) => modelWarningCodes.has(code)) ?? []),
       ...untakenFindings(untaken ?? []),
+      ...(isUnconfirmed ? [engineDiagnostic("W631", undefined, noSpan)] : []),
     ],
     details: { ...details, ...(untaken && { untaken }), ...(coverage && { coverage }) },
   };

@@ -2,7 +2,7 @@
 import { every, observeWork, tuning } from "../../runtime/index.ts";
 import type { Reporter } from "../../semantics/verdict/report.ts";
 import { unknownVerdict, type Verdict } from "../../semantics/verdict/verdict.ts";
-import type { Claim } from "../shared/states/finding.ts";
+import { type Claim, isErrorOfSpec } from "../shared/states/finding.ts";
 import { rebuildTrace } from "../shared/states/rebuild-trace.ts";
 import type { SearchTools } from "../shared/states/search-tools.ts";
 
@@ -18,13 +18,14 @@ export function concludeFinding(
   const isLong = every(tuning.bfs.longRebuilding);
   let hasVeto = false;
   const stopWatching = observeWork(() => {
-    if (hasVeto || claim.kind === "abandoned" || !isLong()) return;
+    if (hasVeto || !isErrorOfSpec(claim) || !isLong()) return;
     hasVeto = true;
     reporter.veto(true);
   });
   try {
     const verdict = rebuildTrace(path, claim, tools, hash);
-    if (hasVeto && verdict?.kind !== "unknown") reporter.veto(false);
+    const isUnconfirmed = verdict?.kind === "unknown" && verdict.cause === "unconfirmed";
+    if (hasVeto !== isUnconfirmed) reporter.veto(isUnconfirmed);
     const detail = `an error was found after ${path.length} steps, but its trace could not be reconstructed: evaluating the spec is not reproducible`;
     return verdict ?? unknownVerdict(detail, path.length - 1);
   } finally {

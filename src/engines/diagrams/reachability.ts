@@ -44,7 +44,7 @@ export class Reachability {
     this.domains = new Domains(steps.tools.problem.program.variables, limits);
     for (const state of initial) this.domains.add(state);
     this.initial = initial.map((state) => this.domains.encode(state)).filter((vector) => vector !== null);
-    steps.widen(this.domains, initial, tuning.diagrams.walks);
+    steps.widen(this.domains, initial, { ...tuning.diagrams.walks, memoryBytes: limits.memoryBytes });
     const circuit = this.#encode();
     const orders = candidateOrders(this.domains, circuit);
     const worked = workwatch();
@@ -88,7 +88,7 @@ export class Reachability {
       Array.from({ length }, () => domains.decode(sets.draw(sets.image(root, test), this.#steps.random))),
     );
     const before = domains.version;
-    this.#steps.widen(domains, sources, tuning.diagrams.walks);
+    this.#steps.widen(domains, sources, { ...tuning.diagrams.walks, memoryBytes: this.#limits.memoryBytes });
     if (domains.version === before) return "stuck";
     const circuit = this.#encode();
     const relations = this.#translate(circuit, extendedOrder(sets.order, domains, circuit));

@@ -46,8 +46,8 @@ export async function minimizeVerdict(
   if (effort === "full") await minimizer.searchAgain(walker);
 
   if (prefixesOf(minimizer.best.path).length >= statesOf(verdict.trace).length) return verdict;
-  const shorter = stepper.replayer.verdictOf(minimizer.best);
-  if (known.has(causeOf(shorter))) return verdict;
+  const shorter = minimizer.verdict();
+  if (shorter === undefined || known.has(causeOf(shorter))) return verdict;
   const isSameError = shorter.kind === verdict.kind && propertyOf(shorter) === propertyOf(verdict);
   return isSameError ? shorter : verdict;
 }

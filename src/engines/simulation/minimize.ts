@@ -1,5 +1,6 @@
 import { hashValue } from "../../core/value/hash.ts";
 import { abandonAfter, type Budget, LimitReached, tuning, workwatch } from "../../runtime/index.ts";
+import type { Verdict } from "../../semantics/verdict/verdict.ts";
 import { type Cause, causeOf } from "./cause-of.ts";
 import type { GuidedWalker } from "./guided-walk.ts";
 import { mix } from "./mix.ts";
@@ -15,6 +16,7 @@ const depthOf = ({ path }: Violation): number => path?.depth ?? 0;
  *  first one, because every candidate is executed. A time limit or Ctrl-C leaves the best so far. */
 export class Minimizer {
   best: Violation;
+  readonly #found: Violation;
   readonly #stepper: Stepper;
   readonly #budget: Budget;
   readonly #known: ReadonlySet<Cause>;
@@ -24,7 +26,7 @@ export class Minimizer {
     this.#known = known;
     this.#stepper = stepper;
     this.#budget = budget;
-    this.best = found;
+    this.best = this.#found = found;
   }
 
   /** Cuts loops and drops steps. */
@@ -35,6 +37,13 @@ export class Minimizer {
   /** Searches below the best length, until many walks and mutations in a row have found no shorter trace. */
   searchAgain(walker: GuidedWalker): Promise<void> {
     return this.#run(this.#search(walker), tuning.minimize.search);
+  }
+
+  /** Returns the replayed verdict of `best`; undefined if that is a shorter trace whose replay takes too long. The replay
+   *  evaluates all of Next in its states, and a candidate only one action. */
+  verdict(): Verdict | undefined {
+    const replay = (): Verdict => this.#stepper.replayer.verdictOf(this.best);
+    return this.best === this.#found ? replay() : abandonAfter(tuning.minimize.reduce, replay);
   }
 
   /** Runs the pieces for at most these work seconds. It stops earlier if the trace has not become shorter for a

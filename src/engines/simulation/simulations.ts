@@ -99,12 +99,12 @@ export function guidedSimulation({ tools, budget, minimize, known, onFound }: Si
     if (found.path !== null) walker.close(found.path);
     const minimizer = new Minimizer(stepper, budget, found, known);
     if (minimize !== "none") await minimizer.reduce();
-    const verdict = verdictOf(minimizer.best);
+    const verdict = minimizer.verdict() ?? verdictOf(found);
     if (minimize !== "full" || !isCounterexample(verdict)) return verdict;
     onFound(verdict);
     await minimizer.searchAgain(walker);
-    const last = verdictOf(minimizer.best);
-    return last.kind === verdict.kind ? last : verdict;
+    const last = minimizer.verdict();
+    return last?.kind === verdict.kind ? last : verdict;
   };
   // whether the error was already reported; if so, no walk restarts from it again
   const isKnown = (found: Violation): boolean => {

@@ -258,7 +258,7 @@ class CompiledEvaluator implements Evaluator {
     values: readonly Value[] | null,
     visit: (values: readonly Value[], action: () => ActionLabel) => void,
   ): void {
-    const out: Machine["out"] = (label, args) => visit(this.#complete(), () => this.#label(label, args));
+    const out: Machine["out"] = (label, args) => visit(this.#complete(), () => this.#labelIfDefined(label, args));
     if (values === null) this.#searchOver(null, expr, "labelled-init", "traced-init", out);
     else this.#searchOver(values, expr, "labelled-next", "traced-next", out);
   }
@@ -281,6 +281,17 @@ class CompiledEvaluator implements Evaluator {
       span: label.span,
       arguments: label.arguments.map((name, i) => ({ name, value: values[i] })),
     };
+  }
+
+  /** An argument that the action has not needed may have no value. The label then has none. */
+  #labelIfDefined(index: number, args: readonly Outcome[] | null): ActionLabel {
+    try {
+      return this.#label(index, args);
+    } catch (error) {
+      if (!(error instanceof Failure)) throw error;
+      const { name, span } = this.#base.labels[index];
+      return { name, span, arguments: [] };
+    }
   }
 
   /** Computes a value over these states. Under symmetry it must be the same in all orders; see NOTE(orders). */

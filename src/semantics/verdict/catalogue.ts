@@ -34,6 +34,10 @@ export const engineCatalogue = {
     text: (p: { problem: string }) => `a bug in Talus: the compiled search was discarded, because ${p.problem}`,
     hint: "the verdict comes from the interpreter; please report this with the spec",
   },
+  W631: {
+    text: () => "an engine has seen an error, but a limit ended the run before a trace confirmed it",
+    hint: "the answer holds only as far as it says; run again with more time or memory to get the trace",
+  },
   W607: {
     text: (p: { symmetry: string; construct: string }) =>
       `SYMMETRY ${p.symmetry} is not used: it permutes values that ${p.construct} distinguishes`,

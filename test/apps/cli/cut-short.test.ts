@@ -31,6 +31,8 @@ test("a run that is killed while it looks for the trace of an error mentions tha
   const order = { command: "explore", settings, color: false, width: 200, startedAt: 0 } as const;
   const known = { depth: 3, terms: 0, states: null, solver: null, profile: null, isErrorReachable: true };
   const { text, exitCode } = outcomeOfCutShort("memory", known, order);
+  const draft = unanswered(order, earned({ kind: "holds", depth: 3, complete: false }));
+  expect(outcomeOfCutShort("timeout", { ...known, draft }, order).messages).toContain("after an error was seen");
   expect([text, exitCode]).toEqual([
     expect.stringContaining("memory ran out; an error was seen, but not confirmed"),
     20,

@@ -16,6 +16,8 @@ const model = (init: string, next: string, config = "") =>
     `---- MODULE Spec ----
 EXTENDS Integers
 VARIABLE x
+Pick(n, S) == n \\in S /\\ x' = n
+Huge == x = 5 => {1..(5000000 + x), {}} # {}
 Jump(n) == x' = n
 Init == ${init}
 Next == ${next}
@@ -34,6 +36,7 @@ test.each([
   ["x = 0", flood, "VIEW Inverse", ["0", "5 Jump 5"]],
   [String.raw`x \in 0..100000000`, "Jump(x)", "INVARIANT Inv", ["5"]],
   ["x = 0", String.raw`\E n \in 5..7 : Jump(5 \div (6 - n))`, "INVARIANT Inv", ["0", "5 Jump 5"]],
+  ["x = 0", String.raw`\E n \in 0..2000000000 : Pick(n, x..2000000000)`, "INVARIANT Inv", ["0", "5 Pick"]],
 ])("the trace needs no later state: %s, %s, %s", async (init, next, config, expected) => {
   const result = await withWorkLimit(0.2, () => explore(model(init, next, config), plainOptions, silentReporter));
   const [finding] = result?.findings ?? [];
@@ -68,4 +71,12 @@ test("a long rebuilding announces the error, in case the run is killed", async (
   const problem = model(String.raw`x \in (-20000)..4`, "Jump(x + 1)", "INVARIANT Inv");
   await withTuning({ "bfs.longRebuilding": 0.001 }, () => explore(problem, plainOptions, { ...silentReporter, veto }));
   expect(veto.mock.calls).toEqual([[true], [false]]);
+});
+
+test("a limit of the evaluator is not announced as an error", async () => {
+  const veto = vi.fn();
+  const problem = model(String.raw`x \in (-20000)..4`, "Jump(x + 1)", "INVARIANT Huge");
+  const search = () => explore(problem, plainOptions, { ...silentReporter, veto });
+  const { findings } = await withTuning({ "bfs.longRebuilding": 0.001 }, search);
+  expect([findings, veto.mock.calls]).toMatchObject([[{ kind: "unknown" }], []]);
 });

@@ -1,4 +1,4 @@
-import { abandonAfter, tuning, workwatch } from "../../../runtime/index.ts";
+import { abandonAfter, affordableWork, tuning, workwatch } from "../../../runtime/index.ts";
 import { Expander, type State, type Visitor } from "./expander.ts";
 import type { Claim } from "./finding.ts";
 import { type SearchTools, searchTools } from "./search-tools.ts";
@@ -28,6 +28,8 @@ export interface Walks {
   /** The work seconds if no value is new, and if new values keep coming. */
   readonly min: number;
   readonly max: number;
+  /** The budget of the search, which limits the work for one state. */
+  readonly memoryBytes?: number;
   /** Further states at which walks may restart. */
   readonly restarts?: readonly State[];
   /** Whether the domains must also cover the successors that a constraint excludes. */
@@ -98,7 +100,7 @@ export class ConcreteSteps implements Visitor {
    *  the walks, if any. A state that takes too long ends them too. */
   widen(domains: Domains, from: readonly State[], walks: Walks): Claim | null {
     const { random } = this;
-    const { min, max, restarts = [], coversExcluded = false, onWidened } = walks;
+    const { min, max, memoryBytes = Infinity, restarts = [], coversExcluded = false, onWidened } = walks;
     const starts = [...restarts, ...from];
     const given = starts.length;
     const unexpanded = [...from];
@@ -112,7 +114,7 @@ export class ConcreteSteps implements Visitor {
         weights = new Map();
       }
       state = unexpanded.pop() ?? state;
-      const seconds = needed.delete(state) ? tuning.domains.sourceFactor * max : max;
+      const seconds = affordableWork(memoryBytes, needed.delete(state) ? tuning.domains.sourceFactor * max : max);
       const expansion = this.#speculate(state, false, seconds);
       if (expansion === undefined) return null;
       const { states, excluded, error } = expansion;

@@ -5,6 +5,7 @@ import { EvaluationError, isAbandoned, Judge, type Tell } from "../../../semanti
 import { checksOf } from "../../../core/ir/checks-of.ts";
 import type { Check, Expr } from "../../../core/ir/ir.ts";
 import type { Value } from "../../../core/value/value.ts";
+import { isAboutInfinity } from "../../../semantics/verdict/limit-verdict.ts";
 import { asksForBehaviour } from "./facts.ts";
 import type { Counts } from "./counters.ts";
 import type { Claim } from "./finding.ts";
@@ -212,7 +213,7 @@ export class Expander {
       if (isAbandoned(thrown.diagnostic)) return { kind: "abandoned", diagnostic: thrown.diagnostic, isInCheck: false };
       // TLC counts an incompletely assigned state as generated
       if (thrown.diagnostic.code === "E520") this.tally.generated++;
-      return { kind: "evaluation-error", check: null };
+      return { kind: "evaluation-error", check: null, ...limitMark(thrown) };
     }
   }
 
@@ -365,7 +366,8 @@ export class Expander {
     if (error !== null) endIfAbandoned(error);
     const index = this.#tools.problem.checks.indexOf(check);
     if (error === null && this.#visitor.dropsCheck?.(index) === true) return this.dropCheck(check.name);
-    throw new ErrorFound({ kind: error === null ? "violated" : "evaluation-error", check: index }, [check, error]);
+    const kind = error === null ? "violated" : "evaluation-error";
+    throw new ErrorFound({ kind, check: index, ...(error && limitMark(error)) }, [check, error]);
   };
 
   /** Returns the path to the state being expanded, plus the successor while that is being checked. */
@@ -374,6 +376,9 @@ export class Expander {
     return this.#tools.facts.level > this.#level ? [...way, this.#checked] : way;
   };
 }
+
+const limitMark = ({ diagnostic }: EvaluationError): { readonly isLimit?: true } =>
+  diagnostic.limit === true || isAboutInfinity(diagnostic) ? { isLimit: true } : {};
 
 function endIfAbandoned({ diagnostic }: EvaluationError): void {
   if (isAbandoned(diagnostic)) throw new ErrorFound({ kind: "abandoned", diagnostic, isInCheck: true });

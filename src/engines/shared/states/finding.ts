@@ -18,7 +18,15 @@ export interface Apart {
 }
 
 /** Checks by their number in the Problem; or VIEW has no value. */
-export type Claim = Wrong<number> | { readonly kind: "view" } | Abandoned;
+export type Claim = (Wrong<number> & MaybeLimit) | { readonly kind: "view" } | Abandoned;
+
+/** An evaluation error may only be a limit of the explicit evaluator, such as a set that is too large. */
+interface MaybeLimit {
+  readonly isLimit?: true;
+}
+
+/** Whether a claim is an error of the spec, for any engine. */
+export const isErrorOfSpec = (claim: Claim): boolean => claim.kind !== "abandoned" && !("isLimit" in claim);
 
 /** An evaluation was abandoned at a limit. That is slow and gives no trace, so it is not repeated. */
 export interface Abandoned {

@@ -13,7 +13,7 @@ import { isOutOfMemory } from "../../../runtime/is-out-of-memory.ts";
 import { kindOfProperty } from "../../../semantics/verdict/verdict-words.ts";
 import type { State } from "./expander.ts";
 import { asksForBehaviour, type Facts } from "./facts.ts";
-import type { Claim } from "./finding.ts";
+import { type Claim, isErrorOfSpec } from "./finding.ts";
 import { repeatableConstraints } from "./hidden-input.ts";
 import type { SearchTools } from "./search-tools.ts";
 
@@ -40,7 +40,7 @@ function withinLimits(
     const limited = limitOf(error, Math.max(-1, length - (claim.kind === "violated" ? 1 : 2)));
     if (limited === null) throw error;
     const check = claim.kind === "violated" ? tools.problem.checks[claim.check].name : undefined;
-    return claim.kind === "abandoned" ? limited : unconfirmedError(limited, check);
+    return isErrorOfSpec(claim) ? unconfirmedError(limited, check) : limited;
   }
 }
 
@@ -126,13 +126,18 @@ function firstWordOf(values: State, level: number, { identity, facts }: SearchTo
     identity.of(values);
     return identity.words[0];
   } catch (error) {
-    if (!isErrorOfSpec(error)) throw error;
+    if (!isFailure(error)) throw error;
     return null;
   }
 }
 
 /** Any other error is a bug or a limit of the run. */
-const isErrorOfSpec = (error: unknown): boolean => error instanceof EvaluationError && !isAbandoned(error.diagnostic);
+const isFailure = (error: unknown): boolean => error instanceof EvaluationError && !isAbandoned(error.diagnostic);
+
+function unlessAbandoned(truth: boolean | EvaluationError): boolean | EvaluationError {
+  if (typeof truth !== "boolean" && !isFailure(truth)) throw truth;
+  return truth;
+}
 
 /** Whether `next`, and the step to it from the last of `states`, satisfy the constraints. */
 function isWithin(
@@ -146,7 +151,7 @@ function isWithin(
     if (isStep && states.length === 0) return true;
     const upTo = isStep ? states : [...states, { values: next, action: null }];
     reach(facts, upTo);
-    return truthOf(evaluator, check, valuesOf(upTo), isStep ? next : null) === true;
+    return unlessAbandoned(truthOf(evaluator, check, valuesOf(upTo), isStep ? next : null)) === true;
   };
   return constraints.every(holds);
 }
@@ -212,7 +217,7 @@ function findFollower<T>(
       return result;
     });
   } catch (error) {
-    if (!isErrorOfSpec(error)) throw error;
+    if (!isFailure(error)) throw error;
     return null;
   }
 }
@@ -256,7 +261,13 @@ function atFollower(
   tools: SearchTools,
   conclude: (states: readonly TraceState[]) => Verdict | null,
 ): Verdict | null {
-  return findFollower(states, tools, (_, follower) => conclude([...states, follower()]));
+  return findFollower(states, tools, (values, follower) => {
+    // the arguments of an action may be costly, so only the last state of the verdict's trace gets them
+    const last: TraceState = { values, action: null };
+    const verdict = conclude([...states, last]);
+    if (verdict !== null) Object.assign(last, follower());
+    return verdict;
+  });
 }
 
 function runOn(states: readonly TraceState[], { problem, evaluator, facts }: SearchTools): void {
@@ -275,7 +286,7 @@ function judged(
   const upTo = check.about === "step" ? states.slice(0, -1) : states;
   const next = check.about === "step" ? valuesOf(states) : null;
   reach(facts, upTo);
-  const found = truthOf(evaluator, check, valuesOf(upTo), next);
+  const found = unlessAbandoned(truthOf(evaluator, check, valuesOf(upTo), next));
   if (claimed === "evaluation-error")
     return typeof found === "boolean" ? null : errorVerdict(check, found.diagnostic, traceOf(tools, states));
   if (found !== false) return null;

@@ -68,5 +68,5 @@ function* walksAround(walker: HintedWalker, { varied: traces, length }: HintSear
 async function shortened(stepper: Stepper, found: Violation, budget: Budget): Promise<Verdict> {
   const minimizer = new Minimizer(stepper, budget, found, new Set());
   await minimizer.reduce(tuning.hints.seconds.shorten);
-  return stepper.replayer.verdictOf(minimizer.best);
+  return minimizer.verdict() ?? stepper.replayer.verdictOf(found);
 }

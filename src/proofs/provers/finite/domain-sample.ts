@@ -131,7 +131,8 @@ export class DomainSample {
         if (initial.length === 0) return false;
       }
       const from = sources.length > 0 ? sources : this.#novel.slice(-1);
-      const settings = { ...walks, restarts: this.#novel, coversExcluded: true, onWidened };
+      const { memoryBytes } = this.#options.budget;
+      const settings = { ...walks, memoryBytes, restarts: this.#novel, coversExcluded: true, onWidened };
       return this.#steps.widen(domains, from, settings)?.kind !== "evaluation-error";
     };
     return this.#sampling(() => abandonAfter(2 * walks.max, run) ?? false);
