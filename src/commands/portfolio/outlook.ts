@@ -17,7 +17,7 @@ export type OutlookEstimator = (
 /** The explicit search goes by its forecast. While its levels grow, a finite model looks like an infinite one. */
 export const outlookOfSearch: OutlookEstimator = ({ forecast, depth }, spent) => {
   if (forecast === undefined) return undefined;
-  const { patience, forecast: limits } = tuning.policy;
+  const { patience, provisional, forecast: limits } = tuning.policy;
   const { seconds = Infinity, threads = 1, trend = "growing" } = forecast ?? {};
   // levels that have long kept their size, or long grown, belong to a counter, which is usually unbounded
   if (trend === "growing" && depth > tuning.forecast.steadyLevels) return { trend: "stalled", threads };
@@ -26,8 +26,12 @@ export const outlookOfSearch: OutlookEstimator = ({ forecast, depth }, spent) =>
   const isSoon = trend !== "growing" && isInReach && seconds <= limits.soon * Math.max(1, spent);
   if (isSoon) return { trend: "finishing", until, threads };
   // A guard may yet cut off steeply growing levels. The others decide most of their models in the first seconds.
-  if (isInReach || spent < limits.trusted) return { trend: "promising", openUntil: limits.evenStart, until, threads };
-  return { trend: "stalled", threads };
+  const promising = { trend: "promising", openUntil: limits.evenStart, threads } as const;
+  const isProvisional = forecast?.isProvisional === true && spent < provisional.work;
+  if (!isInReach && isProvisional && seconds <= provisional.reach * limits.inReach)
+    return { ...promising, until: provisional.until };
+  if (isInReach || spent < limits.trusted) return { ...promising, until };
+  return { trend: isProvisional ? "open" : "stalled", threads };
 };
 
 /** The bounded search is promising if it is about to cover the default bound: the run then has an answer, and the search
