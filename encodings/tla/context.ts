@@ -44,8 +44,9 @@ export type FailureKind =
   | "random"
   /** In an element that was picked from a set which is not listed: the whole set is undefined, whatever is picked. */
   | "element"
-  /** Only a warning; see `Machine.mayWarn`. */
+  /** Only a warning, or output; see `Machine.mayWarn` and `Machine.failsAtPrint`. */
   | "except"
+  | "print"
   /** Not an error of the spec: `Limits.unfoldings` are not enough there. */
   | "endless"
   /** Nor are these: `Limits.unwinding` is not enough there. */
@@ -125,6 +126,8 @@ export interface Machine {
   mayWarn: (except: Span) => boolean;
   /** The calls whose names become `LabelSym.inner`. Absent: none. */
   innerActions?: ReadonlyMap<Expr, string>;
+  /** Whether Print and PrintT fail, so that the caller can leave the states that print to the explicit evaluator. */
+  failsAtPrint: boolean;
   /** Is told each predicate that is encoded. */
   onPredicate: (encoded: EncodedPredicate) => void;
   /** What measures the cost of expressions; null: nothing does. */

@@ -42,6 +42,7 @@ export function createMachine(
     skolems: null,
     strings: null,
     mayWarn: () => false,
+    failsAtPrint: false,
     onPredicate: () => {},
     profiler,
     active: [],

@@ -4,6 +4,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Problem } from "../../src/core/ir/ir.ts";
 import { pose } from "../../src/frontend/model/index.ts";
+import * as further from "../engines/bfs/compiled/further-forms.ts";
 import { expectSameSearch } from "../engines/bfs/compiled/same-search.ts";
 import { actions, checks, failingActions, modelWith, setActions } from "../engines/bfs/learned/forms.ts";
 import { isLong } from "../long-checks.ts";
@@ -44,6 +45,13 @@ const sources = {
   "actions and checks": fc
     .tuple(fc.shuffledSubarray(forms, { minLength: 2, maxLength: 4 }), fc.subarray([...checks], { maxLength: 2 }))
     .map(([chosenActions, chosenChecks]) => modelWith(chosenActions, chosenChecks)),
+  "wide integers, Print, bounds on the level and common guards": fc
+    .tuple(
+      fc.shuffledSubarray(Object.keys(further.actions), { minLength: 2, maxLength: 4 }),
+      fc.shuffledSubarray(Object.keys(further.checks), { maxLength: 3 }),
+      fc.constantFrom(...further.inits),
+    )
+    .map((parts) => further.modelWith(...parts)),
   "views, symmetries and constraints": fc
     .oneof(combinations, sharedViews)
     .map((combination) => filesOf({ ...combination, counted: [] }, 0))
@@ -67,13 +75,15 @@ test.each(Object.entries(sources))("the compiled search equals the interpreter o
       fc.constantFrom(2, 2048),
       fc.constantFrom(1, 1, 0),
       fc.constantFrom(0.1, 0),
-      async ({ problem, text }, workers, batchStates, maxInvariant, whole) => {
+      fc.constantFrom(1024, 1024, 3),
+      async ({ problem, text }, workers, batchStates, maxInvariant, whole, maxLabels) => {
         if (problem === undefined) return;
         const depth = problem.liveness.length === 0 ? 4 : 12;
         byKernel += await expectSameSearch(problem, { depth, workers }, text, {
           "compiled.batchStates": batchStates,
           "compiled.encoding.maxInvariant": maxInvariant,
           "compiled.encoding.whole": whole,
+          "compiled.maxLabels": maxLabels,
         });
       },
     ),

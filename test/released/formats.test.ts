@@ -121,6 +121,8 @@ test.each<Row>([
     { code: 0, changes: { checks: [{ before: "violated" }] } },
   ],
   ["63945471", "check Lock.tla --hints pass.hints", { ...complete, warnings: [] }],
+  ["3e489987", "check Lock.tla --config Lock_Bug.cfg --hints bug.hints", { ...violated, warnings: [] }],
+  ["3e489987", "explore Lock.tla --hints pass.hints", { ...complete, warnings: [] }],
 ])("files of %s: talus %s", async (release, line, report) => {
   expect(await reportOf(line, folderOf(release))).toMatchObject(report);
 });

@@ -65,7 +65,11 @@ export const operators: { readonly [N in Exclude<BuiltinName, PredicateName>]: R
       truth(inside, called(cx, e, 1)(inside, x), e.span),
     ),
   Cardinality: unary(cardinality),
-  Print: binary((_, _shown, result) => result), // nothing is printed, but it may fail
+  // nothing is printed, but it may fail
+  Print: binary((cx, _shown, result, span) => {
+    if (cx.machine.failsAtPrint) fail(cx, TRUE, "print", span);
+    return result;
+  }),
   JavaTime: unsupported,
   TLCGet: unary(register),
   ":>": binary((cx, key, value, span) => functionOf(cx, [{ key, guard: TRUE, value }], span)),

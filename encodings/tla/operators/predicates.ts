@@ -48,7 +48,11 @@ export const predicates: { readonly [N in PredicateName]: Rule<Term> } = {
   WriteFile: (_, e) => {
     throw new Unsupported("writing files needs an explicit search", e.span);
   },
-  PrintT: unary(() => TRUE), // nothing is printed, but evaluating the operand may fail
+  // nothing is printed, but evaluating the operand may fail
+  PrintT: unary((cx, _shown, span) => {
+    if (cx.machine.failsAtPrint) fail(cx, TRUE, "print", span);
+    return TRUE;
+  }),
   Assert: (cx, e) => {
     const holds = truth(cx, valueOf(cx, e, 0), e.span);
     evaluateForErrors(cx, operand(e, 1));

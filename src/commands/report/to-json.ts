@@ -147,12 +147,18 @@ function checksField(obligations: Checked["obligations"]): Partial<Report> {
 function searchFields(answer: Checked): Partial<Report> {
   const { verdict, others, details, stats } = answer;
   const checkpoint = details.search?.checkpoint;
+  const notCompiled = details.search?.obstacles?.map(({ reason, span, remedy = null }) => ({
+    reason,
+    place: span === undefined ? null : describePlace(span, answer.model.sources),
+    remedy,
+  }));
   const found =
     (stats.violations ?? details.furtherErrors) === undefined
       ? null
       : [verdict, ...others, ...(details.furtherErrors ?? [])].filter(isCounterexample);
   return {
     ...(checkpoint === undefined ? {} : { checkpoint }),
+    ...(notCompiled && { notCompiled }),
     ...(found === null ? {} : { counterexamples: found.map((item) => counterexampleJson(item, answer)) }),
   };
 }

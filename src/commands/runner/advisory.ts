@@ -22,7 +22,10 @@ export interface Advice {
 /** Like `Part`, with `advise` in place of `join`, and without a way to answer or change the main query. */
 export interface AdvisoryPart extends Pick<Part, "before" | "during" | "after" | "reserve" | "onDraft" | "statistic"> {
   /** Options of the main query that may change its speed, but not its question. */
-  readonly hints?: Pick<Options, "hints" | "knownHints" | "reportsRarePaths" | "watchGoals" | "onProgress">;
+  readonly hints?: Pick<
+    Options,
+    "hints" | "knownHints" | "reportsRarePaths" | "circuitSample" | "keepsSample" | "watchGoals" | "onProgress"
+  >;
   /** Returns the advice so far for an answer to the main query, partial or final; null if there is none. */
   readonly advise: (main: Checked) => Advice | null;
 }

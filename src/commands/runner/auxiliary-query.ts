@@ -22,6 +22,7 @@ export function auxiliaryQuery(model: Model, options: Options): Query {
       countsValues: undefined,
       diagnoses: false,
       reportsRarePaths: undefined,
+      keepsSample: undefined,
     },
   };
 }

@@ -61,7 +61,7 @@ export const coverage = advisory("goals", (query, { name, loadEngine }) => {
   };
   const { share, max } = tuning.stages.coverage;
   return {
-    hints: { watchGoals: (problem) => watched.watch(problem) },
+    hints: { watchGoals: (problem) => watched.watch(problem), keepsSample: true },
     reserve: listsAll ? { share } : { share, max },
     after,
     advise: () => advice,

@@ -50,7 +50,14 @@ function partFor({ options }: Query, store: HintStore, knownHints: Hints): Advis
     }
   };
   return {
-    hints: { hints: undefined, knownHints, reportsRarePaths: true, onProgress },
+    hints: {
+      hints: undefined,
+      knownHints,
+      reportsRarePaths: true,
+      circuitSample: knownHints.sample,
+      keepsSample: true,
+      onProgress,
+    },
     reserve: tuning.stages.history,
     before: async () => void (await loading),
     // the first counterexample is saved at once, since a limit may kill the run while it looks for a shorter one

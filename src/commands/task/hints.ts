@@ -1,5 +1,5 @@
 import type { GoalName } from "../answer/changes.ts";
-import type { HintPath } from "../../core/trace/hint-path.ts";
+import type { CircuitSample, HintPath } from "../../core/trace/hint-path.ts";
 
 /** Keeps the hints of `check` and `simulate` between runs, as text. An exception of either function becomes a warning. */
 export interface HintStore {
@@ -23,6 +23,8 @@ export interface Hints {
   readonly reached: readonly GoalName[];
   /** The engine whose complete answer has ended the last run without an error. */
   readonly winner?: string | undefined;
+  /** From the last run that has built a circuit. */
+  readonly sample?: CircuitSample | undefined;
 }
 
 export interface HintTrace {

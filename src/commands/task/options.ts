@@ -10,6 +10,7 @@ import type { StorageOptions } from "../../engines/bfs/disk/storage.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import type { GoalWatch, StepProgress } from "../../semantics/verdict/report.ts";
 import type { StrategyEvent } from "./strategy-events.ts";
+import type { CircuitSample } from "../../core/trace/hint-path.ts";
 import type { Hints, HintStore } from "./hints.ts";
 
 /** The options of all commands. They are passed whole from the client to the code that honours an option, which also
@@ -41,7 +42,8 @@ export interface Options extends PlainOptions, StorageOptions {
   readonly elsewhere?: StartEngine;
   /** Lets `induct` reuse the results of earlier runs. */
   readonly keptResults?: KeptResults | undefined;
-  /** Lets `check` and `simulate` try the traces of earlier runs first, and report `details.changes`. */
+  /** Lets `check` and `simulate` try the traces of earlier runs first, and `check` and `explore` compile sooner. They
+   *  report `details.changes`. */
   readonly hints?: HintStore | undefined;
   /** Set by the stage `history`: the contents of `hints`. */
   readonly knownHints?: Hints;
@@ -188,6 +190,9 @@ export interface PlainOptions extends Omit<StorageOptions, "onCheckpoint"> {
   readonly diagnoses?: boolean;
   /** Set by the stage `history`: some progress reports of guided search have `rarePaths`. */
   readonly reportsRarePaths?: boolean;
+  /** Set by stages: the sample of an earlier compiled search, and whether `details.search` should have a new one. */
+  readonly circuitSample?: CircuitSample | undefined;
+  readonly keepsSample?: boolean | undefined;
   /** Set by `talus tlc`: no goals are searched, so _POSSIBLE is about the states that the search has seen. */
   readonly answersAsTlc?: boolean;
   /** Set by `talus tlc`: the interval at which `_PERIODIC` is evaluated. */

@@ -20,3 +20,15 @@ export interface HintStep {
 
 /** The first step is one of Init. The last step of a lasso closes its loop, unless that stutters. */
 export type HintPath = readonly HintStep[];
+
+/** The index of a variable, and for each step down to a part of it the field, or null for any other key. */
+export type WidePosition = readonly [variable: number, ...steps: (string | null)[]];
+
+/** Some states that give a compiled search its domains and its branches; see NOTE(sample). */
+export interface CircuitSample {
+  readonly variables: readonly string[];
+  /** See NOTE(digits). */
+  readonly wide: readonly WidePosition[];
+  /** The first is the first initial state. */
+  readonly states: readonly (readonly HintValue[])[];
+}

@@ -51,6 +51,8 @@ export class BreadthFirstSearch {
   readonly violations: Verdict[] = [];
   /** Whether it has ended because no state is left, or none within the depth. */
   isDone = false;
+  /** Set by the observer of its levels: a counterexample is known, which a limit must not lose. */
+  hasLasso = false;
   readonly #settings: BreadthFirstSettings;
   readonly #reporter: Reporter;
   readonly #store: StateStore;
@@ -256,12 +258,15 @@ export class BreadthFirstSearch {
   }
 
   get bytes(): number {
-    return this.stateBytes + this.#expansion.bytes;
+    const stored = this.#store.bytes + this.#stack.bytes + this.graph.bytes;
+    return stored + this.#expansion.bytes;
   }
 
-  /** The part of `bytes` that holds states and edges. */
-  get stateBytes(): number {
-    return this.#store.bytes + this.#stack.bytes + this.graph.bytes;
+  /** The part of `bytes` that another kind of expansion would not need, if it took so many bytes for each stored state. */
+  overheadBytes(perState: number): number {
+    const { current, next, queued } = this.#store;
+    const states = current.bytes + next.bytes + this.graph.stateBytes;
+    return this.#expansion.bytes + Math.max(0, states - perState * (queued + this.graph.size));
   }
 
   async #search(observe: Observe): Promise<Verdict | null> {
@@ -361,16 +366,23 @@ export class BreadthFirstSearch {
     if ((this.#levels.forecast()?.trend ?? "growing") === "growing") throw new LimitReached("memory");
   }
 
-  /** The forecast after a level. Within one it would depend on timing, except while one thread expands the initial
-   *  states, which may be most of all. Undefined: there is nothing new, or a checkpoint has lost the earlier levels. */
+  /** The forecast after a level. Within one it would depend on timing, except in the compiled search, and while one thread
+   *  expands the initial states, which may be most of all. Undefined: there is nothing new, or a checkpoint has lost the
+   *  earlier levels. */
   #forecast(isLevelDone: boolean): Forecast | null | undefined {
     const { distinct, expanded } = this.tools.facts.shared;
-    const isFirst = this.#steps === 0 && expanded > 0 && this.#expansion.rate === null;
-    if (this.#saved !== null || !(isLevelDone || isFirst)) return undefined;
-    const size = isLevelDone ? this.#store.queued : this.#levels.total;
-    const found = this.#levels.forecast(isLevelDone ? undefined : ((distinct - size) * size) / expanded);
+    const { total, last } = this.#levels;
+    const inLevel = expanded - (total - last);
+    const isFirst = this.#steps === 0 && inLevel > 0 && this.#expansion.rate === null;
+    const isFarEnough = this.#expansion.compiled !== undefined && inLevel >= tuning.forecast.minPart * last;
+    if (this.#saved !== null || !(isLevelDone || isFirst || (isFarEnough && inLevel > 0))) return undefined;
+    const size = isLevelDone ? this.#store.queued : last;
+    const atStart = isFirst && !isLevelDone ? null : this.#levels.forecast();
+    const partial = isLevelDone ? null : this.#levels.forecast(((distinct - total) * size) / inLevel);
+    // the first states of a level have few duplicates among their successors, so a part may only lower the forecast
+    const found = partial !== null && partial.states < (atStart?.states ?? Infinity) ? partial : atStart;
     if (found === null) return null;
-    const seconds = (found.states - expanded) * this.#expansion.secondsPerState;
+    const seconds = (Math.max(found.states, distinct) - expanded) * this.#expansion.secondsPerState;
     return { ...found, seconds, threads: this.#expansion.threadsFor(size) };
   }
 

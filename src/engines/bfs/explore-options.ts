@@ -4,7 +4,8 @@ import type { LearningOptions } from "./learned/learner.ts";
 import type { Profiler } from "../../core/profile/index.ts";
 import type { Value } from "../../core/value/value.ts";
 import type { Verdict } from "../../semantics/verdict/verdict.ts";
-import type { SearchStatistics } from "../shared/states/counters.ts";
+import type { CircuitSample } from "../../core/trace/hint-path.ts";
+import type { Obstacle, SearchStatistics } from "../shared/states/counters.ts";
 import type { Checkpoints } from "./disk/checkpoint.ts";
 import type { KernelThread } from "./compiled/kernel-threads.ts";
 import type { Disk } from "./disk/disk.ts";
@@ -33,6 +34,11 @@ export interface ExploreOptions {
   /** When the spec is compiled to a circuit: if that is likely to pay, or from the first state on. Default: never, so that
    *  an oracle trusts only the explicit evaluator. */
   readonly compile?: "auto" | "always" | "never";
+  /** Called once if a long search is not compiled. */
+  readonly onObstacles?: ((obstacles: readonly Obstacle[]) => void) | undefined;
+  /** The sample of an earlier search, which is not trusted; and whether the result should have one. See NOTE(sample). */
+  readonly sample?: CircuitSample | undefined;
+  readonly keepsSample?: boolean | undefined;
   /** Like `startHelper`, for the compiled search. */
   readonly startKernelThread?: () => KernelThread;
   /** In a portfolio: how many of the `workers` may work. The work of all of them is then counted. */

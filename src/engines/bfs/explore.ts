@@ -4,6 +4,7 @@ import { checksOf } from "../../core/ir/checks-of.ts";
 import { writesRegister } from "../../core/ir/effects.ts";
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import { Asymmetry, EvaluationError } from "../../semantics/evaluator/index.ts";
+import type { CircuitSample } from "../../core/trace/hint-path.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { LivenessSearch } from "./liveness/index.ts";
 import { trueOfAll } from "../../semantics/temporal/true-of-all.ts";
@@ -22,7 +23,7 @@ import { asymmetricConstant } from "../shared/symmetry/asymmetric-constant.ts";
 import { afterViolations } from "./violations.ts";
 import { afterSearch, asksOnlyPostcondition } from "../shared/states/after-search.ts";
 import { BreadthFirstSearch } from "./breadth-first-search.ts";
-import { type Finished, type ObserveEach, obstacleToCompiling, Race } from "./compiled/index.ts";
+import { announcingObstacles, type Finished, type ObserveEach, obstaclesToCompiling, Race } from "./compiled/index.ts";
 import { type SearchTools, searchTools } from "../shared/states/search-tools.ts";
 import { SharedSearch } from "../shared/states/shared-search.ts";
 import type { PermutationGroup } from "../shared/symmetry/generate-group.ts";
@@ -163,22 +164,27 @@ async function searchStates(
     const searched = wantsGraph
       ? await searchBehaviours(tools, settings, reporter, warn)
       : await searchSafety(tools, settings, reporter, warnings);
-    const { search } = searched;
+    const { search, sample } = searched;
     let { ended } = searched;
     if (search.isDone && problem.liveness.length > 0) {
       if (!isWhole) ended = await searchWholeStates(problem, search, options, warn);
       ended = openBeyondDepth(ended);
     }
-    return finalReport({ ...search.tools, facts: withTotals(tools, search) }, search, ended, warnings);
+    const result = finalReport({ ...search.tools, facts: withTotals(tools, search) }, search, ended, warnings);
+    return sample === undefined ? result : withSample(result, sample);
   } catch (error) {
     if (!(error instanceof EvaluationError)) throw error;
     return report([...violations, limitOrError(error.diagnostic, -1)], warnings, nothing);
   }
 }
 
+const withSample = (result: ExploreResult, sample: CircuitSample): ExploreResult => ({
+  ...result,
+  details: { ...result.details, search: { ...result.details.search, sample } },
+});
+
 /** A search that has ended. `ended` has the findings that have ended it, or else the coverage of its temporal properties. */
-interface Searched {
-  readonly search: BreadthFirstSearch;
+interface Searched extends Omit<Finished, "verdict"> {
   readonly ended: Evidence;
 }
 
@@ -190,11 +196,14 @@ async function runSearch(
   observe: ObserveEach,
 ): Promise<Finished> {
   const { compile = "never" } = settings;
-  const obstacle = compile === "never" ? null : obstacleToCompiling(tools.problem, settings);
-  if (obstacle !== null) markPhase?.(`no circuit: ${obstacle}`);
-  if (compile !== "never" && obstacle === null) return new Race(tools, settings, reporter, observe).run();
-  if (compile === "always") reporter.note(`The spec is not compiled: ${obstacle}.`);
-  const search = new BreadthFirstSearch(tools, settings, reporter);
+  const obstacles = compile === "never" ? [] : obstaclesToCompiling(tools.problem, settings);
+  if (obstacles.length > 0) markPhase?.(`no circuit: ${obstacles[0].reason}`);
+  if (compile !== "never" && obstacles.length === 0) return new Race(tools, settings, reporter, observe).run();
+  const search = new BreadthFirstSearch(
+    tools,
+    settings,
+    announcingObstacles(reporter, settings, () => obstacles),
+  );
   return { search, verdict: await search.run(() => observe(search, true)) };
 }
 
@@ -205,12 +214,12 @@ async function searchSafety(
   warnings: readonly Diagnostic[],
 ): Promise<Searched> {
   const [{ problem }, { bound }] = [tools, settings];
-  const { search, verdict } = await runSearch(tools, settings, reporter, (one, isHeard) => {
+  const { search, verdict, sample } = await runSearch(tools, settings, reporter, (one, isHeard) => {
     if (isHeard && one.steps === bound?.steps && decidesBound(problem, one))
       bound.tell(reportOfBound(problem, one, warnings));
     return Promise.resolve(null);
   });
-  return { search, ended: evidenceOf(verdict === null ? [] : [verdict]) };
+  return { search, sample, ended: evidenceOf(verdict === null ? [] : [verdict]) };
 }
 
 /** Gives the facts that the evaluator reads for a POSTCONDITION the totals of the search that has ended. */
@@ -316,18 +325,17 @@ async function searchBehaviours(
     reason: "incomplete",
     detail: `${names.join(", ")}: liveness is checked without the VIEW, which gives more than ${most} states`,
   });
-  const { search, verdict } = await runSearch(
-    tools,
-    settings,
-    reporter,
-    async (one) => (await livenessOf(one).look()) ?? (one.graph.size > most ? tooMany(livenessOf(one)) : null),
-  );
+  const { search, verdict, sample } = await runSearch(tools, settings, reporter, async (one) => {
+    const found = await livenessOf(one).look();
+    one.hasLasso = livenessOf(one).found !== null;
+    return found ?? (one.graph.size > most ? tooMany(livenessOf(one)) : null);
+  });
   const liveness = livenessOf(search);
   if (verdict === null)
-    return { search, ended: await search.onGraph(() => liveness.finish(search.reach, search.isCut, warn)) };
+    return { search, sample, ended: await search.onGraph(() => liveness.finish(search.reach, search.isCut, warn)) };
   if (isExitVerdict(verdict) && search.isDepthFirst)
     return { search, ended: await liveness.finishAtExit(verdict, search.reach) };
-  return { search, ended: evidenceOf([verdict.kind === "unknown" ? (liveness.found ?? verdict) : verdict]) };
+  return { search, sample, ended: evidenceOf([verdict.kind === "unknown" ? (liveness.found ?? verdict) : verdict]) };
 }
 
 /** Properties of whole behaviours are judged by whole states, of which a VIEW may leave no end. The search for them is
@@ -375,6 +383,7 @@ export async function checkLiveness(
     onState: undefined,
     onInitialStates: undefined,
     periodic: undefined,
+    keepsSample: false,
     aspect,
     wantsGraph: true,
     warnings,

@@ -36,7 +36,7 @@ export class LevelSizes {
     const { steadyLevels, tinyLevel, tolerance, slowing } = tuning.forecast;
     const [count, width, recentMean] = [this.#levelCount, this.#windowWidth, this.#windowMean(this.#levelCount)];
     if (count < 2) return null;
-    const last = this.total - this.#totals[count - 1];
+    const { last } = this;
     if (last === 0) return { states: this.total, trend: "converging" };
     const isSteady =
       count > steadyLevels && Math.abs(Math.log(recentMean / this.#windowMean(count - 2 * width))) < tolerance;
@@ -68,6 +68,11 @@ export class LevelSizes {
 
   get total(): number {
     return this.#totals[this.#levelCount];
+  }
+
+  /** The size of the last level; 0 if there is none. */
+  get last(): number {
+    return this.total - (this.#totals.at(-2) ?? 0);
   }
 
   /** Levels are averaged in windows, since neighbours can differ severalfold. */

@@ -88,6 +88,11 @@ export class StateGraph {
     return parts.reduce((sum, { bytes }) => sum + bytes, 0);
   }
 
+  /** The part of `bytes` for the states themselves. */
+  get stateBytes(): number {
+    return this.#states.bytes;
+  }
+
   /** Adds a level: the new states, and the edges from the previous level, batch by batch. */
   grow(edges: readonly Edges[], states: readonly Batch[]): void {
     if (edges.reduce((sum, words) => sum + words.length, this.edges) > maxGraphIndex) throw new LimitReached("memory");

@@ -157,6 +157,7 @@ const losesStates: Readonly<Record<FailureKind, boolean>> = {
   divide: false,
   endless: false,
   except: false,
+  print: false,
   exponent: false,
   interval: true,
   field: false,

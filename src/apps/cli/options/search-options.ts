@@ -90,7 +90,10 @@ export const searchOptions = {
   hints: {
     value: "FILE",
     text: "keep traces in FILE, try them first in the next run, and report what has changed",
-    commands: ["check", "simulate"],
+    commands: ["check", "explore", "simulate"],
+    byCommand: {
+      explore: { text: "keep a sample in FILE, to compile sooner in the next run, and report what has changed" },
+    },
     read: (value) => ({ hints: value.text }),
   },
   "require-complete": {

@@ -17,6 +17,7 @@ import { defaultMegabytes, startExploreHelper, startKernelThread } from "../../t
 import type { Run } from "../../task/run.ts";
 import { maxSearchThreads, workersFor } from "../../task/workers.ts";
 import { defaultLength, type Options, plainOptions } from "../../task/options.ts";
+import { ObstacleNotes } from "./obstacle-notes.ts";
 import { verdictOf, verdictsOf } from "../../../semantics/verdict/conclude.ts";
 import { outlookOfSearch } from "../outlook.ts";
 import { violatesLiveness } from "../rank.ts";
@@ -98,12 +99,16 @@ async function searchWithStorage(
   });
   const { depth = null, depthFirst, eagerThreads, onInitialStates } = options;
   const settings = { depth, depthFirst, eagerThreads, onInitialStates, seed, startHelper, disk, checkpoints, goesOn };
+  const notes = new ObstacleNotes(model.sources, options.answersAsTlc === true ? undefined : run.reporter);
   const report = await run.engine(problem.program, (common) => {
     const all: ExploreOptions = {
       ...common,
       ...settings,
       ...resources,
       compile: options.compile ?? "auto",
+      onObstacles: notes.add,
+      sample: options.circuitSample,
+      keepsSample: options.keepsSample,
       startKernelThread,
       periodic: problem.periodic === null ? periodicOf(model, options) : undefined,
       workers: common.profiler === undefined && startHelper !== undefined ? workers : 1,
@@ -116,7 +121,7 @@ async function searchWithStorage(
     return exploreProblem(problem, all, run.reporter);
   });
   const qualified = skipChecks(withMissedStates(await withShorterLasso(problem, report, seed, run), gap), skipped);
-  const search = { ...report.details.search, whole: isExhaustive(report, verdictsOf(qualified)) };
+  const search = { ...notes.addedTo(report.details.search), whole: isExhaustive(report, verdictsOf(qualified)) };
   if (options.graph !== true) return reported(qualified, { search });
   const graph = await (await import("./state-graph.ts")).drawnGraph(problem, verdictOf(qualified));
   const graphWarnings = graph.isWhole ? [] : [runDiagnostic("W781", { states: graph.states.states.length }, noSpan)];

@@ -65,6 +65,7 @@ export async function askAnsweringEngine(task: GoalTask, { budget, ask, report }
     poll,
     workers: 1,
     detectsSymmetry: true,
+    circuitSample: answer.details.search?.sample,
     besideOthers: true,
   };
   const strategy = withinLimits(await loadEngine(engine));

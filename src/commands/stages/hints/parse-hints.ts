@@ -1,8 +1,8 @@
 import type { GoalName } from "../../answer/changes.ts";
 import { unsupportedFormat } from "../../../base/stored-formats.ts";
 import { isJsonObject } from "../../../core/trace/from-tlc-json.ts";
-import type { HintPath, HintStep, HintValue } from "../../../core/trace/hint-path.ts";
-import { maxNesting } from "../../../engines/simulation/hints/hint-value.ts";
+import type { CircuitSample, HintPath, HintStep, HintValue, WidePosition } from "../../../core/trace/hint-path.ts";
+import { maxNesting } from "../../../engines/shared/states/hint-value.ts";
 import type { CheckResult, Hints, HintTrace } from "../../task/hints.ts";
 import { formatName, maxBytes } from "./print-hints.ts";
 
@@ -34,6 +34,7 @@ export function parseHints(text: string): Hints {
     checks: field("checks", listOf(checkResult)),
     reached: field("reached", listOf(goalName)),
     winner: json["winner"] === undefined ? undefined : field("winner", string),
+    sample: json["sample"] === undefined ? undefined : field("sample", sampleOf(value)),
   };
 }
 
@@ -88,6 +89,21 @@ function stepOf(action: Reader<HintStep["action"]>, value: Reader<HintValue>): R
   return (json) => {
     const row = array(json);
     return { action: action(row[0]), values: listOf(value)(row[1]), branches: listOf(index)(row[2]) };
+  };
+}
+
+function sampleOf(value: Reader<HintValue>): Reader<CircuitSample> {
+  const position: Reader<WidePosition> = (json) => {
+    const [variable, ...steps] = array(json);
+    return [index(variable), ...steps.map((step) => (step === null ? null : string(step)))];
+  };
+  return (json) => {
+    const { variables, wide, states } = object(json);
+    return {
+      variables: listOf(string)(variables),
+      wide: listOf(position)(wide),
+      states: listOf(listOf(value))(states),
+    };
   };
 }
 

@@ -29,7 +29,8 @@ export function updateHints(given: Hints, run: Finished): { readonly hints: Hint
   const { answer, problem } = run;
   const { model } = answer;
   const old = forModule(withGeneratedNames(given, problem, model), model.name);
-  const stored = (fresh: Partial<Hints>): Hints => withFormulas({ ...old, ...fresh }, problem, model);
+  const sample = answer.details.search?.sample ?? old.sample;
+  const stored = (fresh: Partial<Hints>): Hints => withFormulas({ ...old, sample, ...fresh }, problem, model);
   const { traces, blocked } = updateTraces(old.traces, run);
   const paths = interleave(run.rarePaths, old.paths).slice(0, tuning.hints.maxPaths);
   if (!run.isFinal) return { hints: stored({ traces, paths }), changes: { checks: [], blocked: [], lost: [] } };

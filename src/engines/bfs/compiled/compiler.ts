@@ -2,6 +2,7 @@
 // they have cost a share of the last encoding.
 import type { Exchange } from "../../../../encodings/tla/index.ts";
 import type { Check } from "../../../core/ir/ir.ts";
+import type { CircuitSample } from "../../../core/trace/hint-path.ts";
 import { equalValues } from "../../../core/value/compare.ts";
 import { inEveryOrder } from "../../../core/value/every-order.ts";
 import { abandonAfter, LimitReached, observeWork, tuning } from "../../../runtime/index.ts";
@@ -12,16 +13,20 @@ import type { BreadthFirstSearch } from "../breadth-first-search.ts";
 import type { Group } from "../liveness/atom-plan.ts";
 import { buildCircuit, type Circuit } from "./circuit/build-circuit.ts";
 import type { CircuitRequest } from "./circuit/circuit-request.ts";
-import { isRefusal } from "./circuit/is-refusal.ts";
-import { Disagreement, NoCircuit } from "./failures.ts";
+import { isRefusal, obstacleOf } from "./circuit/is-refusal.ts";
+import { CompilerBug, Disagreement, NoCircuit } from "./failures.ts";
 import type { Row } from "./features.ts";
 import { LookAhead, type Start } from "./look-ahead.ts";
+import { rowsOfSample } from "./sample.ts";
+import type { SpeculationLimit } from "./speculation-limit.ts";
 
 /** The compiled search's side of the race with the interpreter. */
 export interface Turn {
   /** Its work so far, and the work that it may have done by now. */
   readonly worked: () => number;
   readonly allowance: () => number;
+  /** The work of both searches. */
+  readonly workedInAll: () => number;
   /** Throws `NoCircuit` if it is still behind, and its share of the time limit has no room for so much more work. */
   readonly requireTime: (work: number) => void;
   /** Waits for its next turn. */
@@ -37,7 +42,10 @@ export interface CompilerParts extends Pick<CircuitRequest, "features" | "hash" 
   /** Whether a comparison must trap if it fails in any order of the symmetric values; see NOTE(hidden-errors). */
   readonly findsHiddenErrors: boolean;
   readonly seed: number;
+  /** It replaces the walks before the first circuit. */
+  readonly sample: CircuitSample | undefined;
   readonly turn: Turn;
+  readonly limit: SpeculationLimit;
   /** The names of the checks that the search has dropped. */
   readonly dropped: readonly string[];
   /** Called between two pieces of work, and within one; both throw at a limit. */
@@ -48,9 +56,11 @@ export interface CompilerParts extends Pick<CircuitRequest, "features" | "hash" 
 /** The latest circuit of a search. */
 export class Compiler {
   circuit: Circuit | null = null;
-  /** The number of circuits so far, and the work of compiling. */
+  /** The number of circuits so far. */
   circuits = 0;
-  seconds = 0;
+  /** The work of compiling so far, and the start of the running compilation. */
+  #seconds = 0;
+  #started: number | null = null;
   readonly #parts: CompilerParts;
   readonly #random: () => number;
   readonly #lookAhead: LookAhead;
@@ -69,7 +79,12 @@ export class Compiler {
   constructor(parts: CompilerParts) {
     this.#parts = parts;
     this.#random = randomFrom(parts.seed);
-    this.#lookAhead = new LookAhead(parts.problem, parts.problem.next, parts.features, this.#random);
+    this.#lookAhead = new LookAhead(parts.problem, parts.problem.next, parts.features, this.#random, parts.limit);
+  }
+
+  /** The work of compiling. */
+  get seconds(): number {
+    return this.#seconds + (this.#started === null ? 0 : this.#parts.turn.worked() - this.#started);
   }
 
   get isDue(): boolean {
@@ -95,12 +110,13 @@ export class Compiler {
   /** Tries to replace the circuit by one for the next `steps` levels after `queued`, which is a sample of the queue.
    *  Throws `NoCircuit` if there is none, and will be none. */
   async compile(queued: readonly Row[], steps: number, deeper: readonly Start[]): Promise<void> {
-    const { features, turn } = this.#parts;
-    const started = turn.worked();
+    const { problem, features, turn } = this.#parts;
+    this.#started = turn.worked();
     const known = [...this.#trapped, ...queued];
     const drawn = Array.from({ length: tuning.compiled.sample.starts }, () => this.#draw(known));
     const starts = [...new Set(drawn)].map((row): Start => ({ state: features.decode(row), steps }));
-    const walked = await this.#walk([...deeper, ...starts]);
+    const given = this.#sample && rowsOfSample(problem.program, features, this.#sample);
+    const walked = given ?? (await this.#walk([...deeper, ...starts]));
     const sample = [...(this.circuit?.witnesses ?? []), ...known, ...deeper.map(({ state }) => features.rowOf(state))];
     const encodingStarted = turn.worked();
     const circuit = await this.#encode([...sample, ...walked]);
@@ -108,10 +124,15 @@ export class Compiler {
     this.#futile = circuit === null || circuit.words.length === this.circuit?.words.length ? this.#futile + 1 : 0;
     this.#trapped = [];
     this.#trapCount = this.#trapSeconds = this.#byKernel = 0;
-    this.seconds += turn.worked() - started;
+    [this.#seconds, this.#started] = [this.seconds, null];
     if (circuit === null) return;
     this.circuit = circuit;
     this.circuits++;
+  }
+
+  /** The sample of an earlier search, until there is a circuit. */
+  get #sample(): CircuitSample | undefined {
+    return this.circuit === null ? this.#parts.sample : undefined;
   }
 
   #draw(rows: readonly Row[]): Row {
@@ -141,7 +162,7 @@ export class Compiler {
     const { turn, pause, look, findsHiddenErrors } = this.#parts;
     const { minPart, maxPart, forecast } = tuning.compiled.encoding;
     const parts = buildCircuit(this.#request(sample));
-    let nextStarted = turn.worked();
+    let [nextStarted, lastLeft] = [turn.worked(), 0];
     for (;;) {
       // a part cannot pause, so it may overdraw the allowance
       const limit = Math.min(maxPart, Math.max(minPart, turn.allowance()));
@@ -152,7 +173,8 @@ export class Compiler {
         if (part === undefined && limit === maxPart) throw new NoCircuit("encoding the spec takes too long");
         if (part === undefined) return null;
         const { done, left } = part.value;
-        if (done === 0) nextStarted = turn.worked();
+        if (done === 0 && left !== lastLeft) nextStarted = turn.worked();
+        lastLeft = left;
         if (done >= forecast.minInstances)
           turn.requireTime((forecast.share * (turn.worked() - nextStarted) * left) / done);
       } catch (error) {
@@ -204,6 +226,10 @@ function exchangesOf(symmetry: readonly Permutation[]): readonly Exchange[] {
 /** Only a limit of the run ends the whole search. After any other error of the encoder, the interpreter can answer. */
 function asFailure(error: unknown): unknown {
   if (!(error instanceof Error) || error instanceof LimitReached || error instanceof NoCircuit) return error;
-  if (isRefusal(error) || error instanceof RangeError) return new NoCircuit(error.message);
-  return new Disagreement(`the compiler failed: ${error.message}`);
+  if (error instanceof RangeError) return new NoCircuit(error.message);
+  if (isRefusal(error)) {
+    const { reason, ...more } = obstacleOf(error);
+    return new NoCircuit(reason, more);
+  }
+  return new CompilerBug(`the compiler failed: ${error.message}`);
 }

@@ -35,6 +35,13 @@ interface Kept {
   readonly fingerprint: readonly [low: number, high: number];
 }
 
+/** A state of the queue, with the fingerprint under which it was queued, and its value of TLCGet("level"). */
+interface Source {
+  readonly row: Row;
+  readonly queued: Kept["fingerprint"];
+  readonly level: number;
+}
+
 const disagree = (subject: string): never => {
   throw new Disagreement(`the circuit and the explicit evaluator disagree about ${subject}`);
 };
@@ -81,24 +88,27 @@ export class CrossCheck {
     return chosen;
   }
 
-  /** Compares the state at `index` of a batch, whose candidates start at the word `first`. It was queued with the
-   *  fingerprint `queued`. Throws `Disagreement`.
+  /** Compares the state at `index` of a batch, whose candidates start at the word `first`.
+   *  Throws `Disagreement`.
    *  Precondition: it is not trapped, and the table has the successors of all earlier states, but not yet its own. */
-  compare(row: Row, queued: Kept["fingerprint"], expanded: Expanded, index: number, first: number): void {
+  compare(source: Source, expanded: Expanded, index: number, first: number): void {
+    const endDiversion = this.#parts.tools.divertOutput(() => disagree("the output of Print"));
     try {
-      this.#compare(row, queued, expanded, index, first);
+      this.#compare(source, expanded, index, first);
       this.states++;
     } catch (error) {
       if (!(error instanceof EvaluationError)) throw error;
       // a limit of the run is no disagreement, and ends the search at its next pause
       if (!isAbandoned(error.diagnostic)) disagree(`an evaluation error (${error.diagnostic.message})`);
+    } finally {
+      endDiversion();
     }
   }
 
-  #compare(row: Row, queued: Kept["fingerprint"], expanded: Expanded, index: number, first: number): void {
+  #compare({ row, queued, level }: Source, expanded: Expanded, index: number, first: number): void {
     const { tools, features, hash, atoms, dropped, next } = this.#parts;
     const { view } = features;
-    const { evaluator } = tools;
+    const { evaluator, facts } = tools;
     for (const name of dropped) this.#judge.drop(name);
     const extended = features.decode(row);
     const state = view.restrict(extended);
@@ -115,7 +125,9 @@ export class CrossCheck {
     const kept = steps.flatMap(({ successor, label }): readonly Kept[] => {
       const { name, defined: span } = evaluator.labels[label];
       const action = this.#numbers.get(keyOfAction({ name, span })) ?? disagree(`the action ${name}`);
+      facts.level = level + 1;
       const isWithin = this.#judge.allowsState(successor, failed);
+      facts.level = level;
       const isKept = isWithin && this.#judge.allowsStep(state, successor, failed);
       const flips = features.difference(extended, isKept ? view.extendKept(successor) : view.extend(successor));
       const fingerprint = fingerprintOf(hash.after(hashes, before, flips));

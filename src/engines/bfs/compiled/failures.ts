@@ -1,5 +1,25 @@
+import type { Obstacle } from "../../shared/states/counters.ts";
+
 /** The compiled search cannot go on, and the interpreter answers. The message says why. */
-export class NoCircuit extends Error {}
+export class NoCircuit extends Error {
+  readonly obstacle: Obstacle;
+
+  constructor(reason: string, more: Omit<Obstacle, "reason"> = {}) {
+    super(reason);
+    this.obstacle = { reason, ...more };
+  }
+}
+
+/** Compiling has used up its share of the time limit or of the memory, so another attempt is futile. */
+export class Exhausted extends NoCircuit {
+  constructor(resource: "time" | "memory") {
+    const need = resource === "time" ? "more than a fifth of the time limit" : "too much memory";
+    super(`compiling needs ${need}`, { remedy: `raise the ${resource} limit` });
+  }
+}
 
 /** The cause is a bug in Talus, such as a circuit that disagrees with the explicit evaluator. */
 export class Disagreement extends NoCircuit {}
+
+/** The symbolic evaluator has crashed. */
+export class CompilerBug extends Disagreement {}

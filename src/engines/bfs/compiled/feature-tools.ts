@@ -1,4 +1,5 @@
 // The tools of the compiled search: the interpreter's evaluator, with features, fingerprints and totals of its own.
+import type { WidePosition } from "../../../core/trace/hint-path.ts";
 import { tuning } from "../../../runtime/index.ts";
 import { EvaluationError } from "../../../semantics/evaluator/index.ts";
 import type { State } from "../../shared/states/expander.ts";
@@ -7,7 +8,7 @@ import { SharedSearch } from "../../shared/states/shared-search.ts";
 import { StateIdentity } from "../../shared/states/state-identity.ts";
 import { NoCircuit } from "./failures.ts";
 import { FeatureHash, fingerprintOf } from "./feature-hash.ts";
-import { Features } from "./features.ts";
+import { Features, type Row } from "./features.ts";
 import { View } from "./view.ts";
 
 export interface FeatureTools extends SearchTools {
@@ -16,12 +17,21 @@ export interface FeatureTools extends SearchTools {
 }
 
 /** Throws `NoCircuit` if there is no initial state, or the group is too large. */
-export function featureTools(tools: SearchTools): FeatureTools {
+export function featureTools(tools: SearchTools, wide: readonly WidePosition[] = []): FeatureTools {
   const { problem, symmetry, facts } = tools;
-  if (symmetry.length >= tuning.compiled.maxPermutations) throw new NoCircuit("the symmetry group is too large");
-  const features = new Features(problem.program.variables, new View(tools), firstState(tools));
+  const { maxPermutations } = tuning.compiled;
+  if (symmetry.length >= maxPermutations)
+    throw new NoCircuit(`the symmetry group has over ${maxPermutations} permutations`, {
+      span: problem.symmetry?.span,
+    });
+  const features = new Features(problem.program.variables, new View(tools, wide), firstState(tools));
   const hash = new FeatureHash(features, symmetry);
   const own = { ...facts, diameter: 1, shared: new SharedSearch(1) };
+  // the evaluator reads the level from the original facts
+  Object.defineProperty(own, "level", {
+    get: () => facts.level,
+    set: (level: number) => void Object.assign(facts, { level }),
+  });
   return { ...tools, features, hash, facts: own, identity: new FeatureIdentity(tools, features, hash) };
 }
 
@@ -33,12 +43,15 @@ class Found {
   }
 }
 
-function firstState({ problem: { init }, evaluator }: SearchTools): State {
+/** Throws `NoCircuit` if there is none. */
+export function firstState({ problem: { init }, evaluator, muted }: SearchTools): State {
   try {
     if (init !== null)
-      evaluator.visitInitial(init, (state) => {
-        throw new Found(state.slice());
-      });
+      muted(() =>
+        evaluator.visitInitial(init, (state) => {
+          throw new Found(state.slice());
+        }),
+      );
   } catch (thrown) {
     if (thrown instanceof Found) return thrown.state;
     if (!(thrown instanceof EvaluationError)) throw thrown;
@@ -60,7 +73,18 @@ class FeatureIdentity extends StateIdentity {
   override of(values: State): void {
     const { view } = this.#features;
     view.evaluate(values);
-    const row = this.#features.rowOf(view.extend(values));
-    this.words.set(fingerprintOf(this.#hash.of(row)));
+    const row = this.#coveredRowOf(values);
+    // a state that the domains do not cover is on no path, so any other fingerprint will do
+    if (row === null) super.of(values);
+    else this.words.set(fingerprintOf(this.#hash.of(row)));
+  }
+
+  #coveredRowOf(values: State): Row | null {
+    try {
+      return this.#features.coveredRowOf(this.#features.view.extend(values));
+    } catch (error) {
+      if (error instanceof NoCircuit) return null;
+      throw error;
+    }
   }
 }

@@ -16,7 +16,7 @@ import {
   split,
 } from "../../../../encodings/finite-domains/domains.ts";
 import type { State } from "../../shared/states/expander.ts";
-import { NoCircuit } from "./failures.ts";
+import { overflowOf, tooManyValues } from "./digits.ts";
 import { endOfState } from "./format.ts";
 import type { View } from "./view.ts";
 
@@ -28,8 +28,6 @@ export interface Feature {
 
 /** The numbers of the features that a state has. */
 export type Row = readonly number[];
-
-const tooManyValues = ({ variable }: Slot): NoCircuit => new NoCircuit(`${variable.name} has too many values`);
 
 const noMembers: ReturnType<typeof split> = { label: absent, keys: [], values: [] };
 
@@ -43,6 +41,9 @@ export class Features {
   /** The state without features. */
   readonly origin: State;
   readonly view: View;
+  /** The first states that have widened the domains. */
+  readonly wideners: Row[] = [];
+  #widenerFeatures = 0;
   /** For each slot, the feature of each label; -1 for the first. */
   readonly #numbers: number[][] = [];
   /** The same by the label itself, since a slot may have thousands. */
@@ -74,11 +75,22 @@ export class Features {
     this.#widen(to);
     flips.length = 0;
     for (const [i, root] of this.domains.roots.entries()) this.#compare(root, from[i], to[i], flips);
+    if (this.#widenerFeatures < tuning.compiled.sample.wideners) {
+      const row = this.coveredRowOf(to) ?? [];
+      this.wideners.push(row);
+      this.#widenerFeatures += row.length;
+    }
     return flips;
   }
 
   rowOf(state: State): Row {
     return this.difference(this.origin, state);
+  }
+
+  /** Like `rowOf`, but it widens nothing: null if the domains do not cover the state. */
+  coveredRowOf(state: State): Row | null {
+    const row: number[] = [];
+    return this.domains.roots.every((root, i) => this.#compare(root, this.origin[i], state[i], row)) ? row : null;
   }
 
   /** Returns the state of a row. It shares its unchanged parts with the one before, which keeps their hashes and memos. */
@@ -95,7 +107,9 @@ export class Features {
     try {
       this.domains.add(state);
     } catch (error) {
-      throw error instanceof DomainsTooLarge ? tooManyValues(this.domains.roots[error.variable]) : error;
+      throw error instanceof DomainsTooLarge
+        ? overflowOf(this.domains, this.domains.roots[error.variable].variable)
+        : error;
     }
     for (const slot of this.domains.slots) {
       if (slot.id === this.#numbers.length) {
@@ -109,7 +123,7 @@ export class Features {
         numbers.push(this.all.push({ slot, label }) - 1);
         this.#byLabel[slot.id].set(slot.labels[label], numbers[label]);
       }
-      if (this.all.length >= endOfState) throw tooManyValues(slot);
+      if (this.all.length >= endOfState) throw tooManyValues(slot.variable);
     }
   }
 

@@ -30,8 +30,10 @@ export const keepsExcludedField = 10;
 export const listsEdgesField = 11;
 export const stateWordsField = 12;
 export const stepWordsField = 13;
+/** Whether every successor is excluded; see NOTE(level bounds). */
+export const excludesAllField = 14;
 /** For each group of atoms, its program or 0; see NOTE(compiled atoms). */
-export const atomsAtField = 14;
+export const atomsAtField = 15;
 export const atomGroups = 2;
 export const headerWords = atomsAtField + atomGroups;
 

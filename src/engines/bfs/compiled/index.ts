@@ -3,5 +3,6 @@
 // *traps* each state that it cannot decide, and the explicit evaluator expands that one and reports all errors.
 // Invariant: the states, their order and all counts are those of the interpreter with one worker.
 // Start reading at `race.ts`, then `compiled-expansion.ts`; docs/internals/compiled-search.md has an example.
-export { obstacleToCompiling } from "./obstacle-to-compiling.ts";
+export { announcingObstacles } from "./announce-obstacles.ts";
+export { obstaclesToCompiling } from "./obstacles-to-compiling.ts";
 export { type Finished, type ObserveEach, Race } from "./race.ts";

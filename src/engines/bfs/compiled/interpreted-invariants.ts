@@ -3,7 +3,7 @@
 import type { Diagnostic } from "../../../core/diagnostic/diagnostic.ts";
 import type { Check, VariableId } from "../../../core/ir/ir.ts";
 import { mentionedVariables } from "../../../core/ir/mentioned-variables.ts";
-import { abandonAfter, tuning } from "../../../runtime/index.ts";
+import { tuning } from "../../../runtime/index.ts";
 import { Asymmetry, type Evaluator } from "../../../semantics/evaluator/index.ts";
 import { truthOf } from "../../../semantics/evaluator/judge.ts";
 import type { State } from "../../shared/states/expander.ts";
@@ -14,10 +14,12 @@ import type { Features } from "./features.ts";
 import * as format from "./format.ts";
 import type { Expanded } from "./kernel.ts";
 import { RowReader } from "./row-batches.ts";
+import type { SpeculationLimit } from "./speculation-limit.ts";
 
 export interface InvariantParts {
   readonly tools: FeatureTools;
   readonly set: FingerprintSet;
+  readonly limit: SpeculationLimit;
   /** Whether the search has yet to report a warning. */
   readonly isNew: (warning: Diagnostic) => boolean;
 }
@@ -36,7 +38,7 @@ export class InterpretedInvariants {
     return [...this.#memos.values()].reduce((sum, { bytes }) => sum + bytes, 0);
   }
 
-  /** Whether these invariants hold without a new warning in all candidates that are new or excluded. It yields after
+  /** Whether these invariants hold without output or a new warning in all candidates that are new or excluded. It yields after
    *  each evaluation, where the caller may pause. */
   *holdIn(invariants: readonly Check[], { candidates, differences }: Expanded): Generator<void, boolean> {
     const { tools, set } = this.#parts;
@@ -76,20 +78,29 @@ export class InterpretedInvariants {
       if (isNew(warning)) this.#evaluator = null;
     };
     this.#evaluator ??= tools.evaluatorFor(tools.problem.program, { warn });
+    let hasPrinted = false;
+    const endDiversion = tools.divertOutput(() => {
+      hasPrinted = true;
+    });
     try {
       const evaluator = this.#evaluator;
       // the search may end at an error before it gets to this candidate
-      const truth = abandonAfter(tuning.budgets.speculation, () => truthOf(evaluator, invariant, state, null));
-      return truth === true && this.#evaluator !== null;
+      let holds = false;
+      this.#parts.limit.run(() => {
+        holds = truthOf(evaluator, invariant, state, null) === true;
+      });
+      return holds && !hasPrinted && this.#evaluator !== null;
     } catch (thrown) {
       if (thrown instanceof Asymmetry) return false;
       throw thrown;
+    } finally {
+      endDiversion();
     }
   }
 }
 
 /** Follows a state by a 64-bit hash of the variables that an invariant reads, and remembers the hashes under which it has
- *  held. Precondition: the invariant has no effect, so that those variables determine its value. */
+ *  held. Precondition: the invariant has no effect but Print, so that those variables determine its value. */
 class Memo {
   readonly #features: Features;
   readonly #variables: ReadonlySet<VariableId>;

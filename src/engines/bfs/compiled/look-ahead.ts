@@ -2,10 +2,11 @@
 // collect the values that the search will meet in its next levels.
 import type { Expr, Problem } from "../../../core/ir/ir.ts";
 import { createEvaluator, EvaluationError, type Evaluator, Judge } from "../../../semantics/evaluator/index.ts";
-import { finishesWithin, spend, ticks, ticksPerSecond, tuning } from "../../../runtime/index.ts";
+import { spend, ticks } from "../../../runtime/index.ts";
 import { isOutOfMemory } from "../../../runtime/is-out-of-memory.ts";
 import type { State } from "../../shared/states/expander.ts";
 import type { Features, Row } from "./features.ts";
+import type { SpeculationLimit } from "./speculation-limit.ts";
 
 /** An extended state from which walks of so many steps start. */
 export interface Start {
@@ -27,8 +28,10 @@ export class LookAhead {
   readonly #judge: Judge;
   readonly #features: Features;
   readonly #random: () => number;
+  readonly #limit: SpeculationLimit;
 
-  constructor(problem: Problem, next: Expr, features: Features, random: () => number) {
+  constructor(problem: Problem, next: Expr, features: Features, random: () => number, limit: SpeculationLimit) {
+    this.#limit = limit;
     this.#next = next;
     this.#evaluator = createEvaluator(problem.program);
     this.#judge = new Judge(problem, this.#evaluator);
@@ -84,9 +87,10 @@ export class LookAhead {
       found.push({ extended: view.extend(successor), isWithin });
     };
     try {
-      finishesWithin(tuning.budgets.speculation * ticksPerSecond, () =>
-        this.#evaluator.visitSuccessors(this.#next, source, visit),
-      );
+      this.#limit.run(() => {
+        found.length = 0;
+        this.#evaluator.visitSuccessors(this.#next, source, visit);
+      });
     } catch (error) {
       // the search reports it, if it gets there
       if (!(error instanceof EvaluationError || isOutOfMemory(error))) throw error;

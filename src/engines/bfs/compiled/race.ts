@@ -4,21 +4,31 @@
 // costs only its share. Whichever search has expanded more states is the leader, and only the leader is heard.
 import { InternalError } from "../../../base/invariant.ts";
 import { noSpan } from "../../../base/span.ts";
+import { mayHave } from "../../../core/ir/effects.ts";
+import type { Problem } from "../../../core/ir/ir.ts";
+import type { CircuitSample } from "../../../core/trace/hint-path.ts";
 import { tuning, workwatch } from "../../../runtime/index.ts";
 import { markPhase } from "../../../runtime/mark-phase.ts";
 import { engineDiagnostic } from "../../../semantics/verdict/catalogue.ts";
-import type { Reporter, StepProgress } from "../../../semantics/verdict/report.ts";
-import type { Verdict } from "../../../semantics/verdict/verdict.ts";
+import type { Forecast, Reporter, StepProgress } from "../../../semantics/verdict/report.ts";
+import type { Unknown, Verdict } from "../../../semantics/verdict/verdict.ts";
+import { searchedExpressions } from "../../shared/states/aspect.ts";
+import type { Obstacle } from "../../shared/states/counters.ts";
 import type { SearchTools } from "../../shared/states/search-tools.ts";
 import { BreadthFirstSearch, type Observe } from "../breadth-first-search.ts";
 import type { BreadthFirstSettings } from "../explore-options.ts";
+import { announcingObstacles } from "./announce-obstacles.ts";
+import type { Attempt } from "./attempts.ts";
+import type { CompiledExpansion } from "./compiled-expansion.ts";
 import type { Turn } from "./compiler.ts";
-import { Disagreement, NoCircuit } from "./failures.ts";
+import { Disagreement, Exhausted, NoCircuit } from "./failures.ts";
+import { Transcript } from "./transcript.ts";
 
 /** Thrown through the search that waits for its turn, when the other has ended. */
 class Overtaken {}
 
-const tooLarge = "compiling needs too much memory";
+const prints = mayHave(["print"]);
+const mayPrint = (problem: Problem): boolean => searchedExpressions(problem).some((e) => prints(problem.program, e));
 
 /** Called after each level of either search; a verdict ends both. A search `isHeard` while it is the leader. */
 export type ObserveEach = (search: BreadthFirstSearch, isHeard: boolean) => ReturnType<Observe>;
@@ -27,9 +37,10 @@ export type ObserveEach = (search: BreadthFirstSearch, isHeard: boolean) => Retu
 export interface Finished {
   readonly search: BreadthFirstSearch;
   readonly verdict: Verdict | null;
+  readonly sample?: CircuitSample | undefined;
 }
 
-/** One breadth-first search, by the interpreter and the compiled search in turns. Precondition: `obstacleToCompiling`
+/** One breadth-first search, by the interpreter and the compiled search in turns. Precondition: `obstaclesToCompiling`
  *  finds none. */
 export class Race {
   readonly #tools: SearchTools;
@@ -39,6 +50,13 @@ export class Race {
   readonly #isForced: boolean;
   readonly #interpreter: BreadthFirstSearch;
   #compiled: BreadthFirstSearch | null = null;
+  #expansion: CompiledExpansion | null = null;
+  /** Why the compiled search was discarded. */
+  #obstacles: readonly Obstacle[] = [];
+  readonly #transcript: Transcript;
+  #isCompiledTurn = false;
+  /** The depth that a compiled search had checked when it ran out of memory. */
+  #depth = -1;
   /** Settles when the compiled search has ended or was discarded; null before its first turn. */
   #running: Promise<void> | null = null;
   /** The search that has decided, and its verdict. */
@@ -52,6 +70,8 @@ export class Race {
   #inTurn = (): number => 0;
   /** The part of that work for observing its levels, such as the search for fair cycles. */
   #observed = 0;
+  /** The states that the kernels of earlier attempts have expanded. */
+  #byEarlierKernels = 0;
   /** The work of enumerating the initial states; null until they are known. */
   #initialWork: number | null = null;
   /** As of the interpreter's last turn: the work that it lends in all, and its own work for a state. */
@@ -74,6 +94,7 @@ export class Race {
     this.#tools = tools;
     this.#settings = { ...settings, onInitialStates, dropped: [] };
     this.#reporter = reporter;
+    this.#transcript = new Transcript((text) => reporter.note(text));
     this.#observe = (search) => observe(search, this.#hears(search));
     this.#isForced = settings.compile === "always";
     this.#timeShare = this.#timeLoan = tuning.compiled.loan.share * settings.budget.millisecondsLeft();
@@ -82,17 +103,32 @@ export class Race {
       takeTurn: () => this.#lendTurn(),
       bytes: () => this.#compiledBytes(),
     };
-    const own = this.#reporterOf(() => this.#interpreter);
+    const heard = this.#reporterOf(() => this.#interpreter);
+    // the output of the interpreter's helpers arrives as notes
+    const note = (text: string): void =>
+      mayPrint(tools.problem) ? this.#transcript.fromInterpreter(this.#interpreter.steps + 1, text) : heard.note(text);
+    const own = announcingObstacles({ ...heard, note }, settings, () => this.#expansion?.obstacles ?? this.#obstacles);
     this.#interpreter = new BreadthFirstSearch(tools, { ...this.#settings, rival }, own);
   }
 
   async run(): Promise<Finished> {
+    const endDiversion = this.#tools.divertOutput((text) => {
+      const compiled = this.#isCompiledTurn ? this.#compiled : null;
+      if (compiled !== null) this.#transcript.fromCompiled(compiled.steps + 1, text);
+      else this.#transcript.fromInterpreter(this.#interpreter.steps + 1, text);
+    });
+    const finished = await this.#race().finally(endDiversion);
+    return { ...finished, sample: this.#settings.keepsSample === true ? this.#expansion?.sample() : undefined };
+  }
+
+  async #race(): Promise<Finished> {
     try {
       if (this.#isForced) await this.#lendTurn();
       const verdict = await this.#interpreter.run(this.#observe);
       // a limit ends both searches, and the leader has got further
       if (verdict?.kind === "unknown" && this.#leader !== this.#interpreter) await this.#lendTurn(Infinity);
-      return { search: this.#interpreter, verdict };
+      const isBehind = verdict?.kind === "unknown" && verdict.reason !== "incomplete" && verdict.depth < this.#depth;
+      return { search: this.#interpreter, verdict: isBehind ? { ...verdict, depth: this.#depth } : verdict };
     } catch (thrown) {
       if (thrown instanceof Overtaken && this.#winner !== null) return this.#winner;
       throw thrown;
@@ -131,7 +167,7 @@ export class Race {
 
   /** A share of the work that the kernel has saved the interpreter, and all work that the two searches have in common. */
   get #earned(): number {
-    const byKernel = this.#compiled?.compiledStates ?? 0;
+    const byKernel = this.#byEarlierKernels + (this.#compiled?.compiledStates ?? 0);
     return tuning.compiled.earnedShare * byKernel * this.#secondsPerState + this.#observed;
   }
 
@@ -151,7 +187,7 @@ export class Race {
   }
 
   #isTurnDue(): boolean {
-    if (this.#isDiscarded) return false;
+    if (this.#isDiscarded || this.#transcript.hasBegun(this.#interpreter.steps + 1)) return false;
     // a turn has to be worth the end of a round, and the first one enumerates Init without a pause
     const { first, later } = tuning.compiled.minTurn;
     const minTurn = this.#running === null ? first + (this.#initialWork ?? 0) : later;
@@ -165,8 +201,10 @@ export class Race {
     this.#inTurn = workwatch();
     if (this.#isTimed) this.#cutOff = this.#settings.budget.millisecondsLeft() - this.#timeLoan;
     const passed = this.#passTurn();
+    this.#isCompiledTurn = true;
     this.#running ??= this.#runCompiled();
     await Promise.race([passed, this.#running]);
+    this.#isCompiledTurn = false;
     this.#lent += this.#inTurn();
     if (this.#isTimed) this.#timeLoan = this.#settings.budget.millisecondsLeft() - this.#cutOff;
     this.#inTurn = () => 0;
@@ -184,53 +222,77 @@ export class Race {
   }
 
   async #runCompiled(): Promise<void> {
-    const { CompiledExpansion } = await import("./compiled-expansion.ts"); // loaded on demand, with the encoder
-    const { budget } = this.#settings;
-    const worked = (): number => this.#lent + this.#inTurn();
-    const turn: Turn = {
-      worked,
-      allowance: () => this.#allowance,
-      requireTime: (work) => this.#requireTime(work / Math.max(worked(), Number.MIN_VALUE)),
-      pass: async () => {
-        markPhase?.("pass");
-        await this.#passTurn();
-        if (this.#isOver || this.#isDiscarded) throw new Overtaken();
-        markPhase?.("resume");
-      },
-      ahead: () => this.#interpreter,
-    };
+    const { firstAttempt, nextAttempt } = await import("./attempts.ts"); // loaded on demand, with the encoder
+    let attempt: Attempt | null = null;
+    do {
+      try {
+        attempt ??= firstAttempt(this.#tools, this.#settings.sample);
+        return await this.#runAttempt(attempt);
+      } catch (thrown) {
+        if (thrown instanceof Overtaken) return;
+        if (!(thrown instanceof NoCircuit)) throw thrown;
+        attempt &&= nextAttempt(attempt, thrown);
+        if (attempt === null) this.#explain(thrown);
+        this.#byEarlierKernels += this.#compiled?.compiledStates ?? 0;
+        this.#discard();
+      }
+    } while (attempt !== null);
+  }
+
+  /** Runs a compiled search from Init. Throws `NoCircuit`. */
+  async #runAttempt(attempt: Attempt): Promise<void> {
+    const { CompiledExpansion } = await import("./compiled-expansion.ts");
+    const { budget, onInitialStates } = this.#settings;
+    const turn = this.#turn;
     const observe: Observe = async (search) => {
-      const started = worked();
+      this.#transcript.flush();
+      const started = turn.worked();
       const verdict = await this.#observe(search);
-      this.#observed += worked() - started;
+      this.#observed += turn.worked() - started;
       return verdict;
     };
-    // the interpreter keeps its states, in case it has to go on
     const settings = {
       ...this.#settings,
+      // the interpreter keeps its states, in case it has to go on
       budget: budget.child({ memoryBytes: budget.memoryBytes - this.#interpreter.bytes }),
+      onInitialStates: (count: number): void => {
+        this.#transcript.flush();
+        onInitialStates?.(count);
+      },
     };
-    try {
-      const search: BreadthFirstSearch = new BreadthFirstSearch(
-        this.#tools,
-        settings,
-        this.#reporterOf(() => search),
-        (store, hooks, atoms) => new CompiledExpansion(this.#tools, store, settings, hooks, atoms, turn),
-      );
-      this.#compiled = search;
-      const verdict = await search.run(observe);
-      if (verdict?.kind === "unknown" && verdict.reason === "memory" && this.#hasOverhead(search))
-        throw new NoCircuit(tooLarge);
-      if (verdict?.kind === "unknown" && search !== this.#leader) this.#discard();
-      else this.#winner = { search, verdict };
-    } catch (thrown) {
-      if (thrown instanceof Overtaken) return;
-      if (!(thrown instanceof NoCircuit)) throw thrown;
-      markPhase?.(`no circuit: ${thrown.message}`);
-      this.#explain(thrown);
-      this.#discard();
+    const search: BreadthFirstSearch = new BreadthFirstSearch(
+      this.#tools,
+      settings,
+      this.#reporterOf(() => search),
+      (store, hooks, atoms) => {
+        this.#expansion = new CompiledExpansion(this.#tools, store, settings, hooks, atoms, turn, attempt);
+        return this.#expansion;
+      },
+    );
+    this.#compiled = search;
+    const verdict = await search.run(observe);
+    if (verdict?.kind === "unknown" && this.#isWorthHandingOver(search, verdict)) {
+      this.#depth = verdict.depth;
+      throw new Exhausted("memory");
     }
+    if (verdict?.kind === "unknown" && search !== this.#leader) return this.#discard();
+    this.#transcript.flush();
+    this.#winner = { search, verdict };
   }
+
+  readonly #turn: Turn = {
+    worked: () => this.#lent + this.#inTurn(),
+    allowance: () => this.#allowance,
+    workedInAll: () => this.#worked(),
+    requireTime: (work) => this.#requireTime(work / Math.max(this.#turn.worked(), Number.MIN_VALUE)),
+    pass: async () => {
+      markPhase?.("pass");
+      await this.#passTurn();
+      if (this.#isOver || this.#isDiscarded) throw new Overtaken();
+      markPhase?.("resume");
+    },
+    ahead: () => this.#interpreter,
+  };
 
   /** Throws `NoCircuit` unless the compiled search has time left for so many times its work so far. Once it leads, or
    *  its kernel expands most states, the set-up is over, and counted work decides alone. */
@@ -239,14 +301,14 @@ export class Race {
     if (!this.#isTimed || compiled === null || compiled === this.#leader) return;
     if (compiled.expanded < (1 + tuning.compiled.stale.trapRate) * compiled.compiledStates) return;
     const left = this.#settings.budget.millisecondsLeft() - this.#cutOff;
-    if (left < factor * (this.#timeShare - left))
-      throw new NoCircuit("compiling needs more than its share of the time limit");
+    if (left < factor * (this.#timeShare - left)) throw new Exhausted("time");
   }
 
-  /** Whether the interpreter alone would have considerably more memory for its states than the compiled search had. */
-  #hasOverhead(search: BreadthFirstSearch): boolean {
-    const overhead = search.bytes - search.stateBytes + this.#interpreter.bytes;
-    return overhead > tuning.compiled.memory.overhead * this.#settings.budget.memoryBytes;
+  /** Whether the memory has ended the compiled search, and the interpreter alone would have considerably more of it. */
+  #isWorthHandingOver(search: BreadthFirstSearch, { reason, cause }: Unknown): boolean {
+    if (reason !== "memory" || cause === "unconfirmed" || search.hasLasso) return false;
+    const { overhead, packedState } = tuning.compiled.memory;
+    return search.overheadBytes(packedState) + this.#interpreter.bytes > overhead * this.#settings.budget.memoryBytes;
   }
 
   /** Returns the memory of the compiled search, which waits for its turn. While it is behind, it gives way to the
@@ -255,7 +317,7 @@ export class Race {
     const bytes = this.#compiled?.bytes ?? 0;
     const fits = 2 * this.#interpreter.bytes + bytes <= this.#settings.budget.memoryBytes;
     if (bytes === 0 || fits || this.#leader !== this.#interpreter) return bytes;
-    this.#explain(new NoCircuit(tooLarge));
+    this.#explain(new Exhausted("memory"));
     this.#discard();
     this.#resume();
     return 0;
@@ -263,19 +325,28 @@ export class Race {
 
   #discard(): void {
     this.#compiled?.removeFiles();
-    this.#compiled = null;
+    this.#compiled = this.#expansion = null;
+    this.#transcript.discard();
   }
 
   #explain(failure: NoCircuit): void {
-    if (failure instanceof Disagreement) {
-      const warning = engineDiagnostic("W630", { problem: failure.message }, noSpan);
-      if (globalThis.process?.env.TALUS_FAIL_ON_CONTRADICTION !== undefined) throw new InternalError(warning.message);
-      this.#tools.warn(warning);
-      this.#heard = null; // its reports were unreliable
-    } else if (this.#isForced && (this.#compiled?.compiledStates ?? 0) === 0)
-      this.#reporter.note(`The spec is not compiled: ${failure.message}.`);
-    else if (this.#leader !== this.#interpreter)
-      this.#reporter.note(`The interpreter takes over from the compiled search: ${failure.message}.`);
+    markPhase?.(`no circuit: ${failure.message}`);
+    if (!(failure instanceof Disagreement)) {
+      // more time does not help a circuit in which all states trap
+      const traps = failure instanceof Exhausted ? (this.#expansion?.obstacles ?? []) : [];
+      this.#obstacles = traps.length > 0 ? traps : [failure.obstacle];
+      return;
+    }
+    const warning = engineDiagnostic("W630", { problem: failure.message }, noSpan);
+    if (globalThis.process?.env.TALUS_FAIL_ON_CONTRADICTION !== undefined) throw new InternalError(warning.message);
+    this.#tools.warn(warning);
+    this.#heard = null; // its reports were unreliable
+  }
+
+  /** Until a circuit has run for a while, the search has seen too few levels for its speed. */
+  #qualified(forecast: Forecast): Forecast {
+    const isSettled = this.#isDiscarded || (this.#expansion?.searchSeconds ?? 0) >= tuning.compiled.settledAfter;
+    return isSettled ? forecast : { ...forecast, isProvisional: true };
   }
 
   /** While a search is behind, the leader's last progress stands for its own, so that no count goes back. */
@@ -284,7 +355,8 @@ export class Race {
       const search = searchOf();
       if (this.#hears(search)) {
         this.#lastProgress = progress;
-        this.#reporter.step(progress);
+        const { forecast } = progress;
+        this.#reporter.step(forecast == null ? progress : { ...progress, forecast: this.#qualified(forecast) });
       } else if (this.#lastProgress?.states !== undefined && progress.done !== true) {
         const { depth, done, states } = this.#lastProgress;
         const same = {

@@ -3,11 +3,13 @@
 // further variable, which each step of the circuit keeps equal to that expression.
 import type { Expr, Program, Variable, VariableId } from "../../../core/ir/ir.ts";
 import { mentionedVariables } from "../../../core/ir/mentioned-variables.ts";
+import type { WidePosition } from "../../../core/trace/hint-path.ts";
 import type { Value } from "../../../core/value/value.ts";
 import { close, type Part, unfoldFully } from "../../../frontend/config/part.ts";
 import { createEvaluator, EvaluationError, type Evaluator, isAbandoned } from "../../../semantics/evaluator/index.ts";
 import type { State } from "../../shared/states/expander.ts";
 import type { SearchTools } from "../../shared/states/search-tools.ts";
+import { Digits } from "./digits.ts";
 import { NoCircuit } from "./failures.ts";
 
 /** Its id follows those of the spec's variables. */
@@ -21,17 +23,20 @@ const noValue: Value = "(no value)";
 
 /**
  * What identifies a state: the variables that are not hidden, and the derived ones. An *extended* state has the values of
- * the spec's variables, followed by those of the derived ones. Precondition: the VIEW has no effect.
+ * the spec's variables, followed by those of the derived ones, and has NOTE(digits).
+ * Precondition: the VIEW has no effect.
  */
 export class View {
   /** The spec's variables that are not components of the VIEW. */
   readonly hidden: ReadonlySet<VariableId>;
   readonly derived: readonly DerivedVariable[];
+  readonly widePositions: readonly WidePosition[];
+  readonly digits: Digits;
   readonly #tools: SearchTools;
   /** An evaluator of its own warns of nothing: the search may never reach the state. */
   readonly #quiet: Evaluator;
 
-  constructor(tools: SearchTools) {
+  constructor(tools: SearchTools, widePositions: readonly WidePosition[]) {
     const { program, view } = tools.problem;
     const components = view === null ? [] : componentsOf(program, { expr: view.expr, frames: [] });
     const listed = new Set(components.flatMap(({ expr }) => (expr.kind === "variable" ? expr.variable : [])));
@@ -46,13 +51,15 @@ export class View {
         expr,
         reads: [...mentionedVariables(program, expr)],
       }));
+    this.widePositions = widePositions;
+    this.digits = new Digits([...program.variables, ...this.derived], widePositions);
     this.#tools = tools;
     this.#quiet = createEvaluator(program);
   }
 
-  /** Returns an extended state without its derived variables. */
+  /** Returns the state of the spec that an extended one stands for. */
   restrict(extended: State): State {
-    return this.derived.length === 0 ? extended : extended.slice(0, -this.derived.length);
+    return this.digits.decode(this.derived.length === 0 ? extended : extended.slice(0, -this.derived.length));
   }
 
   extend(state: State): State {
@@ -75,7 +82,7 @@ export class View {
   }
 
   #extend(state: State, instead: (error: EvaluationError) => Value): State {
-    if (this.derived.length === 0) return state;
+    if (this.derived.length === 0) return this.digits.encode(state);
     const values = this.derived.map(({ expr }) => {
       try {
         return this.#quiet.state(expr, state);
@@ -84,7 +91,7 @@ export class View {
         throw error;
       }
     });
-    return [...state, ...values];
+    return this.digits.encode([...state, ...values]);
   }
 }
 

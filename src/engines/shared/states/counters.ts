@@ -1,4 +1,5 @@
 import type { Span } from "../../../base/span.ts";
+import type { CircuitSample } from "../../../core/trace/hint-path.ts";
 
 /** How often an action was taken, and how often it led to a state that was new. */
 export interface ActionCount {
@@ -23,6 +24,13 @@ export interface Counts {
   readonly possible: readonly (number | null)[];
 }
 
+/** A reason why a search is not compiled. */
+export interface Obstacle {
+  readonly reason: string;
+  readonly span?: Span | undefined;
+  readonly remedy?: string | undefined;
+}
+
 /** What a search has counted; see TLC's last lines. */
 export interface SearchStatistics {
   readonly generated: number;
@@ -43,6 +51,10 @@ export interface SearchStatistics {
   readonly detectedPermutations?: number;
   /** Present if the compiled search has answered. */
   readonly compiled?: CompiledCounts;
+  /** Present if a long search was not compiled. */
+  readonly obstacles?: readonly Obstacle[];
+  /** On request, if a circuit was built: states that shorten the set-up of a later search. */
+  readonly sample?: CircuitSample;
   /** Of a search that continues after violations: their number, including those without a trace. */
   readonly violations?: number;
   /** The peak of its files. This and the next three are present if the search has used the disk. */

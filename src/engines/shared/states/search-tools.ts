@@ -28,6 +28,8 @@ export interface SearchTools {
   readonly warn: (warning: Diagnostic) => void;
   /** Evaluates something a second time, without repeating its Print output. */
   readonly muted: <T>(evaluate: () => T) => T;
+  /** Sends the output of Print elsewhere, until the returned function is called. Diversions nest. */
+  readonly divertOutput: (print: (text: string) => void) => () => void;
 }
 
 export interface ToolSettings extends Pick<EvaluatorOptions, "print" | "warn" | "salt" | "now" | "profiler"> {
@@ -65,6 +67,14 @@ export function searchTools(problem: Problem, settings: ToolSettings): SearchToo
       muteDepth--;
     }
   };
+  let { print } = settings;
+  const divertOutput: SearchTools["divertOutput"] = (instead) => {
+    const before = print;
+    print = instead;
+    return () => {
+      print = before;
+    };
+  };
   const evaluatorFor: SearchTools["evaluatorFor"] = (program, options) =>
     createEvaluator(program, {
       ...evaluatorOptions,
@@ -72,7 +82,7 @@ export function searchTools(problem: Problem, settings: ToolSettings): SearchToo
       // an evaluation with `reads` is repeated if it warns
       warn: options.reads === undefined ? (options.warn ?? settings.warn) : undefined,
       print: (text) => {
-        if (muteDepth === 0) settings.print?.(text);
+        if (muteDepth === 0) print?.(text);
       },
       writesFiles: () => muteDepth === 0 && settings.print !== undefined,
       interchange: interchangeOf(symmetry, comparesOrders && problem.liveness.length === 0, isDetected),
@@ -88,6 +98,7 @@ export function searchTools(problem: Problem, settings: ToolSettings): SearchToo
     isDetected,
     warn: (warning) => settings.warn?.(warning),
     muted,
+    divertOutput,
     identity: new StateIdentity(evaluator, problem.view, symmetry, fingerprints),
   };
 }

@@ -7,7 +7,7 @@ import type { HintPath, HintStep } from "../../../core/trace/hint-path.ts";
 import { spend, ticks, tuning } from "../../../runtime/index.ts";
 import { type Path, prefixesOf, type Step } from "../path.ts";
 import type { Stepper } from "../stepper.ts";
-import { fromHintValue, toHintValue } from "./hint-value.ts";
+import { fromHintValue, toHintValue } from "../../shared/states/hint-value.ts";
 
 type Signature = HintStep["action"];
 

@@ -42,7 +42,7 @@ function family(swaps: number) {
   return { tools, stateAt, rowAt: (i: number) => features.rowOf(stateAt(i)), hash };
 }
 
-describe.each([0, 5])("with %i swaps", (swaps) => {
+describe.each([0, 3, 5])("with %i swaps", (swaps) => {
   const { tools, stateAt, rowAt, hash } = family(swaps);
   test.each<[string, (i: number) => Hash]>([
     ["the compiled search", (i) => fingerprintOf(hash.of(rowAt(i)))],

@@ -4,7 +4,7 @@ import type { Problem } from "../../../../src/core/ir/ir.ts";
 import { Kernel, kernelCode } from "../../../../src/engines/bfs/compiled/kernel.ts";
 import { explore } from "../../../../src/engines/bfs/explore.ts";
 import { Budget, withWorkLimit } from "../../../../src/runtime/index.ts";
-import { silentReporter } from "../../../../src/semantics/verdict/report.ts";
+import { type StepProgress, silentReporter } from "../../../../src/semantics/verdict/report.ts";
 import { problemOf } from "../../../fuzz/problem-of.ts";
 import { withTuning } from "../../../override-tuning.ts";
 import { plainOptions } from "../plain-options.ts";
@@ -88,12 +88,16 @@ Next == \E i \in 1..5 : c' = [c EXCEPT ![i] = (@ + 1) % 6]`);
 test("the interpreter answers if the compiled search outgrows the memory", async () => {
   const bytes = vi.spyOn(Kernel.prototype, "bytes", "get").mockReturnValue(2 ** 30);
   onTestFinished(() => bytes.mockRestore());
-  const notes: string[] = [];
-  const reporter = { ...silentReporter, note: (text: string) => void notes.push(text) };
-  const options = { ...plainOptions, budget: new Budget({ memoryBytes: 2 ** 28 }), compile: "always" } as const;
-  const result = await withTuning({ "scheduler.slice": 0.002 }, () => explore(dials, options, reporter));
+  const onObstacles = vi.fn();
+  const options = {
+    ...plainOptions,
+    budget: new Budget({ memoryBytes: 2 ** 28 }),
+    compile: "always",
+    onObstacles,
+  } as const;
+  const result = await withTuning({ "scheduler.slice": 0.002 }, () => explore(dials, options, silentReporter));
   expect(visible(result)).toEqual(visible(await explore(dials, plainOptions, silentReporter)));
-  expect(notes).toEqual([expect.stringContaining("compiling needs too much memory")]);
+  expect(onObstacles.mock.calls).toMatchObject([[[{ reason: "compiling needs too much memory" }]]]);
 });
 
 test("the sample of the cross-check does not depend on the number of workers", async () => {
@@ -103,4 +107,32 @@ test("the sample of the cross-check does not depend on the number of workers", a
   const alone = await sampleOf(1);
   expect(alone).toBeGreaterThan(50);
   expect(await sampleOf(16)).toBe(alone);
+});
+
+test("a costly constant does not keep an interpreted invariant from holding", async () => {
+  const problem = model(
+    String.raw`VARIABLE x
+Top == Cardinality({S \in SUBSET (1..12) : Cardinality(S) = 11})
+Init == x = 0
+Next == x' = (x + 1) % 12
+Inv == x < Top`,
+    "INVARIANT Inv",
+  );
+  const overrides = { "compiled.encoding.maxInvariant": 0, "budgets.speculation": 0.001 };
+  expect(await expectSameSearch(problem, {}, "", overrides)).toBe(12);
+});
+
+test("a compiled search that has outgrown the memory leaves its depth to an interpreter that is interrupted", async () => {
+  const [interrupt, reached] = [new AbortController(), { depth: 0 }];
+  const bytes = vi.spyOn(Kernel.prototype, "bytes", "get").mockImplementation(() => (reached.depth < 12 ? 0 : 2 ** 30));
+  onTestFinished(() => bytes.mockRestore());
+  const reporter = { ...silentReporter, step: ({ depth }: StepProgress) => void Object.assign(reached, { depth }) };
+  const budget = new Budget({ memoryBytes: 2 ** 28, signal: interrupt.signal });
+  const options = { ...plainOptions, budget, compile: "always", onObstacles: () => interrupt.abort() } as const;
+  const { findings } = await withTuning({ "scheduler.slice": 0.002 }, () => explore(dials, options, reporter));
+  expect(findings).toMatchObject([{ kind: "unknown", reason: "interrupted" }]);
+  expect(findings[0]).toHaveProperty(
+    "depth",
+    expect.toSatisfy((depth: number) => depth >= 12),
+  );
 });

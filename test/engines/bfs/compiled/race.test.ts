@@ -3,6 +3,7 @@ import type { Problem } from "../../../../src/core/ir/ir.ts";
 import { DiskFolder } from "../../../../src/engines/bfs/disk/disk-folder.node.ts";
 import { explore } from "../../../../src/engines/bfs/explore.ts";
 import type { ExploreOptions } from "../../../../src/engines/bfs/explore-options.ts";
+import type { Obstacle } from "../../../../src/engines/shared/states/counters.ts";
 import { Budget, spend, ticksPerSecond, workwatch } from "../../../../src/runtime/index.ts";
 import { type GoesOn, type StepProgress, silentReporter } from "../../../../src/semantics/verdict/report.ts";
 import { problemOf } from "../../../fuzz/problem-of.ts";
@@ -33,6 +34,7 @@ const early: Overrides = {
   "compiled.minTurn.first": 0.01,
   "compiled.minTurn.later": 0.005,
   "compiled.walks.min": 0.005,
+  "compiled.noteDelay": 0.1,
 };
 
 async function search(problem: Problem, options: Partial<ExploreOptions> = {}, overrides = early) {
@@ -44,9 +46,11 @@ async function search(problem: Problem, options: Partial<ExploreOptions> = {}, o
     note: (text: string) => void notes.push(text),
   };
   const worked = workwatch();
-  const all = { ...plainOptions, compile: "auto", learning: "off", ...options } as const;
+  const obstacles: Obstacle[] = [];
+  const onObstacles = (found: readonly Obstacle[]) => void obstacles.push(...found);
+  const all = { ...plainOptions, compile: "auto", learning: "off", onObstacles, ...options } as const;
   const result = await withTuning(overrides, () => explore(problem, all, reporter));
-  return { result, progress, notes, work: worked(), byKernel: result.stats.compiledStates };
+  return { result, progress, notes, obstacles, work: worked(), byKernel: result.stats.compiledStates };
 }
 
 const interpreted = (problem: Problem, options = {}) => search(problem, { ...options, compile: "never" });
@@ -83,6 +87,7 @@ test("a search in which every state traps costs only its share", async () => {
   const [raced, alone] = [await search(problem), await interpreted(problem)];
   expect(visible(raced.result)).toEqual(visible(alone.result));
   expect(raced.byKernel).toBeUndefined();
+  expect(raced.obstacles).toMatchObject([{ reason: expect.stringMatching(/^most states are interpreted/) }]);
   expect(raced.work / alone.work).toBeGreaterThan(1.02);
   expect(raced.work / alone.work).toBeLessThan(1.5);
 });
@@ -96,6 +101,10 @@ test("a compiled search that is still behind after its share of the time limit i
   onTestFinished(() => clock.mockRestore());
   const givenUp = await timed();
   expect([compiled.byKernel, givenUp.byKernel]).toEqual([expect.any(Number), undefined]);
+  expect([compiled.obstacles, givenUp.obstacles]).toMatchObject([
+    [],
+    [{ remedy: expect.stringContaining("time limit") }],
+  ]);
   expect(visible(givenUp.result)).toEqual(visible(compiled.result));
 });
 
@@ -131,16 +140,22 @@ Next == \E i, j \in 1..15 : a + i > b + j /\ a' = i /\ b' = j /\ UNCHANGED <<c, 
   expect([result.stats.searchDepth, byKernel]).toEqual([1, 15 ** 3]);
 });
 
-test("the interpreter goes on where a variable outgrows the circuit", async () => {
+test("where a variable outgrows the circuit, the interpreter goes on, or the search starts again with digits", async () => {
   const problem = counters(
     String.raw`Next == Raise /\ n' = IF c[1] + c[2] + c[3] + c[4] > 18 THEN 6 * c[5] + c[6] ELSE 0`,
     "NEXT Next",
   );
-  const raced = await search(problem, {}, { ...early, "compiled.maxLabels": 20, "compiled.walks.maxSteps": 1 });
+  const outgrown = { ...early, "compiled.maxLabels": 20, "compiled.walks.maxSteps": 1 };
+  const raced = await search(problem, {}, { ...outgrown, "compiled.digits.restarts": 0 });
   expect(visible(raced.result)).toEqual(visible((await interpreted(problem)).result));
-  expect(raced.notes).toEqual(["The interpreter takes over from the compiled search: n has too many values."]);
-  const levels = raced.progress.filter(({ done }) => done).map(({ depth }) => depth);
-  expect(levels).toEqual([...new Set(levels)]);
+  expect(raced.obstacles).toMatchObject([{ reason: "n has too many values" }]);
+  const restarted = await search(problem, {}, outgrown);
+  expect(visible(restarted.result)).toEqual(visible(raced.result));
+  expect([restarted.obstacles, restarted.byKernel]).toEqual([[], expect.any(Number)]);
+  for (const { progress } of [raced, restarted]) {
+    const levels = progress.filter(({ done }) => done).map(({ depth }) => depth);
+    expect(levels).toEqual([...new Set(levels)]);
+  }
 });
 
 test("each violated check is reported once, by the search that finds it", async () => {
@@ -178,19 +193,68 @@ test("the compiled search spills, and rebuilds its trace from the disk", async (
 test("without WebAssembly, the interpreter answers", async () => {
   vi.stubGlobal("WebAssembly", undefined);
   onTestFinished(() => void vi.unstubAllGlobals());
-  const { result, notes, byKernel } = await search(counters(), { compile: "always", depth: 3 });
+  const { result, obstacles, byKernel } = await search(counters(), { compile: "always", depth: 3 });
   expect([result.stats.distinct, byKernel]).toEqual([84, undefined]);
-  expect(notes).toEqual([expect.stringMatching(/^The spec is not compiled: WebAssembly failed/)]);
+  expect(obstacles).toEqual([{ reason: expect.stringMatching(/^WebAssembly failed/) }]);
 });
 
 test.each([
-  ["I == PrintT(n)", "INVARIANT I", {}, "the spec has an effect"],
-  ['C == TLCGet("level") < 3', "CONSTRAINT C", {}, "the spec has an effect"],
-  ['V == <<c, TLCGet("level")>>', "VIEW V", {}, "the spec has an effect"],
-  [String.raw`Next == Plain \cdot Plain`, "NEXT Next", {}, "the spec composes actions"],
-  ['P == <>(TLCGet("level") = 2)', "PROPERTY P", {}, "the spec has an effect"],
-  ["", "", { maxViolations: 2 }, "the search reports every violation"],
-])("%s %s %j is left to the interpreter", async (definitions, config, options, reason) => {
-  const { notes, byKernel } = await search(counters(definitions, config), { compile: "always", depth: 2, ...options });
-  expect([notes[0], byKernel]).toEqual([expect.stringContaining(`The spec is not compiled: ${reason}`), undefined]);
+  ["C == PrintT(n)", "CONSTRAINT C", {}, ["PrintT is in a constraint"]],
+  ['C == TLCGet("level") + n < 3', "CONSTRAINT C", {}, ['TLCGet("level") is read outside a bound']],
+  ['V == <<c, TLCGet("level")>>', "VIEW V", {}, ['TLCGet("level") is read outside a bound']],
+  [String.raw`Next == Plain \cdot Plain`, "NEXT Next", {}, [String.raw`\cdot composes actions`]],
+  ['P == <>(TLCGet("level") = 2)', "PROPERTY P", {}, ['TLCGet("level")']],
+  ['C == TLCGet("level") < 3 P == <>(n = 0)', "CONSTRAINT C PROPERTY P", {}, ['TLCGet("level")']],
+  [
+    String.raw`I == RandomElement({n}) = 0 /\ TLCGet("distinct") > 0`,
+    "INVARIANT I",
+    { maxViolations: 2 },
+    ["the search reports every violation", "RandomElement is random", 'TLCGet("distinct") reads'],
+  ],
+])("%s %s %j is left to the interpreter", async (definitions, config, options, reasons) => {
+  const { obstacles, byKernel } = await search(counters(definitions, config), {
+    compile: "always",
+    depth: 2,
+    ...options,
+  });
+  expect(obstacles.map(({ reason }) => reason)).toEqual(reasons.map((reason) => expect.stringContaining(reason)));
+  expect(byKernel).toBeUndefined();
+});
+
+test("only a long search says why it is not compiled", async () => {
+  const problem = counters('C == TLCGet("generated") > 0', "CONSTRAINT C");
+  const [short, long] = [await search(problem, { depth: 3 }), await search(problem, { depth: 12 })];
+  expect([short.obstacles.length, long.obstacles.length]).toEqual([0, 1]);
+});
+
+const printing = String.raw`Next == Raise /\ n' = (IF c[1] = c[2] /\ c[3] + c[4] + c[5] = 7 /\ c[6] = 2 THEN Print(c, 0) ELSE 0)`;
+
+test.each<[string, string, Overrides]>([
+  ["takes over", printing, {}],
+  ["is discarded while it leads", printing, { "compiled.maxKeptLines": 100 }],
+  ["stays behind", String.raw`Next == c[1] + c[2] < 2 /\ PrintT(c) /\ Plain`, {}],
+])("each line of Print appears once, in its order, if the compiled search %s", async (name, next, overrides) => {
+  const problem = counters(next, "NEXT Next");
+  const [raced, alone] = [await search(problem, {}, { ...early, ...overrides }), await interpreted(problem)];
+  expect(raced.notes).toEqual(alone.notes);
+  expect(raced.notes.length).toBeGreaterThan(0);
+  expect([raced.progress.some(({ search }) => search === "compiled"), raced.byKernel !== undefined]).toEqual([
+    name !== "stays behind",
+    name === "takes over",
+  ]);
+});
+
+test("the forecast is provisional until the circuit has run for a while, and is renewed within a level", async () => {
+  const overrides = { ...early, "scheduler.slice": 0.002, progress: 0.002, "compiled.batchStates": 64 };
+  const forecasts = async (settledAfter: number) =>
+    (await search(counters(), {}, { ...overrides, "compiled.settledAfter": settledAfter })).progress.filter(
+      ({ forecast }) => forecast != null,
+    );
+  const [soon, late] = [await forecasts(0.01), await forecasts(5)];
+  expect([soon[0], soon.at(-1), late.at(-1)].map((one) => one?.forecast?.isProvisional)).toEqual([
+    true,
+    undefined,
+    true,
+  ]);
+  expect(soon.some(({ done, search }) => done === false && search === "compiled")).toBe(true);
 });

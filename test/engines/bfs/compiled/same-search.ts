@@ -27,10 +27,11 @@ export function compiledSearch(
   problem: Problem,
   options: Partial<ExploreOptions> = {},
   overrides: Overrides = {},
+  reporter = silentReporter,
 ): Promise<ExploreResult> {
   const threads = { startKernelThread, eagerThreads: (options.workers ?? 1) > 1 };
   const all = { ...plainOptions, ...threads, compile: "always", ...options } as const;
-  return withTuning({ ...thorough, ...overrides }, () => explore(problem, all, silentReporter));
+  return withTuning({ ...thorough, ...overrides }, () => explore(problem, all, reporter));
 }
 
 /** Returns the number of states that the kernel has expanded. */
@@ -40,8 +41,11 @@ export async function expectSameSearch(
   text = "",
   overrides: Overrides = {},
 ): Promise<number> {
-  const interpreted = await explore(problem, { ...plainOptions, ...options, workers: 1 }, silentReporter);
-  const compiled = await compiledSearch(problem, options, overrides);
+  const [expected, printed]: string[][] = [[], []];
+  const into = (lines: string[]) => ({ ...silentReporter, note: (line: string) => void lines.push(line) });
+  const interpreted = await explore(problem, { ...plainOptions, ...options, workers: 1 }, into(expected));
+  const compiled = await compiledSearch(problem, options, overrides, into(printed));
   expect(visible(compiled), text).toEqual(visible(interpreted));
+  expect(printed, text).toEqual(expected);
   return compiled.stats.compiledStates ?? 0;
 }

@@ -6,6 +6,7 @@ import { unsupportedConstruct } from "../../../../semantics/evaluator/index.ts";
 import type { Check, Problem, VariableId } from "../../../../core/ir/ir.ts";
 import { reaches } from "../../../../core/ir/reaches.ts";
 import { abandonAfter, tuning } from "../../../../runtime/index.ts";
+import type { Obstacle } from "../../../shared/states/counters.ts";
 import { exactDifference, wordsOf } from "../feature-hash.ts";
 import type { Row } from "../features.ts";
 import * as format from "../format.ts";
@@ -28,6 +29,8 @@ export interface Circuit {
   readonly witnesses: readonly Row[];
   /** The invariants that it does not check. */
   readonly interpreted: readonly Check[];
+  /** The parts of Next that always trap. */
+  readonly refusals: readonly Obstacle[];
 }
 
 export const keyOfAction = ({ name, span }: ActionName): string => `${name} ${span.file} ${span.start}`;
@@ -55,8 +58,10 @@ export function* buildCircuit(request: CircuitRequest): Generator<Instances, Cir
   const instances = encoder.instancesOf(problem.next);
   const numbered: NumberedStep[] = [];
   for (const [done, instance] of instances.entries()) {
-    yield { done, left: instances.length - done };
-    for (const step of encoder.encode(instance)) numbered.push({ ...step, action: numberOf(step.action) });
+    const progress = { done, left: instances.length - done };
+    yield progress;
+    for (const step of yield* encoder.encode(instance, progress))
+      numbered.push({ ...step, action: numberOf(step.action) });
   }
   const steps = ofNext.programOfSteps(numbered, encoder.traps);
 
@@ -68,6 +73,7 @@ export function* buildCircuit(request: CircuitRequest): Generator<Instances, Cir
     actions,
     witnesses,
     interpreted: [...request.interpreted],
+    refusals: encoder.refusals,
   };
 }
 

@@ -8,8 +8,8 @@ import type { Machine } from "../../../../../encodings/tla/index.ts";
 import { equal } from "../../../../../encodings/tla/values/equal.ts";
 import type { Expr } from "../../../../core/ir/ir.ts";
 import { nodeKind, not, type Term, type TermTable, TRUE } from "../../../../solver/term/term-table.ts";
-import type { Domains } from "../../../../../encodings/finite-domains/domains.ts";
-import { SymbolicState } from "../../../../../encodings/finite-domains/symbolic-state.ts";
+import type { Features } from "../features.ts";
+import { CircuitState } from "./circuit-state.ts";
 import { coneOf, operandsOf } from "./cone.ts";
 import type { Trap } from "./list-steps.ts";
 
@@ -19,13 +19,13 @@ type Builtin = Extract<Expr, { kind: "builtin" }>;
  *  the variables have uniform types, so that `x' = x` cannot fail. */
 export class EdgeFailures {
   readonly #terms: TermTable;
-  readonly #target: SymbolicState;
+  readonly #target: CircuitState;
   /** Their terms depend on the target. */
   readonly #failures: Trap[] = [];
 
-  constructor(machine: Machine, domains: Domains) {
+  constructor(machine: Machine, features: Features) {
     this.#terms = machine.m.terms;
-    this.#target = new SymbolicState(machine, domains);
+    this.#target = new CircuitState(machine, features);
   }
 
   /** They hold at least in the states in which the evaluation fails for some target. */

@@ -66,13 +66,14 @@ const bitOf = ({ bits }: AtomPlan, atom: number): number => bits[atom]?.bit ?? -
 
 function* encodeFairSteps({ problem, features }: CircuitRequest, plan: AtomPlan, encoder: PruningEncoder): Encoding {
   if (!features.domains.roots.every(hasUniformTypes)) return null;
-  const onEdges = new EdgeFailures(encoder.machine, features.domains);
+  const onEdges = new EdgeFailures(encoder.machine, features);
   const steps = new StepEncoder({ ...problem, checks: [] }, encoder, features, onEdges.around);
   const numbered: NumberedStep[] = [];
   for (const [enabled, taken] of plan.steps)
     for (const instance of steps.instancesOf(plan.formulas.translator.atoms[taken].expr)) {
       yield noInstances;
-      for (const step of steps.encode(instance)) numbered.push({ ...step, action: bitOf(plan, enabled), ways: [] });
+      for (const step of yield* steps.encode(instance, noInstances))
+        numbered.push({ ...step, action: bitOf(plan, enabled), ways: [] });
     }
   return encoder.programOfSteps(numbered, [...steps.traps, ...onEdges.traps]);
 }

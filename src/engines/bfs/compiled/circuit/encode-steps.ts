@@ -18,13 +18,15 @@ import { checksOf } from "../../../../core/ir/checks-of.ts";
 import type { Expr, Problem } from "../../../../core/ir/ir.ts";
 import { FALSE, not, type Term, TRUE } from "../../../../solver/term/term-table.ts";
 import { absent, type Slot } from "../../../../../encodings/finite-domains/domains.ts";
-import { SymbolicState, type Update } from "../../../../../encodings/finite-domains/symbolic-state.ts";
+import type { Update } from "../../../../../encodings/finite-domains/symbolic-state.ts";
+import type { Obstacle } from "../../../shared/states/counters.ts";
 import type { Features } from "../features.ts";
+import type { Instances } from "./circuit-request.ts";
+import { CircuitState } from "./circuit-state.ts";
 import { type Count, maxBits } from "./counts.ts";
 import { encodeChecks } from "./encode-checks.ts";
 import type { PruningEncoder } from "./encoder.ts";
-import { type ActionName, type Instance, StepLister, type Trap } from "./list-steps.ts";
-import { unlessRefused } from "./is-refusal.ts";
+import { type ActionName, type Instance, type Part, StepLister, type Trap } from "./list-steps.ts";
 import { substitution } from "./substitution.ts";
 
 /** One way through Next. Every choice is listed, so it has no inputs besides the state. */
@@ -44,14 +46,14 @@ export interface GuardedStep {
 type StepChecks = (successor: Update["writes"]) => readonly Term[];
 
 /** Returns the values of the spec's variables, without the derived ones. */
-export const variablesOf = ({ program }: Machine, { values }: SymbolicState): readonly Sym[] =>
+export const variablesOf = ({ program }: Machine, { values }: CircuitState): readonly Sym[] =>
   values.slice(0, program.variables.length);
 
 /** Encodes the steps of actions, one instance at a time. */
 export class StepEncoder {
   readonly #encoder: PruningEncoder;
   readonly #machine: Machine;
-  readonly #state: SymbolicState;
+  readonly #state: CircuitState;
   readonly #current: readonly Sym[];
   readonly #features: Features;
   readonly #lister: StepLister;
@@ -82,13 +84,27 @@ export class StepEncoder {
     return this.#lister.instancesOf(action);
   }
 
-  /** Returns the steps of an instance, in the order of the explicit evaluator. */
-  encode(instance: Instance): readonly GuardedStep[] {
-    const steps = instance().flatMap((outcome) => {
-      const step = unlessRefused(() => this.#stepOf(outcome));
+  /** The causes of the traps that a reachable state may meet, other than errors of the spec. */
+  get refusals(): readonly Obstacle[] {
+    return this.#lister.refusals;
+  }
+
+  /** Returns the steps of an instance, in the order of the explicit evaluator. It yields `progress` between its parts. */
+  *encode(instance: Instance, progress: Instances): Generator<Instances, readonly GuardedStep[]> {
+    const steps: GuardedStep[] = [];
+    const open: Part[] = instance().toReversed();
+    for (let part = open.pop(); part !== undefined; part = open.pop()) {
+      if (typeof part === "function") {
+        this.#encoder.requireUsable();
+        yield progress;
+        for (const inner of part().toReversed()) open.push(inner);
+        continue;
+      }
+      const outcome = part;
+      const step = this.#lister.unlessRefused(() => this.#stepOf(outcome));
       if (step === undefined) this.#traps.push({ path: outcome.path, term: TRUE });
-      return step ?? [];
-    });
+      else if (step !== null) steps.push(step);
+    }
     this.#encoder.requireUsable();
     return steps;
   }
@@ -152,7 +168,7 @@ export class StepEncoder {
     const [properties, constraints] = [checksOf(problem, "required", "step"), checksOf(problem, "restriction", "step")];
     if (properties.length + constraints.length === 0) return () => [FALSE, FALSE];
     const [machine, state] = [this.#machine, this.#state];
-    const next = new SymbolicState(machine, this.#features.domains);
+    const next = new CircuitState(machine, this.#features);
     const { isExcluded, isWrong } = encodeChecks(
       machine,
       properties,

@@ -4,9 +4,9 @@ import { type Machine, Unsupported } from "../../../../../encodings/tla/index.ts
 import { emptyPath, type Path } from "../../../../../encodings/tla/path.ts";
 import { mostComposites } from "../../../../../encodings/unrolling/create-machine.ts";
 import { noSpan } from "../../../../base/span.ts";
-import { SymbolicState } from "../../../../../encodings/finite-domains/symbolic-state.ts";
 import type { Row } from "../features.ts";
 import type { CircuitRequest } from "./circuit-request.ts";
+import { CircuitState } from "./circuit-state.ts";
 import { gatesOf } from "./gates.ts";
 import type { Trap } from "./list-steps.ts";
 import { type NumberedStep, type Statement, statementsOf } from "./statements.ts";
@@ -16,7 +16,7 @@ import { type Program, writeProgram } from "./write-program.ts";
 /** A symbolic evaluator with an arbitrary state. */
 export class Encoder {
   readonly machine: Machine;
-  readonly state: SymbolicState;
+  readonly state: CircuitState;
   readonly #request: CircuitRequest;
 
   constructor(request: CircuitRequest) {
@@ -24,15 +24,16 @@ export class Encoder {
     this.machine = proofMachine(problem.program, { composites: mostComposites, outcomes: Infinity });
     this.machine.exchanges = exchanges;
     this.machine.mayWarn = mayWarn;
-    this.state = new SymbolicState(this.machine, features.domains);
+    this.machine.failsAtPrint = true;
+    this.state = new CircuitState(this.machine, features);
     this.#request = request;
   }
 
   /** Throws `Unsupported` if the encoding so far cannot become a program. */
   requireUsable(): void {
     const { m, omitsErrors, omissions } = this.machine;
-    if (omitsErrors || omissions.length > 0) throw new Unsupported("its encoding may omit a value or an error", noSpan);
-    if (m.terms.size > this.#request.maxTerms) throw new Unsupported("its circuit is too large", noSpan);
+    if (omitsErrors || omissions.length > 0) throw new Unsupported("the encoding may omit a value or an error", noSpan);
+    if (m.terms.size > this.#request.maxTerms) throw new Unsupported("the circuit needs too much memory", noSpan);
   }
 
   programOf(statements: readonly Statement[]): Program {

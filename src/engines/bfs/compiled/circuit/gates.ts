@@ -2,8 +2,8 @@
 import { Unsupported } from "../../../../../encodings/tla/index.ts";
 import { noSpan } from "../../../../base/span.ts";
 import { nodeKind, type Term, type TermTable } from "../../../../solver/term/term-table.ts";
-import type { SymbolicState } from "../../../../../encodings/finite-domains/symbolic-state.ts";
 import type { Features } from "../features.ts";
+import type { CircuitState } from "./circuit-state.ts";
 import { coneOf, operandsOf } from "./cone.ts";
 
 /** An and-inverter graph. A literal is twice a node, plus 1 if it is negated. Node 0 is TRUE, node f + 1 is feature f,
@@ -17,7 +17,7 @@ export interface Gates {
 }
 
 /** Throws `Unsupported` if a root depends on anything but the state. */
-export function gatesOf(terms: TermTable, state: SymbolicState, features: Features, roots: Iterable<Term>): Gates {
+export function gatesOf(terms: TermTable, state: CircuitState, features: Features, roots: Iterable<Term>): Gates {
   const firstGate = features.all.length + 1;
   const left = Array<number>(firstGate).fill(0);
   const right = Array<number>(firstGate).fill(0);

@@ -3,8 +3,8 @@
 import type { Machine } from "../../../../../encodings/tla/index.ts";
 import { spend } from "../../../../runtime/index.ts";
 import { nodeKind, type Term, type TermTable } from "../../../../solver/term/term-table.ts";
-import type { SymbolicState } from "../../../../../encodings/finite-domains/symbolic-state.ts";
 import type { Features, Row } from "../features.ts";
+import type { CircuitState } from "./circuit-state.ts";
 import { operandsOf } from "./cone.ts";
 
 /** Evaluates terms in a sample of states, with one bit for each state. */
@@ -12,7 +12,7 @@ export class Witnesses {
   /** The conditions that the encoding has taken to be false. A state in which one holds has to trap. */
   readonly assumedFalse = new Set<Term>();
   readonly #terms: TermTable;
-  readonly #atoms: SymbolicState["atoms"];
+  readonly #atoms: CircuitState["atoms"];
   readonly #features: Features;
   readonly #rows: readonly Row[];
   /** The states that have each feature, and those in which each node is true. */
@@ -24,7 +24,7 @@ export class Witnesses {
   readonly #found = new Map<Term, number>();
 
   /** Precondition: there is a row. */
-  constructor(terms: TermTable, { atoms }: SymbolicState, features: Features, rows: readonly Row[]) {
+  constructor(terms: TermTable, { atoms }: CircuitState, features: Features, rows: readonly Row[]) {
     const words = Math.ceil(rows.length / 32);
     this.#terms = terms;
     this.#atoms = atoms;

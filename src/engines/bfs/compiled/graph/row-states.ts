@@ -54,7 +54,7 @@ export class RowStates implements GraphStates {
       this.#rowBytes += 8 * row.length;
     }
     const row = this.#readerAfter(marks[nearest]).rowAt((node - firstNode) % statesPerMark);
-    values.splice(0, Infinity, ...this.#features.decode(row));
+    values.splice(0, Infinity, ...this.#features.view.restrict(this.#features.decode(row)));
   }
 
   /** One thread numbers the states, in the order of the queue. */

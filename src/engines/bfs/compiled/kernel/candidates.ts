@@ -14,7 +14,7 @@ import {
   stepWords,
 } from "../format.ts";
 import { isTrapped, setEnd } from "./batch.ts";
-import { exactKeys, features, listsEdges, word } from "./circuit.ts";
+import { exactKeys, excludesAll, features, listsEdges, word } from "./circuit.ts";
 import { addEdge, endEdges } from "./edges.ts";
 import { fingerprintOf, flipInPredecessor, resetPredecessor } from "./fingerprint.ts";
 import { Region } from "./region.ts";
@@ -130,6 +130,10 @@ function addSuccessors(lane: u32, parent: u32): void {
   for (let offset = firstStepOf(lane); offset !== 0; ) {
     const step = changetype<Step>(records + offset);
     offset = step.next;
+    if (excludesAll) {
+      if (!isRepeated(predecessor ^ step.difference)) exclude(addCandidate(step, parent, records));
+      continue;
+    }
     // a state that only an excluded step has reached is not in the queue
     if (step.isExcluded) exclude(addCandidate(step, parent, records));
     else if (step.difference !== 0 && !isRepeated(predecessor ^ step.difference)) addCandidate(step, parent, records);

@@ -6,6 +6,7 @@ import {
   checksDeadlockField,
   checksKnownField,
   exactKeysAtField,
+  excludesAllField,
   featuresField,
   keepsExcludedField,
   keyBytesField,
@@ -25,6 +26,7 @@ export let actions: u32 = 0;
 export let checksDeadlock: bool = false;
 export let checksKnown: bool = false;
 export let keepsExcluded: bool = false;
+export let excludesAll: bool = false;
 export let keyBytes: usize = 0;
 export let listsEdges: bool = false;
 export let stateWords: u32 = 0;
@@ -60,6 +62,7 @@ export function openCircuit(at: usize): void {
   checksDeadlock = word(at, checksDeadlockField) !== 0;
   checksKnown = word(at, checksKnownField) !== 0;
   keepsExcluded = word(at, keepsExcludedField) !== 0;
+  excludesAll = word(at, excludesAllField) !== 0;
   keyBytes = word(at, keyBytesField);
   listsEdges = word(at, listsEdgesField) !== 0;
   stateWords = word(at, stateWordsField);

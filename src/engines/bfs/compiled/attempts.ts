@@ -1,0 +1,31 @@
+// A compiled search may have to start again: with integers in another form, or without a sample that has misled it.
+import type { CircuitSample, WidePosition } from "../../../core/trace/hint-path.ts";
+import { tuning } from "../../../runtime/index.ts";
+import type { SearchTools } from "../../shared/states/search-tools.ts";
+import { NeedsDigits } from "./digits.ts";
+import { CompilerBug, Disagreement, Exhausted, type NoCircuit } from "./failures.ts";
+import { firstState } from "./feature-tools.ts";
+import { isSampleOf } from "./sample.ts";
+
+/** What a compiled search knows when it starts. */
+export interface Attempt {
+  readonly wide: readonly WidePosition[];
+  readonly sample: CircuitSample | undefined;
+  readonly restartsLeft: number;
+}
+
+/** Ignores a sample that is from another model. Throws `NoCircuit`. */
+export function firstAttempt(tools: SearchTools, given?: CircuitSample): Attempt {
+  const sample = given && isSampleOf(tools.problem.program, firstState(tools), given) ? given : undefined;
+  return { wide: sample?.wide ?? [], sample, restartsLeft: tuning.compiled.digits.restarts };
+}
+
+/** Returns the attempt that follows a failure; null if the interpreter has to answer. */
+export function nextAttempt({ wide, sample, restartsLeft }: Attempt, failure: NoCircuit): Attempt | null {
+  // the cross-check compares only reachable states, so its failure is not the sample's fault
+  const isRefuted = failure instanceof Disagreement && !(failure instanceof CompilerBug);
+  if (isRefuted || failure instanceof Exhausted) return null;
+  if (sample !== undefined) return { wide: [], sample: undefined, restartsLeft };
+  if (!(failure instanceof NeedsDigits) || restartsLeft === 0) return null;
+  return { wide: [...wide, ...failure.positions], sample, restartsLeft: restartsLeft - 1 };
+}

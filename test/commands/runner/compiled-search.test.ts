@@ -1,0 +1,93 @@
+// What the commands pass to a compiled search, and what they say about it.
+import { expect, onTestFinished, test, vi } from "vitest";
+import { check } from "../../../src/commands/api/check.ts";
+import { explore } from "../../../src/commands/api/explore.ts";
+import { hintsInMemory } from "../../../src/commands/api/hint-stores.ts";
+import { toJson } from "../../../src/commands/report/index.ts";
+import { parseHints } from "../../../src/commands/stages/hints/parse-hints.ts";
+import { maxBytes, printHints } from "../../../src/commands/stages/hints/print-hints.ts";
+import { Compiler } from "../../../src/engines/bfs/compiled/compiler.ts";
+import { LookAhead } from "../../../src/engines/bfs/compiled/look-ahead.ts";
+import { withTuning } from "../../override-tuning.ts";
+import { modelOfLines } from "../../soundness/model-of-lines.ts";
+
+const dials = (config: string, ...more: readonly string[]) =>
+  modelOfLines(
+    [
+      "VARIABLE c",
+      String.raw`Init == c = [i \in 1..5 |-> 0]`,
+      String.raw`Next == \E i \in 1..5 : c' = [c EXCEPT ![i] = (@ + 1) % 6]`,
+      ...more,
+    ],
+    `INIT Init NEXT Next ${config}`,
+  );
+
+const forced = { compile: "always", workers: 1 } as const;
+
+function spyOnWalks() {
+  const walks = vi.spyOn(LookAhead.prototype, "walk");
+  onTestFinished(() => walks.mockRestore());
+  return walks;
+}
+
+test("the note gives the place of each obstacle in the user's module, and the JSON has them too", async () => {
+  const model = dials("CONSTRAINT Few", String.raw`Few == TLCGet("distinct") < 9 /\ RandomElement({TRUE})`);
+  const onNote = vi.fn();
+  const { notCompiled } = toJson(await explore(model, { ...forced, onNote }));
+  expect(notCompiled).toEqual([
+    {
+      reason: expect.stringMatching(/^TLCGet\("distinct"\)/),
+      place: expect.stringMatching(/:8$/),
+      remedy: "remove it",
+    },
+    { reason: "RandomElement is random", place: expect.stringMatching(/:34$/), remedy: expect.any(String) },
+  ]);
+  expect(onNote.mock.calls).toEqual([
+    [expect.stringMatching(/^The search is not compiled.*\n.*:8: TLCGet.*\n.*:34: R/)],
+  ]);
+});
+
+test("a choice without an encoding is named, if all states trap", async () => {
+  const model = modelOfLines(
+    ["VARIABLE x", "Init == x = 0", String.raw`Next == \E f \in [1..15 -> {0, 1}] : x' = (x + f[1]) % 12`],
+    "INIT Init NEXT Next",
+  );
+  const early = { "compiled.loan.delay": 0.01, "compiled.minTurn.first": 0.01, "compiled.noteDelay": 0.1 };
+  const { notCompiled } = toJson(await withTuning(early, () => explore(model, { workers: 1 })));
+  expect(notCompiled).toMatchObject([
+    { reason: expect.stringMatching(/^most states/), place: expect.stringMatching(/:18$/) },
+  ]);
+});
+
+test.each([
+  ["explore", explore],
+  ["check", (...[model, options]: Parameters<typeof explore>) => check(model, { ...options, engines: ["explore"] })],
+])("with hints, the second run of %s takes no walks, and gives the same answer", async (_, command) => {
+  const hints = hintsInMemory();
+  const first = await command(dials(""), { ...forced, hints });
+  expect(parseHints(hints.read() ?? "").sample?.variables).toEqual(["c"]);
+  const walks = spyOnWalks();
+  const second = await explore(dials(""), { ...forced, hints });
+  expect([second.verdict, second.warnings, second.stats.distinct]).toEqual([first.verdict, first.warnings, 6 ** 5]);
+  expect([second.stats.circuits, walks.mock.calls]).toEqual([1, []]);
+});
+
+test("the search for a premise gets the sample of the main search", async () => {
+  const model = dials("INVARIANT Inv", "Inv == c[1] + c[2] > 10 => c[3] = 0");
+  const walks = spyOnWalks();
+  await explore(model, { ...forced, findVacuous: false });
+  const ofMain = walks.mock.calls.splice(0).length;
+  const compilations = vi.spyOn(Compiler.prototype, "compile");
+  onTestFinished(() => compilations.mockRestore());
+  await withTuning({ "compiled.loan.delay": 0.001, "compiled.minTurn.first": 0.003 }, () => explore(model, forced));
+  expect([new Set(compilations.mock.contexts).size, walks.mock.calls.length]).toEqual([2, ofMain]);
+});
+
+test("a sample that is too large loses its last states, and nothing else", () => {
+  const states = Array.from({ length: 100 }, (_, i) => [String(i).repeat(50_000)]);
+  const checks = [{ kind: "invariant", name: "Inv", status: "proved" }] as const;
+  const sample = { variables: ["x"], wide: [], states };
+  const text = printHints({ module: "M", traces: [], paths: [], checks, reached: [], sample });
+  expect(text.length).toBeLessThanOrEqual(maxBytes);
+  expect(parseHints(text)).toMatchObject({ checks, sample: { states: states.slice(0, 25) } });
+});

@@ -1,0 +1,67 @@
+import { expect, test, vi } from "vitest";
+import type { CircuitSample } from "../../../../src/core/trace/hint-path.ts";
+import { actions, checks, inits, modelWith } from "./further-forms.ts";
+import { compiledSearch, expectSameSearch, visible } from "./same-search.ts";
+
+/** A slot becomes wide with its fifth integer. */
+const narrow = { "compiled.maxLabels": 4 };
+const counting = "PrintT in a guard";
+
+test.each(Object.keys(actions))("the kernel expands states with %s", async (name) => {
+  const { problem, text } = modelWith([name, "a checksum"], []);
+  const byKernel = await expectSameSearch(problem, { depth: 4 }, text, narrow);
+  // a set could be taken for digits, so the interpreter answers
+  expect(byKernel > 0).toBe(name !== "an integer that becomes a set");
+});
+
+test.each(Object.keys(checks))("the kernel expands states under %s", async (name) => {
+  const { problem, text } = modelWith(["a checksum", "a function of integers"], [name]);
+  const byKernel = await expectSameSearch(problem, { depth: 5 }, text, narrow);
+  expect(byKernel > 0).toBe(name !== "a bound that excludes Init");
+});
+
+test.each([
+  [["a constraint", "an invariant that prints"], 1],
+  [["a bound on the level", "an invariant that prints"], 1],
+  [["a constraint", "an invariant that prints"], 0],
+])("an invariant prints for each step to an excluded state: %j %i", async (names, maxInvariant) => {
+  const { problem, text } = modelWith(["a checksum", "choices below a guard", counting], names);
+  await expectSameSearch(problem, { depth: 5 }, text, { "compiled.encoding.maxInvariant": maxInvariant });
+});
+
+test.each(inits)("Init may draw and print: %s", async (init) => {
+  const { problem, text } = modelWith(["a checksum"], ["an invariant that prints its violation"], init);
+  expect(await expectSameSearch(problem, {}, text)).toBeGreaterThan(0);
+});
+
+test("a sample spares a later search its stale circuits, and has the wide positions", async () => {
+  const { problem } = modelWith(["a checksum", "a copy"], []);
+  const search = (sample?: CircuitSample) => compiledSearch(problem, { depth: 6, sample, keepsSample: true }, narrow);
+  const first = await search();
+  const second = await search(first.details.search.sample);
+  expect(visible(second)).toEqual(visible(first));
+  expect(first.details.search.sample?.wide).toEqual(expect.arrayContaining([[0], [1, null]]));
+  expect([second.stats.circuits, second.stats.trappedStates]).toEqual([1, 0]);
+});
+
+test.each<[string, (sample: CircuitSample) => Partial<CircuitSample>]>([
+  ["other variables", () => ({ variables: ["n", "f", "s"] })],
+  ["another first state", ({ states }) => ({ states: states.slice(1) })],
+  ["short states", ({ states }) => ({ states: [...states, [1]] })],
+  ["values of other kinds", ({ states }) => ({ states: [...states, ["x", 3, ["set", [true]]], [false, "y", 0]] })],
+  ["states that violate the invariant", ({ states }) => ({ states: [states[0], [-5, ...states[0].slice(1)]] })],
+  ["too many values", ({ states: [one] }) => ({ states: [one, ...[..."abcdefghij"].map((s) => one.with(0, s))] })],
+  ["a function in a wide position", () => ({ wide: [[1], [7, "x"]] })],
+])("a sample with %s changes nothing", async (_, spoil) => {
+  const { problem } = modelWith(["a checksum"], ["an action property on integers"]);
+  const onObstacles = vi.fn();
+  const first = await compiledSearch(problem, { depth: 4, keepsSample: true }, narrow);
+  const sample = first.details.search.sample ?? expect.unreachable();
+  const second = await compiledSearch(
+    problem,
+    { depth: 4, sample: { ...sample, ...spoil(sample) }, onObstacles },
+    narrow,
+  );
+  expect(visible(second)).toEqual(visible(first));
+  expect([second.stats.compiledStates > 0, onObstacles.mock.calls]).toEqual([true, []]);
+});
