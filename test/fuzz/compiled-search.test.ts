@@ -51,7 +51,7 @@ const sources = {
       fc.shuffledSubarray(Object.keys(further.checks), { maxLength: 3 }),
       fc.constantFrom(...further.inits),
     )
-    .map((parts) => further.modelWith(...parts)),
+    .map((parts) => ({ ...further.modelWith(...parts), isInfinite: true })),
   "views, symmetries and constraints": fc
     .oneof(combinations, sharedViews)
     .map((combination) => filesOf({ ...combination, counted: [] }, 0))
@@ -76,14 +76,17 @@ test.each(Object.entries(sources))("the compiled search equals the interpreter o
       fc.constantFrom(1, 1, 0),
       fc.constantFrom(0.1, 0),
       fc.constantFrom(1024, 1024, 3),
-      async ({ problem, text }, workers, batchStates, maxInvariant, whole, maxLabels) => {
+      async (model, workers, batchStates, maxInvariant, whole, maxLabels) => {
+        const { problem, text } = model;
         if (problem === undefined) return;
-        const depth = problem.liveness.length === 0 ? 4 : 12;
+        const depth = "isInfinite" in model ? 3 : problem.liveness.length === 0 ? 4 : 12;
         byKernel += await expectSameSearch(problem, { depth, workers }, text, {
           "compiled.batchStates": batchStates,
           "compiled.encoding.maxInvariant": maxInvariant,
           "compiled.encoding.whole": whole,
           "compiled.maxLabels": maxLabels,
+          // nearly every batch of such a model has a new value
+          "compiled.trapDelay": "isInfinite" in model ? 0.05 : 0,
         });
       },
     ),
