@@ -104,6 +104,19 @@ test("a division in an invariant counts", async () => {
   expect(disputesOf(answer)).toEqual(["W366 is 7 \\div (a - 3)"]);
 });
 
+test.each([
+  ["x' = x", "P == <>(7 \\div x = -3)", "PROPERTY P"],
+  ["x' = (-3 :> 1)[7 \\div x]", "", ""],
+  ["x' = x", "P == 7 \\div (-2) = -4", "POSTCONDITION P"],
+])("the warning stays where the value causes the verdict: %s %s", async (next, definition, config) => {
+  const spec = module("M", "EXTENDS Integers, TLC", "VARIABLE x", "Init == x = -2", `Next == ${next}`, definition);
+  const model = await readModel(
+    { spec: "M.tla" },
+    memoryHost({ "M.tla": spec, "M.cfg": `INIT Init NEXT Next ${config}` }),
+  );
+  expect(disputesOf(await explore(model, { workers }))).toEqual([expect.stringMatching(/^W366 /)]);
+});
+
 test.each(["check", "simulate"])("talus apalache %s warns, and keeps its verdict", async (command) => {
   const spec = (start: number) => ({
     "S.tla": module("S", "EXTENDS Integers", "VARIABLES d, y", `Init == d = ${start} /\\ y = 0`).replace(

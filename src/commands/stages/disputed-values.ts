@@ -1,7 +1,9 @@
 // Tests the warnings of NOTE(disputed values), which come from the text alone, against the behaviours that a run has checked.
 import type { Checked } from "../answer/index.ts";
 import { conditional, literal } from "../../core/ir/build.ts";
-import type { Check, Problem } from "../../core/ir/ir.ts";
+import { checksOf } from "../../core/ir/checks-of.ts";
+import type { Argument, Check, Problem } from "../../core/ir/ir.ts";
+import { evaluatedParts, reachable } from "../../core/ir/reachable.ts";
 import {
   type Dispute,
   disputeCodes,
@@ -53,12 +55,15 @@ async function searchDisputes(
   const { undefinedValues, choosesUndefined, seed } = options;
   const bound = length < Infinity ? { length, bound: length, depth: length } : { length: answer.depth + 1 };
   const own = { undefinedValues, choosesUndefined, seed, crossCheck: false, ...bound };
+  const keepsTemporal = isSuccess(answer.verdict);
+  const unsearched = unsearchedParts(problem, keepsTemporal);
   const confirmed = new Set<string>();
   let open = disputes;
   while (open.length > 0 && share.spent() === null) {
-    const failing = withoutVerdicts(failingOnDisputes(problem, open), isSuccess(answer.verdict));
+    const failing = withoutVerdicts(failingOnDisputes(problem, open), keepsTemporal);
     const found = await ask(sideQuery({ ...answer.model, problem: failing }, options, engine, share, own));
-    if (isSuccess(found.verdict) && coveredDepth(found) >= length) return { confirmed, open: [] };
+    if (isSuccess(found.verdict) && coveredDepth(found) >= length)
+      return { confirmed, open: open.filter(({ expr }) => unsearched.has(expr)) };
     const place = "diagnostic" in found.verdict ? placeOf(found.verdict.diagnostic.span) : null;
     const isMet = ({ expr }: Dispute): boolean => placeOf(expr.span) === place;
     if (place === null || found.verdict.kind === "evaluation-error" || !open.some(isMet)) break;
@@ -75,8 +80,9 @@ function checkedLength(answer: Checked): number {
     const depth = coveredDepth(answer);
     return depth < 0 ? (bound ?? Infinity) : depth;
   }
-  // a deadlock has expanded its last state
-  return verdict.trace.states.length - (verdict.kind === "deadlock" ? 0 : 1);
+  // any error but that of a state or a step has expanded the last state
+  const endsThere = verdict.kind === "violated" && verdict.of !== "liveness";
+  return verdict.trace.states.length - (endsThere ? 1 : 0);
 }
 
 /** Returns a problem that still evaluates its checks, but violates none. Temporal properties stay only if they hold. */
@@ -86,4 +92,15 @@ function withoutVerdicts(problem: Problem, keepsTemporal: boolean): Problem {
   const checks = problem.checks.filter(({ role }) => role !== "possible").map(evaluated);
   const liveness = keepsTemporal ? problem.liveness : [];
   return { ...problem, checks, liveness, checkDeadlock: false, postcondition: null, periodic: null, alias: null };
+}
+
+/** Returns the expressions of the formulas that `withoutVerdicts` drops, or in which a disputed value does not fail. */
+function unsearchedParts(problem: Problem, keepsTemporal: boolean): ReadonlySet<Argument> {
+  const { program, liveness, fairness, view, postcondition } = problem;
+  const named = [...checksOf(problem, "possible"), ...(keepsTemporal ? [] : liveness), view, postcondition];
+  const formulas = [
+    ...named.flatMap((one) => one?.expr ?? []),
+    ...(keepsTemporal || liveness.length === 0 ? [] : fairness),
+  ];
+  return new Set(formulas.flatMap((e) => [...reachable(e, (part) => evaluatedParts(part, program))]));
 }
