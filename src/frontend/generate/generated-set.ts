@@ -14,14 +14,18 @@ import { partsOfShape, unit, type Unknown } from "./shape.ts";
 /** Deeper types are rejected, such as that of a value that would contain itself. */
 const maxDepth = 10;
 
-/** Returns why no values of this type can be generated, as a phrase about the generator; null if they can. */
-export function whyNotGenerated({ shape }: Unknown, depth = 0): string | null {
+/** Returns why no values of this type can be generated, as a phrase about the generator; null if they can.
+ *  `placeOf` says where a span is, as in "M.tla:3". */
+export function whyNotGenerated({ shape }: Unknown, placeOf?: (span: Span) => string, depth = 0): string | null {
   if (depth > maxDepth) return "its type would be recursive";
   if (shape === null) return depth === 0 ? "its type cannot be inferred" : "its element type cannot be inferred";
-  if (shape.kind === "several") return "its uses have conflicting types";
+  if (shape.kind === "several") {
+    const uses = shape.uses.map(({ kind, span }) => (span === null || !placeOf ? kind : `${kind} at ${placeOf(span)}`));
+    return `its uses have conflicting types${uses.length === 0 ? "" : `: ${uses.join(", and ")}`}`;
+  }
   if (shape.kind === "tagged" && shape.cases.size === 0) return "the tags of its variants cannot be inferred";
   let reason: string | null = null;
-  for (const part of partsOfShape(shape)) reason ??= whyNotGenerated(part, depth + 1);
+  for (const part of partsOfShape(shape)) reason ??= whyNotGenerated(part, placeOf, depth + 1);
   return reason;
 }
 

@@ -46,6 +46,8 @@ export class Inference {
   readonly #definitions = new Map<DefId, Unknown>();
   readonly #generated = new Map<string, Unknown>();
   readonly #inferred: Unknown[] = [];
+  /** The types of the direct parts of the expression that is being looked at. */
+  #operands: Unknown[] = [];
   #hasSkipped = false;
   #depth = 0;
   #work = 0;
@@ -70,9 +72,10 @@ export class Inference {
 
   /** Records the annotated types of the variables; see `shapeOfType`. */
   declare(types: Types, inventsValues: boolean): void {
-    for (const { id, name } of this.#program.variables) {
+    for (const { id, name, span } of this.#program.variables) {
       const type = types.get(name);
       if (type !== undefined) Unknown.unify(memo(this.#variables, id), shapeOfType(type, inventsValues));
+      this.#variables.get(id)?.locate(span);
     }
   }
 
@@ -87,7 +90,12 @@ export class Inference {
   }
 
   #infer(e: Argument, scope: Scope): Unknown {
+    const siblings = this.#operands;
+    this.#operands = [];
     const type = this.#typeOf(e, scope);
+    if (!e.span.file.startsWith("<")) for (const one of [type, ...this.#operands]) one.locate(e.span);
+    this.#operands = siblings;
+    siblings.push(type);
     this.#inferred.push(type);
     return type;
   }

@@ -1,3 +1,4 @@
+import type { Span } from "../../base/span.ts";
 import { booleanSet, makeSet, printValue, type SetValue, type Value } from "../../core/value/index.ts";
 import { isBoolean, isTuple, type Variant } from "../types/state-type.ts";
 
@@ -6,7 +7,14 @@ type Shape =
   | (Variant<Unknown, Unknown> & { readonly layouts?: readonly Layout[] })
   /** A value of Apalache's module Variants, with the shape of each tag's value. `isOpen`: it may have more tags. */
   | { readonly kind: "tagged"; readonly cases: ReadonlyMap<string, Unknown>; readonly isOpen: boolean }
-  | { readonly kind: "several" };
+  /** `uses`: the first two that disagree; none while the parts of a shape are being joined. */
+  | { readonly kind: "several"; readonly uses: readonly Use[] };
+
+/** An outermost kind of value, and the expression that first gave it to a type; null until `locate` has reached it. */
+export interface Use {
+  readonly kind: string;
+  span: Span | null;
+}
 
 /** The fields of one record constructor or annotation, each with the strings that it is given there, if those are known.
  *  Records with different fields have one shape, as in Apalache's old type system; their layouts tell them apart. */
@@ -29,9 +37,23 @@ export class Unknown {
   #same: Unknown | null = null;
   #shape: Shape | null;
   #isStated = false;
+  #use: Use | null;
+  /** Whether `locate` has run since the shape last changed. */
+  #isLocated = false;
 
   constructor(shape: Shape | null = null) {
     this.#shape = shape;
+    this.#use = shape && { kind: kindText(shape), span: null };
+  }
+
+  /** Attributes the new parts of this type to the expression at `span`, for the message about a conflict. */
+  locate(span: Span): void {
+    const root = this.#root();
+    if (root.#isLocated || root.#shape === null) return;
+    root.#isLocated = true;
+    for (const use of root.#shape.kind === "several" ? root.#shape.uses : [root.#use])
+      if (use !== null) use.span ??= span;
+    for (const part of partsOfShape(root.#shape)) part.locate(span);
   }
 
   /** What is known by now; null: nothing. */
@@ -66,13 +88,23 @@ export class Unknown {
     x.#same = y;
     y.#isStated ||= x.#isStated;
     const [p, q] = [x.#shape, y.#shape];
+    const uses = [x.#use, y.#use].filter((use) => use !== null);
+    y.#use = uses.find(({ span }) => span !== null) ?? uses.at(0) ?? null;
+    y.#isLocated = false;
     if (q === null) y.#shape = p;
     else if (p !== null) {
-      y.#shape = { kind: "several" }; // while the parts are joined: a value does not contain itself
-      const joined = join(p, q);
+      y.#shape = { kind: "several", uses: [] }; // while the parts are joined: a value does not contain itself
+      const earlier = [p, q].find((shape) => shape.kind === "several" && shape.uses.length > 0);
+      const joined = earlier ?? join(p, q) ?? { kind: "several", uses };
       y.#shape = joined;
     }
   }
+}
+
+function kindText(shape: Shape): string {
+  if (shape.kind === "finite") return isBoolean(shape.values) ? "a Boolean" : "a string or model value";
+  if (shape.kind === "record" && isTuple(shape)) return "a tuple";
+  return shape.kind === "integers" ? "an integer" : shape.kind === "tagged" ? "a variant" : `a ${shape.kind}`;
 }
 
 /** Whether one of the types, or a part of one, has conflicting uses. */
@@ -85,7 +117,8 @@ export function hasConflict(types: readonly Unknown[]): boolean {
   return false;
 }
 
-function join(p: Shape, q: Shape): Shape {
+/** Returns the shape that has both; null if they conflict. */
+function join(p: Shape, q: Shape): Shape | null {
   if (p.kind === "integers" && q.kind === "integers")
     return { kind: "integers", seen: new Set([...(p.seen ?? []), ...(q.seen ?? [])]) };
   if (p.kind === "finite" && q.kind === "finite" && isBoolean(p.values) === isBoolean(q.values))
@@ -104,7 +137,7 @@ function join(p: Shape, q: Shape): Shape {
       [...p.cases].map(([tag, value]) => [value, q.cases.get(tag) ?? value]),
     );
   const [first, second] = [itemsOf(p), itemsOf(q)];
-  if (first === null || second === null) return joinMixed(p, q) ?? joinMixed(q, p) ?? { kind: "several" };
+  if (first === null || second === null) return joinMixed(p, q) ?? joinMixed(q, p);
   const element = new Unknown(); // tuples of different lengths are sequences
   return joined(
     { kind: "sequence", element },

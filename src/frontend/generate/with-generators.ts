@@ -1,4 +1,5 @@
-import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
+import type { Span } from "../../base/span.ts";
+import { type Diagnostic, positionOf, type Sources } from "../../core/diagnostic/index.ts";
 import { call, conditional, literal, local } from "../../core/ir/build.ts";
 import type { BoundVariable, Check, Expr, Problem } from "../../core/ir/ir.ts";
 import { evaluatedParts, reachable } from "../../core/ir/reachable.ts";
@@ -35,7 +36,7 @@ const mayChoose = reaches(isGenerator);
 
 /** Returns the problem in which `Gen(n)` is a choice from the values of its type whose collections have up to n
  *  elements, with a note for each. Where no type is found, evaluating `Gen` says why. */
-export function withGenerators(problem: Problem, annotations?: () => Annotations): Generated {
+export function withGenerators(problem: Problem, annotations?: () => Annotations, sources?: Sources): Generated {
   const { program } = problem;
   if (!formulasOf(problem).some((e) => mayChoose(program, e)))
     return { problem, near: null, strict: null, diagnostics: [] };
@@ -53,7 +54,7 @@ export function withGenerators(problem: Problem, annotations?: () => Annotations
   /** Returns the narrowest set whose range is among `holding`. Records the notes and all ranges. */
   const setOf = (holding: readonly Check[], generator: Generator, fresh: Fresh, equal?: Expr): Expr => {
     const [type, extent, { span }] = [typeOf(generator), extentOf(generator, fresh), generator];
-    const reason = whyNotGenerated(type);
+    const reason = whyNotGenerated(type, sources && ((place) => placeIn(sources, place)));
     if (reason !== null) return refusal(generator, reason);
     areExact &&= isComplete(generator);
     notes.set(keyOf(generator), generateDiagnostic("N341", { set: generatedText(program, type, extent) }, span));
@@ -130,6 +131,11 @@ function elementsOf({ arguments: [size], span }: Generator, sets: Expr): Expr {
   if (elements === undefined || elements.kind === "lambda" || size.kind === "lambda")
     return { ...call("UNION", sets), span };
   return { ...conditional(call("\\leq", literal(1), size), elements, { kind: "set", elements: [], span }), span };
+}
+
+function placeIn(sources: Sources, { file, start }: Span): string {
+  const { line, column } = positionOf(sources.get(file) ?? "", start);
+  return `${file}:${line}:${column}`;
 }
 
 function refusal({ span }: Generator, reason: string): Expr {

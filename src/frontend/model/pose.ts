@@ -101,7 +101,7 @@ export function pose(model: Model, can: Abilities = {}, more: readonly string[] 
   };
   const generated =
     can.generators === true
-      ? withGenerators(problem, annotations)
+      ? withGenerators(problem, annotations, model.sources)
       : { problem, near: null, strict: null, diagnostics: [] };
   const { near, strict } = generated;
 

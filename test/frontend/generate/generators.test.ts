@@ -115,7 +115,12 @@ const rows: readonly (readonly [init: string, inv: string, ...expected: string[]
   ["x \\in {s \\in SUBSET ((1..20) \\X (1..20)) : Cardinality(s) <= 3}", "x # {}", "violated 0"],
   ["x = Gen(1)", "TRUE", "unknown -1", "its type cannot be inferred"],
   ["x = Gen(1)", "Cardinality(x) < 2", "unknown -1", "its element type cannot be inferred"],
-  ["x = Gen(1)", 'x = 1 \\/ x = "a"', "unknown -1", "its uses have conflicting types"],
+  [
+    "x = Gen(1)",
+    'x = 1 \\/ x = "a"',
+    "unknown -1",
+    "its uses have conflicting types: an integer, and a string or model value",
+  ],
   ["x = Gen(1)", "x \\in STRING", "holds 2", "STRING"],
   [
     "x = Gen(2)",
