@@ -4,6 +4,7 @@ import type { Definition, Expr, LocalId, Program, Variable } from "../../src/cor
 import type { Profiler } from "../../src/core/profile/index.ts";
 import { FALSE, type Term, type TermTable, not } from "../../src/solver/term/term-table.ts";
 import type { Value } from "../../src/core/value/value.ts";
+import type { Expansions } from "./expansions.ts";
 import type { Environment } from "./environment.ts";
 import { type Doubt, type Exchange, doubt, reorders } from "./actions/first-choice.ts";
 import { type Path, assume } from "./path.ts";
@@ -116,6 +117,8 @@ export interface Machine {
   readonly exceeded: Set<"unwinding" | "unfoldings" | "totals" | "skolems" | "numbered" | "offsets">;
   /** Whether errors may be missing from the formulas, because an operand or the elements of a huge interval were skipped. */
   omitsErrors: boolean;
+  /** Null: optional expansions have no budget. Otherwise see NOTE(expansions). */
+  expansions: Expansions | null;
   /** Null: undefined values are failures. Otherwise see NOTE(free choice). */
   freeChoices: FreeChoices | null;
   /** Null: a CHOOSE enumerates its set. Otherwise see NOTE(Skolem constants). */
@@ -188,9 +191,6 @@ export interface Limits {
   readonly numbered: boolean;
   /** Outcomes of an action's conjuncts that are kept apart before they are merged. */
   readonly outcomes: number;
-  /** The branches that an \E over a set in the state may have inside another one. After so many, inputs pick all their
-   *  elements, so that the cost is no longer the product of the sizes. */
-  readonly nestedBranches: number;
   /** Elements of the largest value that is chosen from Seq(S), or from SUBSET S of an infinite S; 0: such a choice is
    *  refused. */
   readonly size: number;
@@ -209,7 +209,6 @@ export const defaultLimits: Limits = {
   skolems: false,
   numbered: false,
   outcomes: 32,
-  nestedBranches: Infinity,
   size: 0,
 };
 

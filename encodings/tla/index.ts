@@ -40,3 +40,4 @@ export { IncomparableRecords } from "./values/rich-records.ts";
 export { countRecords } from "./values/count-records.ts";
 export { decode, decodeChosen, decodeState } from "./values/decode.ts";
 export type { Sym } from "./values/sym.ts";
+export { Expansions } from "./expansions.ts";

@@ -38,6 +38,7 @@ export function createMachine(
     exceeded: new Set(),
     doubts: [],
     omitsErrors: false,
+    expansions: null,
     freeChoices: null,
     skolems: null,
     strings: null,

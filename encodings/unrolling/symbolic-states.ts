@@ -1,7 +1,7 @@
 import { noSpan } from "../../src/base/span.ts";
 import type { Problem } from "../../src/core/ir/ir.ts";
 import { chooseEncoding, type EncodingName } from "../index.ts";
-import { type Answer, type CheckLimits, type SolverName, createSolver } from "../../src/solver/index.ts";
+import { type Answer, type SolverName, createSolver } from "../../src/solver/index.ts";
 import {
   type Machine,
   type StateSym,
@@ -17,7 +17,9 @@ import { equal } from "../tla/values/equal.ts";
 import { rootContext } from "../tla/actions/step.ts";
 import { type Term, not } from "../../src/solver/term/term-table.ts";
 import type { Value } from "../../src/core/value/value.ts";
+import { Budget } from "../../src/runtime/index.ts";
 import { Assertions } from "./assertions.ts";
+import { EncodingCutShort, watchEncoding } from "./watch-encoding.ts";
 
 /** The states after exactly k steps, as the symbolic engine sees them. */
 export interface Layer {
@@ -36,11 +38,13 @@ export interface LayerSettings {
   readonly composites?: number;
   /** See NOTE(rich records); default: none. */
   readonly richShapes?: ReadonlySet<string>;
-  /** Asked before each question to the solver. */
-  readonly limits?: () => CheckLimits;
+  /** For the encoding and the solver together; default: none. */
+  readonly budget?: Budget;
+  /** The work of one query; default: no limit. */
+  readonly querySeconds?: number;
 }
 
-/** Thrown when the solver cannot tell: then the states are not known. */
+/** Thrown when the solver cannot tell, or the budget is spent: then the states are not known. */
 export class NoAnswer extends Error {}
 
 /** All states that the symbolic engine finds after 0, 1, ..., `depth` steps, each layer by asking again and again for a
@@ -61,13 +65,15 @@ export async function symbolicLayers(
     },
   );
   const solver = await createSolver(settings.solver ?? "auto", machine.m.terms);
+  const { budget = new Budget() } = settings;
   const check: Check = async (assumptions) => {
-    const answer = await solver.check(assumptions, settings.limits === undefined ? {} : settings.limits());
+    const answer = await solver.check(assumptions, { budget, workSeconds: settings.querySeconds });
     if (answer.kind === "unknown") throw new NoAnswer(answer.reason);
     return answer;
   };
   const assertions = new Assertions(machine, solver);
   const layers: Layer[] = [];
+  const watch = watchEncoding(machine, budget);
   try {
     if (problem.init === null || problem.next === null) return layers;
     let before: StateSym | null = null;
@@ -96,7 +102,10 @@ export async function symbolicLayers(
       before = step.state;
       step = following;
     }
+  } catch (error) {
+    throw error instanceof EncodingCutShort ? new NoAnswer(error.limit) : error;
   } finally {
+    watch.stop();
     solver.dispose();
   }
 }

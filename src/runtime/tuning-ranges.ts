@@ -27,6 +27,9 @@ const rows: readonly (readonly [names: RegExp, range: (usual: number) => TuningR
   [/^prove\.strategies\..*\.weight$/, () => real(0.01, 100)],
   [/^(check|mutation|counterexamplesToInduction)\..*[wW]eights\./, () => real(1e-9, 100)],
   [/^memo\.members$/, (usual) => ({ min: 1, max: headroom * usual, kind: "power of two" })],
+  // 0 turns it off.
+  [/^bounded\.(testsAtOnce|trustsInit|split\.depth)$/, (usual) => integer(0, 2 * usual)],
+  [/^bounded\.expansions\./, () => real(0, never)],
   // A larger value would exceed a buffer, the memory budget or the range of exact integers.
   [
     /^bfs\.maxOverfill$|^guided\.sampleRange\.bits$|^logs\.maxRecordCharacters$|MemoBits$/,

@@ -492,8 +492,15 @@ export const tuning = {
   bounded: {
     /** The work of a query for lassos before it is split by the instances of its property. */
     beforeInstances: 0.5,
-    /** The branches of nested choices from sets in the state, before their elements are picked by inputs. */
-    nestedBranches: 20_000,
+    /** 1: a formula of an action that assigns nothing is encoded as one condition. 0: it branches if it has a prime. */
+    testsAtOnce: 1,
+    /** 1: the conjuncts that an invariant shares with Init are facts about the initial state. 0: they are proved again. */
+    trustsInit: 1,
+    /** The work seconds of NOTE(expansions). */
+    expansions: { choice: 1, listing: 0.02, pruning: 0.1 },
+    /** After so many conflicts, the SAT solver refutes the disjuncts of a goal one by one, if there are at least `minCases`.
+     *  A case is split again, up to `depth` times in all. Its turn has `firstTurn` work seconds, doubled in each round. */
+    split: { conflicts: 1000, minCases: 3, depth: 2, firstTurn: 0.5 },
     /** Work seconds in which a replay looks for the evaluation error that TLC meets first, before it takes the solver's. */
     firstErrorSeconds: 0.25,
     /** The limits of NOTE(unwinding), doubled from search to search. Nested quantifiers cost a power of the limit. */
@@ -872,6 +879,10 @@ export const tuning = {
     lateEvaluation: 0.25,
     /** Whether Init allows values outside the ranges of `Gen`; without an answer all values are generated. */
     withinRanges: 60,
+    /** For a row of `compare` about a trace or about the states at small depths, without a time limit. */
+    comparedRow: 30,
+    /** For finding the first state of a trace among those of an Init that cannot compare them. */
+    initialReplay: 1,
     /** The choices that force a counterexample; the rest of the explanation is shown before. */
     choices: 60,
     /** One trial of a drafted configuration, while a person waits. */

@@ -1,8 +1,9 @@
-import { checkpoint, every, stopwatch, workwatch } from "../runtime/index.ts";
+import { checkpoint, every, stopwatch, tuning, workwatch } from "../runtime/index.ts";
 import { invariant } from "../base/invariant.ts";
 import { type ProofSink, Sat, type SatAnswer } from "./sat/index.ts";
 import { Evaluator } from "./term/evaluate.ts";
 import { FALSE, not, TRUE, type Term, type TermTable } from "./term/term-table.ts";
+import { widestDisjunction } from "./term/widest-disjunction.ts";
 import { CnfWriter } from "./cnf.ts";
 import { ProofChecker } from "./proof-checker.ts";
 import { LemmaExchange } from "./lemma-exchange.ts";
@@ -20,7 +21,11 @@ export interface SatOptions {
   readonly isProving?: boolean | undefined;
   /** See the option of `Sat`. It only affects speed, and solvers with integers ignore it. */
   readonly stableFirst?: boolean | undefined;
+  /** Split a query that stalls by the disjuncts of its assumptions. It only affects speed. Default false. */
+  readonly splitsGoals?: boolean | undefined;
 }
+
+type Searched = Exclude<SatAnswer, "unknown"> | "timeout" | "interrupted" | "spent";
 
 /** Our own propositional core, in this thread, in slices of search. Integer comparisons are refused with an exception:
  *  `autoSolver` knows when to use another. */
@@ -36,12 +41,14 @@ class SatSolver implements Solver {
   readonly #sat: Sat;
   readonly #cnf: CnfWriter;
   readonly #isCheckpointDue = every();
+  readonly #splitsGoals: boolean;
   #assertions = 0;
   #seconds = 0;
   #checks = 0;
   #clauses = 0;
 
-  constructor(table: TermTable, { lemmas, isProving = false, stableFirst = false }: SatOptions) {
+  constructor(table: TermTable, { lemmas, isProving = false, stableFirst = false, splitsGoals = false }: SatOptions) {
+    this.#splitsGoals = splitsGoals;
     this.#table = table;
     if (isProving) this.#checker = new ProofChecker(table);
     else this.#exchange = lemmas && new LemmaExchange(lemmas); // clauses of other solvers have no proof here
@@ -87,7 +94,8 @@ class SatSolver implements Solver {
     this.#checks++;
     this.#exchange?.importClauses(this.#sat, this.#cnf, this.#assertions);
     try {
-      const answer = await this.#search([...terms.keys()], limits);
+      const splits = this.#splitsGoals && limits.conflicts === undefined ? tuning.bounded.split.depth : 0;
+      const answer = await this.#searchByCases([...terms.keys()], assumptions, limits, splits);
       if (answer === "sat") return { kind: "sat", model: this.#model() };
       if (answer === "spent") return budgetSpent;
       if (answer !== "unsat") return { kind: "unknown", reason: answer };
@@ -100,10 +108,49 @@ class SatSolver implements Solver {
     }
   }
 
-  async #search(
+  /** Searches for a while, and then refutes the disjuncts of `goal` one by one: a case has a far smaller cone than the whole,
+   *  and the solver stays on it. Each refutation is kept as a learned clause, and the answer comes from the whole query, so
+   *  a forgotten case cannot make it wrong. A case is split again while `splits` allows. */
+  async #searchByCases(
     assumptions: readonly number[],
+    goal: readonly Term[],
     limits: CheckLimits,
-  ): Promise<Exclude<SatAnswer, "unknown"> | "timeout" | "interrupted" | "spent"> {
+    splits: number,
+  ): Promise<Searched> {
+    if (splits <= 0) return this.#search(assumptions, limits);
+    const { conflicts, minCases, firstTurn } = tuning.bounded.split;
+    const worked = workwatch();
+    const left = (): number => (limits.workSeconds ?? Infinity) - worked();
+    const first = await this.#search(assumptions, { ...limits, conflicts });
+    const isStalled = first === "timeout" && limits.budget?.spent() == null;
+    if (!isStalled) return first;
+    const cases = widestDisjunction(this.#table, goal);
+    // the cases take turns, so that a hard one cannot hide an easy model
+    for (let open = cases.length < minCases ? [] : cases, turn = firstTurn; open.length > 0; turn *= 2) {
+      const unfinished: Term[] = [];
+      for (const part of open) {
+        if (this.#isCheckpointDue()) await checkpoint(limits.budget?.signal);
+        const reason = limits.budget?.spent() ?? (left() <= 0 ? "spent" : null);
+        if (reason !== null) return reason;
+        const own = { ...limits, workSeconds: Math.min(turn, left()) };
+        const answer = await this.#searchByCases([...assumptions, this.#cnf.assumption(part)], [part], own, splits - 1);
+        if (answer === "unsat") this.#learnCore();
+        else if (answer === "spent") unfinished.push(part);
+        else return answer;
+      }
+      open = unfinished;
+    }
+    return this.#search(assumptions, { ...limits, workSeconds: left() });
+  }
+
+  /** Adds the clause that excludes the assumptions which the last search has refuted. */
+  #learnCore(): void {
+    const lemma = this.#sat.core().map((literal) => -literal);
+    this.#checker?.derive(this.#termsOf(lemma));
+    this.#sat.addLemma(lemma, 1);
+  }
+
+  async #search(assumptions: readonly number[], limits: CheckLimits): Promise<Searched> {
     const worked = workwatch();
     const last = this.#sat.statistics.conflicts + (limits.conflicts ?? Infinity);
     for (;;) {

@@ -62,12 +62,12 @@ export function testOfAction(cx: Context, e: Expr): Term {
   }
 }
 
-/** The truth of `e` once all variables have values, without a way for each disjunct; null where that would take the
+/** The truth of `e` by `ask`, once all variables that it could assign have values, without a way for each disjunct; null where that would take the
  *  elements of a set that only a free choice can be made from. */
-export function testOfAssigned(cx: Context, e: Expr): Term | null {
+export function testOfAssigned(cx: Context, e: Expr, ask: typeof testOfAction = evaluateBool): Term | null {
   const failures: Failure[] = [];
   try {
-    const test = evaluateBool(derive(cx, { failures }), e);
+    const test = ask(derive(cx, { failures }), e);
     if (failures.some((f) => f.kind === "infinite")) return null;
     cx.failures.push(...failures);
     return test;

@@ -1,6 +1,10 @@
 import { noSpan, type Span } from "../../../src/base/span.ts";
 import type { Expr, VariableId } from "../../../src/core/ir/ir.ts";
+import { tuning } from "../../../src/runtime/index.ts";
 import { TRUE, type Term } from "../../../src/solver/term/term-table.ts";
+import { forSome } from "./action-exists.ts";
+import type { wideChoices } from "./wide-choices.ts";
+import { needsBranches } from "./needs-branches.ts";
 import { forEach } from "./action-forall.ts";
 import { selection } from "./action-select.ts";
 import { branches, testOfAction, testOfAssigned } from "./action-test.ts";
@@ -10,24 +14,17 @@ import { type Context, type Failure, NeedsWitness, Unsupported, derive, tooDeep,
 import { type Environment, bindArguments, bindDefinitions, lookup } from "../environment.ts";
 import { equal } from "../values/equal.ts";
 import { leadsTo } from "../see-through.ts";
-import { afterChoice } from "./first-choice.ts";
 import { isName } from "../../../src/core/ir/is-name.ts";
 import { mentionsPrime } from "../../../src/core/ir/mentions-prime.ts";
-import { bindVariable } from "../bindings.ts";
-import { evaluate, evaluateBool, evaluateSet, primed } from "../evaluate.ts";
+import { evaluate, evaluateBool, primed } from "../evaluate.ts";
 import { type ElementOrder, elementsIn } from "./element-order.ts";
-import { wideChoices } from "./wide-choices.ts";
-import { NestedBranches } from "./nested-branches.ts";
-import { isOnlyData } from "./is-only-data.ts";
 import { type Inputs, type LabelSym, type Outcome, joinOutcomes, turn } from "./outcome.ts";
 import { assume } from "../path.ts";
-import { pick, pickRecords } from "./pick.ts";
 import { pickable } from "./pick-element.ts";
 import { listedInside } from "../operators/pointwise.ts";
-import { withinSizeGuard } from "./size-guard.ts";
 import { wantsPick } from "./wants-pick.ts";
 import { mentionsVariable, unknownPlace } from "../static.ts";
-import type { Guarded, Sym } from "../values/sym.ts";
+import type { Sym } from "../values/sym.ts";
 import { listSmallProducts } from "../values/list-sets.ts";
 import { assignmentTo } from "../../../src/core/ir/positive-binders.ts";
 import { skippingWalk, pickDefined } from "./action-skip.ts";
@@ -47,8 +44,10 @@ export interface ActionContext {
   readonly order?: ElementOrder;
   readonly wideChoices?: ReturnType<typeof wideChoices>;
   readonly around?: Around;
-  /** Inside an \E over a set in the state: the branches that such choices have made in it so far. */
-  readonly nested?: NestedBranches;
+  /** Inside an \E that has overrun its budget, where choices are picked; see NOTE(expansions). */
+  readonly picksChoices?: boolean;
+  /** Whether an \E around this one has overrun its budget. Once that is true, the outcomes are discarded there. */
+  readonly isAbandoned?: () => boolean;
 }
 
 type Walk = (ax: ActionContext, e: Expr, start: Outcome) => readonly Outcome[];
@@ -88,8 +87,21 @@ function walk(ax: ActionContext, e: Expr, start: Outcome): readonly Outcome[] {
   } else if (isComplete(start) && !branchOrderMatters(ax, e, start)) {
     const test = testOfAssigned(at(ax, start), e);
     if (test !== null) return passing(ax, start, test);
+  } else if (isOnlyTest(ax, e, start)) {
+    const test = testOfAssigned(at(ax, start), e, testOfAction);
+    if (test !== null) return passing(ax, start, test);
   }
   return walkBranches(ax, e, start);
+}
+
+/** Whether `e` would branch although it assigns nothing, and nobody needs its branches: they may still name the step, ENABLED
+ *  needs their order, and the compiled search counts them. */
+function isOnlyTest(ax: ActionContext, e: Expr, start: Outcome): boolean {
+  const splits =
+    ["or", "exists", "forall", "if", "case"].includes(e.kind) || (e.kind === "builtin" && e.operator === "=>");
+  const isObserved =
+    (ax.label !== undefined && start.labels.length === 0) || ax.trail !== undefined || ax.around !== undefined;
+  return splits && !isObserved && tuning.bounded.testsAtOnce > 0 && !needsBranches(ax, e, start);
 }
 
 /** `explore` for an expression that is not taken as one test. */
@@ -100,7 +112,7 @@ export function walkBranches(ax: ActionContext, e: Expr, start: Outcome): readon
     case "or":
       return e.items.flatMap((item, i) => explore(ax, item, turn(start, i)));
     case "exists":
-      return branch(ax, e, start);
+      return forSome(ax, e, start);
     case "forall":
       return forEach(ax, e, start);
     case "if":
@@ -224,67 +236,6 @@ export function joins(ax: ActionContext): ax is ActionContext & { readonly input
 export function named(ax: ActionContext, o: Outcome): Outcome {
   if (ax.label === undefined || o.labels.length > 0) return o;
   return { ...o, labels: [{ guard: TRUE, value: ax.label }] };
-}
-
-function branch(
-  ax: ActionContext,
-  e: Extract<Expr, { kind: "forall" | "exists" }>,
-  start: Outcome,
-): readonly Outcome[] {
-  const { body } = e;
-  // in TLC's order, the first variable changes fastest
-  const bindings = ax.order === undefined ? e.bindings : e.bindings.toReversed();
-  const { inputs } = ax;
-  let first = start;
-  // all sets are evaluated, also after an empty one
-  const sets = bindings.map(({ set }) => {
-    const cx = at(ax, start);
-    if (inputs === null || !pickable(cx, set, inputs)) return { known: evaluateSet(cx, set), picked: null };
-    const [picked, after] = inputs.along(first, () => pickDefined(cx, inputs, set));
-    first = after;
-    return { known: null, picked };
-  });
-  const descend = (inside: ActionContext, i: number, o: Outcome): readonly Outcome[] => {
-    if (i === bindings.length) return explore(inside, body, o);
-    const { variable, set } = bindings[i];
-    const { known, picked } = sets[i];
-    const dependsOnState = known?.kind === "set" && known.cells.length > 1;
-    const isOutermost = dependsOnState && inside.nested === undefined;
-    const { nestedBranches } = ax.cx.machine.limits;
-    const within = isOutermost ? { ...inside, nested: new NestedBranches(nestedBranches, known.cells.length) } : inside;
-    const bound = (value: Sym, before: Outcome): readonly Outcome[] => {
-      const from = ax.underAll === true ? before : afterChoice(ax.cx, before, variable.id, value);
-      if (from === null) return [];
-      inputs?.record(variable.id, value);
-      const cx = bindVariable(at(inside, from), variable, value, set.span);
-      const label = inside.label && {
-        ...inside.label,
-        arguments: [...inside.label.arguments, { name: variable.name, value }],
-      };
-      return descend({ ...within, cx, label }, i + 1, from);
-    };
-    const choose = ({ value, guard }: Guarded<Sym>, before: Outcome): readonly Outcome[] => {
-      if (isOutermost) within.nested?.nextElement();
-      const path = assume(inside.cx.m.terms, before.path, guard);
-      return path === null ? [] : bound(value, { ...before, path });
-    };
-    if (known === null) return choose(picked, o);
-    if (dependsOnState) inside.nested?.add(known.cells.length);
-    const isCostly = (): boolean => dependsOnState && joins(inside) && within.nested?.areTooMany === true;
-    const isWide = isCostly() || (joins(inside) && inside.wideChoices?.has(variable.id) === true);
-    const isListed = inputs === null || !(isWide || wantsPick(ax.cx, known, inputs));
-    if (inputs !== null && (!isListed || (joins(inside) && isOnlyData(inside.cx, known, variable.id, body)))) {
-      const from = withinSizeGuard(inside.cx, known, variable.id, body);
-      const [element, after] = inputs.along(o, () => pick(at(ax, o), inputs, from, set.span));
-      return choose(element, after);
-    }
-    const cells = elementsIn(ax.order, at(inside, o), known, set.span);
-    if (joins(inside) && ax.cx.m.richShapes.size > 0)
-      return pickRecords(at(inside, o), inside.inputs, cells, o).flatMap(([element, after]) => choose(element, after));
-    const outcomes = cells.flatMap((cell, k) => (isCostly() ? [] : choose(cell, turn(o, k))));
-    return isCostly() ? descend(within, i, o) : outcomes; // the second time, it picks
-  };
-  return descend({ ...ax, wideChoices: ax.wideChoices ?? wideChoices(ax.cx.machine.program, e) }, 0, first);
 }
 
 /** IF and CASE whose branches may assign. */

@@ -1,4 +1,5 @@
 import type { Span } from "../../../src/base/span.ts";
+import { ticks, ticksPerSecond, workwatch } from "../../../src/runtime/index.ts";
 import { FALSE, TRUE, type Term, not } from "../../../src/solver/term/term-table.ts";
 import { type Context, type Failure, derive, fail, under } from "../context.ts";
 import { identical } from "../values/equal.ts";
@@ -77,7 +78,7 @@ function atLeastTwo({ m: { terms } }: Context, cells: readonly Guarded<Sym>[]): 
 }
 
 /** The cells in ascending order, each element once: ground cells as they are, integers by a comparison of all pairs;
- *  other cells are listed, or also compared if they have too many values. */
+ *  other cells are listed, or also compared if that exceeds the budget of NOTE(expansions), or they have too many values. */
 export function inOrder(cx: Context, cells: readonly Guarded<Sym>[], span: Span): readonly Guarded<Sym>[] {
   if (cells.length <= 1) return cells;
   orderStrings(cx, cells, span);
@@ -85,9 +86,21 @@ export function inOrder(cx: Context, cells: readonly Guarded<Sym>[], span: Span)
   for (const p of partsOf(setOfCells(cx, cells, span))) joined.push(...cellsOfSet(cx.m, p.value));
   if (joined.every((c) => c.value.kind === "ground")) return joined;
   if (joined.every((c) => isIntegers(c.value))) return sortCells(cx, joined, less, span);
-  const all = listed(cx, joined, cx.machine.limits.enumeration, span);
-  return all.every((c) => c.value.kind === "ground") ? all : sortCells(cx, joined, precedes, span);
+  const { expansions, limits } = cx.machine;
+  const allowance = expansions === null ? Infinity : Math.max(0, expansions.left("listing", span));
+  const worked = workwatch();
+  const isSpent = (): boolean => worked() > allowance + sortingSeconds(joined.length);
+  const all = listed(cx, joined, limits.enumeration, span, { prunes: true, isSpent });
+  if (all.every((c) => c.value.kind === "ground")) return all;
+  if (expansions !== null) {
+    expansions.hasOverrun ||= isSpent();
+    expansions.waste("listing", span, worked());
+  }
+  return sortCells(cx, joined, precedes, span);
 }
+
+/** Estimates the work of `sortCells`, which counts the cells below each one in unary. */
+const sortingSeconds = (cells: number): number => (2 * cells ** 3 * ticks.term) / ticksPerSecond;
 
 const isIntegers = (s: Sym): boolean =>
   s.kind === "integer" ||

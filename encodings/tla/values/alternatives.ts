@@ -12,6 +12,16 @@ import type { Ground, Guarded, PlainSym, Sym } from "./sym.ts";
 import { type SymTable, fromBigInt } from "./sym-table.ts";
 import { count } from "../../../src/solver/term/interval.ts";
 
+/** The limits of a listing that is optional; see NOTE(expansions). */
+export interface Effort {
+  /** Whether feasibility queries leave out the combinations that no behaviour has. */
+  readonly prunes: boolean;
+  /** Once it is true, the listing ends as if there were too many values. */
+  readonly isSpent: () => boolean;
+}
+
+export const fullEffort: Effort = { prunes: true, isSpent: () => false };
+
 /** All ground values that `s` may be where `cx` is evaluated and `where` holds, each with its guard (disjoint); null if
  *  there are more than `limit`. Combinations that no behaviour has are left out as soon as there are some to choose
  *  from. */
@@ -20,13 +30,14 @@ export function alternativesOf(
   s: Sym,
   limit: number,
   where: Term = TRUE,
+  effort: Effort = fullEffort,
 ): readonly Guarded<Ground>[] | null {
   const { m } = cx;
   if (s.kind === "ground") return [{ guard: TRUE, value: s }];
   if (s.kind === "choice") return s.alternatives.length <= limit ? s.alternatives : null;
   const found = new Map<Ground, Term>();
   for (const p of partsOf(s)) {
-    const list = alternativesOfPart(cx, p.value, limit, m.terms.and(where, p.guard));
+    const list = alternativesOfPart(cx, p.value, limit, m.terms.and(where, p.guard), effort);
     if (list === null) return null;
     for (const a of list) {
       const guard = m.terms.and(p.guard, a.guard);
@@ -37,18 +48,24 @@ export function alternativesOf(
   return [...found].map(([value, guard]) => ({ guard, value }));
 }
 
-function alternativesOfPart(cx: Context, p: PlainSym, limit: number, where: Term): readonly Guarded<Ground>[] | null {
+function alternativesOfPart(
+  cx: Context,
+  p: PlainSym,
+  limit: number,
+  where: Term,
+  effort: Effort,
+): readonly Guarded<Ground>[] | null {
   const { m } = cx;
   if (p.kind === "ground") return [{ guard: TRUE, value: p }];
   if (isScalar(p)) return scalarsOf(m, p);
   if (p.kind === "integer") return integersOf(m, p, limit);
   if (p.kind === "function" && p.cells.some(({ value }) => isWider(m, value, limit))) return null;
-  if (isFunction(p)) return once(cx, p, limit, where, functionsOf);
-  if (p.kind !== "lazy" && isSet(p)) return once(cx, p, limit, where, setsOf);
+  if (isFunction(p)) return once(cx, p, limit, where, effort, functionsOf);
+  if (p.kind !== "lazy" && isSet(p)) return once(cx, p, limit, where, effort, setsOf);
   if (p.kind !== "pointwise") return null;
   const failures: Failure[] = [];
   const f = listed(derive(cx, { failures }), p, noSpan);
-  return f.kind === "pointwise" || failures.length > 0 ? null : alternativesOf(cx, f, limit, where);
+  return f.kind === "pointwise" || failures.length > 0 ? null : alternativesOf(cx, f, limit, where, effort);
 }
 
 const isWider = (m: SymTable, s: Sym, limit: number): boolean =>
@@ -85,7 +102,8 @@ function once(
   p: PlainSym,
   limit: number,
   where: Term,
-  list: (cx: Context, p: PlainSym, limit: number, where: Term) => Alternatives,
+  effort: Effort,
+  list: (cx: Context, p: PlainSym, limit: number, where: Term, effort: Effort) => Alternatives,
 ): Alternatives {
   const { feasible } = cx.machine;
   const all = remembered.get(feasible) ?? new WeakMap<PlainSym, Map<Term, Answer>>();
@@ -96,8 +114,8 @@ function once(
   const known = answers.get(condition);
   if (known !== undefined && known.found !== null) return known.found.length > limit ? null : known.found;
   if (known !== undefined && limit <= known.limit) return null;
-  const found = list(cx, p, limit, where);
-  answers.set(condition, { limit, found });
+  const found = list(cx, p, limit, where, effort);
+  if (effort.prunes && (found !== null || !effort.isSpent())) answers.set(condition, { limit, found });
   return found;
 }
 
@@ -112,23 +130,31 @@ function live<T extends { readonly guard: Term }>(
   rows: readonly T[],
   where: Term,
   limit: number,
+  { prunes, isSpent }: Effort,
 ): readonly T[] | null {
   if (rows.length < 2) return rows.length > limit ? null : rows;
   const kept: T[] = [];
   for (const row of rows) {
-    if (!possible(cx, where, row.guard)) continue;
+    if (isSpent()) return null;
+    if (prunes && !possible(cx, where, row.guard)) continue;
     if (kept.length === limit) return null;
     kept.push(row);
   }
   return kept;
 }
 
-function functionsOf(cx: Context, p: PlainSym, limit: number, where: Term): readonly Guarded<Ground>[] | null {
+function functionsOf(
+  cx: Context,
+  p: PlainSym,
+  limit: number,
+  where: Term,
+  effort: Effort,
+): readonly Guarded<Ground>[] | null {
   const { m } = cx;
   let partial: readonly Partial_[] = [{ guard: TRUE, entries: [] }];
   for (const cell of cellsOfFunction(m, p)) {
-    const values = alternativesOf(cx, cell.value, limit, m.terms.and(where, cell.guard));
-    const keys = alternativesOf(cx, cell.key, limit, m.terms.and(where, cell.guard));
+    const values = alternativesOf(cx, cell.value, limit, m.terms.and(where, cell.guard), effort);
+    const keys = alternativesOf(cx, cell.key, limit, m.terms.and(where, cell.guard), effort);
     if (values === null || keys === null) return null;
     const next: Partial_[] = [];
     for (const { guard, entries } of partial) {
@@ -142,20 +168,26 @@ function functionsOf(cx: Context, p: PlainSym, limit: number, where: Term): read
         }
       }
     }
-    const kept = live(cx, next, where, limit);
+    const kept = live(cx, next, where, limit, effort);
     if (kept === null) return null;
     partial = kept;
   }
   return partial.map(({ guard, entries }) => ({ guard, value: m.ground(makeFunction(entries)) }));
 }
 
-function setsOf(cx: Context, p: PlainSym, limit: number, where: Term): readonly Guarded<Ground>[] | null {
+function setsOf(
+  cx: Context,
+  p: PlainSym,
+  limit: number,
+  where: Term,
+  effort: Effort,
+): readonly Guarded<Ground>[] | null {
   const { m } = cx;
   let partial: readonly { readonly guard: Term; readonly elements: readonly Value[] }[] = [
     { guard: TRUE, elements: [] },
   ];
   for (const cell of cellsOfSet(m, p)) {
-    const values = alternativesOf(cx, cell.value, limit, m.terms.and(where, cell.guard));
+    const values = alternativesOf(cx, cell.value, limit, m.terms.and(where, cell.guard), effort);
     if (values === null) return null;
     const next: { guard: Term; elements: readonly Value[] }[] = [];
     for (const { guard, elements } of partial) {
@@ -167,7 +199,7 @@ function setsOf(cx: Context, p: PlainSym, limit: number, where: Term): readonly 
         if (both !== FALSE) next.push({ guard: both, elements: [...elements, v.value.value] });
       }
     }
-    const kept = live(cx, next, where, limit);
+    const kept = live(cx, next, where, limit, effort);
     if (kept === null) return null;
     partial = kept;
   }

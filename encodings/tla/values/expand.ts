@@ -1,7 +1,8 @@
 import { invariant } from "../../../src/base/invariant.ts";
 import type { Span } from "../../../src/base/span.ts";
+import { workwatch } from "../../../src/runtime/index.ts";
 import { FALSE, TRUE, type Term, not } from "../../../src/solver/term/term-table.ts";
-import { alternativesOf } from "./alternatives.ts";
+import { alternativesOf, type Effort, fullEffort } from "./alternatives.ts";
 import { cardinality } from "../operators/cardinality.ts";
 import { cellsOfSet } from "./cells.ts";
 import { type Context, type Failure, Unsupported, derive, fail, possible, under } from "../context.ts";
@@ -23,7 +24,12 @@ import { append } from "../../../src/base/group-by.ts";
 /** A set of the given cells. A value that is not ground is listed into ground cells where it may be few values only,
  *  so that sets over small universes are rows of bits with keys. Elements that occur twice share a cell. Elements of
  *  different sorts together are a failure, as in TLC. */
-export function setOfCells(cx: Context, written: readonly Guarded<Sym>[], span: Span): Sym {
+export function setOfCells(
+  cx: Context,
+  written: readonly Guarded<Sym>[],
+  span: Span,
+  effort: Effort = fullEffort,
+): Sym {
   const cells = written.filter(({ value }) => value !== cx.m.noValue);
   requireComparable(cx, cells, span);
   if (cx.m.unlisted || cells.some((c) => c.value.kind === "pointwise")) requireOrder(cx, cells, span);
@@ -40,7 +46,7 @@ export function setOfCells(cx: Context, written: readonly Guarded<Sym>[], span: 
   };
   for (const cell of cells) {
     const isKept = cell.value.kind === "ground" || (richShapes.size > 0 && richShapeOf(cx.m, cell.value) !== null);
-    const list = isKept ? null : valuesOf(cx, cell, most(cell.value));
+    const list = isKept ? null : valuesOf(cx, cell, most(cell.value), span, effort);
     if (list === null) add(cell.value, cell.guard);
     else for (const a of list) add(a.value, cx.m.terms.and(cell.guard, a.guard));
   }
@@ -53,20 +59,40 @@ export function setOfCells(cx: Context, written: readonly Guarded<Sym>[], span: 
 /** Composite elements that have exceeded `Limits.composites`. */
 const keptSymbolic = new WeakSet<Sym>();
 
-/** `alternativesOf`, but an element that has stayed symbolic is not tried again by each union in each branch. */
-function valuesOf(cx: Context, { guard, value }: Guarded<Sym>, limit: number): ReturnType<typeof alternativesOf> {
-  const isOptional = limit < cx.machine.limits.expansion;
-  const list = isOptional && keptSymbolic.has(value) ? null : alternativesOf(cx, value, limit, guard);
-  if (isOptional && list === null) keptSymbolic.add(value);
-  return list;
+/** `alternativesOf`, but an element that has stayed symbolic is not tried again by each union in each branch. A place that has
+ *  used up the budget of NOTE(expansions) lists only the elements that have few values without feasibility queries. */
+function valuesOf(
+  cx: Context,
+  { guard, value }: Guarded<Sym>,
+  limit: number,
+  span: Span,
+  effort: Effort,
+): ReturnType<typeof alternativesOf> {
+  const { expansions, limits } = cx.machine;
+  if (limit >= limits.expansion) return alternativesOf(cx, value, limit, guard, effort);
+  if (keptSymbolic.has(value)) return null;
+  const prunes = expansions === null || expansions.left("pruning", span) >= 0;
+  const worked = workwatch();
+  const list = alternativesOf(cx, value, limit, guard, prunes ? effort : { ...effort, prunes });
+  if (list !== null) return list;
+  keptSymbolic.add(value);
+  expansions?.waste("pruning", span, worked());
+  if (!prunes) expansions.hasOverrun = true;
+  return null;
 }
 
 /** The same elements as ground values, where each may be at most `most` values. */
-export function listed(cx: Context, cells: readonly Guarded<Sym>[], most: number, span: Span): readonly Guarded<Sym>[] {
+export function listed(
+  cx: Context,
+  cells: readonly Guarded<Sym>[],
+  most: number,
+  span: Span,
+  effort?: Effort,
+): readonly Guarded<Sym>[] {
   if (cells.every((c) => c.value.kind === "ground")) return cells;
   const { machine } = cx;
   const limits = { ...machine.limits, expansion: most, composites: most, richShapes: new Set<string>() };
-  const set = setOfCells(derive(cx, { machine: { ...machine, limits } }), cells, span);
+  const set = setOfCells(derive(cx, { machine: { ...machine, limits } }), cells, span, effort);
   return partsOf(set).flatMap((p) => cellsOfSet(cx.m, p.value));
 }
 

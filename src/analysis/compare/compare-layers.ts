@@ -1,6 +1,7 @@
 import { EvaluationError } from "../../semantics/evaluator/index.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { isUnsupported } from "../../../encodings/tla/index.ts";
+import { type Budget, LimitReached } from "../../runtime/index.ts";
 import type { Engines } from "./engines.ts";
 import { explicitLayers } from "./explicit-layers.ts";
 import { firstOnlyIn, type Listed, type LostState, lostStateText } from "./lost-state.ts";
@@ -27,7 +28,7 @@ export async function compareLayers(
   engines: Engines,
 ): Promise<LayerComparison> {
   const depth = Math.min(length, mostSteps);
-  const listed = layersOrLimit(problem, depth);
+  const listed = layersOrLimit(problem, depth, settings.budget?.child({ timeShare: 0.5 }));
   if (typeof listed === "string") return canNotTell("enumeration", listed);
   const cut = listed.at(-1)?.truncated === true;
   const explicit = cut ? listed.slice(0, -1) : listed;
@@ -51,12 +52,13 @@ function canNotTell(party: "check" | "enumeration", note: string): LayerComparis
   };
 }
 
-/** The explicit layers, or the limit of the evaluator that they meet. */
-function layersOrLimit(problem: Problem, depth: number): readonly Layer[] | string {
+/** The explicit layers, or the limit that they meet. */
+function layersOrLimit(problem: Problem, depth: number, budget?: Budget): readonly Layer[] | string {
   try {
-    return explicitLayers(problem, depth, explicitLimit);
+    return explicitLayers(problem, depth, explicitLimit, budget);
   } catch (error) {
     if (error instanceof EvaluationError) return error.diagnostic.message;
+    if (error instanceof LimitReached) return error.limit;
     throw error;
   }
 }

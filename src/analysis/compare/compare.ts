@@ -1,9 +1,9 @@
-import type { Budget } from "../../runtime/index.ts";
+import { type Budget, tuning } from "../../runtime/index.ts";
 import { chooseEncoding } from "../../../encodings/index.ts";
 import { replay } from "../../semantics/evaluator/index.ts";
 import { withoutChecks } from "../../core/ir/checks-of.ts";
 import type { Problem } from "../../core/ir/ir.ts";
-import { type CheckLimits, isSolverName } from "../../solver/index.ts";
+import { isSolverName } from "../../solver/index.ts";
 import type { Trace } from "../../core/trace/trace.ts";
 import { checkAssumptions, createAfterAssumptions } from "../../semantics/verdict/check-assumptions.ts";
 import { ReplayRefused } from "../../semantics/verdict/confirm.ts";
@@ -30,6 +30,8 @@ export interface CompareOptions extends CheckOptions {
   readonly states: number;
   /** Seconds since 1970, for JavaTime. */
   readonly now: () => number;
+  /** Takes the rows so far, whenever there are more. */
+  readonly onPoints?: ((points: readonly Point[]) => void) | undefined;
 }
 
 /** A counterexample of one of the parties. */
@@ -92,7 +94,9 @@ export async function compareEngines(
   if (checkAssumptions(problem) !== null || problem.init === null || problem.next === null)
     return withoutBehaviour(problem, options, reporter, engines);
   const share = (timeShare: number): Budget => options.budget.child({ timeShare });
-  const acceptance = (): AcceptanceOptions => symbolicSettings(options, share(0.4));
+  const workSeconds = options.budget.deadline.left() === null ? tuning.budgets.comparedRow : undefined;
+  const acceptance = (): AcceptanceOptions =>
+    symbolicSettings(options, options.budget.child({ timeShare: 0.4, workSeconds }));
   const checked = await checkOrRefusal(problem, { ...options, budget: share(0.4) }, reporter, engines);
   const explored = await engines.explore(problem, exploreOptions(options, share(0.3)), reporter);
   const enumeration = enumerateWith(problem, options, share(0.4), engines);
@@ -108,8 +112,16 @@ export async function compareEngines(
   const lost = await lostByExplore(problem, exploring, asked);
   const others = [enumerationParty(enumeration), lost === null ? exploring : { ...exploring, lost }];
   const isRefused = checked instanceof ReplayRefused;
-  const layers = isRefused ? nothingAt : await compareLayers(problem, options.length, acceptance(), engines);
   const parties = isRefused ? others : [checkParty(checked, enumeration, options.length), ...others];
+  const points: Point[] = [];
+  const add = (more: readonly Point[]): void => {
+    points.push(...more);
+    options.onPoints?.([...partyPoints(parties), ...points]);
+  };
+  add(isRefused ? [refusedPoint("the trace of check", checked)] : checkTracePoint(problem, checked));
+  add(await explicitTracePoint(problem, enumeration, acceptance(), engines));
+  const layers = isRefused ? nothingAt : await compareLayers(problem, options.length, acceptance(), engines);
+  add(layers.points);
   const isAlike = !isRefused && partyPoints(parties).every((p) => p.agree !== false);
   const further = await furtherPoints(problem, isAlike ? enumeration.findings : [], async (rest) => {
     const known = enumerateWith(rest, options, share(0.3), engines);
@@ -117,15 +129,11 @@ export async function compareEngines(
     const ofExplore = exploreParty(await asked.explore(rest), known, identified);
     return { parties: [ofCheck, enumerationParty(known), ofExplore], findings: known.findings };
   });
+  add(further);
   const liveness = await compareLiveness(given, { options, share, acceptance, engines });
   return {
     parties,
-    points: [
-      isRefused ? [refusedPoint("the trace of check", checked)] : checkTracePoint(problem, checked),
-      await explicitTracePoint(problem, enumeration, acceptance(), engines),
-      layers.points,
-      further,
-    ].flat(),
+    points,
     enumeration,
     artefacts: [...artefactsOf(checked), ...explicitArtefacts(enumeration, explored)],
     liveness,
@@ -200,11 +208,10 @@ function enumerateWith(problem: Problem, options: CompareOptions, budget: Budget
 }
 
 function symbolicSettings(options: CheckOptions, budget: Budget): AcceptanceOptions {
-  const limits = (): CheckLimits => ({ budget });
   return {
     solver: isSolverName(options.solver) ? options.solver : "auto",
     encoding: chooseEncoding(options.encoding, options.solver),
-    limits,
+    budget,
   };
 }
 

@@ -1,3 +1,4 @@
+import { every, LimitReached } from "../../runtime/index.ts";
 import { invariant } from "../../base/invariant.ts";
 import { EvaluationError, type Evaluator, Judge, type Tell } from "../../semantics/evaluator/index.ts";
 import { createAfterAssumptions } from "../../semantics/verdict/check-assumptions.ts";
@@ -76,6 +77,7 @@ class Enumerator {
   readonly #limits: EnumerationLimits;
   readonly #known = new StateMap<Known>();
   readonly #findings = new Map<string, Pick<Finding, "wrong" | "round"> & { readonly node: Reached | null }>();
+  readonly #isLookDue = every();
   #frontier: Reached[] = [];
   readonly #states: Reached[] = [];
 
@@ -96,7 +98,7 @@ class Enumerator {
     try {
       return this.#search((depth) => (searched = depth));
     } catch (error) {
-      if (error instanceof EvaluationError && error.diagnostic.limit === true)
+      if (error instanceof LimitReached || (error instanceof EvaluationError && error.diagnostic.limit === true))
         return this.#result(searched, false, true);
       throw error;
     }
@@ -177,6 +179,9 @@ class Enumerator {
 
   /** A state was made, by Init or by a step of `parent`; `inside`: that step satisfies the action constraints. */
   #reach(values: readonly Value[], parent: Reached | null, inside: boolean): void {
+    // one expansion, or Init, may have any number of states
+    if (this.#known.size > 2 * this.#limits.states) throw new LimitReached("memory");
+    if (this.#isLookDue() && this.#limits.expired()) throw new LimitReached("timeout");
     const known = this.#known.get(values);
     if (known?.expanded === true || (known !== undefined && !inside)) return;
     const depth = parent === null ? 0 : parent.depth + 1;

@@ -2,18 +2,26 @@ import { type Evaluator, EvaluationError, Judge } from "../../semantics/evaluato
 import { createAfterAssumptions } from "../../semantics/verdict/check-assumptions.ts";
 import type { Expr, Problem } from "../../core/ir/ir.ts";
 import type { Value } from "../../core/value/value.ts";
+import { Budget } from "../../runtime/index.ts";
 import { throwLimit } from "./fault.ts";
 import { StateMap } from "../../core/value/state-map.ts";
 import type { Layer } from "../../../encodings/unrolling/symbolic-states.ts";
 
 /** The states after exactly 0, 1, ..., `depth` steps, as the explicit evaluator enumerates them; the counterpart of
- *  `symbolicLayers`. Ends after a layer that fails or has more than `limit` states. */
-export function explicitLayers(problem: Problem, depth: number, limit: number): readonly Layer[] {
+ *  `symbolicLayers`. Ends after a layer that fails or has more than `limit` states. Throws `LimitReached` once the
+ *  budget is spent. */
+export function explicitLayers(
+  problem: Problem,
+  depth: number,
+  limit: number,
+  budget = new Budget(),
+): readonly Layer[] {
   const { init, next } = problem;
   if (init === null || next === null) return [];
   const { evaluator, atLevel } = createAfterAssumptions(problem.program);
   const judge = new Judge(problem, evaluator);
   const kept = (values: readonly Value[], before: readonly Value[] | null, level: number): boolean => {
+    budget.look(0);
     atLevel(level);
     const holds = judge.allowsState(values, throwLimit);
     atLevel(level - 1); // also of the search for more states, which goes on afterwards

@@ -65,6 +65,7 @@ export async function runOrder(order: RunOrder, { emit, signal, poll }: Supervis
     showsOneCounterexample: !(verbose || full || json || html || explain) && out === null,
     hints: hintStoreOf(order, emit),
     onDraft: (draft) => emit({ kind: "draft", outcome: format(draft) }),
+    onRows: (draft) => emit({ kind: "draft", outcome: format(draft) }),
   });
   const answer = await row.ask(model, currentOptions(), settings);
   const finish = (last: Answer): Outcome =>

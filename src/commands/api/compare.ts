@@ -6,11 +6,12 @@ import {
   conclusion,
   type Engines,
   lostStateText,
+  type Point,
   pointsOf,
   realEngines,
 } from "../../analysis/compare/index.ts";
 import { emptinessWarnings } from "../../analysis/goals/index.ts";
-import { scopedPoints, scopeOf } from "../answer/scope.ts";
+import { type QueryScope, scopedPoints, scopeOf } from "../answer/scope.ts";
 import { nothingToCheck } from "../../frontend/config/nothing-to-check.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { type Model, pose } from "../../frontend/model/index.ts";
@@ -21,7 +22,7 @@ import { refused } from "../runner/answer/refused.ts";
 import type { OptionsOf } from "./options.ts";
 import { beyondSafety } from "../task/skip-checks.ts";
 
-export type CompareOptions = OptionsOf<"length" | "solver" | "encoding" | "seed" | "tlc">;
+export type CompareOptions = OptionsOf<"length" | "solver" | "encoding" | "seed" | "tlc" | "onRows">;
 
 /** The maximum number of states in the reference enumeration; larger models are for `explore`. */
 const enumeratedStates = 300_000;
@@ -43,6 +44,9 @@ export async function compare(
   const { problem, diagnostics } = pose(model);
   if (problem === null) return refused("compare", model, diagnostics, run);
   const { length = 10, solver = "auto", encoding = "auto", seed = 1, tlc = "" } = options;
+  const common = { kind: "compared", command: "compare", model, length, solver } as const;
+  const onPoints = (sofar: readonly Point[]): void =>
+    options.onRows?.({ ...common, ...unfinished(sofar, scopeOf({ model, problem }), run), warnings: diagnostics });
   let comparison: Comparison;
   try {
     comparison = await compareEngines(
@@ -57,6 +61,7 @@ export async function compare(
         budget: run.budget.child({ timeShare: tlc === "" ? 1 : engineShareBeforeTlc }),
         states: enumeratedStates,
         now: run.now,
+        onPoints,
       },
       run.reporter,
       engines,
@@ -64,6 +69,7 @@ export async function compare(
   } catch (error) {
     return refused("compare", model, [...diagnostics, unusableSolver(solver, error)], run);
   }
+  onPoints(pointsOf(comparison));
   const ofTlc = await tlcPart(model, problem, { length, tlc }, comparison, run);
   const unsupportedChecks = beyondSafety({ ...problem, liveness: [] });
   const emptiness = (comparison.enumeration?.states.length === 0 && emptinessWarnings(problem)) || [];
@@ -81,12 +87,8 @@ export async function compare(
   const { config, lowered } = model;
   const vacuous = verdict === "agree" && lowered !== null ? nothingToCheck(lowered, config, problem) : [];
   return {
-    kind: "compared",
-    command: "compare",
-    model,
+    ...common,
     verdict,
-    length,
-    solver,
     points,
     artefacts: [
       ...comparison.artefacts,
@@ -98,6 +100,26 @@ export async function compare(
     notes: ofTlc.notes,
     warnings: [...diagnostics, ...vacuous, ...emptiness],
     stats: run.measured(comparison.stats),
+  };
+}
+
+/** Returns the fields of an answer that has only the first rows. */
+function unfinished(
+  sofar: readonly Point[],
+  scope: QueryScope,
+  run: Run,
+): Pick<Compared, "verdict" | "points" | "artefacts" | "lost" | "within" | "notes" | "stats"> {
+  const rest = { what: "the other rows", said: {}, agree: null, note: "the run ended before them" };
+  const points = [...scopedPoints(scope, sofar), rest];
+  const stats = run.measured({ solverSeconds: 0, terms: 0 });
+  return {
+    verdict: conclusion(points),
+    points,
+    artefacts: [],
+    lost: null,
+    within: scope.constraints,
+    notes: [],
+    stats,
   };
 }
 

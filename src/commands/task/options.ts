@@ -3,7 +3,7 @@ import type { Profile } from "../../analysis/profile/index.ts";
 import type { StatedActors } from "../../analysis/trace-validation/index.ts";
 import type { ExportFormat } from "../answer/answer.ts";
 import type { EngineName, ProverName } from "../answer/engine-names.ts";
-import type { Checked } from "../answer/index.ts";
+import type { Checked, Compared } from "../answer/index.ts";
 import type { KeptResults } from "../../proofs/induction/result-cache.ts";
 import type { FieldRole } from "../../core/log/index.ts";
 import type { StorageOptions } from "../../engines/bfs/disk/storage.ts";
@@ -36,6 +36,8 @@ export interface Options extends PlainOptions, StorageOptions {
   readonly onBound?: (answer: Checked) => void;
   /** Called by `simulate` with the counterexamples so far: before each is minimized, and before the walks continue. */
   readonly onFound?: (answer: Checked) => void;
+  /** Called by `compare` with the rows so far, in case the run is stopped. Its verdict is never "agree". */
+  readonly onRows?: (answer: Compared) => void;
   /** Called by `explore` with the number of distinct initial states, once all are known. */
   readonly onInitialStates?: (count: number) => void;
   /** Also starts each engine of `check` elsewhere, such as on other machines; the stronger result counts. */

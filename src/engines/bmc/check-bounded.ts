@@ -1,6 +1,6 @@
 import type { Problem } from "../../core/ir/ir.ts";
 import { createSolver, isSolverName, LemmaLog } from "../../solver/index.ts";
-import { type Exchange, IncomparableRecords, OrderMatters } from "../../../encodings/tla/index.ts";
+import { type Exchange, Expansions, IncomparableRecords, OrderMatters } from "../../../encodings/tla/index.ts";
 import { createMachine, mostComposites } from "../../../encodings/unrolling/create-machine.ts";
 import { checkAssumptions } from "../../semantics/verdict/check-assumptions.ts";
 import type { CheckOptions, Reporter } from "../../semantics/verdict/report.ts";
@@ -92,12 +92,16 @@ async function searchAll(problem: Problem, options: CheckOptions, reporter: Repo
   const { maxRecords = tuning.bounded.maxRecords } = options;
   // a prover's search is about the encoding that the prover has
   let records: RecordEncoding = options.unwinds === false ? enumerated : { ...enumerated, maxRecords };
+  let hasBudgets = true;
   for (let attempt = 0; ; ) {
+    const expansions = hasBudgets ? new Expansions(tuning.bounded.expansions) : null;
     try {
-      const found = await searchWith(problem, { ...options, attempt }, reporter, scope, exchanges, limits, records);
+      const own = { ...options, attempt };
+      const found = await searchWith(problem, own, reporter, scope, exchanges, limits, records, expansions);
       if (found === null) attempt++;
       else if ("unwinding" in found) limits = found;
       else if (records.richShapes.size > 0 && mayNeedEnumeration(found)) records = enumerated;
+      else if (expansions?.hasOverrun === true && isOnlyUndecided(found)) hasBudgets = false;
       else return found;
     } catch (error) {
       if (error instanceof RecordEncodingChange) records = error.encoding;
@@ -106,6 +110,12 @@ async function searchAll(problem: Problem, options: CheckOptions, reporter: Repo
       else throw error;
     }
   }
+}
+
+/** Whether a search has found no error and reached no limit, and yet has left something open. */
+function isOnlyUndecided(found: Evidence): boolean {
+  const open = verdictsOf(found).filter(({ kind }) => kind !== "holds");
+  return open.length > 0 && open.every((v) => v.kind === "unknown" && v.reason === "incomplete");
 }
 
 /** Of what a choice from Seq(S), or from all subsets of an infinite set, is tried with: more would be found with larger
@@ -124,18 +134,19 @@ async function searchWith(
   exchanges: readonly Exchange[],
   limits: UnwindingLimits,
   records: RecordEncoding,
+  expansions: Expansions | null,
 ): Promise<Searched | UnwindingLimits | null> {
   const richShapes = new Set(records.richShapes.keys());
   const unfoldedKeys = options.unwinds === false ? Infinity : maxKeys;
-  const { nestedBranches } = tuning.bounded;
   const machine = createMachine(
     problem.program,
     chooseEncoding(options.encoding, options.solver),
-    { ...limits, size: mostElements, composites: mostComposites, richShapes, unfoldedKeys, nestedBranches },
+    { ...limits, size: mostElements, composites: mostComposites, richShapes, unfoldedKeys },
     options.profiler ?? null,
   );
   // a total function is evaluated on demand, too late for the doubts about its symmetry; a numbered string may be a symmetric one
   machine.exchanges = limits.totals || limits.numbered ? [] : exchanges;
+  machine.expansions = expansions;
   let mentioned: ReadonlySet<string> | undefined;
   if (options.unwinds !== false)
     machine.strings = {
@@ -147,7 +158,7 @@ async function searchWith(
     };
   if (isFree) machine.freeChoices = { latest: FALSE };
   invariant(isSolverName(options.solver), "the solver is one of the known ones");
-  const sat = { stableFirst: true, lemmas: new LemmaLog(tuning.bounded.sharedClauses) };
+  const sat = { stableFirst: true, splitsGoals: true, lemmas: new LemmaLog(tuning.bounded.sharedClauses) };
   const solver = await createSolver(options.solver, machine.m.terms, sat);
   // a lemma is asserted to be defined, which would hide the states that exceed a limit
   const findLemmas = limits === noUnwinding ? options.findLemmas : undefined;
@@ -161,8 +172,7 @@ async function searchWith(
   const { result } = search;
   const evidence = result.evidence();
   const success = verdictsOf(evidence).find(isSuccess);
-  const open = verdictsOf(evidence).filter((v) => v.kind !== "holds");
-  if (open.length > 0 && open.every((v) => v.kind === "unknown" && v.reason === "incomplete")) {
+  if (isOnlyUndecided(evidence)) {
     const raised = raiseLimits(machine, options);
     if (raised !== null || result.open.hasPostponed) return raised;
   }

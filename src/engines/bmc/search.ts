@@ -1,4 +1,4 @@
-import { stopwatch } from "../../runtime/index.ts";
+import { stopwatch, tuning } from "../../runtime/index.ts";
 import { InternalError } from "../../base/invariant.ts";
 import { isStackOverflow } from "../../base/is-stack-overflow.ts";
 import type { Expr, Problem } from "../../core/ir/ir.ts";
@@ -27,6 +27,7 @@ import { Assertions } from "../../../encodings/unrolling/assertions.ts";
 import { EncodingCutShort, watchEncoding } from "../../../encodings/unrolling/watch-encoding.ts";
 import { BoundedCrossCheck } from "./bounded-cross-check.ts";
 import { BoundedGoals } from "./bounded-goals.ts";
+import { givenByInit } from "./given-by-init.ts";
 import { PossibleSearch, type Witness } from "./possible.ts";
 import { emptyChecks, type Subject } from "./subject.ts";
 import { Vacuity } from "./vacuity.ts";
@@ -178,12 +179,14 @@ export class Search {
   async #unroll(k: number, step: Step): Promise<Depth | null> {
     const [machine, { open }] = [this.#machine, this.result];
     const isNeededLater = k < this.#options.length || this.#liveness !== null;
-    const pruned = isNeededLater || k === 0;
+    const pruned = k === 0 ? this.#options.prunesInitial !== false : isNeededLater;
     const taken = this.#append(step, pruned);
     const isPossible = taken.taken !== FALSE;
     if (!isPossible && k > 0) return null;
     await this.crossCheck?.reached(this.#unrolling);
     const targets = open.encode((one) => stateTargets(machine, one, taken.state, k === 0));
+    if (k === 0 && tuning.bounded.trustsInit > 0)
+      for (const fact of givenByInit(machine, open.rest, taken.state)) this.#assertions.addLemma(fact);
     if (!((await this.#vacuity?.reached(taken, targets, k === 0, pruned)) ?? isPossible)) return null;
     if (k > 0) targets.push(...open.encode((one) => stepTargets(machine, one, this.#state(k - 1), taken.state)));
     const ofConstraints: Target[] = [];

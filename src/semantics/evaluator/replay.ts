@@ -6,7 +6,7 @@ import type { Trace } from "../../core/trace/trace.ts";
 import { equalValues } from "../../core/value/compare.ts";
 import type { Value } from "../../core/value/value.ts";
 import { EvaluationError, isUnlistable } from "./evaluation-error.ts";
-import type { Evaluator } from "./evaluator.ts";
+import type { Evaluator, Visit } from "./evaluator.ts";
 import { truthOf } from "./judge.ts";
 import { isPartial } from "./runtime/force.ts";
 import { differences, witnessesIn } from "./witnesses.ts";
@@ -14,7 +14,7 @@ import { type Chooser, positiveBinders } from "../../core/ir/positive-binders.ts
 import { Pins } from "./runtime/pins.ts";
 import { hasSummary, summaryReason } from "../../core/value/summary.ts";
 import type { Levelled } from "./levelled.ts";
-import { metered, ticksPerSecond, tuning } from "../../runtime/index.ts";
+import { finishesWithin, metered, ticksPerSecond, tuning } from "../../runtime/index.ts";
 import { trustingFilters } from "./runtime/wide-filters.ts";
 
 /** `diagnostic` is that of a claimed evaluation error, which may be a limit of this evaluator. A refusal names the
@@ -147,9 +147,20 @@ class Replay {
     if (this.#asChosen(init, 0, () => this.#evaluator.state(init, this.#values(0))) === true) return null;
     const tried = this.#witnesses(0);
     const truth = this.#truth(() => this.#evaluator.state(init, this.#values(0), tried));
-    return truth === true
-      ? null
-      : refuse(0, `the first state is not an initial state${because(truth, tried)}`, truth, tried);
+    if (truth === true) return null;
+    // Init may assign values that it cannot compare, as in `x = 1 \/ x = "a"`
+    const isIncomparable =
+      typeof truth !== "boolean" && truth.diagnostic.limit !== true && !isUnlistable(truth.diagnostic);
+    const refused = refuse(0, `the first state is not an initial state${because(truth, tried)}`, truth, tried);
+    if (!isIncomparable || refused.ok) return refused;
+    let isWhole = true;
+    const seek = (visit: Visit): void => {
+      // Init may have far too many states to enumerate
+      isWhole = finishesWithin(tuning.budgets.initialReplay * ticksPerSecond, () =>
+        this.#evaluator.visitInitial(init, visit),
+      );
+    };
+    return this.#isVisited(0, seek) ? null : { ...refused, undecided: refused.undecided || !isWhole };
   }
 
   /** Evaluates Next over the two states; where that fails, looks whether the search for successors comes by the second
@@ -163,7 +174,8 @@ class Replay {
     const tried = this.#witnesses(i);
     const truth = this.#truth(() => this.#evaluator.step(next, this.#values(i - 1), this.#values(i), tried));
     if (truth === true) return null;
-    if (typeof truth !== "boolean" && this.#isVisited(next, i)) return null;
+    const successors = (visit: Visit): void => this.#evaluator.visitSuccessors(next, this.#values(i - 1), visit);
+    if (typeof truth !== "boolean" && this.#isVisited(i, successors)) return null;
     return refuse(
       i,
       `the step from state ${i} to state ${i + 1} is not a step of the next-state relation${because(truth, tried)}`,
@@ -172,11 +184,11 @@ class Replay {
     );
   }
 
-  #isVisited(next: Expr, i: number): boolean {
+  #isVisited(i: number, enumerate: (visit: Visit) => void): boolean {
     let found = false;
     const wanted = this.#values(i);
     this.#truth(() => {
-      this.#evaluator.visitSuccessors(next, this.#values(i - 1), (values) => {
+      enumerate((values) => {
         found ||= values.every((v, j) => equalValues(v, wanted[j]));
       });
       return true;

@@ -52,6 +52,9 @@ export interface CheckOptions {
   /** The use of a bad prefix of a temporal property. "report": it is a counterexample if the spec is machine closed,
    *  and otherwise a warning. "warn": it is always a warning. Absent: only lassos are sought. */
   readonly prefixes?: "report" | "warn";
+  /** False: the initial state keeps the values that no behaviour has, as after `Gen`, where finding them costs more than they
+   *  do; absent: it is pruned. */
+  readonly prunesInitial?: boolean;
   /** Measures what expressions cost; absent: nothing does. */
   readonly profiler?: Profiler;
   /** Goals to decide beside the checks. They have no effect on the evidence. */

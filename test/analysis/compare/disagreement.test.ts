@@ -172,3 +172,38 @@ test("what an engine does not know is not a disagreement and no agreement", asyn
     differing: ["the explicit trace"],
   });
 });
+
+test("a long trace with nested values is accepted at the cost of a few states", async () => {
+  const text = String.raw`---- MODULE Spec ----
+EXTENDS Integers, Sequences
+VARIABLES log, seen
+Init == log = <<>> /\ seen = {}
+Next == \E n \in 1..3 : log' = Append(log, n) /\ seen' = {Append(s, n) : s \in seen} \union {log}
+Short == Len(log) < 9 \/ \E i \in DOMAIN log : log[i] # 2
+====`;
+  const problem = problemOf(text, "INIT Init NEXT Next INVARIANT Short");
+  const [{ trace }] = realEngines.enumerate(problem, { depth: 9, states: 50_000, expired: () => false }).findings;
+  const accepts = (workSeconds: number) =>
+    realEngines.accepts(problem, trace, {
+      solver: "auto",
+      encoding: "bits",
+      budget: new Budget().child({ workSeconds }),
+    });
+  expect(await accepts(0.05)).toEqual({ kind: "accepted" });
+});
+
+test("a row that runs out of work cannot tell, and the others are reported before it", async () => {
+  const seen: string[][] = [];
+  const onPoints = (sofar: readonly { what: string }[]) => void seen.push(sofar.map(({ what }) => what));
+  const spent = { budget: new Budget({ signal: AbortSignal.abort() }) };
+  const engines: Engines = {
+    ...realEngines,
+    accepts: (problem, trace, own) => realEngines.accepts(problem, trace, { ...own, ...spent }),
+  };
+  const all = pointsOf(await compareEngines(violating, { ...options, onPoints }, silentReporter, engines));
+  expect(all.filter(({ agree }) => agree !== true)).toMatchObject([
+    { what: "the explicit trace", said: { check: "cannot tell" } },
+  ]);
+  expect(seen[0]).toEqual(expect.arrayContaining(["verdict", "the trace of check"]));
+  expect(seen[0]).not.toContain("the explicit trace");
+});

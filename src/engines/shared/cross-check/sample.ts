@@ -5,7 +5,7 @@ import type { TraceState } from "../../../core/trace/trace.ts";
 import { isUnsupported } from "../../../../encodings/tla/index.ts";
 import { type Layer, NoAnswer, symbolicLayers } from "../../../../encodings/unrolling/symbolic-states.ts";
 import { type Budget, tuning } from "../../../runtime/index.ts";
-import { type CheckLimits, SolverUnavailable } from "../../../solver/index.ts";
+import { SolverUnavailable } from "../../../solver/index.ts";
 import { Probe } from "./probe.ts";
 import type { Walk } from "./probe-walk.ts";
 import { Walker } from "./walker.ts";
@@ -54,8 +54,8 @@ export async function seededSampleOf(problem: Problem, budget: Budget): Promise<
 async function initialStatesOf(problem: Problem, budget: Budget): Promise<Layer["states"]> {
   const { suppliedInitialStates, suppliedSeconds } = tuning.crossCheck;
   try {
-    const limits = (): CheckLimits => ({ budget, workSeconds: suppliedSeconds });
-    return (await symbolicLayers(problem, 0, suppliedInitialStates, { limits })).at(0)?.states ?? [];
+    const settings = { budget, querySeconds: suppliedSeconds };
+    return (await symbolicLayers(problem, 0, suppliedInitialStates, settings)).at(0)?.states ?? [];
   } catch (error) {
     if (error instanceof NoAnswer || error instanceof SolverUnavailable || isUnsupported(error)) return [];
     throw error;
