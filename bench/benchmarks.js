@@ -60,6 +60,11 @@ export const benchmarks = {
     files: ["sat/compare.ts", "sat/solve.ts"],
   },
   long: { subject: "assurance", about: "the long checks: fresh seeds, the corpus, live TLC and Windows under Wine" },
+  cost: {
+    subject: "assurance",
+    about: "rewrites that keep a spec's meaning, but change the work of the bounded search or of induct",
+    library: true,
+  },
   "trusted-code": {
     subject: "assurance",
     about: "mutation testing of the trusted code: the random mutants that no test notices",

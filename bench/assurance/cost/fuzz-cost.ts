@@ -1,0 +1,145 @@
+// Looks for cliffs: rewrites that keep the meaning of a spec, and yet change the counted work of a command severalfold.
+import type { Checked } from "../../../src/commands/answer/index.ts";
+import { bounded } from "../../../src/commands/api/bounded.ts";
+import { explore, induct } from "../../../src/commands/api/library.ts";
+import type { Options } from "../../../src/commands/api/options.ts";
+import { checksOf } from "../../../src/core/ir/checks-of.ts";
+import { hasErrors } from "../../../src/core/diagnostic/index.ts";
+import { diskHost } from "../../../src/frontend/model/disk-host.ts";
+import { type Model, type ModelRequest, pose } from "../../../src/frontend/model/index.ts";
+import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
+import { readModel } from "../../../src/frontend/model/read-model.ts";
+import { withValueOrderOf } from "../../../src/frontend/model/value-order.ts";
+import { asCall, Budget, workwatch } from "../../../src/runtime/index.ts";
+import { type Draw, type Rewritten, rewrites } from "./rewrites.ts";
+
+/** In work seconds. A rewrite is a cliff if it changes the work `factor` times, and the slower run needs over `minSlow`. */
+const limits = { original: 1, rewritten: 8, factor: 5, minSlow: 1 };
+const length = 4;
+
+const commands: Readonly<Record<string, (model: Model, options: Options) => Promise<Checked> | null>> = {
+  bounded: (model, options) =>
+    asCall(() => withValueOrderOf(model, () => bounded(model, { ...options, length, findVacuous: false }))),
+  induct: (model, options) => {
+    const { problem } = pose(model);
+    const candidate = problem === null ? [] : checksOf(problem, "required", "state").map(({ name }) => name);
+    return candidate.length === 0 ? null : induct(model, { ...options, candidate });
+  },
+};
+
+interface Measured {
+  /** The kind of verdict; null if the run was not decided. */
+  readonly verdict: string | null;
+  readonly work: number;
+  /** The most work between two looks at a budget. */
+  readonly blindWork: number;
+}
+
+export interface Trial extends Rewritten {
+  readonly model: string;
+  readonly rewrite: string;
+  readonly command: string;
+  readonly before: Measured;
+  readonly after: Measured;
+  readonly isCliff: boolean;
+  readonly disagrees: boolean;
+}
+
+/** Runs a command within `maxWork`; null if it does not apply. */
+async function measured(command: string, model: Model, maxWork: number): Promise<Measured | null> {
+  const worked = workwatch();
+  let [lookedAt, blindWork] = [0, 0];
+  const look = (): void => {
+    blindWork = Math.max(blindWork, worked() - lookedAt);
+    lookedAt = worked();
+  };
+  const { spent } = Budget.prototype;
+  Budget.prototype.spent = function (this: Budget) {
+    look();
+    return spent.call(this);
+  };
+  try {
+    const { signal } = new Budget().child({ workSeconds: maxWork });
+    const answer = await commands[command](model, { signal, workers: 1 });
+    look();
+    if (answer === null || answer.verdict.kind === "error") return null;
+    return { verdict: answer.verdict.kind === "unknown" ? null : answer.verdict.kind, work: worked(), blindWork };
+  } finally {
+    Budget.prototype.spent = spent;
+  }
+}
+
+/** Whether the explicit search meets an evaluation error: then a rewrite has moved something ahead of its guard. */
+async function failsToEvaluate(model: Model): Promise<boolean> {
+  const { signal } = new Budget().child({ workSeconds: limits.rewritten });
+  const { verdict } = await explore(model, { depth: length, workers: 1, findVacuous: false, signal });
+  return verdict.kind === "evaluation-error" || verdict.kind === "assert";
+}
+
+/** Yields one list of trials for each rewrite of a random model, without end. A model counts for a command that decides it
+ *  within `limits.original`. */
+export async function* fuzzCost(requests: readonly ModelRequest[], draw: Draw): AsyncGenerator<readonly Trial[]> {
+  const names = Object.keys(rewrites);
+  const originals = new Map<ModelRequest, readonly (readonly [string, Measured])[]>();
+  for (let open = [...requests]; open.length > 0; ) {
+    const request = open[draw(open.length)];
+    const original = readModel(request, diskHost());
+    const known = originals.get(request) ?? (await decidedRuns(original));
+    originals.set(request, known);
+    if (known.length === 0) open = open.filter((one) => one !== request);
+    const rewrite = names[draw(names.length)];
+    const rewritten = known.length === 0 ? null : rewrites[rewrite](original, draw);
+    const model = rewritten && readModel(request, memoryHost(rewritten.files, diskHost()));
+    if (rewritten === null || model === null || hasErrors(pose(model).diagnostics)) continue;
+    const trials: Trial[] = [];
+    for (const [command, before] of known) {
+      const after = await measured(command, model, limits.rewritten);
+      if (after === null) continue;
+      const [least, most] = [before.work, after.work].sort((a, b) => a - b);
+      const isCliff = most > limits.minSlow && most > limits.factor * least;
+      // the states of an induction are not reachable, so no search can tell whether a guard has moved
+      const hasMovedGuard = command === "induct" && mayMoveGuard(rewrite);
+      const disagrees = after.verdict !== null && after.verdict !== before.verdict && !hasMovedGuard;
+      trials.push({
+        ...rewritten,
+        model: request.config ?? request.spec,
+        rewrite,
+        command,
+        before,
+        after,
+        isCliff,
+        disagrees,
+      });
+    }
+    const isSuspect = trials.some(({ isCliff, before, after }) => isCliff || before.verdict !== after.verdict);
+    if (trials.length > 0 && !(isSuspect && mayMoveGuard(rewrite) && (await failsToEvaluate(model)))) yield trials;
+  }
+}
+
+const mayMoveGuard = (rewrite: string): boolean =>
+  ["swap conjuncts", "move a test last", "join quantifiers"].includes(rewrite);
+
+async function decidedRuns(model: Model): Promise<readonly (readonly [string, Measured])[]> {
+  if (hasErrors(pose(model).diagnostics) || pose(model).problem?.next == null) return [];
+  const runs: (readonly [string, Measured])[] = [];
+  for (const command of Object.keys(commands)) {
+    const run = await measured(command, model, limits.original);
+    if (run?.verdict != null && run.verdict !== "evaluation-error" && run.work <= limits.original)
+      runs.push([command, run]);
+  }
+  return runs;
+}
+
+/** Returns a seeded source of numbers: Marsaglia's xorshift. */
+export function drawFrom(seed: number): Draw {
+  let state = Math.imul(seed, 0x9e3779b1) || 1;
+  return (bound) => {
+    state ^= state << 13;
+    state ^= state >>> 17;
+    state ^= state << 5;
+    return (state >>> 0) % bound;
+  };
+}
+
+export const trialText = ({ model, rewrite, place, command, before, after }: Trial): string =>
+  `${model}: ${rewrite} in ${place}, ${command}: ${[before, after].map(({ verdict, work }) => `${verdict ?? "undecided"} after ${work.toFixed(2)} s`).join(", then ")}`;
