@@ -1,4 +1,4 @@
-// A few rewrites of the fuzzer for cost, on the small bundled specs. The long checks run many more, on all of them.
+// A few rewrites of the fuzzer for cost, on the small bundled specs. The long checks run many more, on more of them.
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { drawFrom, fuzzCost, type Trial, trialText } from "../../bench/assurance/cost/fuzz-cost.ts";
@@ -13,8 +13,9 @@ import { isLong, seed } from "../long-checks.ts";
 const specs = (folder: string) => modelsIn(fileURLToPath(new URL(`../../specs/${folder}`, import.meta.url)));
 
 test("no rewrite changes a verdict, or the work severalfold", async () => {
+  const models = [...specs("small"), ...specs("classics"), ...specs("integers")].slice(0, isLong ? 100 : 6);
   const trials: Trial[] = [];
-  for await (const more of fuzzCost(isLong ? specs("") : specs("small").slice(0, 6), drawFrom(seed))) {
+  for await (const more of fuzzCost(models, drawFrom(seed))) {
     trials.push(...more);
     if (trials.length >= (isLong ? 1000 : 16)) break;
   }

@@ -76,7 +76,7 @@ async function failsToEvaluate(model: Model): Promise<boolean> {
   return verdict.kind === "evaluation-error" || verdict.kind === "assert";
 }
 
-/** Yields one list of trials for each rewrite of a random model, without end. A model counts for a command that decides it
+/** Yields one list of trials for each rewrite of a random model, forever. A model counts for a command that decides it
  *  within `limits.original`. */
 export async function* fuzzCost(requests: readonly ModelRequest[], draw: Draw): AsyncGenerator<readonly Trial[]> {
   const names = Object.keys(rewrites);

@@ -87,8 +87,8 @@ export async function compare(
   const { config, lowered } = model;
   const vacuous = verdict === "agree" && lowered !== null ? nothingToCheck(lowered, config, problem) : [];
   return {
-    ...common,
     verdict,
+    ...common,
     points,
     artefacts: [
       ...comparison.artefacts,

@@ -1,5 +1,5 @@
-// With `--init=Ind --inv=Ind`, the solver would have to prove that two circuits for Ind agree: that of the action Init, and that
-// of the invariant. It is told so instead.
+// If Ind is both Init and the invariant, the solver would have to prove that two circuits for it agree: that of the action,
+// and that of the predicate. It is told so instead.
 import { evaluateBool, isUnsupported, type Machine, rootContext, type StateSym } from "../../../encodings/tla/index.ts";
 import { remember } from "../../base/remember.ts";
 import { junction } from "../../core/ir/build.ts";

@@ -119,7 +119,7 @@ const rows: readonly (readonly [init: string, inv: string, ...expected: string[]
     "x = Gen(1)",
     'x = 1 \\/ x = "a"',
     "unknown -1",
-    "its uses have conflicting types: an integer, and a string or model value",
+    "its uses have conflicting types: a string or model value, and an integer",
   ],
   ["x = Gen(1)", "x \\in STRING", "holds 2", "STRING"],
   [
