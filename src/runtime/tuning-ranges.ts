@@ -43,7 +43,7 @@ const rows: readonly (readonly [names: RegExp, range: (usual: number) => TuningR
   [/^induction\.(step\.isShared|minimizesLater)$/, () => integer(0, 1)],
   [/^induction\.afterFailure\./, () => real(0.001, never)],
   [/^lemmas\.suggest\.sufficient$/, (usual) => real(0, headroom * usual)],
-  [/^lemmas\.suggest\.(remembersAtoms|keepsTables)$/, () => integer(0, 1)],
+  [/^lemmas\.suggest\.keepsTables$/, () => integer(0, 1)],
   [/^compiled\.encoding\.(maxInvariant|whole)$|^compiled\.settledAfter$/, (usual) => real(0, headroom * usual)],
   // 0 turns an optimization off.
   [

@@ -1151,8 +1151,7 @@ export const tuning = {
       confirmation: 0.5,
       /** Encoding a step for that, if the induction has used only smaller sets. */
       encoding: 1.5,
-      /** Switches: atoms are memoized within a state, and a long-lived process keeps the truth tables. */
-      remembersAtoms: 1,
+      /** 1: a long-lived process keeps the truth tables. 0: each run fills its own. */
       keepsTables: 1,
     },
   },

@@ -10,7 +10,6 @@ import { spend, ticks } from "../../runtime/index.ts";
 import type { Glossary } from "../integers/glossary.ts";
 import { type Binder, closure, elementsIn, type Row, type Scope, scopesOf } from "../integers/scopes.ts";
 import { type Atom, atomsOf } from "./atoms.ts";
-import { AtomMemo } from "./atom-memo.ts";
 import { anyMessageScopes } from "./any-message-scopes.ts";
 import type { Quorums, SpecLanguage } from "./spec-language.ts";
 
@@ -63,12 +62,11 @@ function vocabularyOf(scope: Scope, language: SpecLanguage): Vocabulary {
   const { binders } = scope;
   const memberships = membershipsOf(scope);
   const rows = spread(scope.rows, trialRows);
-  const memo = new AtomMemo(language);
-  const plain = memo.wrap(atomsOf(scope, rows, language).slice(0, maxAtoms), binders.length);
+  const plain = atomsOf(scope, rows, language).slice(0, maxAtoms);
   const allowsQuorums = binders.length <= 2 && memberships === 0;
   const groups: readonly Group[] = [
     { atoms: plain, truths: (row) => plain.map(({ holds }) => holds(row)) },
-    ...(allowsQuorums ? language.quorums.map((quorums) => quorumAtoms(scope, rows, quorums, language, memo)) : []),
+    ...(allowsQuorums ? language.quorums.map((quorums) => quorumAtoms(scope, rows, quorums, language)) : []),
   ];
   const atoms = groups.flatMap((group) => group.atoms);
   const valuation = (row: Row): Int32Array => {
@@ -85,10 +83,7 @@ function vocabularyOf(scope: Scope, language: SpecLanguage): Vocabulary {
     exclusiveFrom: language.isBasic ? plain.length : atoms.length,
     memberships,
     identity: startsWithTwins ? atoms.findIndex(({ expr, uses }) => uses === 0b11 && isIdentity(expr)) : -1,
-    valuations: (state) => {
-      memo.clear();
-      return instancesIn(state, binders).map(valuation);
-    },
+    valuations: (state) => instancesIn(state, binders).map(valuation),
   };
 }
 
@@ -166,17 +161,10 @@ function memberTests(scope: Scope, rows: readonly Row[], quorums: Quorums, langu
 }
 
 /** Returns the atoms `\E Q \in Quorum : \A n \in Q : test`, for each test of the member `n` and some negations. */
-function quorumAtoms(
-  scope: Scope,
-  rows: readonly Row[],
-  quorums: Quorums,
-  language: SpecLanguage,
-  memo: AtomMemo,
-): Group {
+function quorumAtoms(scope: Scope, rows: readonly Row[], quorums: Quorums, language: SpecLanguage): Group {
   const { compile } = language;
   const { elements } = quorums.members;
-  const { quorum, member, memberBit, tests: plainTests } = memberTests(scope, rows, quorums, language);
-  const tests = memo.wrap(plainTests, scope.binders.length + 1);
+  const { quorum, member, memberBit, tests } = memberTests(scope, rows, quorums, language);
   const signed = tests
     .flatMap((test, i) => [{ test, i, isNegated: false }, ...(test.isTwoSided ? [{ test, i, isNegated: true }] : [])])
     .slice(0, maxAtoms / 2);
