@@ -482,12 +482,6 @@ export const tuning = {
     slicesToFinish: 100,
   },
 
-  /** The symbolic evaluator. */
-  encoding: {
-    /** The parts of all remembered merges of `f[x]`, at about 30 bytes each; 0 turns that off. */
-    maxMergedParts: 500_000,
-  },
-
   /** Bounded model checking. */
   bounded: {
     /** The work of a query for lassos before it is split by the instances of its property. */

@@ -12,7 +12,6 @@ import { scalarsOf } from "../values/merge.ts";
 import { mergeAll } from "../values/merge.ts";
 import { applyPointwise, domainOfPointwise, exceptPointwise, listed } from "./pointwise.ts";
 import { isFunction, isScalar, isSequence, partsOf } from "../values/parts.ts";
-import { rememberedMerge } from "../values/remembered-merge.ts";
 import { richShapeOf } from "../values/rich-records.ts";
 import type { FunctionCell, Guarded, PlainSym, Sym } from "../values/sym.ts";
 
@@ -31,7 +30,7 @@ export function apply(cx: Context, f: Sym, x: Sym, span: Span): Sym {
         results.push({ guard: cx.m.terms.and(p.guard, r.guard), value: r.value });
   }
   const live = results.filter((r) => r.guard !== FALSE);
-  return live.length === 0 ? cx.m.noValue : rememberedMerge(cx.m, live);
+  return live.length === 0 ? cx.m.noValue : mergeAll(cx.m, live);
 }
 
 /** The cell at a ground key, if it is always present and no symbolic key has to be compared. */
