@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { ConcreteSteps } from "../../src/engines/shared/states/concrete-steps.ts";
 import { Domains } from "../../encodings/finite-domains/domains.ts";
 import { minimizeVerdict } from "../../src/engines/simulation/minimize-verdict.ts";
-import { Budget, abandonAfter, withWorkLimit } from "../../src/runtime/index.ts";
+import { Budget, abandonAfter, withWorkLimit, workwatch } from "../../src/runtime/index.ts";
 import type { Verdict } from "../../src/semantics/verdict/verdict.ts";
 import { problemOf } from "../fuzz/problem-of.ts";
 
@@ -40,8 +40,11 @@ test.each([
   const states = [[0, 0], ...[0, 1, 2, 3, 4].map((y) => [1, y])].map((values) => ({ values, action: null }));
   const trace = { variables: ["x", "y"], states };
   const verdict: Verdict = { kind: "violated", of: "invariant", property: "Inv", conjunct: null, trace };
+  const worked = workwatch();
   const minimized = withWorkLimit(3, () =>
     minimizeVerdict(model, verdict, new Budget(), { mode: "bfs", seed: 1 }, "quick"),
   );
   expect(await minimized).toBe(verdict);
+  // the minimizer survives the outer limit too, so that one must not have been reached
+  expect(worked()).toBeLessThan(2.5);
 });
