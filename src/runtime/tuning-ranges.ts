@@ -46,7 +46,7 @@ const rows: readonly (readonly [names: RegExp, range: (usual: number) => TuningR
   [/^lemmas\.suggest\.keepsTables$/, () => integer(0, 1)],
   [/^compiled\.encoding\.(maxInvariant|whole)$|^compiled\.settledAfter$/, (usual) => real(0, headroom * usual)],
   // 0 turns an optimization off.
-  [/^compiled\.(digits\.restarts|encoding\.splitsBelowGuards)$/, (usual) => integer(0, headroom * usual)],
+  [/^compiled\.digits\.restarts$/, (usual) => integer(0, headroom * usual)],
   [/^scheduler\./, (usual) => real(usual / 10, 10 * usual)],
   // Work seconds, though their defaults may be whole numbers.
   [

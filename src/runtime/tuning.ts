@@ -429,8 +429,6 @@ export const tuning = {
       maxPart: 30,
       maxInvariant: 0.7,
       bytesPerTerm: 1000,
-      /** 0: an action is one part, even if it has all of Next below a guard. */
-      splitsBelowGuards: 1,
       forecast: { minInstances: 50, share: 0.5 },
     },
     /** An interpreted invariant remembers up to 2 to this power of the values in which it has held, in 8 bytes each. */

@@ -58,10 +58,8 @@ export function* buildCircuit(request: CircuitRequest): Generator<Instances, Cir
   const instances = encoder.instancesOf(problem.next);
   const numbered: NumberedStep[] = [];
   for (const [done, instance] of instances.entries()) {
-    const progress = { done, left: instances.length - done };
-    yield progress;
-    for (const step of yield* encoder.encode(instance, progress))
-      numbered.push({ ...step, action: numberOf(step.action) });
+    yield { done, left: instances.length - done };
+    for (const step of encoder.encode(instance)) numbered.push({ ...step, action: numberOf(step.action) });
   }
   const steps = ofNext.programOfSteps(numbered, encoder.traps);
 

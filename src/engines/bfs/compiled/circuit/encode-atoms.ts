@@ -72,8 +72,7 @@ function* encodeFairSteps({ problem, features }: CircuitRequest, plan: AtomPlan,
   for (const [enabled, taken] of plan.steps)
     for (const instance of steps.instancesOf(plan.formulas.translator.atoms[taken].expr)) {
       yield noInstances;
-      for (const step of yield* steps.encode(instance, noInstances))
-        numbered.push({ ...step, action: bitOf(plan, enabled), ways: [] });
+      for (const step of steps.encode(instance)) numbered.push({ ...step, action: bitOf(plan, enabled), ways: [] });
     }
   return encoder.programOfSteps(numbered, [...steps.traps, ...onEdges.traps]);
 }

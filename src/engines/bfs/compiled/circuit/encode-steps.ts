@@ -21,12 +21,11 @@ import { absent, type Slot } from "../../../../../encodings/finite-domains/domai
 import type { Update } from "../../../../../encodings/finite-domains/symbolic-state.ts";
 import type { Obstacle } from "../../../shared/states/counters.ts";
 import type { Features } from "../features.ts";
-import type { Instances } from "./circuit-request.ts";
 import { CircuitState } from "./circuit-state.ts";
 import { type Count, maxBits } from "./counts.ts";
 import { encodeChecks } from "./encode-checks.ts";
 import type { PruningEncoder } from "./encoder.ts";
-import { type ActionName, type Instance, type Part, StepLister, type Trap } from "./list-steps.ts";
+import { type ActionName, type Instance, StepLister, type Trap } from "./list-steps.ts";
 import { substitution } from "./substitution.ts";
 
 /** One way through Next. Every choice is listed, so it has no inputs besides the state. */
@@ -89,22 +88,13 @@ export class StepEncoder {
     return this.#lister.refusals;
   }
 
-  /** Returns the steps of an instance, in the order of the explicit evaluator. It yields `progress` between its parts. */
-  *encode(instance: Instance, progress: Instances): Generator<Instances, readonly GuardedStep[]> {
-    const steps: GuardedStep[] = [];
-    const open: Part[] = instance().toReversed();
-    for (let part = open.pop(); part !== undefined; part = open.pop()) {
-      if (typeof part === "function") {
-        this.#encoder.requireUsable();
-        yield progress;
-        for (const inner of part().toReversed()) open.push(inner);
-        continue;
-      }
-      const outcome = part;
+  /** Returns the steps of an instance, in the order of the explicit evaluator. */
+  encode(instance: Instance): readonly GuardedStep[] {
+    const steps = instance().flatMap((outcome) => {
       const step = this.#lister.unlessRefused(() => this.#stepOf(outcome));
       if (step === undefined) this.#traps.push({ path: outcome.path, term: TRUE });
-      else if (step !== null) steps.push(step);
-    }
+      return step ?? [];
+    });
     this.#encoder.requireUsable();
     return steps;
   }

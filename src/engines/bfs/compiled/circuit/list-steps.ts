@@ -14,8 +14,7 @@ import type { Outcome } from "../../../../../encodings/tla/actions/outcome.ts";
 import { type Machine, rootContext, type StateSym } from "../../../../../encodings/tla/index.ts";
 import { emptyPath, type Path } from "../../../../../encodings/tla/path.ts";
 import { noSpan, type Span } from "../../../../base/span.ts";
-import type { Expr, Program } from "../../../../core/ir/ir.ts";
-import { tuning } from "../../../../runtime/index.ts";
+import type { Expr } from "../../../../core/ir/ir.ts";
 import { type Term, TRUE } from "../../../../solver/term/term-table.ts";
 import type { Obstacle } from "../../../shared/states/counters.ts";
 import { callsRecursive, countWays, doubtArguments, doubtWays, mayHaveWays } from "./count-ways.ts";
@@ -34,11 +33,8 @@ export interface Trap {
   readonly term: Term;
 }
 
-/** Returns the parts of one instance of an action, in order. Each outcome has that action as its only label. */
-export type Instance = () => readonly Part[];
-
-/** An outcome, or a branch that is yet to be walked. */
-export type Part = Outcome | Instance;
+/** Returns the outcomes of one instance of an action. Each has that action as its only label. */
+export type Instance = () => readonly Outcome[];
 
 export class StepLister {
   /** Evaluation errors, and branches that are unsupported or left out. It grows as instances are encoded. */
@@ -92,7 +88,7 @@ export class StepLister {
       const labels = [{ guard: TRUE, value: { name, span, arguments: [] } }];
       if (callsRecursive(ax.cx, e) || !keepsNameOpen(e)) {
         const placeholder = { ...start, labels };
-        this.#postponed.set(placeholder, () => this.#partsOf(ax, e, placeholder));
+        this.#postponed.set(placeholder, () => explore({ ...ax, around: this.#inside }, e, placeholder));
         return [placeholder];
       }
       const around = this.#naming({ name, span });
@@ -100,40 +96,6 @@ export class StepLister {
       return outcomes.map((outcome) => (outcome.labels.length > 0 ? outcome : { ...outcome, labels }));
     };
   }
-
-  /** Splits an action below its common guard, as in `steps < Max /\ Next`, so that the caller can pause there too. */
-  #partsOf(ax: ActionContext, e: Expr, start: Outcome): readonly Part[] {
-    const isSplit = e.kind === "and" && tuning.compiled.encoding.splitsBelowGuards > 0 && !isComplete(start);
-    return this.#conjunction(ax, isSplit && mayAssign(ax, e) ? e.items : [e], start, isSplit);
-  }
-
-  /** Walks the conjuncts up to the first with a choice of actions. Each of those, with the rest, becomes a part. */
-  #conjunction(ax: ActionContext, items: readonly Expr[], start: Outcome, isSplit = true): readonly Part[] {
-    const inside = { ...ax, around: this.#inside };
-    const { program } = ax.cx.machine;
-    const index = isSplit ? items.findIndex((item) => hasChoice(program, item) && mayAssign(ax, item)) : -1;
-    let outcomes: readonly Outcome[] = [start];
-    for (const item of index < 0 ? items : items.slice(0, index))
-      outcomes = outcomes.flatMap((outcome) => explore(inside, item, outcome));
-    if (index < 0) return outcomes;
-    const withRest = (part: Part): readonly Part[] =>
-      typeof part === "function"
-        ? [() => part().flatMap(withRest)]
-        : this.#conjunction(ax, items.slice(index + 1), part);
-    return outcomes
-      .flatMap((outcome) => explore({ ...ax, around: this.#branching }, items[index], outcome))
-      .flatMap((outcome) => withRest(this.#postponed.get(outcome) ?? outcome));
-  }
-
-  /** The walk down to the branches of a conjunct. Where it goes on, it does what `#inside` would. */
-  readonly #branching: Around = (ax, e, start, walk) => {
-    if (isComplete(start) || !isBranching(e) || !mayAssign(ax, e) || callsRecursive(ax.cx, e)) {
-      const placeholder = { ...start };
-      this.#postponed.set(placeholder, () => this.#partsOf(ax, e, start));
-      return [placeholder];
-    }
-    return this.#orTrap(start, () => walk(ax, e, start));
-  };
 
   /** The walk through one action. */
   readonly #inside: Around = (ax, e, start, walk) =>
@@ -173,22 +135,11 @@ export class StepLister {
 
 const unassigned = (state: StateSym): StateSym => state.map(() => null);
 
-const isBranching = ({ kind }: Expr): boolean =>
-  ["or", "exists", "let", "apply", "local", "apply-local"].includes(kind);
-
-/** Whether an action is a disjunction or an \E, or has one as a conjunct. */
-function hasChoice(program: Program, e: Expr): boolean {
-  if (e.kind === "let") return hasChoice(program, e.body);
-  if (e.kind === "and") return e.items.some((item) => hasChoice(program, item));
-  if (e.kind !== "apply") return e.kind === "or" || e.kind === "exists";
-  const { recursive, body } = program.definitions[e.definition];
-  return !recursive && hasChoice(program, body);
-}
-
 /** Whether a definition inside the expression may still name the step. An IF without a span was not written: it chooses
  *  among the actions of Next. */
 const keepsNameOpen = (e: Expr): boolean =>
-  isBranching(e) || e.kind === "box-action" || (e.kind === "if" && e.span === noSpan);
+  ["or", "exists", "let", "apply", "local", "apply-local", "box-action"].includes(e.kind) ||
+  (e.kind === "if" && e.span === noSpan);
 
 /** Passes a conjunct after the last assignment, which is a value; but see NOTE(action or value). */
 function lastGuard(ax: ActionContext, e: Expr, start: Outcome): readonly Outcome[] {
