@@ -101,7 +101,7 @@ export default defineConfig(({ mode }) => ({
     sequence: { sequencer: SlowFirst },
     testTimeout: 600_000, // only ends a test that hangs, also on a busy machine
     hookTimeout: 600_000,
-    expect: { poll: { timeout: 60_000 } },
+    expect: { requireAssertions: true, poll: { timeout: 60_000 } },
     // Each process loads and optimizes the sources again. A third on two cores pays only where many tests wait for a
     // time limit, a server or a child process.
     maxWorkers: mode === "quick" ? Math.min(3, availableParallelism()) : 3,
