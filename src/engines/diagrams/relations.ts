@@ -30,7 +30,7 @@ export interface Move {
 }
 
 /** The levels of the inputs of one transition, by their nodes, and the formulas of the terms that have inputs. */
-interface Scope {
+interface TransitionInputs {
   readonly levels: Map<number, number>;
   readonly formulas: Map<Term, number>;
 }
@@ -159,8 +159,8 @@ export class Relations {
     }),
   );
 
-  readonly #scopeOf = remember((transition: Transition | undefined): Scope => {
-    const scope: Scope = { levels: new Map(), formulas: new Map() };
+  readonly #scopeOf = remember((transition: Transition | undefined): TransitionInputs => {
+    const scope: TransitionInputs = { levels: new Map(), formulas: new Map() };
     const writes = [...(transition?.writes ?? [])].map(([{ id }, terms]) => ({
       position: this.#positions[id],
       inputs: this.circuit.inputsOf(terms),
@@ -171,7 +171,7 @@ export class Relations {
     return scope;
   });
 
-  #translate(term: Term, scope: Scope): number {
+  #translate(term: Term, scope: TransitionInputs): number {
     const known = this.#ofTerms.get(term) ?? scope.formulas.get(term);
     if (known !== undefined) return known;
     spend(ticks.diagramMove);
@@ -181,7 +181,7 @@ export class Relations {
   }
 
   /** Translates a node or its negation, in negation normal form. */
-  #gate(node: number, isPositive: boolean, scope: Scope): number {
+  #gate(node: number, isPositive: boolean, scope: TransitionInputs): number {
     const { terms, state } = this.circuit;
     const formulas = this.#formulas;
     const kind = terms.kind(node);
@@ -206,7 +206,7 @@ export class Relations {
 }
 
 /** Returns the level of an input. A new one is placed above the slot at `position`. */
-function levelOfInput({ levels }: Scope, input: number, position: number): number {
+function levelOfInput({ levels }: TransitionInputs, input: number, position: number): number {
   invariant(levels.size < readLevel(0), "the inputs of a transition fit between two slots");
   const level = levels.get(input) ?? position * levelsPerSlot + levels.size;
   levels.set(input, level);

@@ -6,7 +6,7 @@ import { call, chain, literal } from "../../core/ir/build.ts";
 import { equalValues, isElement, type Value } from "../../core/value/index.ts";
 import { spend, ticks } from "../../runtime/index.ts";
 import type { Glossary } from "./glossary.ts";
-import { elementsIn, isNumeric, numberIn, type Operand, type Row, type Scope } from "./scopes.ts";
+import { elementsIn, isNumeric, numberIn, type Operand, type Row, type QuantifierScope } from "./scopes.ts";
 import { isSubset } from "./type-of.ts";
 
 /** A formula over the operands of a scope. */
@@ -39,7 +39,7 @@ const maxSummands = 6;
 const maxColumns = 16;
 
 /** Returns a bit vector of the rows of the scope that satisfy `holds`. */
-export function rowsWhere({ rows }: Scope, holds: (row: Row, i: number) => boolean): Int32Array {
+export function rowsWhere({ rows }: QuantifierScope, holds: (row: Row, i: number) => boolean): Int32Array {
   spend(rows.length);
   const bits = new Int32Array((rows.length + 31) >> 5);
   for (let i = 0; i < rows.length; i++) if (holds(rows[i], i)) bits[i >> 5] |= 1 << i;
@@ -50,7 +50,7 @@ export function rowsWhere({ rows }: Scope, holds: (row: Row, i: number) => boole
  * Returns the integer operands, except those that range over the keys of a function. The sum of a function's values is
  * used only outside quantifiers.
  */
-export function columnsOf({ binders, operands, rows }: Scope): readonly Column[] {
+export function columnsOf({ binders, operands, rows }: QuantifierScope): readonly Column[] {
   const domains = operands.flatMap(({ type: [t] }) => (t?.kind === "function" ? [t.keys] : []));
   const isKey = ({ type: [t] }: Operand): boolean =>
     t.kind === "finite" && domains.some((d) => equalValues(d, t.values));
@@ -63,7 +63,7 @@ export function columnsOf({ binders, operands, rows }: Scope): readonly Column[]
 }
 
 /** Returns the tests of finite operands, each followed by its negation. */
-export function finiteLiterals(scope: Scope, glossary: Glossary): readonly Literal[] {
+export function finiteLiterals(scope: QuantifierScope, glossary: Glossary): readonly Literal[] {
   return finiteTests(scope, glossary).flatMap(({ expr, negated, uses, holds }) => [
     { expr, uses, rows: rowsWhere(scope, holds) },
     { expr: negated, uses, rows: rowsWhere(scope, (row) => !holds(row)) },
@@ -71,7 +71,7 @@ export function finiteLiterals(scope: Scope, glossary: Glossary): readonly Liter
 }
 
 /** Returns the equalities and memberships among the finite operands, and their comparisons with constants. */
-export function finiteTests(scope: Pick<Scope, "operands">, { sets }: Glossary): readonly Test[] {
+export function finiteTests(scope: Pick<QuantifierScope, "operands">, { sets }: Glossary): readonly Test[] {
   const found: Test[] = [];
   const add = (expr: Expr, negated: Expr, uses: number, holds: (row: Row) => boolean): void => {
     found.push({ expr, negated, uses, holds });
@@ -123,7 +123,7 @@ const unguardedBound = (limit: bigint, expr: Expr): Bound => ({ limit, expr, isU
  * literal implies the next.
  */
 export function comparisonChains(
-  scope: Scope,
+  scope: QuantifierScope,
   columns: readonly Column[],
   { numbers }: Glossary,
 ): readonly (readonly Literal[])[] {

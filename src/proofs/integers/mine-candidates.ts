@@ -8,7 +8,7 @@ import { spend } from "../../runtime/index.ts";
 import type { Glossary } from "./glossary.ts";
 import { comparison, nullSpace } from "./linear.ts";
 import { type Column, columnsOf, comparisonChains, finiteLiterals, type Literal, rowsWhere } from "./literals.ts";
-import { type Row, type Scope, scopesOf } from "./scopes.ts";
+import { type Row, type QuantifierScope, scopesOf } from "./scopes.ts";
 import type { StateType } from "../../frontend/types/state-type.ts";
 
 /** A state predicate of the spec. */
@@ -69,7 +69,7 @@ function implies(a: Pick<Literal, "rows">, b: Pick<Literal, "rows">): boolean {
 /** Returns the clauses over one scope that hold in all its rows. For each premise, these are the strongest literal of
  *  each chain and the linear equalities, unless a weaker premise already has them. Each clause uses every binder. */
 function clausesIn(
-  scope: Scope,
+  scope: QuantifierScope,
   stated: readonly Literal[],
   glossary: Glossary,
   maxPremises: number,
@@ -109,7 +109,7 @@ function clausesIn(
  * excludes some row. The guard `distinctKeys`, as in `p # q`, does not count towards `max`.
  */
 function premisesOf(
-  scope: Scope,
+  scope: QuantifierScope,
   guards: readonly Literal[],
   distinctKeys: Literal | undefined,
   max: number,
@@ -148,7 +148,7 @@ function productsOf(columns: readonly Column[]): readonly Column[] {
 /** Returns the linear equalities among the columns that hold in all rows of the premise. */
 function equalitiesUnder(
   { rows }: Premise,
-  scope: Scope,
+  scope: QuantifierScope,
   columns: readonly Column[],
   { numbers }: Glossary,
 ): readonly Pick<Literal, "expr" | "uses">[] {
@@ -174,7 +174,7 @@ function equalitiesUnder(
  * binders that are not written yet.
  */
 export function clauseOf(
-  scope: Pick<Scope, "binders">,
+  scope: Pick<QuantifierScope, "binders">,
   clause: Clause,
   first = 0,
   pending: readonly Expr[] = [],

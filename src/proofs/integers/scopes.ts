@@ -41,7 +41,7 @@ export interface Operand {
 
 /** A quantifier prefix with premises, such as `\A m \in msgs : m.type = "ack" => ...`, and its instances in some
  *  states. */
-export interface Scope {
+export interface QuantifierScope {
   readonly binders: readonly Binder[];
   readonly operands: readonly Operand[];
   readonly rows: readonly Row[];
@@ -77,9 +77,9 @@ export function scopesOf(
   states: readonly Row[],
   glossary: Glossary,
   isAlsoAllowed: (binder: Binder, outer: readonly Binder[]) => boolean = () => false,
-): readonly Scope[] {
+): readonly QuantifierScope[] {
   const roots = types.map((type, v): Operand => ({ expr: glossary.variables[v], type, uses: 0, at: (row) => row[v] }));
-  const scopes: Scope[] = [{ binders: [], operands: closure(roots), rows: states }];
+  const scopes: QuantifierScope[] = [{ binders: [], operands: closure(roots), rows: states }];
   const seen = new Set<string>();
   // the loop also visits the scopes that it adds
   for (const scope of scopes) {
@@ -141,7 +141,7 @@ interface Slot {
  * Returns the binders that can extend `scope` by looking inside an operand: over the elements of a set, the domain of
  * a function or sequence, or the variants of a union type.
  */
-export function bindersOver(whole: Operand, scope: Scope, glossary: Glossary): readonly Binder[] {
+export function bindersOver(whole: Operand, scope: QuantifierScope, glossary: Glossary): readonly Binder[] {
   const index = scope.binders.length;
   const outer = scope.binders.flatMap((b) => b.bound?.variable ?? []);
   const slot: Slot = {
@@ -174,7 +174,7 @@ export function bindersOver(whole: Operand, scope: Scope, glossary: Glossary): r
 function domainBinder(
   whole: Operand,
   variant: Extract<Variant, { kind: "function" | "sequence" }>,
-  scope: Scope,
+  scope: QuantifierScope,
   { bit, at, fresh }: Slot,
 ): Binder {
   const uses = whole.uses | bit;

@@ -1,7 +1,7 @@
 import { makeSet } from "../../core/value/index.ts";
 import type { StateType, Variant } from "../../frontend/types/state-type.ts";
 import type { Glossary } from "../integers/glossary.ts";
-import { type Row, type Scope, scopesOf } from "../integers/scopes.ts";
+import { type Row, type QuantifierScope, scopesOf } from "../integers/scopes.ts";
 
 /** Returns the scopes that range over messages of all kinds at once, and read their common fields, as
  *  `\A m \in msgs : m.term <= term[m.from]` does. The usual scopes would need one such lemma for each kind. */
@@ -9,7 +9,7 @@ export function anyMessageScopes(
   types: readonly StateType[],
   states: readonly Row[],
   glossary: Glossary,
-): readonly Scope[] {
+): readonly QuantifierScope[] {
   return scopesOf(types.map(withCommonFields), states, glossary).filter(({ binders }) => {
     const last = binders.at(-1);
     const isMerged = last?.operands.some(({ type: [only] }) => only?.kind === "record" && only.isOpen === true);

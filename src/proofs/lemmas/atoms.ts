@@ -8,7 +8,15 @@ import type { Expr } from "../../core/ir/ir.ts";
 import { equalValues, isElement, isInteger, type Value } from "../../core/value/index.ts";
 import { spend, ticks } from "../../runtime/index.ts";
 import { finiteTests, type Test } from "../integers/literals.ts";
-import { bindersOver, closure, elementsIn, isNumeric, type Operand, type Row, type Scope } from "../integers/scopes.ts";
+import {
+  bindersOver,
+  closure,
+  elementsIn,
+  isNumeric,
+  type Operand,
+  type Row,
+  type QuantifierScope,
+} from "../integers/scopes.ts";
 import { isSubset } from "../integers/type-of.ts";
 import type { Sort } from "./sorts.ts";
 import type { SpecLanguage } from "./spec-language.ts";
@@ -40,7 +48,11 @@ const costs = { guard: 0.3, constant: 0.2, operator: 0.1, collection: 0.1, patte
  * Returns the atoms over the terms of a scope. Two terms are compared only if they have the same sort. `rows` are a few
  * instances of the scope in reachable states.
  */
-export function atomsOf(scope: Omit<Scope, "rows">, rows: readonly Row[], language: SpecLanguage): readonly Atom[] {
+export function atomsOf(
+  scope: Omit<QuantifierScope, "rows">,
+  rows: readonly Row[],
+  language: SpecLanguage,
+): readonly Atom[] {
   const { values, predicates } = termsOf(scope, rows, language);
   const atoms = [
     ...finiteTests(scope, language.glossary).map((test) => ({
@@ -146,7 +158,11 @@ function comparisons(a: Term, b: Term): readonly Atom[] {
  * Returns patterns for each set of records in the scope. A pattern says that some element has given values in some
  * fields, as in `\E m \in msgs : m.type = "ack" /\ m.from = n`.
  */
-function patternAtoms(scope: Omit<Scope, "rows">, terms: readonly Term[], language: SpecLanguage): readonly Atom[] {
+function patternAtoms(
+  scope: Omit<QuantifierScope, "rows">,
+  terms: readonly Term[],
+  language: SpecLanguage,
+): readonly Atom[] {
   const { glossary, sorts } = language;
   const messages = scope.binders.filter(({ operands: [{ type }] }) => type[0]?.kind === "record");
   // a third message would make the tables cubic

@@ -10,7 +10,7 @@ import { isElement, makeSet, printValue, type SetValue, type Value } from "../..
 import { createEvaluator, EvaluationError } from "../../semantics/evaluator/index.ts";
 import { metered, spend, ticks } from "../../runtime/index.ts";
 import type { Glossary } from "../integers/glossary.ts";
-import { elementsIn, type Row, type Scope } from "../integers/scopes.ts";
+import { elementsIn, type Row, type QuantifierScope } from "../integers/scopes.ts";
 import { Sorts } from "./sorts.ts";
 
 /** A set of quorums that the spec names, such as `Majority` or `Quorums(config[i])`. */
@@ -36,7 +36,7 @@ export interface SpecLanguage {
   /** The spec's own operators with one or two parameters. */
   readonly operators: readonly Definition[];
   /** Compiles an expression over the binders of a scope. Its result is undefined after an error or too much work. */
-  readonly compile: (e: Expr, scope: Pick<Scope, "binders">) => (row: Row) => Value | undefined;
+  readonly compile: (e: Expr, scope: Pick<QuantifierScope, "binders">) => (row: Row) => Value | undefined;
 }
 
 /** The maximum number of binders, counting those of a scope and those within an atom. */

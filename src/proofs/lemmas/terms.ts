@@ -6,7 +6,7 @@ import { expressionKey } from "../../core/ir/expression-key.ts";
 import type { Expr, LocalId } from "../../core/ir/ir.ts";
 import { applyFunction, isFunction, isInteger, type Value } from "../../core/value/index.ts";
 import type { StateType } from "../../frontend/types/state-type.ts";
-import type { Row, Scope } from "../integers/scopes.ts";
+import type { Row, QuantifierScope } from "../integers/scopes.ts";
 import type { Sort } from "./sorts.ts";
 import type { SpecLanguage } from "./spec-language.ts";
 
@@ -34,7 +34,7 @@ const maxUses = 6;
 
 /** Returns the terms of a scope. `rows` are a few of its instances in reachable states, from which the result types of
  *  the operators are inferred. */
-export function termsOf(scope: Omit<Scope, "rows">, rows: readonly Row[], language: SpecLanguage): Terms {
+export function termsOf(scope: Omit<QuantifierScope, "rows">, rows: readonly Row[], language: SpecLanguage): Terms {
   const { sorts, operators, compile } = language;
   const bound = new Map<LocalId, Sort>();
   for (const binder of scope.binders)

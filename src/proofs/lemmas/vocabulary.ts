@@ -8,7 +8,7 @@ import { equalValues } from "../../core/value/index.ts";
 import type { StateType } from "../../frontend/types/state-type.ts";
 import { spend, ticks } from "../../runtime/index.ts";
 import type { Glossary } from "../integers/glossary.ts";
-import { type Binder, closure, elementsIn, type Row, type Scope, scopesOf } from "../integers/scopes.ts";
+import { type Binder, closure, elementsIn, type Row, type QuantifierScope, scopesOf } from "../integers/scopes.ts";
 import { type Atom, atomsOf } from "./atoms.ts";
 import { anyMessageScopes } from "./any-message-scopes.ts";
 import type { Quorums, SpecLanguage } from "./spec-language.ts";
@@ -58,7 +58,7 @@ export function vocabulariesOf(
     .map((scope) => vocabularyOf(scope, language));
 }
 
-function vocabularyOf(scope: Scope, language: SpecLanguage): Vocabulary {
+function vocabularyOf(scope: QuantifierScope, language: SpecLanguage): Vocabulary {
   const { binders } = scope;
   const memberships = membershipsOf(scope);
   const rows = spread(scope.rows, trialRows);
@@ -98,7 +98,7 @@ function instancesIn(state: Row, binders: readonly Binder[]): readonly Row[] {
 }
 
 /** Counts the binders that range over a set which depends on an earlier binder, such as `\A m \in votes[n]`. */
-const membershipsOf = ({ binders }: Scope): number =>
+const membershipsOf = ({ binders }: QuantifierScope): number =>
   binders.filter(
     ({ bound, uses, operands: [{ type, isKey }] }) =>
       bound !== null && uses !== 0 && isKey !== true && type[0].kind === "finite",
@@ -132,7 +132,12 @@ interface MemberTests {
 }
 
 /** Extends the scope by a binder for the member of a quorum, and returns the atoms that mention it. */
-function memberTests(scope: Scope, rows: readonly Row[], quorums: Quorums, language: SpecLanguage): MemberTests {
+function memberTests(
+  scope: QuantifierScope,
+  rows: readonly Row[],
+  quorums: Quorums,
+  language: SpecLanguage,
+): MemberTests {
   const { glossary } = language;
   const { binders } = scope;
   const { elements } = quorums.members;
@@ -161,14 +166,14 @@ function memberTests(scope: Scope, rows: readonly Row[], quorums: Quorums, langu
 }
 
 /** Returns the atoms `\E Q \in Quorum : \A n \in Q : test`, for each test of the member `n` and some negations. */
-function quorumAtoms(scope: Scope, rows: readonly Row[], quorums: Quorums, language: SpecLanguage): Group {
+function quorumAtoms(scope: QuantifierScope, rows: readonly Row[], quorums: Quorums, language: SpecLanguage): Group {
   const { compile } = language;
   const { elements } = quorums.members;
   const { quorum, member, memberBit, tests } = memberTests(scope, rows, quorums, language);
   const signed = tests
     .flatMap((test, i) => [{ test, i, isNegated: false }, ...(test.isTwoSided ? [{ test, i, isNegated: true }] : [])])
     .slice(0, maxAtoms / 2);
-  const isMember = ({ type: [t], expr }: Scope["operands"][number]): boolean =>
+  const isMember = ({ type: [t], expr }: QuantifierScope["operands"][number]): boolean =>
     expr.kind === "local" && t?.kind === "finite" && equalValues(t.values, quorums.members);
   const { owner } = quorums;
   // the sets of quorums: one, or one for each bound node if it depends on a node as `Quorums(config[i])` does

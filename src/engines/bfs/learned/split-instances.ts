@@ -21,7 +21,7 @@ export interface Instance {
 
 /** The context of an expression: the values of its locals, the enclosing definition, and the number of instances that
  *  the enclosing quantifiers create. */
-interface Scope {
+interface InstanceScope {
   readonly bound: readonly { readonly variable: BoundVariable; readonly value: Value }[];
   readonly within: Definition | null;
   readonly copies: number;
@@ -47,7 +47,7 @@ export class InstanceSplitter {
     return this.#split(e, junction, { bound: [], within: null, copies: 1 });
   }
 
-  #split(e: Expr, junction: "or" | "and", scope: Scope): readonly Instance[] {
+  #split(e: Expr, junction: "or" | "and", scope: InstanceScope): readonly Instance[] {
     const quantifier = junction === "or" ? "exists" : "forall";
     const splitEach = (parts: readonly Expr[]): readonly Instance[] =>
       parts.flatMap((x) => this.#split(x, junction, scope));
@@ -68,7 +68,10 @@ export class InstanceSplitter {
   }
 
   /** Splits a quantifier by its last variable, which changes slowest; null if it cannot be split. */
-  #splitQuantifier(e: Quantifier, scope: Scope): { readonly body: Expr; readonly scopes: readonly Scope[] } | null {
+  #splitQuantifier(
+    e: Quantifier,
+    scope: InstanceScope,
+  ): { readonly body: Expr; readonly scopes: readonly InstanceScope[] } | null {
     const sets = e.bindings.map(({ variable, set }) =>
       variable.tuple === null ? this.#constantValue(set, scope) : undefined,
     );
@@ -88,12 +91,12 @@ export class InstanceSplitter {
    *  shared. */
   #unfold(
     e: Extract<Expr, { kind: "apply" }>,
-    scope: Scope,
-  ): { readonly body: Expr; readonly scopes: readonly Scope[] } | null {
+    scope: InstanceScope,
+  ): { readonly body: Expr; readonly scopes: readonly InstanceScope[] } | null {
     const within = this.#evaluator.program.definitions[e.definition];
     if (within.recursive || !["or", "and", "exists", "forall", "apply", "builtin"].includes(within.body.kind))
       return null;
-    const bound: Scope["bound"][number][] = [];
+    const bound: InstanceScope["bound"][number][] = [];
     for (const [i, { id, name }] of within.parameters.entries()) {
       const value = this.#constantValue(e.arguments[i], scope);
       if (value === undefined || !this.#actsAsValue(e.arguments[i], value)) return null;
@@ -119,7 +122,7 @@ export class InstanceSplitter {
    * Splits `f \in [S -> T]` and `r \in [a : T]`, where the layout splits the function by the same domain. A test of one
    * element need not build T, so T must be constant: an error in building it has then ended the search at its start.
    */
-  #splitMembership(e: Expr, scope: Scope): readonly Expr[] | null {
+  #splitMembership(e: Expr, scope: InstanceScope): readonly Expr[] | null {
     if (e.kind !== "builtin" || e.operator !== "\\in") return null;
     const [f, given] = e.arguments;
     const { program } = this.#evaluator;
@@ -141,7 +144,7 @@ export class InstanceSplitter {
   }
 
   /** Returns the set for each key, if `set` is a set of functions with exactly these keys. */
-  #rangesOf(set: Expr, keys: readonly Value[], scope: Scope): readonly Argument[] | null {
+  #rangesOf(set: Expr, keys: readonly Value[], scope: InstanceScope): readonly Argument[] | null {
     if (set.kind === "record-set") {
       const fields = set.fields.toSorted((a, b) => (a.name < b.name ? -1 : 1));
       const names = fields.map(({ name }) => name);
@@ -153,7 +156,7 @@ export class InstanceSplitter {
   }
 
   /** Returns the part of the layout that a variable, or a path of constant keys into one, denotes. */
-  #partOf(given: Expr, scope: Scope): Part | undefined {
+  #partOf(given: Expr, scope: InstanceScope): Part | undefined {
     const e = throughNames(this.#evaluator.program, given);
     if (e.kind === "variable") return this.#variables[e.variable];
     if (e.kind !== "select") return undefined;
@@ -163,7 +166,7 @@ export class InstanceSplitter {
   }
 
   /** Returns the value of a constant expression; undefined if it is not constant, is too costly, or fails. */
-  #constantValue(e: Argument, { bound }: Scope): Value | undefined {
+  #constantValue(e: Argument, { bound }: InstanceScope): Value | undefined {
     if (e.kind === "lambda") return undefined;
     const closed = substitute(
       e,

@@ -48,7 +48,7 @@ const maxVisits = 100_000;
 /** A definition, an argument or a bound variable. */
 type Operator = (args: readonly Operand[]) => NameSort;
 type Operand = NameSort | Operator;
-type Scope = ReadonlyMap<LocalId, Operand>;
+type LocalSorts = ReadonlyMap<LocalId, Operand>;
 type Definition = Pick<Lambda, "parameters" | "body"> & { readonly recursive?: boolean };
 
 const isOperator = (operand: Operand): operand is Operator => typeof operand === "function";
@@ -96,7 +96,7 @@ class Inference {
     this.#intervalSource = intervalSource;
   }
 
-  infer(e: Expr, scope: Scope): NameSort {
+  infer(e: Expr, scope: LocalSorts): NameSort {
     if (++this.#visits > maxVisits) throw new NoSorts();
     const infer = (part: Expr): NameSort => this.infer(part, scope);
     const predicate = (...parts: readonly Expr[]): NameSort => parts.map(infer).reduce(unify, fixed);
@@ -146,7 +146,10 @@ class Inference {
     }
   }
 
-  #binder(e: Extract<Expr, { kind: "forall" | "exists" | "choose" | "filter" | "map" | "function" }>, scope: Scope) {
+  #binder(
+    e: Extract<Expr, { kind: "forall" | "exists" | "choose" | "filter" | "map" | "function" }>,
+    scope: LocalSorts,
+  ) {
     if (e.kind === "choose") {
       // it takes the least element, which a permutation would change
       if (e.set !== null) unify(this.infer(e.set, scope), fixed);
@@ -169,7 +172,7 @@ class Inference {
     return e.kind === "filter" ? setOf(elements[0]) : fixed;
   }
 
-  #data(e: Extract<Expr, { kind: DataKind }>, scope: Scope): NameSort {
+  #data(e: Extract<Expr, { kind: DataKind }>, scope: LocalSorts): NameSort {
     const infer = (part: Expr): NameSort => this.infer(part, scope);
     const valueAt = (sort: NameSort, key: Expr): NameSort => {
       if (key.kind === "literal" && typeof key.value !== "object") return fieldOf(sort, key.value);
@@ -206,7 +209,7 @@ class Inference {
     }
   }
 
-  #builtin({ operator, arguments: args }: Extract<Expr, { kind: "builtin" }>, scope: Scope): NameSort {
+  #builtin({ operator, arguments: args }: Extract<Expr, { kind: "builtin" }>, scope: LocalSorts): NameSort {
     const [first, second] = args;
     const kind = equivariance[operator];
     const readsLevel = operator === "TLCGet" && first.kind === "literal" && first.value === "level";
@@ -224,13 +227,13 @@ class Inference {
     return setOf(newSort(this.#intervalSource(first, second)));
   }
 
-  #operands(args: readonly Argument[], scope: Scope): readonly Operand[] {
+  #operands(args: readonly Argument[], scope: LocalSorts): readonly Operand[] {
     return args.map((one) => (one.kind === "lambda" ? this.#operator(one, scope) : this.infer(one, scope)));
   }
 
   /** All calls of a recursive definition share their sorts, as do all uses of one without parameters, unless it is a
    *  literal. `scope` is read at each call. */
-  #operator({ parameters, body, recursive = false }: Definition, scope: Scope): Operator {
+  #operator({ parameters, body, recursive = false }: Definition, scope: LocalSorts): Operator {
     const call: Operator = (args) =>
       this.infer(body, new Map([...scope, ...parameters.map(({ id }, i) => [id, args[i]] as const)]));
     if (!recursive && (parameters.length > 0 || body.kind === "literal")) return call;
@@ -247,13 +250,13 @@ class Inference {
     };
   }
 
-  #define(definitions: readonly (Definition & { readonly id: LocalId })[], scope: Scope): Scope {
+  #define(definitions: readonly (Definition & { readonly id: LocalId })[], scope: LocalSorts): LocalSorts {
     const inside = new Map(scope);
     for (const definition of definitions) inside.set(definition.id, this.#operator(definition, inside));
     return inside;
   }
 
-  #bind({ id, tuple }: BoundVariable, sort: NameSort, scope: Scope): Scope {
+  #bind({ id, tuple }: BoundVariable, sort: NameSort, scope: LocalSorts): LocalSorts {
     const inside = new Map(scope).set(id, sort);
     // a pattern tests the domain, also if its names are unused
     for (const i of tuple?.keys() ?? []) fieldOf(sort, i + 1);
