@@ -120,11 +120,12 @@ async function mineLemmas(
   const { model, task, budget } = bench;
   const { problem, candidate } = task;
   const [{ obligation, state }] = failed;
+  const states = failed.map((failure) => failure.state);
   const print = printerFor(model, problem);
   const share = new WorkShare(budget, tuning.lemmas.suggest.seconds);
   const prepared = share.run(() => {
     const module = proofModule(model, problem);
-    const types = sampledTypes(module.glossary, [...samples, state]);
+    const types = sampledTypes(module.glossary, [...samples, ...states]);
     const linear = mineCandidates(types, spread(samples, 2 * tuning.lemmas.seeds), [], module.glossary, 0);
     const counters = module.glossary.variables.filter((_, v) => isNumeric(types[v]));
     const tracking = boundedQuantities(problem.program, factsIn(problem.program, candidate.expr), counters);
@@ -161,8 +162,15 @@ async function mineLemmas(
     miner.against(bad, maxLiterals, witnessPenalty, minExcluded);
   const best = await sufficientLemmas(bench, failed, { first, against, types });
   if (budget.spent() !== null) return null;
+  const isCutShort = share.isSpent && best.found.length === 0;
+  // a single atom that excludes all counterexamples is often a predicate of the spec that the candidate lacks
+  const general = new WorkShare(budget, tuning.lemmas.suggest.confirmation).run(() =>
+    [...best.found, ...first].some((lemma) => states.every((bad) => miner.fails(lemma, bad)))
+      ? undefined
+      : miner.against(states, 1, witnessPenalty, states.length).next().value?.expr,
+  );
   const others = first.filter((lemma) => !best.found.map(print).includes(print(lemma)));
-  return { ...best, found: [...best.found, ...others], isCutShort: share.isSpent && best.found.length === 0 };
+  return { ...best, found: [...best.found, ...(general === undefined ? [] : [general]), ...others], isCutShort };
 }
 
 /**

@@ -1,4 +1,5 @@
 // The lemmas that `induct` suggests after a counterexample to induction.
+import { withTuning } from "../../override-tuning.ts";
 import { expect, test } from "vitest";
 import { induct as inductWithCache } from "../../../src/commands/api/induct.ts";
 import { ResultStore } from "../../../src/apps/cli/induction-session.ts";
@@ -99,6 +100,22 @@ test("a suggestion about the variables that the counterexample reads comes first
   ];
   const [first] = lemmasOf(await runInduct(lines, ["TypeOK", "Safe", "Late"]));
   expect(first).toMatch(/^Lemma1 == \\A \w \\in accepted : \w \\in proposed$/);
+});
+
+test("a predicate that excludes the counterexamples of all failures is suggested, even without a ranking", async () => {
+  const lines = [
+    "VARIABLES a, b, x, y",
+    "Init == a \\in [Node -> {0, 2}] /\\ b \\in [Node -> {0, 2}] /\\ x = FALSE /\\ y = FALSE",
+    "SetX == \\E p \\in Node : a[p] = 1 /\\ x' = TRUE /\\ UNCHANGED <<a, b, y>>",
+    "SetY == \\E p \\in Node : b[p] = 1 /\\ (\\A q \\in Node : a[q] = 0) /\\ y' = TRUE /\\ UNCHANGED <<a, b, x>>",
+    "Next == SetX \\/ SetY",
+    "TypeOK == a \\in [Node -> 0..2] /\\ b \\in [Node -> 0..2] /\\ x \\in BOOLEAN /\\ y \\in BOOLEAN",
+    "Even(p) == a[p] % 2 = 0 /\\ b[p] % 2 = 0",
+    "Safe == ~x /\\ ~y",
+  ];
+  const unranked = { "lemmas.suggest.sufficient": 0, "lemmas.suggest.count": 1 };
+  const answer = await withTuning(unranked, () => runInduct(lines, ["TypeOK", "Safe"]));
+  expect(lemmasOf(answer)).toEqual(["Lemma1 == \\A n \\in Node : Even(n)", "Lemma2 == \\A n \\in Node : a[n] # 1"]);
 });
 
 test("a special case of a suggestion is not suggested too", async () => {
