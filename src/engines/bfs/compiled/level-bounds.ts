@@ -4,6 +4,8 @@
 import { mayHave, mayHaveOther } from "../../../core/ir/effects.ts";
 import type { Check, Problem } from "../../../core/ir/ir.ts";
 import { mentionedVariables } from "../../../core/ir/mentioned-variables.ts";
+import { abandonAfter, tuning } from "../../../runtime/index.ts";
+import { isOutOfMemory } from "../../../runtime/is-out-of-memory.ts";
 import { createLevelled, type Levelled, truthOf } from "../../../semantics/evaluator/index.ts";
 import { splitConjuncts } from "../../../semantics/problem/split-conjuncts.ts";
 import type { State } from "../../shared/states/expander.ts";
@@ -40,22 +42,34 @@ export class LevelBounds {
     this.#anyState = whole.program.variables.map(() => false);
   }
 
-  /** Whether they exclude the successors of the states after so many steps. Throws `NoCircuit` if one has no value. */
+  /** Whether they exclude the successors of the states after so many steps. Throws `NoCircuit` if one has no value, or
+   *  is costly: behind a false conjunct, the interpreter would not evaluate it. */
   excludesAfter(steps: number): boolean {
     const [{ evaluator, atLevel }, state] = [this.#levelled, this.#anyState];
     return this.#bounds.some((bound) => {
       // a state constraint sees the level of the successor
       atLevel(steps + (bound.about === "step" ? 1 : 2));
-      const truth = truthOf(evaluator, bound, state, bound.about === "step" ? state : null);
-      if (typeof truth !== "boolean") throw new NoCircuit(`${bound.name} has no value`, { span: bound.expr.span });
+      const next = bound.about === "step" ? state : null;
+      const truth = abandonAfter(tuning.budgets.speculation, () => truthOf(evaluator, bound, state, next));
+      if (typeof truth !== "boolean")
+        throw new NoCircuit(`${bound.name} is costly or has no value`, { span: bound.expr.span });
       return !truth;
     });
   }
 
-  /** Returns the steps of the deepest successors, or `limit` if that is less. The search has come as far as `from`. */
+  /**
+   * Returns the steps of the deepest successors, or `limit` if that is less. The search has come as far as `from`, and
+   * may never get further. So the levels after it have a budget, and one whose bound has no value counts as the last.
+   */
   lastWithin(from: number, limit: number): number {
     let steps = from;
-    while (steps < limit && !this.excludesAfter(steps)) steps++;
+    try {
+      abandonAfter(tuning.budgets.speculation, () => {
+        while (steps < limit && !this.excludesAfter(steps)) steps++;
+      });
+    } catch (error) {
+      if (!(error instanceof NoCircuit || isOutOfMemory(error))) throw error;
+    }
     return Math.min(limit, steps + 1);
   }
 }

@@ -1,9 +1,10 @@
 // The precondition of the compiled search. It lists every obstacle, so that the user need not remove them one at a time.
 import { isBuiltIn, noSpan, type Span } from "../../../base/span.ts";
 import { checksOf } from "../../../core/ir/checks-of.ts";
-import { type Effect, effectOf } from "../../../core/ir/effects.ts";
+import { type Effect, effectOf, mayHave } from "../../../core/ir/effects.ts";
 import type { Argument, Expr, Problem, Program } from "../../../core/ir/ir.ts";
 import { mayCreateModelValue } from "../../../core/ir/may-create-model-value.ts";
+import { mentionedVariables } from "../../../core/ir/mentioned-variables.ts";
 import { evaluatedParts } from "../../../core/ir/reachable.ts";
 import { printValue } from "../../../core/value/print.ts";
 import type { Obstacle } from "../../shared/states/counters.ts";
@@ -82,6 +83,8 @@ function nameOf({ definitions }: Program, e: Argument): string {
 }
 
 function obstacleAt(program: Program, e: Argument, name: string, allowed: readonly Effect[]): Obstacle | null {
+  if (allowed.includes("print") && printsOnce(program, e))
+    return { reason: `${name} is a constant that prints`, remedy: "print it in an ASSUME" };
   if (e.kind !== "builtin") return null;
   if (e.operator === "\\cdot") return { reason: "\\cdot composes actions", remedy: "write them as one action" };
   if (e.operator === "OutsideValue" && mayCreateModelValue(program, e))
@@ -90,6 +93,14 @@ function obstacleAt(program: Program, e: Argument, name: string, allowed: readon
   if (effect === null || allowed.includes(effect)) return null;
   const [what, remedy] = explanations[effect] ?? ["reads or changes the state of the search", "remove it"];
   return { reason: `${name} ${what}`, remedy };
+}
+
+const mayPrint = mayHave(["print"]);
+
+/** An evaluator keeps the value of a constant, so its line would be lost if an evaluation is muted or discarded. */
+function printsOnce(program: Program, e: Argument): boolean {
+  const isKept = e.kind === "apply" ? e.arguments.length === 0 : e.kind === "builtin" && e.operator === "TLCEval";
+  return isKept && mayPrint(program, e) && mentionedVariables(program, e).size === 0;
 }
 
 const explanations: Readonly<Partial<Record<Effect, readonly [what: string, remedy: string]>>> = {

@@ -5,6 +5,7 @@ import type { Program } from "../../../core/ir/ir.ts";
 import type { CircuitSample } from "../../../core/trace/hint-path.ts";
 import { sameState } from "../../../core/value/state-map.ts";
 import { abandonAfter, tuning, workwatch } from "../../../runtime/index.ts";
+import { isOutOfMemory } from "../../../runtime/is-out-of-memory.ts";
 import type { State } from "../../shared/states/expander.ts";
 import { fromHintValue, toHintValue } from "../../shared/states/hint-value.ts";
 import type { Features, Row } from "./features.ts";
@@ -41,11 +42,21 @@ export function rowsOfSample(program: Program, features: Features, { states }: C
   const worked = workwatch();
   const rows: Row[] = [];
   for (const stored of states.slice(0, maxKept)) {
-    const state = abandonAfter(tuning.budgets.speculation, () => features.view.extend(stateOf(program, stored)));
+    const state = extended(features, () => stateOf(program, stored));
     if (state === undefined || worked() > reading) break;
     rows.push(features.rowOf(state));
   }
   return rows;
+}
+
+/** Adds the VIEW to a state that may be from another model; undefined if that takes too much work or memory. */
+function extended({ view }: Features, state: () => State): State | undefined {
+  try {
+    return abandonAfter(tuning.budgets.speculation, () => view.extend(state()));
+  } catch (error) {
+    if (isOutOfMemory(error)) return undefined;
+    throw error;
+  }
 }
 
 const stateOf = (program: Program, stored: CircuitSample["states"][number]): State =>

@@ -1,5 +1,6 @@
 import { expect, test, vi } from "vitest";
 import type { CircuitSample } from "../../../../src/core/trace/hint-path.ts";
+import { problemOf } from "../../../fuzz/problem-of.ts";
 import { actions, checks, inits, modelWith } from "./further-forms.ts";
 import { compiledSearch, expectSameSearch, visible } from "./same-search.ts";
 
@@ -11,7 +12,8 @@ test.each(Object.keys(actions))("the kernel expands states with %s", async (name
   const { problem, text } = modelWith([name, "a checksum"], []);
   const byKernel = await expectSameSearch(problem, { depth: 4 }, text, narrow);
   // a set could be taken for digits, so the interpreter answers
-  expect(byKernel > 0).toBe(name !== "an integer that becomes a set");
+  // and a constant prints only once, so no attempt may be discarded
+  expect(byKernel > 0).toBe(name !== "an integer that becomes a set" && name !== "a constant that prints");
 });
 
 test.each(Object.keys(checks))("the kernel expands states under %s", async (name) => {
@@ -32,6 +34,26 @@ test.each([
 test.each(inits)("Init may draw and print: %s", async (init) => {
   const { problem, text } = modelWith(["a checksum"], ["an invariant that prints its violation"], init);
   expect(await expectSameSearch(problem, {}, text)).toBeGreaterThan(0);
+});
+
+test("a constant that prints in Init keeps its line", async () => {
+  const { problem, text } = modelWith(["a checksum"], [], "n = Loud");
+  expect(await expectSameSearch(problem, { depth: 3 }, text)).toBe(0);
+});
+
+test.each([
+  ["is costly", String.raw`Cardinality({s \in SUBSET (1..TLCGet("level")) : Cardinality(s) = 1}) < 100`],
+  ["has no value", String.raw`12 \div (12 - TLCGet("level")) > 0`],
+])("a bound that %s at levels that the search never reaches is no obstacle", async (_, bound) => {
+  const spec = String.raw`---- MODULE Spec ----
+EXTENDS Integers, FiniteSets, TLC
+VARIABLE x
+Init == x = 0
+Next == x < 3 /\ x' = x + 1
+Bound == ${bound}
+====`;
+  const problem = problemOf(spec, "INIT Init NEXT Next CHECK_DEADLOCK FALSE CONSTRAINT Bound");
+  expect(await expectSameSearch(problem)).toBeGreaterThan(0);
 });
 
 test("a sample spares a later search its stale circuits, and has the wide positions", async () => {
