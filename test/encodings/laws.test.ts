@@ -30,6 +30,7 @@ describe.each(Object.keys(subjects))("%s", (name) => {
   const subject = subjects[name];
 
   test.each(operations)("$name is exact on every pair of small ranges", ({ encoded, meant, defined }) => {
+    let compared = 0;
     for (const [lowA, highA] of smallRanges) {
       for (const [lowB, highB] of smallRanges) {
         const { encoding, assignment } = subject();
@@ -50,10 +51,12 @@ describe.each(Object.keys(subjects))("%s", (name) => {
             // `expect` would cost more than the operation
             assert.equal(got, meant(x, y), `${x} and ${y} in ${lowA}..${highA} and ${lowB}..${highB}`);
             assert(inside(range, got), "the result lies in its range");
+            compared++;
           }
         }
       }
     }
+    expect(compared).toBeGreaterThan(0);
   });
 
   test.each(operations)("$name is exact on wide ranges and constants", ({ encoded, meant, defined }) => {

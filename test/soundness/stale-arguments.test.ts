@@ -32,9 +32,10 @@ const places = {
   ],
 };
 
-test.each(Object.entries(places).flatMap(([place, texts]) => routes.map((outer) => [place, outer, texts] as const)))(
+test.for(Object.entries(places).flatMap(([place, texts]) => routes.map((outer) => [place, outer, texts] as const)))(
   "in %s, through %s and each other route",
-  async (place, outer, [choice, rest]) => {
+  async ([place, outer, [choice, rest]], { skip }) => {
+    skip(place === "a prime" && outer.includes("RECURSIVE"));
     for (const inner of routes) {
       if (place === "a prime" && (outer + inner).includes("RECURSIVE")) continue; // TLA+ forbids that prime
       const model = modelOfLines(

@@ -123,14 +123,17 @@ async function expectEffectOrWarning(command: CommandName, option: string): Prom
   const base = context.trim().startsWith("@") ? context : `${baseLines[command]} ${context}`;
   const line = base.replace("M.tla", { library: "Uses.tla", pluscal: "Differs.tla" }[option] ?? "M.tla");
   const settings = settingsOf(command, `${line} --${option} ${value}`);
-  if (settings.ignored.some(({ message }) => message.startsWith(`--${option} has no effect`))) return;
-  if (option === "workers" || option === "seed") {
+  const isWarnedAbout = settings.ignored.some(({ message }) => message.startsWith(`--${option} has no effect`));
+  const isRead = async (): Promise<boolean> => {
+    if (option !== "workers" && option !== "seed") return false;
     // these need not change the answer, so it is enough that the command reads them
     const watched = new Watched(settings.options[option]);
     await effectOf(command, { ...settings, options: { ...settings.options, [option]: watched } });
-    if (watched.isUsed) return;
-  }
-  expect(await effectOf(command, settings)).not.toBe(await baselineOf(command, line));
+    return watched.isUsed;
+  };
+  const differs = async (): Promise<boolean> =>
+    (await effectOf(command, settings)) !== (await baselineOf(command, line));
+  expect(isWarnedAbout || (await isRead()) || (await differs()), line).toBe(true);
 }
 
 test.each<[command: CommandName, line: string, warning: string]>([
