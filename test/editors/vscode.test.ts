@@ -62,7 +62,7 @@ describe.runIf(hasEditor)("VS Code with the extension", () => {
     await page.keyboard.type(" \\union nobody");
     await page.locator(".squiggly-error").waitFor();
     for (const _ of " \\union nobody") await page.keyboard.press("Backspace");
-    await page.locator(".squiggly-error").waitFor({ state: "detached" });
+    await expect.poll(() => page.locator(".squiggly-error").count()).toBe(0);
   });
 
   test("checks an invariant, and shows the counterexample as an interactive page with links to the source", async () => {

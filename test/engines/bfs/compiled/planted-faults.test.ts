@@ -64,7 +64,12 @@ test.each([
   ["kernel/fingerprint.ts", "i32x4.neg(key)", "key", "plain steps"],
   ["kernel/expand.ts", "if (checksDeadlock)", "if (false)", "a deadlock"],
   ["circuit/encode-checks.ts", "wrong.push(fails, not(holds));", "wrong.push(fails);", "a violated invariant"],
-  ["../../../../encodings/tla/actions/action.ts", "e.bindings.toReversed();", "e.bindings;", "two bound variables"],
+  [
+    "../../../../encodings/tla/actions/action-exists.ts",
+    "e.bindings.toReversed();",
+    "e.bindings;",
+    "two bound variables",
+  ],
   ["circuit/list-steps.ts", "this.traps.push({ path: this.#path, term });", "void term;", "a failed Assert"],
   ["circuit/encode-steps.ts", "(term === TRUE) !== (label === known)", "term === TRUE", "a program counter"],
   ["circuit/write-program.ts", "a.order <= b.order ? a : b", "a.order <= b.order ? b : a", "a bag of messages"],
