@@ -30,7 +30,7 @@ interface Supervisor extends Pick<Options, "signal" | "poll"> {
 /** Caches syntax trees, for a child process that is reused for several runs. */
 const parse = rememberParsed();
 
-/** What `induct` keeps in such a child, beside the results that the parent stores. */
+/** The cache of `induct` in such a child, beside the results that the parent stores. */
 const memory = {};
 
 /** Reads the model, runs the command, and returns the formatted answer. */

@@ -274,7 +274,7 @@ export interface Induction {
   readonly addedTypes?: string | undefined;
   /** The configured invariants that were added to `candidate`, and proved with it, because it lacked types. */
   readonly addedInvariants?: readonly string[];
-  /** What the type conjuncts of a Quint spec say beyond its declared types. They are part of `candidate`. */
+  /** The facts that the type conjuncts of a Quint spec add to its declared types. They are part of `candidate`. */
   readonly narrowings?: readonly string[];
   /** For a proof, the conjuncts of the candidate that can be removed together. */
   readonly unneeded?: readonly string[];
@@ -283,7 +283,7 @@ export interface Induction {
   /** Whether the conjuncts with a failed obligation are false or only weak. Absent in a partial result. */
   readonly lemmaTests?: readonly LemmaTest[];
   readonly suggestions?: Suggestions | undefined;
-  /** What was known of a failed induction before the advice. Absent in a partial result that has no rows yet. */
+  /** The result of a failed induction before the advice. Absent in a partial result that has no rows yet. */
   readonly first?: {
     readonly rows: readonly LemmaRow[];
     /** The lemmas that Init or a sampled behaviour refutes. */

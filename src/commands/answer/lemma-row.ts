@@ -1,7 +1,7 @@
 import { groupBy } from "../../base/group-by.ts";
 import { evaluable, type Obligation, unfinished } from "../../proofs/induction/obligation.ts";
 
-/** What an induction has found out about one conjunct of the candidate or of a safety property. */
+/** The result of an induction for one conjunct of the candidate or of a safety property. */
 export interface LemmaRow {
   readonly name: string;
   /**
