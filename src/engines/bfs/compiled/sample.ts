@@ -10,6 +10,8 @@ import type { State } from "../../shared/states/expander.ts";
 import { fromHintValue, toHintValue } from "../../shared/states/hint-value.ts";
 import type { Features, Row } from "./features.ts";
 
+type StoredState = CircuitSample["states"][number];
+
 /** Returns the first initial state, the witnesses of a circuit, and further states until they have all features. */
 export function sampleOf({ variables }: Program, features: Features, witnesses: readonly Row[]): CircuitSample {
   const { view } = features;
@@ -42,7 +44,7 @@ export function rowsOfSample(program: Program, features: Features, { states }: C
   const worked = workwatch();
   const rows: Row[] = [];
   for (const stored of states.slice(0, maxKept)) {
-    const state = extended(features, () => stateOf(program, stored));
+    const state = extendedState(program, features, stored);
     if (state === undefined || worked() > reading) break;
     rows.push(features.rowOf(state));
   }
@@ -50,14 +52,14 @@ export function rowsOfSample(program: Program, features: Features, { states }: C
 }
 
 /** Adds the VIEW to a state that may be from another model; undefined if that takes too much work or memory. */
-function extended({ view }: Features, state: () => State): State | undefined {
+function extendedState(program: Program, { view }: Features, stored: StoredState): State | undefined {
   try {
-    return abandonAfter(tuning.budgets.speculation, () => view.extend(state()));
+    return abandonAfter(tuning.budgets.speculation, () => view.extend(stateOf(program, stored)));
   } catch (error) {
     if (isOutOfMemory(error)) return undefined;
     throw error;
   }
 }
 
-const stateOf = (program: Program, stored: CircuitSample["states"][number]): State =>
+const stateOf = (program: Program, stored: StoredState): State =>
   stored.map((value) => fromHintValue(value, program.modelValues));
