@@ -14,7 +14,7 @@ import {
 } from "../../../encodings/tla/index.ts";
 import { type CandidateStates, candidateStates, type TypedState, typedState } from "./candidate-states.ts";
 
-/** What a step is encoded from. */
+/** The inputs of the encoding of a step. */
 export interface StepRequest {
   /** An unused machine with the wanted limits. */
   readonly machine: Machine;

@@ -19,7 +19,7 @@ export interface TypedCandidate {
   readonly isEquivalent: boolean;
   /** The annotations that the conjuncts `@type(x)` come from. */
   readonly annotations: Types;
-  /** What those conjuncts say beyond the declared types of a Quint spec. */
+  /** The facts that those conjuncts add to the declared types of a Quint spec. */
   readonly narrowings: readonly Narrowing[];
 }
 

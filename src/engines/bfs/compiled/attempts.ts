@@ -7,7 +7,7 @@ import { CompilerBug, Disagreement, Exhausted, type NoCircuit } from "./failures
 import { firstState } from "./feature-tools.ts";
 import { isSampleOf } from "./sample.ts";
 
-/** What a compiled search knows when it starts. */
+/** The inputs of one start of a compiled search. */
 export interface Attempt {
   readonly wide: readonly WidePosition[];
   readonly sample: CircuitSample | undefined;
