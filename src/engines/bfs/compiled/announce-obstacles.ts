@@ -4,16 +4,17 @@ import type { Obstacle } from "../../shared/states/counters.ts";
 import type { BreadthFirstSettings } from "../explore-options.ts";
 
 /** Returns the reporter of an interpreter that tells the user once why it is not compiled: as soon as there are
- *  `obstacles`, and the search has become long, or was meant to be compiled from the start. */
+ *  `obstacles`, and the search has done the work `delay`. */
 export function announcingObstacles(
   reporter: Reporter,
   { compile, onObstacles }: BreadthFirstSettings,
   obstacles: () => readonly Obstacle[],
+  delay: number = compile === "always" ? 0 : tuning.compiled.noteDelay,
 ): Reporter {
   const worked = workwatch();
   let isAnnounced = false;
   const step: Reporter["step"] = (progress) => {
-    const isDue = !isAnnounced && (compile === "always" || worked() >= tuning.compiled.noteDelay);
+    const isDue = !isAnnounced && worked() >= delay;
     const found = isDue ? obstacles() : [];
     isAnnounced ||= found.length > 0;
     if (found.length > 0) onObstacles?.(found);

@@ -343,7 +343,7 @@ export class Race {
     const search: BreadthFirstSearch = new BreadthFirstSearch(
       this.#tools,
       settings,
-      announcingObstacles(heard, { ...settings, compile: "auto" }, obstacles),
+      announcingObstacles(heard, settings, obstacles, tuning.compiled.noteDelay),
       (store, hooks, atoms) => {
         this.#expansion = new CompiledExpansion(this.#tools, store, settings, hooks, atoms, turn, attempt);
         return this.#expansion;
