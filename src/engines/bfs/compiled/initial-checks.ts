@@ -59,7 +59,7 @@ export class InitialChecks {
     const stopWatching = observeWork(() => {
       const waited = (ticksSpent() - this.#since) / ticksPerSecond;
       if (this.#block.length > 0 && waited > tuning.compiled.wideInit.maxWait)
-        throw new Postponed({ reason: "Init rejects most of the states that it tries", span: init.span });
+        throw new Postponed({ reason: "Init takes long to find its next state", span: init.span });
     });
     const endDiversion = tools.divertWarnings((warning) =>
       this.#block.length > 0 ? this.#warnings.push(warning) : tools.warn(warning),
