@@ -81,8 +81,7 @@ export function partsOf(root: string): readonly Part[] {
   const quint = "informalsystems+quint";
   const quintSpecs = protocols.map(({ args }) => join(quint, args[0]));
   return [
-    // TLC is too fast or too slow for these three models to count
-    speed("tlc", 13, "tlc --chart --tlc $TLC --only ^(?!.*(Slush|MCBoulanger))"),
+    speed("tlc", 8, "tlc --chart --tlc $TLC"),
     withApalache(speed("users", 4, "users"), 5, "--chart --peer-below 40 --apalache"),
     part("conformance", 5, "conformance --checkouts $DIR --tlc $TLC", repositoriesOf("compatibility/conformance")),
     deep("deep", 17, "development", "--tlc $TLC guided check tlc"),

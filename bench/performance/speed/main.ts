@@ -142,13 +142,13 @@ async function compare(pair: Pair, settings: Settings): Promise<Row> {
       ofCheck.push(await talus([settings.talus], check));
   }
   const [ours, ...others] = ofBuilds.map(medianRun);
-  const against = (theirs: OtherRun | null, minSeconds: number): Comparison => {
-    const isCounted = theirs !== null && hasVerdict(theirs) && (theirs.seconds ?? Infinity) >= minSeconds;
+  const against = (theirs: OtherRun | null): Comparison => {
+    const isCounted = theirs !== null && hasVerdict(theirs);
     return { theirs, ours, isCounted, isSame: isCounted && agrees(ours, theirs, suite) };
   };
-  const withPeer = against(runsPeer ? medianRun(ofPeer) : recorded, suite.minSeconds);
+  const withPeer = against(runsPeer ? medianRun(ofPeer) : recorded);
   const ofManyan = await runManyan(pair, cwd, settings);
-  const comparisons = [withPeer, ...[...others, ...ofManyan].map((one) => against(one, 0))];
+  const comparisons = [withPeer, ...[...others, ...ofManyan].map(against)];
   if (charted === undefined || !runsPeer || !withPeer.isCounted) return { comparisons, check: null };
   const plain = medianRun(ofCheck);
   const figure = figureOf(pair.name, charted, medianRun(ofPeer), plain);

@@ -27,7 +27,7 @@ export const apalacheBenchmarks: readonly string[] = [
   "raft/APAraft.tla --inv=OneLeader --length=8",
 ];
 
-/** Models in `specifications` of tlaplus/Examples (32a32c7) with a recorded TLC time of 6 to 60 s. */
+/** Models in `specifications` of tlaplus/Examples (32a32c7) on which TLC takes 10 to 120 s with two cores of a 2 GHz Xeon. */
 export const exampleModels: readonly (readonly [spec: string, config: string])[] = [
   ["Bakery-Boulangerie/MCBakery.tla", "MCBakery.cfg"],
   ["CoffeeCan/CoffeeCan.tla", "CoffeeCan1000Beans.cfg"],
@@ -36,18 +36,14 @@ export const exampleModels: readonly (readonly [spec: string, config: string])[]
   ["MultiCarElevator/Elevator.tla", "ElevatorLivenessMedium.cfg"],
   ["MultiPaxos-SMR/MultiPaxos_MC.tla", "MultiPaxos_MC_small.cfg"],
   ["NanoBlockchain/MCNano.tla", "MCNanoMedium.cfg"],
-  ["SlushProtocol/Slush.tla", "SlushSmall.cfg"],
   ["allocator/AllocatorImplementation.tla", "AllocatorImplementation.cfg"],
   ["bcastByz/bcastByz.tla", "bcastByz.cfg"],
   ["btree/btree.tla", "btree.cfg"],
   ["byzpaxos/VoteProof.tla", "VoteProof.cfg"],
   ["dag-consensus/TLCSailfish1.tla", "TLCSailfish1.cfg"],
   ["lamport_mutex/MCLamportMutex.tla", "MCLamportMutex.cfg"],
-  ["Bakery-Boulangerie/MCBoulanger.tla", "MCBoulanger.cfg"],
-  ["SlushProtocol/Slush.tla", "SlushMedium.cfg"],
   ["dijkstra-mutex/DijkstraMutex.toolbox/LSpec-model/MC.tla", "MC.cfg"],
   ["ewd687a/MCEWD687a.tla", "MCEWD687a.cfg"],
-  ["transaction_commit/PaxosCommit.tla", "PaxosCommit.cfg"],
 ];
 
 const mongo = "will62794+logless-reconfig";

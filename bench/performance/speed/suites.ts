@@ -26,8 +26,7 @@ export interface Pair {
 export interface Suite {
   readonly about: string;
   readonly pairs: (root: string) => readonly Pair[];
-  /** A pair counts if the peer answers within this range. */
-  readonly minSeconds: number;
+  /** A pair counts if the peer answers within this time. */
   readonly maxSeconds: number;
   /** Talus's limit; by default twice `maxSeconds`. */
   readonly ownSeconds?: number;
@@ -47,7 +46,6 @@ const bounded = (about: string, list: readonly IndustryModel[]): Suite => ({
       const folder = join(repository.replace("/", "+"), dirname(spec));
       return { name: `${spec}, ${length} steps`, folder, args: () => args, peerArgs: () => args };
     }),
-  minSeconds: 0,
   maxSeconds: 120,
   resultOf: (stdout) => /(?:up to|after) \d+ steps?/.exec(stdout)?.[0],
 });
@@ -63,7 +61,6 @@ const explicit = (about: string, lines: () => readonly (readonly string[])[]): S
       const args = ["explore", basename(spec), ...options, "--workers=2"];
       return { name: [spec, ...options].join(" "), folder: dirname(spec), args: () => args, peerArgs: () => args };
     }),
-  minSeconds: 0,
   maxSeconds: 150,
   resultOf: distinctStates,
 });
@@ -74,7 +71,6 @@ const heldOutDepths = [7, 8, 8, 22, 11, 14];
 const ofApalacheUsers = (about: string, name: string): Suite => ({
   about: `${about}, cloned as OWNER+NAME; the peer is apalache-mc`,
   pairs: (root) => apalacheLines(name, root),
-  minSeconds: 0,
   maxSeconds: 100,
   ownSeconds: 90,
   resultOf: (stdout) => /^The outcome is: (\w+)/m.exec(stdout)?.[1],
@@ -97,7 +93,6 @@ export const suites: Readonly<Record<string, Suite>> = {
           peerArgs: (out) => ["check", `--out-dir=${out}`, "--features=no-rows", ...options, basename(spec)],
         };
       }),
-    minSeconds: 0,
     maxSeconds: 100,
     resultOf: () => undefined,
   },
@@ -127,7 +122,6 @@ export const suites: Readonly<Record<string, Suite>> = {
         checkArgs: () => [basename(spec), `--config=${config}`],
       })),
     charted: "TLC",
-    minSeconds: 10,
     maxSeconds: 120,
     resultOf: distinctStates,
   },
