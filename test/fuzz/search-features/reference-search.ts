@@ -88,13 +88,20 @@ export function traceFault(
   const text = (s: State): string => JSON.stringify([s.phase, s.faults, s.owners]);
   const successors = (s: State): readonly State[] => combination.actions.flatMap(({ meaning }) => meaning(s));
   const initial = combination.initialFaults.map((faults): State => ({ phase: 0, faults, owners: [] }));
+  const constraint = constraintOnTraces(combination);
   for (const [i, state] of trace.entries()) {
     if (!(i === 0 ? initial : successors(trace[i - 1])).map(text).includes(text(state))) return `no step to state ${i}`;
     if (i === trace.length - 1 && verdict !== "deadlock") break;
-    if (combination.constraint?.meaning(state, { level: i + 1, count: 0 }) === false) return `state ${i} is excluded`;
+    if (constraint?.meaning(state, { level: i + 1, count: 0 }) === false) return `state ${i} is excluded`;
     if (i > 0 && combination.actionConstraint?.meaning(trace[i - 1], state) === false) return `step ${i} is excluded`;
   }
   return endsInError(combination, trace, verdict) ? null : "the trace does not end in the error";
+}
+
+/** Under a VIEW, a trace may violate a constraint that reads any register, if the search writes one. So may TLC's. */
+function constraintOnTraces({ constraint, view, counted, exitPhase }: Combination): Combination["constraint"] {
+  const writes = counted.length > 0 || exitPhase !== null;
+  return view !== null && writes && /TLCGet\(\d/.test(constraint?.text ?? "") ? null : constraint;
 }
 
 function endsInError(combination: Combination, trace: readonly State[], verdict: Expected["verdict"]): boolean {
