@@ -6,7 +6,7 @@ import type { Expr, Problem } from "../../core/ir/ir.ts";
 import type { ActionLabel, Trace, TraceState } from "../../core/trace/trace.ts";
 import type { Value } from "../../core/value/value.ts";
 import { kindOfProperty } from "../../semantics/verdict/verdict-words.ts";
-import { type Fault, faultOfError, faultText, throwLimit } from "./fault.ts";
+import { type Fault, faultOfError, faultText } from "./fault.ts";
 import { StateMap, sameState } from "../../core/value/state-map.ts";
 
 /** Something bad that the enumeration met. */
@@ -31,6 +31,9 @@ export interface EnumerationLimits {
 export interface Enumeration {
   /** One for each different thing that is wrong at the least depth, and those that TLC may come to first. */
   readonly findings: readonly Finding[];
+  /** The constraints that cannot be evaluated on the way to a state at the bound. A breadth-first search evaluates them
+   *  when it makes that state, and the bounded search only when it expands it. */
+  readonly atBound: readonly Finding[];
   /** Steps that were searched completely. */
   readonly depth: number;
   /** No state is left to expand, and nothing is wrong: the search went through everything that is reachable. */
@@ -67,6 +70,9 @@ interface Known {
   expanded: boolean;
 }
 
+/** The nearest occurrence of each fault, by its text. */
+type Faults = Map<string, Pick<Finding, "wrong" | "round"> & { readonly node: Reached | null }>;
+
 class Enumerator {
   readonly #problem: Problem;
   readonly #evaluator: Evaluator;
@@ -76,7 +82,8 @@ class Enumerator {
   readonly #next: Expr;
   readonly #limits: EnumerationLimits;
   readonly #known = new StateMap<Known>();
-  readonly #findings = new Map<string, Pick<Finding, "wrong" | "round"> & { readonly node: Reached | null }>();
+  readonly #findings: Faults = new Map();
+  readonly #atBound: Faults = new Map();
   readonly #isLookDue = every();
   #frontier: Reached[] = [];
   readonly #states: Reached[] = [];
@@ -130,18 +137,20 @@ class Enumerator {
   /** Where a limit cuts the search short, not everything is known that is wrong at the least depth: then nothing is
    *  reported. */
   #result(depth: number, complete: boolean, limited: boolean): Enumeration {
-    const findings = limited
-      ? []
-      : [...this.#findings.values()].map(({ wrong, node, round }) => ({
-          wrong,
-          depth: node?.depth ?? -1,
-          round,
-          trace: this.#traceTo(node),
-        }));
+    const findingsOf = (faults: Faults): readonly Finding[] =>
+      limited
+        ? []
+        : [...faults.values()].map(({ wrong, node, round }) => ({
+            wrong,
+            depth: node?.depth ?? -1,
+            round,
+            trace: this.#traceTo(node),
+          }));
     return {
-      findings,
+      findings: findingsOf(this.#findings),
+      atBound: findingsOf(this.#atBound),
       depth,
-      complete: complete && this.#findings.size === 0,
+      complete: complete && this.#findings.size === 0 && this.#atBound.size === 0,
       limited,
       states: this.#states,
       expanded: this.#states.filter((state) => state.depth < this.#limits.depth).length,
@@ -152,7 +161,9 @@ class Enumerator {
 
   #start(): void {
     this.#list(null, -1, () =>
-      this.#evaluator.visitInitial(this.#init, (values) => this.#reach(values.slice(), null, true)),
+      this.#evaluator.visitInitial(this.#init, (values) =>
+        this.#reach({ values: values.slice(), parent: null, depth: 0 }),
+      ),
     );
   }
 
@@ -172,31 +183,39 @@ class Enumerator {
   #step(node: Reached, values: readonly Value[]): void {
     const next: Reached = { values, parent: node, depth: node.depth + 1 };
     this.#judge.step(node.values, values, this.#tell(next, node.depth));
-    const inside = this.#judge.allowsStep(node.values, values, this.#tellOfExpansion(next, node.depth));
-    this.#reach(values, node, inside);
+    this.#reach(next);
     this.#atLevel(node.depth + 1);
   }
 
-  /** A state was made, by Init or by a step of `parent`; `inside`: that step satisfies the action constraints. */
-  #reach(values: readonly Value[], parent: Reached | null, inside: boolean): void {
+  /** A state was made, by Init or by a step of its parent. */
+  #reach(node: Reached): void {
     // one expansion, or Init, may have any number of states
     if (this.#known.size > 2 * this.#limits.states) throw new LimitReached("memory");
     if (this.#isLookDue() && this.#limits.expired()) throw new LimitReached("timeout");
+    const { values, parent, depth } = node;
+    const expanded = this.#isWithinConstraints(node);
     const known = this.#known.get(values);
-    if (known?.expanded === true || (known !== undefined && !inside)) return;
-    const depth = parent === null ? 0 : parent.depth + 1;
-    const node: Reached = { values, parent, depth };
+    if (known?.expanded === true) return;
     this.#atLevel(depth + 1);
     if (known === undefined) {
       const tell = this.#tell(node, depth - 1);
       this.#judge.state(values, tell);
       if (parent === null) this.#judge.initialState(values, tell);
     }
-    const expanded = inside && this.#judge.allowsState(values, this.#tellOfExpansion(node, depth - 1));
     this.#known.set(values, { expanded });
     if (!expanded) return;
     this.#states.push(node);
     this.#frontier.push(node);
+  }
+
+  /** As in TLC, the action constraints are evaluated only if the state satisfies the others. */
+  #isWithinConstraints(node: Reached): boolean {
+    const { values, parent, depth } = node;
+    const tell = this.#tell(node, depth - 1, depth === this.#limits.depth ? this.#atBound : this.#findings);
+    this.#atLevel(depth + 1);
+    if (!this.#judge.allowsState(values, tell)) return false;
+    this.#atLevel(depth);
+    return parent === null || this.#judge.allowsStep(parent.values, values, tell);
   }
 
   /** Lists states; false where Init or Next cannot be evaluated. */
@@ -211,7 +230,7 @@ class Enumerator {
     }
   }
 
-  #tell(node: Reached, round: number): Tell {
+  #tell(node: Reached, round: number, faults: Faults = this.#findings): Tell {
     return (check, error) =>
       this.#found(
         error === null
@@ -219,19 +238,15 @@ class Enumerator {
           : faultOfError(check, error),
         node,
         round,
+        faults,
       );
   }
 
-  /** What to do about a constraint without a value: at the bound, where nothing is expanded, nothing. */
-  #tellOfExpansion(node: Reached, round: number): Tell {
-    return node.depth === this.#limits.depth ? throwLimit : this.#tell(node, round);
-  }
-
-  #found(wrong: Fault, node: Reached | null, round: number): void {
+  #found(wrong: Fault, node: Reached | null, round: number, faults: Faults = this.#findings): void {
     const key = faultText(wrong);
-    const known = this.#findings.get(key);
+    const known = faults.get(key);
     if (known === undefined || depthOf(node) < depthOf(known.node))
-      this.#findings.set(key, { wrong, node, round: Math.min(round, known?.round ?? round) });
+      faults.set(key, { wrong, node, round: Math.min(round, known?.round ?? round) });
   }
 
   #traceTo(node: Reached | null): Trace {

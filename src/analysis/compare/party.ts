@@ -87,7 +87,7 @@ export function exploreParty(report: ExploreResult, enumeration: Enumeration, id
       wrong,
       states,
       distinct,
-      expected: firstRound(enumeration.findings),
+      expected: firstRound([...enumeration.findings, ...enumeration.atBound]),
     },
     identified,
   );
@@ -112,7 +112,9 @@ export function tlcParty(
   withheld: ReadonlySet<string>,
 ): Party {
   const { verdict } = run;
-  const findings = enumeration?.findings ?? [];
+  // TLC gets the bound as a further constraint, which may spare it the others
+  const atBound = verdict.kind === "holds" ? [] : (enumeration?.atBound ?? []);
+  const findings = [...(enumeration?.findings ?? []), ...atBound];
   const expected = firstRound(
     findings.filter(
       (f) =>

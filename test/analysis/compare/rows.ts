@@ -176,6 +176,41 @@ export const rows: readonly Row[] = [
     distinct: 1,
     expanded: 1,
   },
+  {
+    of: "a constraint without a value at the bound",
+    lines: [...counter, "Next == x' = x + 1", "C == <<TRUE>>[x + 1]"],
+    config: "CONSTRAINT C",
+    depth: 1,
+    findings: [],
+    distinct: 1,
+    expanded: 1,
+  },
+  {
+    of: "an action constraint without a value at the bound",
+    lines: [...counter, "Next == x' = x + 1", "A == <<TRUE>>[x']"],
+    config: "ACTION_CONSTRAINT A",
+    depth: 2,
+    findings: [],
+    distinct: 2,
+    expanded: 2,
+  },
+  {
+    of: "an action constraint without a value, on a step out of a constraint",
+    lines: [...counter, "Next == x' = x + 1", "C == x < 2", "A == <<TRUE>>[x']"],
+    config: "CONSTRAINT C\nACTION_CONSTRAINT A",
+    findings: [],
+    distinct: 2,
+    expanded: 2,
+    complete: true,
+  },
+  {
+    of: "a constraint without a value, after a step out of an action constraint",
+    lines: [...counter, "Next == x' = x + 1", "C == <<TRUE>>[x + 1]", "A == x' < 1"],
+    config: "CONSTRAINT C\nACTION_CONSTRAINT A",
+    findings: ["C cannot be evaluated at 1 (0)"],
+    distinct: 1,
+    expanded: 1,
+  },
 ];
 
 export function problemOfRow({ lines, config }: Row): Problem {
