@@ -153,5 +153,11 @@ async function compare(generated: Term, isComponent: boolean): Promise<void> {
     expect([...listed.keys()].map(withoutInstance)).toEqual(expect.arrayContaining([...names.values()]));
 }
 
+test("an operator that is nested within itself does not hide the actions inside", () => {
+  const each = (body: Term): Term => ({ kind: "each", k: 0, body });
+  const guarded = (to: number): Term => ({ kind: "guard", k: 0, body: { kind: "own", from: 1, to } });
+  return compare(each(each({ kind: "or", k: 0, left: guarded(0), right: guarded(2) })), false);
+});
+
 test("every name that a trace prints is known to trace, step, --witness, --coverage and gen-tests", () =>
   fc.assert(fc.asyncProperty(term, fc.boolean(), compare), { numRuns: isLong ? 400 : 25 }));

@@ -59,7 +59,10 @@ export function routesOfLabel(tree: ActionTree, label: ActionLabel): readonly Ro
     };
     return { nodes: nodesTo(inner), ends, labelled, givenFor };
   };
-  return calls.length === 0 ? [routeFrom(null)] : (open.length > 0 ? open : calls).map(routeFrom);
+  // in `Guarded(Guarded(A))`, the inner call labels the steps of A
+  const nesting = (call: Call): number => call.path.filter((node) => node.definition === call.definition).length;
+  const labelling = (open.length > 0 ? open : calls).toSorted((a, b) => nesting(b) - nesting(a));
+  return calls.length === 0 ? [routeFrom(null)] : labelling.map(routeFrom);
 }
 
 /** Returns the route to these calls. Its ends have the arguments that the calls would have as labels. */
