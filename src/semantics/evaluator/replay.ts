@@ -22,7 +22,14 @@ import { trustingFilters } from "./runtime/wide-filters.ts";
  *  cannot tell. `witnessed`: the trace with the `witnesses` that another replay needs, if it needs any. */
 export type Replayed =
   | { readonly ok: true; readonly diagnostic: Diagnostic | null; readonly witnessed?: Trace }
-  | { readonly ok: false; readonly step: number; readonly reason: string; readonly undecided: boolean };
+  | {
+      readonly ok: false;
+      readonly step: number;
+      readonly reason: string;
+      readonly undecided: boolean;
+      /** Next cannot be evaluated in the state before, so the step is neither confirmed nor refuted. */
+      readonly isStepUndefined?: boolean;
+    };
 
 /** The values that a solver has chosen in one step. */
 export type Choices = ReadonlyMap<Chooser, readonly Value[]>;
@@ -176,12 +183,9 @@ class Replay {
     if (truth === true) return null;
     const successors = (visit: Visit): void => this.#evaluator.visitSuccessors(next, this.#values(i - 1), visit);
     if (typeof truth !== "boolean" && this.#isVisited(i, successors)) return null;
-    return refuse(
-      i,
-      `the step from state ${i} to state ${i + 1} is not a step of the next-state relation${because(truth, tried)}`,
-      truth,
-      tried,
-    );
+    const reason = `the step from state ${i} to state ${i + 1} is not a step of the next-state relation`;
+    const refused = refuse(i, reason + because(truth, tried), truth, tried);
+    return truth === false || refused.ok ? refused : { ...refused, isStepUndefined: true };
   }
 
   #isVisited(i: number, enumerate: (visit: Visit) => void): boolean {

@@ -14,10 +14,13 @@ import { printValue } from "../../core/value/print.ts";
 /** A counterexample of an engine that the explicit evaluator refuses: one of the two is wrong. */
 export class ReplayRefused extends InternalError {
   readonly trace: Trace;
-  constructor(message: string, trace: Trace) {
+  /** See `Replayed`. */
+  readonly isStepUndefined: boolean;
+  constructor(message: string, trace: Trace, isStepUndefined = false) {
     super(message);
     this.name = "ReplayRefused";
     this.trace = trace;
+    this.isStepUndefined = isStepUndefined;
   }
 }
 
@@ -59,6 +62,7 @@ export function confirm(
     throw new ReplayRefused(
       `a counterexample of the symbolic engine does not replay: ${replayed.reason}\n${statesText(trace)}`,
       trace,
+      replayed.isStepUndefined,
     );
   switch (claim.kind) {
     case "deadlock":

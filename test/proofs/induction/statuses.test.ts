@@ -40,6 +40,21 @@ test.each([
   expect([...drafts, answer].flatMap(proved)).not.toContain(wrong);
 });
 
+test("a step from a state in which Next is undefined for another choice leaves its obligation open", async () => {
+  const spec = [
+    "VARIABLES x, y",
+    "Init == x = 1 /\\ y = 0",
+    "Read(s) == y' = <<0>>[IF s = {1} THEN x ELSE 1] /\\ x' = x",
+    "Grow == x = 0 /\\ y' = y + 1 /\\ x' = x",
+    "Next == (\\E s \\in SUBSET (1..3) : Read(s)) \\/ Grow",
+    "Inv == x \\in 0..1 /\\ y \\in 0..1 /\\ y = 0",
+  ];
+  const answer = await induct(modelOfLines(spec, "INIT Init NEXT Next"), { candidate: ["Inv"], workers: 1 });
+  expect(answer.verdict.kind).toBe("evaluation-error");
+  expect(proved(answer)).toContain("Init => Inv.3");
+  expect(proved(answer)).not.toContain("Inv /\\ Grow => Inv.3'");
+});
+
 // In the initial state and after each step, Second is false, and Third is false or has no value.
 test.each([
   // Columns: the conjuncts First and Third.
