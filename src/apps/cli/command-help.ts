@@ -27,8 +27,8 @@ export const commandHelp: Readonly<Record<CommandName, CommandHelp>> = {
     summary: "run all engines in parallel and report the strongest result",
     about: [
       "Checks invariants, temporal properties, deadlock, assertions and evaluation errors with a portfolio of",
-      "engines: bounded model checking, chained layers, explicit-state search, guided search, decision diagrams",
-      "and invariant inference.",
+      "six engines: the explicit search (--engine explore), the bounded search (bounded), guided search (walks),",
+      "chained layers (chained), decision diagrams (diagrams) and the prover (proof).",
       "Every counterexample is replayed, and is a shortest one unless the result says otherwise. Without --timeout,",
       "a run has no time limit: it first covers the bound of 10 steps, which may take hours for a large model. It then",
       "continues while an engine makes progress: for about a minute, or until the explicit search ends if its forecast",
@@ -68,9 +68,9 @@ export const commandHelp: Readonly<Record<CommandName, CommandHelp>> = {
   },
   explore: {
     group: "find",
-    summary: "explicit-state breadth-first search, like TLC",
+    summary: "explicit search: visit every reachable state, like TLC",
     about: [
-      "Enumerates the reachable states and checks invariants, temporal properties, deadlock, assertions and",
+      "Searches breadth first, and checks invariants, temporal properties, deadlock, assertions and",
       "evaluation errors. CONSTRAINT, ACTION_CONSTRAINT, VIEW, SYMMETRY, POSTCONDITION and _POSSIBLE work as in TLC.",
       "The first safety violation found has a shortest trace. Prints the state counts, depth and outdegree.",
     ],
@@ -82,7 +82,7 @@ export const commandHelp: Readonly<Record<CommandName, CommandHelp>> = {
   },
   simulate: {
     group: "find",
-    summary: "search for deep errors with guided random walks",
+    summary: "guided search: look for deep errors with random walks",
     about: [
       "Takes short random walks that restart from rare states, up to --length steps from an initial state, and minimizes",
       "the trace of an error. The same seed and --workers take the same walks. Walks are not a proof: without a violation",
@@ -92,7 +92,7 @@ export const commandHelp: Readonly<Record<CommandName, CommandHelp>> = {
   },
   dfs: {
     group: "find",
-    summary: "explicit-state depth-first search to a bound",
+    summary: "depth-first search to a bound",
     about: [
       "Searches depth-first, up to --length steps. This often finds a deep error after few states, but rarely with a",
       "shortest trace. If it finds no error, all behaviours up to that length were checked.",
@@ -101,7 +101,7 @@ export const commandHelp: Readonly<Record<CommandName, CommandHelp>> = {
   },
   compare: {
     group: "test",
-    summary: "compare the symbolic and explicit engines, and optionally TLC",
+    summary: "compare the bounded and the explicit search, and optionally TLC",
     about: [
       "Runs check, explore and a reference enumeration to the same depth. Compares their verdicts, violated",
       "properties, counterexample lengths, states at small depths and temporal properties, and replays each engine's",
@@ -229,9 +229,9 @@ export const commandHelp: Readonly<Record<CommandName, CommandHelp>> = {
     operands: "EXPRESSION [SPEC.tla [TRACE.itf.json]]",
     summary: "evaluate an expression, alone or along a saved trace",
     about: [
-      "With a spec, its definitions are in scope and the CONSTANTS take their values from its config. Without one,",
-      "the standard modules are in scope. With a trace, the expression may refer to variables: it is evaluated in",
-      "each state, or in each step if it has primes.",
+      "With a spec, its definitions are in scope and the CONSTANTS take their values from its configuration. Without",
+      "one, the standard modules are in scope. With a trace, the expression may refer to variables: it is evaluated",
+      "in each state, or in each step if it has primes.",
     ],
     examples: [
       'talus eval "1..3"',
@@ -307,9 +307,9 @@ export const commandHelp: Readonly<Record<CommandName, CommandHelp>> = {
     operands: "",
     summary: "start the Model Context Protocol server for AI agents",
     about: [
-      "Serves the tools parse, check, prove, induct, explain, mutate, replay, evaluate and init over standard input",
-      "and output. Results are short and start with the verdict; traces and long output are written to .talus.",
-      "Every call has a time limit and a memory budget.",
+      "Serves the tools parse, init, check, prove, induct, explain, mutate, replay, evaluate, step, simulate, trace",
+      "and test over standard input and output. Results are short and start with the verdict; traces and long output",
+      "are written to .talus. Every call has a time limit and a memory budget.",
     ],
     examples: ["talus mcp", "talus mcp --timeout 120 --library modules"],
   },

@@ -163,7 +163,7 @@ function activityOf({ engine, states, search, diagram, depth, unit }: StepProgre
       ? `compiling the spec (${count})`
       : `exploring (${count}${search ? ", compiled" : ""})`;
   }
-  if (engine === "walks") return `random walks (${compact(states?.generated ?? 0)} states)`;
+  if (engine === "walks") return `guided search (${compact(states?.generated ?? 0)} states)`;
   if (engine === "diagrams") return `decision diagram (${formatLargeCount(diagram?.states ?? 0)} states)`;
   if (engine === "bounded") return `bounded search at step ${depth}`;
   if (engine === "chained") return `seeking deep errors (layer ${depth})`;

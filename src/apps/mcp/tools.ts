@@ -152,7 +152,7 @@ export const tools: Readonly<Record<string, Tool>> = {
   },
   simulate: {
     command: "simulate",
-    about: "Search for deep errors with random walks. Finding none is the verdict unknown.",
+    about: "Look for deep errors with guided search. Finding none is the verdict unknown.",
     operands: { spec },
     needs: ["spec"],
     options: [...model, "no-deadlock", "walks", "length", "seed", "hints", "timeout"],

@@ -36,7 +36,7 @@ export const exitCodes = {
   evaluationInvariant: { code: 76, text: "an invariant fails to evaluate" },
   evaluationProperty: { code: 77, text: "a property fails to evaluate" },
   spec: { code: 150, text: "the spec does not parse or resolve" },
-  config: { code: 151, text: "the config does not parse or does not match the spec" },
+  config: { code: 151, text: "the configuration does not parse or does not match the spec" },
   usage: { code: 64, text: "invalid command line, or `--out` cannot be written" },
   bug: { code: 255, text: "a bug in Talus" },
 } as const satisfies Readonly<Record<string, { readonly code: number; readonly text: string }>>;

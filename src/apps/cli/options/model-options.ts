@@ -32,7 +32,7 @@ export const modelOptions = {
   },
   const: {
     value: "NAME=VALUE,...",
-    text: "override CONSTANTS; each value is an expression or uses config syntax",
+    text: "override CONSTANTS; each value is an expression or in the configuration's syntax",
     repeatable: true,
     commands: modelCommands,
     read: (value) => ({ request: { constants: value.list() } }),
@@ -95,14 +95,14 @@ export const modelOptions = {
   },
   safety: {
     value: "EXPR,...",
-    text: "properties that the inductive invariant must imply (default: the invariants of the config)",
+    text: "properties that the inductive invariant must imply (default: the invariants of the configuration)",
     repeatable: true,
     commands: ["induct", "split"],
     read: (value) => ({ options: { safety: value.list() } }),
   },
   cinit: {
     value: "EXPR",
-    text: "predicate that initializes the CONSTANTS not assigned in the config",
+    text: "predicate that initializes the CONSTANTS not assigned in the configuration",
     commands: [...behaviourCommands, "eval"],
     read: (value) => ({ request: { constantInit: value.text } }),
   },

@@ -152,7 +152,7 @@ export const searchOptions = {
   },
   simulate: {
     value: null,
-    text: "run random walks like `talus simulate`; --depth sets their length",
+    text: "run guided search like `talus simulate`; --depth sets the length of a walk",
     commands: ["explore"],
     read: () => ({ simulate: true }),
   },
@@ -185,9 +185,9 @@ export const searchOptions = {
   },
   uniform: {
     value: null,
-    text: "use uniform random walks instead of guided search",
+    text: "take uniform walks instead of guided ones",
     commands: ["explore", "simulate"],
-    byCommand: { explore: { text: "with --simulate, use uniform random walks" } },
+    byCommand: { explore: { text: "with --simulate, take uniform walks" } },
     read: () => ({ options: { uniform: true } }),
   },
   tlc: {

@@ -41,7 +41,7 @@ const wordings: Readonly<Record<EngineName, Wording>> = {
     },
   },
   walks: {
-    name: "random walks",
+    name: "guided search",
     result: ({ states, walks }, { details: { beyond, coverage } }) => {
       const covered = coverage === undefined || beyond !== undefined ? "" : coverageText(coverage);
       if (states === null) return `no walk finished${covered}`;
