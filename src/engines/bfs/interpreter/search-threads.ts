@@ -60,6 +60,8 @@ export class SearchThreads implements Expansion {
   #initialWork = 0;
   /** The number of helpers in this round; null if its level is too small to share. */
   #activeHelpers: number | null = null;
+  /** The first batch that the round leaves to the next one, if it has ended between two batches. */
+  #firstLeft = Infinity;
   /** The work seconds and the totals when learning had warmed up; null until then. */
   #warm: (Totals & { readonly work: number }) | null = null;
   /** The work per state just before sharing began. */
@@ -212,6 +214,7 @@ export class SearchThreads implements Expansion {
     explorer.isShared = isShared;
     explorer.dropChecks(this.#hooks.dropped);
     shared.beginLevel(this.#activeHelpers ?? 0);
+    this.#firstLeft = Infinity;
     const speculation = isShared ? this.#beginSpeculation() : null;
     const fail = (error: unknown): readonly never[] => this.#fail(error);
     markPhase?.("round");
@@ -226,7 +229,8 @@ export class SearchThreads implements Expansion {
     const replies = await others;
     markPhase?.("serial");
     this.#collectOwnStates();
-    if (speculation === null) store.current.putBack([...explorer.takeRest(), ...batches.slice(shared.claim(0))]);
+    const unclaimed = batches.slice(Math.min(this.#firstLeft, shared.claim(0)));
+    if (speculation === null) store.current.putBack([...explorer.takeRest(), ...unclaimed]);
     for (const reply of replies) {
       store.add(reply.states);
       store.current.putBack(reply.rest);
@@ -290,8 +294,7 @@ export class SearchThreads implements Expansion {
         if (this.#settings.budget.due) await this.#pause();
       }
       if (this.#store.set.isNumbered) edges[firstEdges + i] = explorer.edges;
-      // the edges of a graph need whole batches, so only a round without helpers can end early
-      if (this.#settings.wantsGraph && this.#activeHelpers === 0 && this.helpers.ready > 0) break;
+      if (this.#settings.wantsGraph && this.#activeHelpers === 0 && this.helpers.ready > 0) this.#endRound();
     }
     return [];
   }
@@ -309,9 +312,15 @@ export class SearchThreads implements Expansion {
     }
     if (this.rate !== null) this.#startHelpers();
     const isInterrupted = this.limit !== null || checkpoints?.isDue() === true || this.#hooks.isTurnOver();
-    if (isInterrupted || this.#mayGainThreads) this.#shared.endRound();
+    if (isInterrupted || this.#mayGainThreads) this.#endRound();
     this.#hooks.progress();
     this.#hooks.betweenStates();
+  }
+
+  /** Ends the round early. A graph takes the edges of whole batches in their order, so each thread then finishes its batch. */
+  #endRound(): void {
+    if (this.#settings.wantsGraph) this.#firstLeft = Math.min(this.#firstLeft, this.#shared.endClaims());
+    else this.#shared.endRound();
   }
 
   /** Checks the budget while the successors of one state, or the initial states, are enumerated. */
@@ -335,7 +344,7 @@ export class SearchThreads implements Expansion {
     this.#hooks.progress();
   }
 
-  /** Whether a new round would have more threads than this one. The edges of a graph need whole batches. */
+  /** Whether a new round would have more threads than this one. For a graph, `#expandOwn` decides that. */
   get #mayGainThreads(): boolean {
     if (this.#settings.wantsGraph || this.#activeHelpers === null) return false;
     return this.rate === null ? this.#isSharingDue : this.helpers.ready > this.#activeHelpers;

@@ -83,9 +83,9 @@ export class SharedSearch {
     return Atomics.add(this.#control, word.claimed, count);
   }
 
-  /** Lets each thread finish its batch, and take no other in this round. */
-  endClaims(): void {
-    Atomics.store(this.#control, word.claimed, noBatch);
+  /** Lets each thread finish its batch, and take no other in this round. Returns the first that nobody has taken. */
+  endClaims(): number {
+    return Atomics.exchange(this.#control, word.claimed, noBatch);
   }
 
   /** The first batch of the round that a thread has abandoned; see NOTE(speculation). Greater than all if there is none. */

@@ -14,10 +14,7 @@ import { temporaryFolder } from "../../../temporary-folder.ts";
 import { plainOptions } from "../plain-options.ts";
 import { visible } from "./same-search.ts";
 
-/** 46,656 states in 31 levels, of which `Deep` is violated near the end. */
-const counters = (definitions = "", config = "") =>
-  problemOf(
-    String.raw`---- MODULE Spec ----
+const textOfCounters = (definitions: string) => String.raw`---- MODULE Spec ----
 EXTENDS Integers, Sequences, TLC
 VARIABLES c, n
 Init == c = [i \in 1..6 |-> 0] /\ n = 0
@@ -26,7 +23,12 @@ Plain == Raise /\ n' = n
 Shallow == c[1] < 2
 Deep == \E i \in 1..5 : c[i] < 5
 ${definitions}
-====`,
+====`;
+
+/** 46,656 states in 31 levels, of which `Deep` is violated near the end. */
+const counters = (definitions = "", config = "") =>
+  problemOf(
+    textOfCounters(definitions),
     `INIT Init CHECK_DEADLOCK FALSE ${config.includes("NEXT") ? "" : "NEXT Plain"} ${config}`,
   );
 
@@ -330,4 +332,16 @@ test("the lines of a level are complete if the interpreter runs out of memory in
   const raced = await search(problem, {}, { ...early, "compiled.batchStates": 64 });
   expect([byInterpreter.mock.calls.length, raced.result.findings]).toEqual([20, []]);
   expect(raced.notes).toEqual(alone.notes);
+});
+
+test("a turn within a level loses no edge of the graph", async () => {
+  // no state has a circuit, so the interpreter answers; the only fair cycle is near the end
+  const definitions = String.raw`
+Spin == c = [i \in 1..6 |-> IF i = 1 THEN 0 ELSE 4] /\ n' = 1 - n /\ c' = c
+Next == Spin \/ ((\A i \in {1} : Raise \/ FALSE) /\ n = 0 /\ n' = n /\ \A i \in 1..6 : c'[i] < 5)
+Spec == Init /\ [][Next]_<<c, n>> /\ WF_<<c, n>>(Next)
+Finishes == <>(\A i \in 1..6 : c[i] = 4)`;
+  const problem = problemOf(textOfCounters(definitions), "SPECIFICATION Spec PROPERTY Finishes CHECK_DEADLOCK FALSE");
+  const { result, byKernel } = await search(problem, {}, { ...early, "scheduler.slice": 0.002 });
+  expect([byKernel, result.findings]).toMatchObject([undefined, [{ kind: "violated", of: "liveness" }]]);
 });
