@@ -9,5 +9,5 @@ export { evaluationSecondsLeft, overdueTest, watchEvaluation, withEvaluationLimi
 export { type CutShort, type Limit, LimitReached } from "./limit-reached.ts";
 export { ThreadGrant, threadGrant } from "./thread-grant.ts";
 export { ticks, tuning } from "./tuning.ts";
-export { abandonAfter, affordableWork, finishesWithin, metered, withWorkLimit } from "./work-limit.ts";
+export { abandonAfter, giveUp, optionalBytes, type WorkLimit } from "./work-limit.ts";
 export { muteWork, observeWork, spend, spendSeconds, ticksPerSecond, ticksSpent, uncounted } from "./work.ts";

@@ -56,7 +56,7 @@ async function runLimited<Event>(
   const afterPeriod = (): void => {
     if (!isOwn()) return;
     isAbandoned ||= isLastPeriod || !hasFrames(deepStack);
-    if (isAbandoned) abandon();
+    if (isAbandoned) abandon(own);
     isLastPeriod = true;
     limit.lift();
     limit = limitWork(own, deepSeconds * ticksPerSecond, afterPeriod);

@@ -11,7 +11,7 @@ export const ticksPerSecond = 40_000_000;
  * Ticks between two settlements. A settlement charges the accounts and calls their observers, which expire budgets and
  * pause workers.
  */
-const quantum = 100_000;
+export const quantum = 100_000;
 
 /** The counted work of one task, including the tasks that it runs in the same thread. */
 export class Account {
@@ -21,6 +21,8 @@ export class Account {
   mutes = 0;
   /** The ticks that were not charged because of those calls. */
   mutedTicks = 0;
+  /** See `capWork`; in the unit of `ticksSpent`. */
+  cap = Infinity;
   /** A list, since an observer may come and go with each state: a long-lived `Set` would then fill the old generation
    *  with its discarded tables. */
   readonly #observers: (() => void)[] = [];
@@ -47,8 +49,8 @@ export class Account {
 }
 
 let current = new Account(null);
-/** Counts down to the next settlement. `quantum - meter.left` ticks are spent, but not yet charged to an account. */
-const meter = { left: quantum };
+/** Counts down to the next settlement. `period - left` ticks are spent, but not yet charged to an account. */
+const meter = { left: quantum, period: quantum };
 
 /** Counts work; `ticks` is a non-negative integer. Work of a known size is best counted before it is done. */
 export function spend(ticks: number): void {
@@ -71,11 +73,29 @@ function settle(): void {
 
 /** Moves the meter's ticks to the current account and its ancestors, and resets the meter. */
 function charge(): void {
-  if (current.mutes > 0) current.mutedTicks += quantum - meter.left;
-  else
-    for (let account: Account | null = current; account !== null; account = account.parent)
-      account.ticks += quantum - meter.left;
-  meter.left = quantum;
+  const room = roomOf(current);
+  const spent = Math.min(meter.period - meter.left, room + 1);
+  if (current.mutes > 0) current.mutedTicks += spent;
+  else for (let account: Account | null = current; account !== null; account = account.parent) account.ticks += spent;
+  meter.left = meter.period = Math.min(quantum, roomOf(current)) | 0;
+}
+
+/** Returns the ticks up to the cap. One that is exceeded no longer counts, so that the unwinding code may do work. */
+function roomOf({ cap, ticks, mutedTicks }: Account): number {
+  return ticks + mutedTicks > cap ? Infinity : cap - ticks - mutedTicks;
+}
+
+/** Calls `onExceeded` from the very `spend` that exceeds so many further ticks, muted or not, and at each settlement
+ *  after it, until the returned function is called. That `spend` is charged only up to the cap. For synchronous code. */
+export function capWork(maxTicks: number, onExceeded: () => void): () => void {
+  const [account, outer, cap] = [current, current.cap, ticksSpent() + maxTicks];
+  account.cap = Math.min(outer, cap);
+  if (maxTicks < meter.left) [meter.period, meter.left] = [meter.period - meter.left + maxTicks, maxTicks];
+  const stop = account.observe(() => (account.ticks + account.mutedTicks > cap ? onExceeded() : undefined));
+  return () => {
+    stop();
+    account.cap = outer;
+  };
 }
 
 /** Returns the account that `spend` charges. */
@@ -88,14 +108,16 @@ export const observeWork = (observer: () => void): (() => void) => current.obser
 export function switchTo(account: Account): void {
   charge();
   current = account;
+  meter.left = meter.period = Math.min(quantum, roomOf(account)) | 0;
 }
 
 /** Returns the exact ticks of the current account or of one of its ancestors. */
-export const ticksOf = (account: Account): number => account.ticks + (current.mutes > 0 ? 0 : quantum - meter.left);
+export const ticksOf = (account: Account): number =>
+  account.ticks + (current.mutes > 0 ? 0 : meter.period - meter.left);
 
 /** Returns a count that grows with each `spend`, muted or not. Only differences within synchronous code have a
  *  meaning. */
-export const ticksSpent = (): number => current.ticks + current.mutedTicks + quantum - meter.left;
+export const ticksSpent = (): number => current.ticks + current.mutedTicks + meter.period - meter.left;
 
 /** Stops charging the calling task for `spend` until the returned function is called. For work whose amount depends on
  *  timing: the caller charges an estimate with `spendSeconds` instead. */
@@ -115,12 +137,13 @@ export function muteWork(): () => void {
  */
 export function uncounted<T>(run: () => T): T {
   const outer = current;
-  const left = meter.left;
+  const { left, period } = meter;
   current = new Account(null);
   try {
     return run();
   } finally {
     current = outer;
     meter.left = left;
+    meter.period = period;
   }
 }

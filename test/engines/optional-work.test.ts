@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { ConcreteSteps } from "../../src/engines/shared/states/concrete-steps.ts";
 import { Domains } from "../../encodings/finite-domains/domains.ts";
 import { minimizeVerdict } from "../../src/engines/simulation/minimize-verdict.ts";
-import { Budget, abandonAfter, withWorkLimit, workwatch } from "../../src/runtime/index.ts";
+import { abandonAfter, Budget, workwatch } from "../../src/runtime/index.ts";
 import type { Verdict } from "../../src/semantics/verdict/verdict.ts";
 import { problemOf } from "../fuzz/problem-of.ts";
 
@@ -41,7 +41,7 @@ test.each([
   const trace = { variables: ["x", "y"], states };
   const verdict: Verdict = { kind: "violated", of: "invariant", property: "Inv", conjunct: null, trace };
   const worked = workwatch();
-  const minimized = withWorkLimit(3, () =>
+  const minimized = abandonAfter({ taskSeconds: 3 }, () =>
     minimizeVerdict(model, verdict, new Budget(), { mode: "bfs", seed: 1 }, "quick"),
   );
   expect(await minimized).toBe(verdict);

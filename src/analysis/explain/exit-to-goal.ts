@@ -3,7 +3,7 @@ import { mayHaveOther } from "../../core/ir/effects.ts";
 import type { Expr } from "../../core/ir/ir.ts";
 import type { Value } from "../../core/value/index.ts";
 import { EvaluationError } from "../../semantics/evaluator/index.ts";
-import { metered, spend, ticks, ticksPerSecond, tuning } from "../../runtime/index.ts";
+import { abandonAfter, spend, ticks, tuning } from "../../runtime/index.ts";
 import { StateIdentity } from "../../engines/shared/states/state-identity.ts";
 import type { Scene } from "./scene.ts";
 
@@ -43,7 +43,7 @@ export function exitToGoal(
     return "none";
   };
   try {
-    return metered(tuning.budgets.exitToGoal * ticksPerSecond, search).result ?? "unknown";
+    return abandonAfter(tuning.budgets.exitToGoal, search) ?? "unknown";
   } catch (error) {
     if (error instanceof EvaluationError) return "unknown";
     throw error;

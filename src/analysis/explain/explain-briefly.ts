@@ -4,7 +4,7 @@ import { mentionedVariables } from "../../core/ir/mentioned-variables.ts";
 import type { Trace } from "../../core/trace/index.ts";
 import { hasSummary } from "../../core/value/summary.ts";
 import type { Counterexample } from "../../semantics/verdict/verdict.ts";
-import { metered, ticksPerSecond, tuning } from "../../runtime/index.ts";
+import { abandonAfter, tuning } from "../../runtime/index.ts";
 import { flowOf } from "./flow.ts";
 import { guardsOf } from "./guards.ts";
 import { makeScene } from "./scene.ts";
@@ -24,8 +24,7 @@ export interface BriefExplanation {
 
 /** Explains the end of a short counterexample within `tuning.budgets.pageExplanation`, with the explicit evaluator. */
 export function explainBriefly(problem: Problem, verdict: Counterexample, sources: Sources): BriefExplanation {
-  const withinBudget = <T>(run: () => T): T | null =>
-    metered(tuning.budgets.pageExplanation * ticksPerSecond, run).result ?? null;
+  const withinBudget = <T>(run: () => T): T | null => abandonAfter(tuning.budgets.pageExplanation, run) ?? null;
   const why = withinBudget(() => whyOf(problem, verdict, sources));
   const relevant =
     why?.kind === "property" ? withinBudget(() => relevantVariables(problem, verdict, why, sources)) : null;
@@ -55,7 +54,7 @@ export function whyDeadlocked(problem: Problem, verdict: Counterexample, sources
 function atOnce(problem: Problem, { variables, states }: Trace, explain: () => Why | null): Why | null {
   const isWhole = variables.length === problem.program.variables.length;
   if (!isWhole || states.slice(-2).some(({ values }) => values.some(hasSummary))) return null;
-  return metered(tuning.budgets.starvation * ticksPerSecond, explain).result ?? null;
+  return abandonAfter(tuning.budgets.starvation, explain) ?? null;
 }
 
 /** Returns the indices of the variables that `BriefExplanation.variables` describes. */

@@ -1,4 +1,4 @@
-import { metered, ticksPerSecond, tuning } from "../../runtime/index.ts";
+import { abandonAfter, ticksPerSecond, tuning } from "../../runtime/index.ts";
 import type { Sources } from "../../core/diagnostic/index.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import type { Trace } from "../../core/trace/index.ts";
@@ -50,7 +50,7 @@ export function explainSoon(
   sources: Sources,
   workSeconds: number,
 ): { readonly why: Why | null; readonly flow: Flow | null; readonly guards: GuardFlow | null } {
-  const within = <T>(explain: () => T): T | null => metered(workSeconds * ticksPerSecond, explain).result ?? null;
+  const within = <T>(explain: () => T): T | null => abandonAfter(workSeconds, explain) ?? null;
   const why = within(() => whyOf(problem, verdict, sources));
   const flow = why && within(() => flowOf(problem, verdict.trace, why.reads));
   return why === null || flow === null
@@ -94,7 +94,7 @@ function withGuards(
   const deliveries: Delivery[] = [];
   const faults: MessageFault[] = [];
   const handled: (readonly Value[])[] = [[]];
-  metered(Math.min(workSeconds, tuning.budgets.messages) * ticksPerSecond, () => {
+  abandonAfter(Math.min(workSeconds / ticksPerSecond, tuning.budgets.messages) * ticksPerSecond, () => {
     for (const { state, uses } of slice.steps)
       for (const use of uses)
         if (use.of === "presence" && use.collection.holdsMessages) deliveries.push(all.describe(state, use));

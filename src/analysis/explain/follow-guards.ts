@@ -1,7 +1,7 @@
 // Dynamic backward slicing of a counterexample. flow.ts finds the data dependences of the failure; this file adds the
 // control dependences, through the guards of the steps, and follows sets, bags and queues by element (NOTE(needs)).
 // A `TracePlace` is a location, such as `log[s2].offset`, together with its value in one state.
-import { metered, ticksPerSecond } from "../../runtime/index.ts";
+import { abandonAfter } from "../../runtime/index.ts";
 import type { Program } from "../../core/ir/ir.ts";
 import type { Location, Trace } from "../../core/trace/index.ts";
 import { equalValues, type Value, valueAt } from "../../core/value/index.ts";
@@ -76,7 +76,7 @@ export function followGuards(sliced: Sliced, dependences: Dependences, workSecon
     (state >= coarseUntil ? flow[state].places : state === last - 1 ? placesOf(failureReads, trace) : [])
       .filter((place) => !isNetwork(place))
       .map((place) => ({ ...place, readBy: null }));
-  metered(workSeconds * ticksPerSecond, () => {
+  abandonAfter(workSeconds, () => {
     elements = elementsOfFailure(sliced, dependences);
     for (; from > 0; from--) {
       const before = trace.states[from - 1].values;

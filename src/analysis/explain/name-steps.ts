@@ -1,5 +1,5 @@
 import { remember } from "../../base/remember.ts";
-import { metered, ticksPerSecond, tuning } from "../../runtime/index.ts";
+import { abandonAfter, tuning } from "../../runtime/index.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import type { Trace } from "../../core/trace/index.ts";
 import type { Value } from "../../core/value/index.ts";
@@ -37,7 +37,7 @@ const finderOf = remember(({ program, next }: Problem): Finder | null => {
     // A trace omits the history variable of a trace invariant, which no named action reads.
     const columns = program.variables.map(({ name }) => variables.indexOf(name));
     const padded = (values: readonly Value[]): Value[] => columns.map((column) => values[column] ?? false);
-    metered(tuning.budgets.stepNames * ticksPerSecond, () => {
+    abandonAfter(tuning.budgets.stepNames, () => {
       for (let i = states.length; i > 0; i--) {
         const { action: label, values, witnesses } = states[i] ?? { ...states[loop ?? 0], action: back };
         if (label === null || !paths.hasInner(label)) continue;

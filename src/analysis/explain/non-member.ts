@@ -4,7 +4,7 @@ import { boundTo, type Part, unfold } from "../../frontend/config/part.ts";
 import type { Argument, Expr } from "../../core/ir/ir.ts";
 import { inReadingOrder, readablePlace, readableValue, shorten } from "../../core/trace/index.ts";
 import { applyFunction, domainList, isElement, isFunction, makeSet, type Value } from "../../core/value/index.ts";
-import { metered, ticksPerSecond, tuning } from "../../runtime/index.ts";
+import { abandonAfter, tuning } from "../../runtime/index.ts";
 import { quote } from "./quote.ts";
 import { instancesOf, type Scene, valueOrNull } from "./scene.ts";
 
@@ -69,7 +69,7 @@ const described = ({ place, value }: Offender): string =>
 
 /** Returns the elements of a set, if they are cheap to enumerate. */
 function elementsIn(scene: Scene, set: Part): Extract<Value, { kind: "set" }> | null {
-  const { result } = metered(tuning.budgets.stepChoice * ticksPerSecond, () => valueOrNull(scene, set));
+  const result = abandonAfter(tuning.budgets.stepChoice, () => valueOrNull(scene, set));
   return typeof result === "object" && result?.kind === "set" ? result : null;
 }
 

@@ -1,7 +1,7 @@
 // Explains a liveness counterexample as starvation: which process waits for which goal, and since when. It first finds
 // the eventuality that fails (`obligationIn`), and then narrows its goal to one predicate (`describe`).
 // A `Part` is a subexpression together with its scope, and a `Scene` is a state in which parts are evaluated.
-import { metered, ticksPerSecond, tuning } from "../../runtime/index.ts";
+import { abandonAfter, tuning } from "../../runtime/index.ts";
 import { close, type Part, unfoldFully } from "../../frontend/config/part.ts";
 import type { Sources } from "../../core/diagnostic/index.ts";
 import type { Expr, Problem } from "../../core/ir/ir.ts";
@@ -62,7 +62,7 @@ export function missedGoal(problem: Problem, trace: Trace, property: string, sou
     const obligation = violated === undefined ? null : lasso.obligationIn(violated, false, []);
     return obligation && lasso.describe(obligation);
   };
-  return metered(tuning.budgets.starvation * ticksPerSecond, search).result ?? null;
+  return abandonAfter(tuning.budgets.starvation, search) ?? null;
 }
 
 /** Evaluates formulas and their parts on one lasso. */

@@ -10,7 +10,7 @@ import type { ExploreOptions } from "../../engines/bfs/explore-options.ts";
 import type { Evidence } from "../../semantics/verdict/evidence.ts";
 import { silentReporter } from "../../semantics/verdict/report.ts";
 import type { Restriction } from "../../semantics/verdict/verdict.ts";
-import { type Budget, epochSeconds, metered, ticksPerSecond, tuning } from "../../runtime/index.ts";
+import { abandonAfter, type Budget, epochSeconds, tuning } from "../../runtime/index.ts";
 import { aspectOf, searchedExpressions } from "../../engines/shared/states/aspect.ts";
 import { forbidsSearch } from "./exit-to-goal.ts";
 import { missedGoal } from "./starvation.ts";
@@ -80,7 +80,7 @@ export async function tryFairness(
 function fairnessOfNext({ next, fairness }: Problem, loop: Loop): Remedy | null {
   if (next === null || fairness.length > 0 || loop.states.length > 1) return null;
   const find = (): Remedy | null => remedyOf(loop, whole(next), { expr: next, frames: [] });
-  return metered(tuning.budgets.starvation * ticksPerSecond, find).result ?? null;
+  return abandonAfter(tuning.budgets.starvation, find) ?? null;
 }
 
 const textsOf = (remedies: readonly Remedy[]): readonly string[] => remedies.map(({ unfair }) => unfair.condition);

@@ -10,7 +10,7 @@ import { close, type Part, unfold } from "../../frontend/config/part.ts";
 import { readAlgorithm } from "../../frontend/pluscal/translate.ts";
 import { allStatements } from "../../frontend/pluscal/tree.ts";
 import { inlineText } from "../../frontend/print/inline-text.ts";
-import { metered, ticksPerSecond, tuning } from "../../runtime/index.ts";
+import { abandonAfter, tuning } from "../../runtime/index.ts";
 import { exitToGoal } from "./exit-to-goal.ts";
 import { allVariables, fairnessText, isQuint } from "./fairness-text.ts";
 import { algorithmAt, quote } from "./quote.ts";
@@ -74,7 +74,7 @@ export function remediesOf(
   const remedies: Remedy[] = [];
   if (next === null) return { remedies, outlook: "unknown" };
   const [first] = loop.states;
-  metered(tuning.budgets.starvation * ticksPerSecond, () => {
+  abandonAfter(tuning.budgets.starvation, () => {
     for (const action of subActions(first, next))
       for (const { frames } of instancesOf(first, action.parameters, [], maxInstances) ?? []) {
         const remedy = remedyOf(loop, action, { expr: action.body, frames });

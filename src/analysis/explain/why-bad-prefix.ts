@@ -3,7 +3,7 @@ import { remember } from "../../base/remember.ts";
 import type { Sources } from "../../core/diagnostic/index.ts";
 import type { Expr, Problem, Program } from "../../core/ir/ir.ts";
 import type { Trace } from "../../core/trace/index.ts";
-import { metered, spend, ticksPerSecond, tuning } from "../../runtime/index.ts";
+import { abandonAfter, spend, tuning } from "../../runtime/index.ts";
 import { createLevelled } from "../../semantics/evaluator/index.ts";
 import { type Atom, isBadPrefix, type Lasso, prefixEvaluator } from "../../semantics/lasso/index.ts";
 import { because } from "./because.ts";
@@ -39,9 +39,7 @@ export function whyBadPrefix(
   if (formula === undefined) return null;
   const indices = visitedStates(trace);
   const states = indices.map((index) => trace.states[index].values);
-  const { result: facts = [] } = metered(tuning.budgets.starvation * ticksPerSecond, () =>
-    neededFacts(problem.program, states, formula),
-  );
+  const facts = abandonAfter(tuning.budgets.starvation, () => neededFacts(problem.program, states, formula)) ?? [];
   return facts.map(({ part, isStep, place, truth }) => {
     const scene = makeScene(problem.program, sources, states[place], isStep ? states[place + 1] : null, place + 1);
     const [from, to] = [indices[place] + 1, indices[place + 1] + 1];

@@ -6,7 +6,7 @@ import type { Sources } from "../../core/diagnostic/index.ts";
 import type { Expr, Problem } from "../../core/ir/ir.ts";
 import type { Trace } from "../../core/trace/index.ts";
 import { printValue } from "../../core/value/index.ts";
-import { metered, ticksPerSecond, tuning } from "../../runtime/index.ts";
+import { abandonAfter, tuning } from "../../runtime/index.ts";
 import { applied, type DisabledAction, disabledActions } from "./disabled.ts";
 import { readsOf } from "./reads.ts";
 import { evaluate, instancesOf, type Scene } from "./scene.ts";
@@ -175,7 +175,7 @@ function canChange(scene: Scene, next: Expr): boolean | null {
   const { span } = next;
   const body = changing(scene.program, next);
   const search = (): boolean => evaluate(scene, { expr: { kind: "enabled", body, span }, frames: [] }) !== false;
-  return metered(tuning.budgets.lastSuccessors * ticksPerSecond, search).result ?? null;
+  return abandonAfter(tuning.budgets.lastSuccessors, search) ?? null;
 }
 
 /** One conjunct `WF_subscript(action)` or `SF_subscript(action)`. */

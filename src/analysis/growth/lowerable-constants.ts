@@ -4,7 +4,7 @@ import { evaluatedParts, reachable } from "../../core/ir/reachable.ts";
 import { atomsIn, equalValues, makeSet, printValue, type Value } from "../../core/value/index.ts";
 import { createEvaluator, EvaluationError, type Evaluator } from "../../semantics/evaluator/index.ts";
 import type { Lowered } from "../../frontend/lower/lowered.ts";
-import { metered, tuning } from "../../runtime/index.ts";
+import { abandonAfter, ticksPerSecond, tuning } from "../../runtime/index.ts";
 import { withValues } from "../../../encodings/first-order/resize/with-values.ts";
 import { closedAssumptions } from "./closed-assumptions.ts";
 import { limitingOperators, operandsOf } from "./operands.ts";
@@ -112,7 +112,7 @@ const sizeOf = ({ value }: Constant): number => (typeof value === "number" ? val
 
 function valueOrNull(evaluator: Evaluator, e: Expr): Value | null {
   try {
-    return metered(tuning.instanceAssumptionTicks, () => evaluator.constant(e)).result ?? null;
+    return abandonAfter(tuning.instanceAssumptionTicks / ticksPerSecond, () => evaluator.constant(e)) ?? null;
   } catch (error) {
     if (error instanceof EvaluationError) return null;
     throw error;

@@ -5,14 +5,14 @@ import { createEvaluator, truthOf } from "../../semantics/evaluator/index.ts";
 import { fitTrace, replayTrace } from "../../semantics/replay/index.ts";
 import { type Model, pose, resolve } from "../../frontend/model/index.ts";
 import { wrongWith } from "../../semantics/verdict/check-assumptions.ts";
-import { metered, ticksPerSecond } from "../../runtime/index.ts";
+import { abandonAfter } from "../../runtime/index.ts";
 
 /** Returns the names of the assumptions that evaluate to FALSE within a second of work each. */
 export function falseAssumptions({ lowered }: Model): readonly string[] {
   if (lowered === null) return [];
   const { program } = lowered;
   return program.assumptions
-    .filter((one) => metered(ticksPerSecond, () => wrongWith(one, createEvaluator(program))).result?.code === "E534")
+    .filter((one) => abandonAfter(1, () => wrongWith(one, createEvaluator(program)))?.code === "E534")
     .map(({ name }) => name);
 }
 

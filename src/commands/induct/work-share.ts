@@ -1,5 +1,5 @@
 import { isUnsupported } from "../../../encodings/tla/index.ts";
-import { type Budget, metered, ticksPerSecond, workwatch } from "../../runtime/index.ts";
+import { abandonAfter, type Budget, workwatch } from "../../runtime/index.ts";
 
 /** So many work seconds from now on, for computations that cannot poll a budget. */
 export class WorkShare {
@@ -27,9 +27,9 @@ export class WorkShare {
 
   /** Returns undefined if the work runs out, or the spec is not supported. */
   run<T>(compute: () => T): T | undefined {
-    const ticks = Math.floor((this.#seconds - this.#worked()) * ticksPerSecond);
-    const mayRun = !this.isSpent && ticks > 0 && this.#budget.spent() === null;
-    const result = mayRun ? metered(ticks, () => [unlessUnsupported(compute)]).result : undefined;
+    const seconds = this.#seconds - this.#worked();
+    const mayRun = !this.isSpent && seconds > 0 && this.#budget.spent() === null;
+    const result = mayRun ? abandonAfter(seconds, () => [unlessUnsupported(compute)]) : undefined;
     this.isSpent = result === undefined;
     return result?.[0];
   }

@@ -2,7 +2,7 @@
 // prover, which first encodes the whole step. Only their errors count: they add no coverage.
 import { withoutChecks } from "../../core/ir/checks-of.ts";
 import { sampledError } from "../../engines/shared/cross-check/sampled-error.ts";
-import { tuning, withWorkLimit } from "../../runtime/index.ts";
+import { abandonAfter, tuning } from "../../runtime/index.ts";
 import { checkAssumptions } from "../../semantics/verdict/check-assumptions.ts";
 import { verdictOf } from "../../semantics/verdict/conclude.ts";
 import { evidenceOf, unanswered } from "../../semantics/verdict/evidence.ts";
@@ -81,7 +81,10 @@ function runSearches(
 function limited(strategy: Strategy, seconds: number, known: Counterexample | undefined): Strategy {
   const run: Strategy["run"] = async (task) => {
     if (known !== undefined && task.options.walkLength === undefined) return resultOf(known);
-    return (await withWorkLimit(seconds, () => strategy.run(task))) ?? unanswered("interrupted", "out of work");
+    return (
+      (await abandonAfter({ taskSeconds: seconds }, () => strategy.run(task))) ??
+      unanswered("interrupted", "out of work")
+    );
   };
   return { ...strategy, run };
 }

@@ -8,7 +8,7 @@ import { constraintsOf } from "../../semantics/verdict/restriction.ts";
 import { isCounterexample, type Restriction, isComplete } from "../../semantics/verdict/verdict.ts";
 import { type Model, pose } from "../../frontend/model/index.ts";
 import type { LemmaSearch as Plan } from "../induct/test-failing-lemmas.ts";
-import { tuning, withWorkLimit } from "../../runtime/index.ts";
+import { abandonAfter, tuning } from "../../runtime/index.ts";
 import { inlineOptions, type Run } from "../task/run.ts";
 import { checkInline } from "./run-check.ts";
 import { requestWith } from "../portfolio/index.ts";
@@ -85,7 +85,10 @@ async function search(given: Model, problem: Problem, run: Run, { workSeconds, o
  *  the subsets of a growing set can take minutes in one of them. */
 function abandonedAfter(strategy: Strategy, seconds: number): Strategy {
   const abandoned = unanswered("interrupted", "out of work");
-  return { ...strategy, run: async (task) => (await withWorkLimit(seconds, () => strategy.run(task))) ?? abandoned };
+  return {
+    ...strategy,
+    run: async (task) => (await abandonAfter({ taskSeconds: seconds }, () => strategy.run(task))) ?? abandoned,
+  };
 }
 
 /** Returns the result for a lemma that the search has not refuted. It is "untested" if another error ended the search. */

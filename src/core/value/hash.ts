@@ -1,4 +1,5 @@
 import { spend, ticks } from "../../runtime/index.ts";
+import { spendOnInteger, spendOnText } from "./sizes.ts";
 import { Hashed } from "./nodes.ts";
 import { listed } from "./unlisted.ts";
 import type { Value } from "./value.ts";
@@ -62,7 +63,7 @@ export function hashValue(value: Value): number {
     case "string":
       return hashText(seeds.string, value);
     case "bigint":
-      return hashText(seeds.bigint, value.toString());
+      return hashText(seeds.bigint, spendOnInteger(value).toString());
     default:
       if (!(value instanceof Hashed)) {
         const whole = listed(value);
@@ -150,6 +151,7 @@ function hashAnyNumber(value: number): number {
 /** Absorbs four UTF-16 code units at a time. */
 function hashText(seed: readonly [number, number], text: string): number {
   const { length } = text;
+  spendOnText(length);
   let first = seed[0] ^ Math.imul(length, 0x9e3779b1);
   second = seed[1] ^ Math.imul(length, 0x2c1b3c6d);
   for (let i = 0; i < length; i += 4) {

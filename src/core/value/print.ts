@@ -1,3 +1,4 @@
+import { spendOnText } from "./sizes.ts";
 import { notation } from "./notation.ts";
 import { anyUnlisted, Unlisted } from "./unlisted.ts";
 import type { Value } from "./value.ts";
@@ -11,7 +12,9 @@ export function printValue(value: Value): string {
 
 /** The same with everything in it, for what a spec computes of it. */
 export function exactText(value: Value): string {
-  return print(value, (record) => record);
+  const text = print(value, (record) => record);
+  spendOnText(text.length);
+  return text;
 }
 
 type Shown = typeof shownRecord;

@@ -1,3 +1,5 @@
+import { spend, ticks } from "../../runtime/index.ts";
+
 /** Bits of an integer and characters of a string, beyond which a value is too large: where one is doubled in each step,
  *  it would soon fill the memory. */
 export const mostBits = 2 ** 20;
@@ -5,6 +7,17 @@ export const mostCharacters = 2 ** 20;
 
 const largest = 2n ** BigInt(mostBits);
 const smallest = -largest;
+
+/** Counts the work of building or reading so many characters. A short string is part of a step's flat cost. */
+export function spendOnText(length: number): void {
+  if (length > 64) spend((length >> 3) * ticks.textWord);
+}
+
+/** The same for an operand or a result of arithmetic; returns it. */
+export function spendOnInteger(n: bigint): bigint {
+  if (BigInt.asIntN(256, n) !== n) spend(n.toString(16).length * ticks.digit);
+  return n;
+}
 
 /** Does `n` have more than `mostBits` bits? */
 export const isTooLarge = (n: bigint): boolean => n >= largest || n <= smallest;

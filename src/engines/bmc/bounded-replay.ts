@@ -1,7 +1,7 @@
 // Two guards around the replay of a solver's counterexample. They turn a replay that cannot succeed, for a known
 // reason, into an `unknown` verdict.
 import { type Unknown, type Verdict, unknownVerdict } from "../../semantics/verdict/verdict.ts";
-import { metered, ticksPerSecond, tuning } from "../../runtime/index.ts";
+import { abandonAfter, tuning } from "../../runtime/index.ts";
 import { InternalError } from "../../base/invariant.ts";
 import { noSpan } from "../../base/span.ts";
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
@@ -16,7 +16,7 @@ import type { Machine } from "../../../encodings/tla/index.ts";
 export function boundedReplay(about: string, depth: number, replay: () => Verdict): Verdict {
   const detail = `there is a counterexample that the explicit evaluator cannot confirm: too many choices (${about})`;
   const { result, span } = watchingQuantifiers(
-    () => metered(tuning.integers.replay * ticksPerSecond, replay).result ?? unknownVerdict(detail, depth),
+    () => abandonAfter(tuning.integers.replay, replay) ?? unknownVerdict(detail, depth),
   );
   return result.kind === "unknown" && span !== null ? { span, ...result } : result;
 }

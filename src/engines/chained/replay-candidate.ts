@@ -16,7 +16,7 @@ import { Judge } from "../../semantics/evaluator/judge.ts";
 import type { Choices } from "../../semantics/evaluator/replay.ts";
 import { confirm } from "../../semantics/verdict/confirm.ts";
 import type { Counterexample } from "../../semantics/verdict/verdict.ts";
-import { metered, ticksPerSecond, tuning } from "../../runtime/index.ts";
+import { abandonAfter, tuning } from "../../runtime/index.ts";
 
 /** A behaviour from a solver's model, with the error that it should end in. `chosen[i]` holds the choices that lead to
  *  state i. If Init or Next fails, a final entry holds the choices on which it does. */
@@ -96,7 +96,7 @@ function firstError(
     // the claim comes before an error of Next in the last state
     if (errors.length === 0 && isWithin && next !== null && i < states.length - 1) {
       const action = next;
-      const fails = metered(tuning.chained.expansion * ticksPerSecond, () => {
+      const fails = abandonAfter(tuning.chained.expansion, () => {
         try {
           evaluator.visitSuccessors(action, values, () => undefined);
           return false;
@@ -104,7 +104,7 @@ function firstError(
           if (error instanceof EvaluationError) return isSpecError(error);
           throw error;
         }
-      }).result;
+      });
       if (fails === true) errors.push(nextFails);
       if (fails === undefined) next = null;
     }

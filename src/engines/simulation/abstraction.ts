@@ -4,7 +4,7 @@ import type { Problem } from "../../core/ir/ir.ts";
 import { evaluatedParts, reachable } from "../../core/ir/reachable.ts";
 import { domainList, hashValue, isFunction, rangeList, type Value } from "../../core/value/index.ts";
 import { constantValues } from "../../semantics/problem/constant-values.ts";
-import { metered, spend, ticks, tuning } from "../../runtime/index.ts";
+import { abandonAfter, spend, ticks, ticksPerSecond, tuning } from "../../runtime/index.ts";
 import type { State } from "../shared/states/expander.ts";
 import { mix } from "./mix.ts";
 
@@ -131,7 +131,9 @@ function stringDomains({ program, init }: Problem): ReadonlySet<Value> {
     return e.kind === "builtin" && e.operator === "->" ? [e.arguments[0]] : [];
   });
   const elements = sets.flatMap((e) =>
-    e.kind === "lambda" ? [] : partsOf(metered(tuning.guided.domainTicks, () => valueOf(e)).result ?? false),
+    e.kind === "lambda"
+      ? []
+      : partsOf(abandonAfter(tuning.guided.domainTicks / ticksPerSecond, () => valueOf(e)) ?? false),
   );
   return new Set(elements.filter((element) => typeof element === "string"));
 }

@@ -4,7 +4,7 @@ import type { Problem } from "../../core/ir/ir.ts";
 import type { Trace } from "../../core/trace/trace.ts";
 import { type Counterexample, isCounterexample, type Verdict } from "../../semantics/verdict/verdict.ts";
 import type { Evidence } from "../../semantics/verdict/evidence.ts";
-import { type Budget, metered, ticksPerSecond, tuning } from "../../runtime/index.ts";
+import { abandonAfter, type Budget, tuning } from "../../runtime/index.ts";
 import { aspectOf } from "../shared/states/aspect.ts";
 import type { Facts } from "../shared/states/facts.ts";
 import { searchTools } from "../shared/states/search-tools.ts";
@@ -37,7 +37,7 @@ export async function minimizeVerdict(
   tools.facts.simulation = simulation;
   const conjuncts = problem.liveness.filter(({ name }) => name === propertyOf(verdict));
   const stepper = new Stepper(tools, seed, isLasso ? lassoGoal(tools, conjuncts) : undefined);
-  const found = metered(tuning.minimize.reduce * ticksPerSecond, () => retrace(stepper, verdict)).result;
+  const found = abandonAfter(tuning.minimize.reduce, () => retrace(stepper, verdict));
   if (found?.path == null) return verdict;
 
   const minimizer = new Minimizer(stepper, budget, found, known);

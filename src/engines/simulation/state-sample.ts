@@ -4,7 +4,7 @@ import { withoutChecks } from "../../core/ir/checks-of.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { StateMap } from "../../core/value/state-map.ts";
 import { silentReporter } from "../../semantics/verdict/report.ts";
-import { metered, ticksPerSecond, tuning } from "../../runtime/index.ts";
+import { abandonAfter, ticksPerSecond, ticksSpent, tuning } from "../../runtime/index.ts";
 import type { State } from "../shared/states/expander.ts";
 import { GuidedWalker } from "./guided-walk.ts";
 import { isResumable } from "./is-resumable.ts";
@@ -44,9 +44,10 @@ export class StateSample {
     const limit = seconds * ticksPerSecond;
     for (let ticksLeft = limit; ticksLeft > 0 && this.states.length < maxStates && !this.isExhausted; ) {
       this.#idleWalks++;
-      const { result, ticks } = metered(limit, () => this.#walk());
+      const started = ticksSpent();
+      const result = abandonAfter(limit / ticksPerSecond, () => this.#walk());
       if (result !== true) this.#idleWalks = Infinity;
-      ticksLeft -= ticks;
+      ticksLeft -= ticksSpent() - started;
     }
   }
 

@@ -1,8 +1,9 @@
 import type { Span } from "../../base/span.ts";
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import type { Expr, Program, VariableId } from "../../core/ir/ir.ts";
+import { abandonAfter } from "../../runtime/index.ts";
 import { configDiagnostic } from "./catalogue.ts";
-import { ActionReader, type Scope, type Scoped, TooLarge } from "./read-action.ts";
+import { ActionReader, type Scope, type Scoped } from "./read-action.ts";
 import { readsLog } from "./reads-log.ts";
 
 /** What stands beside an expression in the conjunctions around it: the variables that may be assigned there, and those
@@ -25,11 +26,8 @@ const nothing: Certain = { changed: new Map(), kept: new Map() };
  *  branches go together, so a relation without a warning may still be incomplete. */
 export function checkAssignments(program: Program, next: Expr): readonly Diagnostic[] {
   const checker = new Checker(program);
-  try {
-    checker.branch(next, null, { assigned: 0n, certain: nothing });
-  } catch (error) {
-    if (!(error instanceof TooLarge)) throw error; // only a warning is lost
-  }
+  // if the reader gives up, only a warning is lost
+  abandonAfter(Infinity, () => checker.branch(next, null, { assigned: 0n, certain: nothing }));
   return [...checker.found.values()];
 }
 

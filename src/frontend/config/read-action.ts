@@ -1,3 +1,4 @@
+import { giveUp } from "../../runtime/index.ts";
 import type { Span } from "../../base/span.ts";
 import { children } from "../../core/ir/children.ts";
 import type { Argument, Expr, LocalDefinition, LocalId, Parameter, Program, VariableId } from "../../core/ir/ir.ts";
@@ -22,15 +23,12 @@ export interface Scoped {
   readonly scope: Scope | null;
 }
 
-/** The action is too large when it is listed to be read to the end. */
-export class TooLarge extends Error {}
-
 /** Most expressions that one reader looks at, and how deep it follows names. */
 const limits = { visits: 400_000, depth: 60 } as const;
 
 /** Questions about an action as the checkers walk it: conjuncts from left to right, `x' = e` assigns (*Specifying
- *  Systems*, 14.2.6). Nothing is evaluated but equalities and Boolean operators over constants. Every question throws
- *  `TooLarge` once the limit is reached. */
+ *  Systems*, 14.2.6). Nothing is evaluated but equalities and Boolean operators over constants. Every question calls
+ *  `giveUp` once the limit is reached. */
 export class ActionReader {
   readonly #program: Program;
   #visits = 0;
@@ -42,7 +40,7 @@ export class ActionReader {
   /** Tells the depth of the names that were followed, and counts. */
   #visit(depth: number): void {
     this.#visits += 1;
-    if (this.#visits > limits.visits || depth > limits.depth) throw new TooLarge();
+    if (this.#visits > limits.visits || depth > limits.depth) giveUp();
   }
 
   /** What a name, a LET or a quantifier comes down to: its body. Null for all else. */
@@ -234,7 +232,7 @@ export class ActionReader {
       }
       case "select":
         // which of them it is, only evaluation can tell
-        if (this.#isAction(e.function, scope, depth)) throw new TooLarge();
+        if (this.#isAction(e.function, scope, depth)) giveUp();
         return 0n;
       default: {
         const parts = this.branches(e, scope);

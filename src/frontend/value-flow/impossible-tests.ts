@@ -1,8 +1,9 @@
 import { type Diagnostic, sortDiagnostics, type Sources } from "../../core/diagnostic/index.ts";
 import type { Expr, Problem } from "../../core/ir/ir.ts";
+import { abandonAfter } from "../../runtime/index.ts";
 import { accidentalGuards } from "./accidental-guards.ts";
 import { type Context, SiteCollector } from "./collect-sites.ts";
-import { GaveUp, Interpreter } from "./interpreter.ts";
+import { Interpreter } from "./interpreter.ts";
 import { mismatchedShapes } from "./mismatched-shapes.ts";
 import { missingStrings } from "./missing-strings.ts";
 import { swallowedItems } from "./swallowed-items.ts";
@@ -26,7 +27,7 @@ export function impossibleTests(
   const sites = new SiteCollector(interpreter);
   const walk = (e: Expr, assigns: Context["assigns"], property: string | null): void =>
     sites.walk(e, null, { assigns, property, polarity: "positive" });
-  try {
+  const found = abandonAfter(Infinity, () => {
     // collect the assignments and comparisons
     walk(init, "unprimed", null);
     const initial = sites.assignments.length;
@@ -42,14 +43,11 @@ export function impossibleTests(
       for (const { variable, flow } of sites.assignments) if (interpreter.assign(variable, flow())) hasGrown = true;
     }
     const { comparisons } = sites;
-    return sortDiagnostics([
+    return [
       ...missingStrings(interpreter, comparisons, sources),
       ...mismatchedShapes(interpreter, comparisons),
       ...accidentalGuards(interpreter, kept, changed, sources),
-      ...swallowed,
-    ]);
-  } catch (error) {
-    if (error instanceof GaveUp) return sortDiagnostics(swallowed);
-    throw error;
-  }
+    ];
+  });
+  return sortDiagnostics([...(found ?? []), ...swallowed]);
 }

@@ -1,6 +1,6 @@
 import { builtin } from "../../core/ir/builtins.ts";
 import type { Binding, Expr, Lambda, Program, VariableId } from "../../core/ir/ir.ts";
-import { tuning } from "../../runtime/index.ts";
+import { giveUp, tuning } from "../../runtime/index.ts";
 import { builtinFlow, flowOfSort, lettersOf } from "./builtin-flow.ts";
 import {
   anyValue,
@@ -25,9 +25,6 @@ import { lookup, type FlowScope, unfold, withBound, withDefinitions } from "./sc
 
 type Node<Kind> = Extract<Expr, { kind: Kind }>;
 
-/** Thrown when the analysis reaches a limit of `tuning.valueFlow`. */
-export class GaveUp extends Error {}
-
 /**
  * The abstract interpreter of the value-flow analysis. It evaluates an expression to a `Flow`, a superset of its
  * possible values, given the current flows of the variables. Conditions are not evaluated: an IF joins both branches,
@@ -48,9 +45,9 @@ export class Interpreter {
     this.#variables = program.variables.map(() => noValue);
   }
 
-  /** Counts one step of work at this depth of recursion. Throws `GaveUp` if either exceeds its limit. */
+  /** Counts one step of work at this depth of recursion. Calls `giveUp` if either exceeds its limit. */
   step(depth: number): void {
-    if (++this.#steps > tuning.valueFlow.maxSteps || depth > tuning.valueFlow.maxDepth) throw new GaveUp();
+    if (++this.#steps > tuning.valueFlow.maxSteps || depth > tuning.valueFlow.maxDepth) giveUp();
   }
 
   /** Adds to the values of a variable, and returns whether any was new. */

@@ -5,7 +5,7 @@ import type { Expr, NamedExpr, Problem } from "../../core/ir/ir.ts";
 import { initialStep, isUnsupported } from "../../../encodings/tla/index.ts";
 import { createMachine } from "../../../encodings/unrolling/create-machine.ts";
 import { holdsIn } from "../../../encodings/unrolling/holds-in.ts";
-import { type Budget, checkpoint, metered, ticksPerSecond, tuning } from "../../runtime/index.ts";
+import { abandonAfter, type Budget, checkpoint, ticksPerSecond, ticksSpent, tuning } from "../../runtime/index.ts";
 import { FALSE } from "../../solver/term/term-table.ts";
 import { distinctConjuncts, typesAmong } from "./stated-conjuncts.ts";
 import { withErrorsOf } from "../integers/integer-system.ts";
@@ -115,8 +115,9 @@ async function possibleConjuncts(
 ): Promise<Readonly<Record<"possible" | "slow", readonly NamedExpr[]>>> {
   const start = (): { readonly holds: (e: Expr) => boolean; readonly work: number } => {
     const machine = createMachine(program, "mixed");
-    const { result, ticks } = metered(Infinity, () => initialStep(machine, init));
-    return { holds: (e) => result === undefined || holdsIn(machine, e, result.state) !== FALSE, work: ticks };
+    const started = ticksSpent();
+    const { state } = initialStep(machine, init);
+    return { holds: (e) => holdsIn(machine, e, state) !== FALSE, work: ticksSpent() - started };
   };
   const unlimited = new Set(distinctConjuncts(program, needed).map(({ expr }) => expr));
   const [possible, slow]: NamedExpr[][] = [[], []];
@@ -128,7 +129,7 @@ async function possibleConjuncts(
     if (isPlausible?.(conjunct) === false) continue;
     try {
       const maxTicks = unlimited.has(conjunct.expr) ? Infinity : Math.ceil(allowed.seconds * ticksPerSecond);
-      const { result } = metered(maxTicks, () => initial.holds(conjunct.expr));
+      const result = abandonAfter(maxTicks / ticksPerSecond, () => initial.holds(conjunct.expr));
       if (result === true) possible.push(conjunct);
       if (result !== undefined) continue;
       slow.push(conjunct);

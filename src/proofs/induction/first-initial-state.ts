@@ -1,7 +1,7 @@
 import type { Problem } from "../../core/ir/ir.ts";
 import type { Value } from "../../core/value/index.ts";
 import { createEvaluator, EvaluationError } from "../../semantics/evaluator/index.ts";
-import { metered, ticksPerSecond, tuning } from "../../runtime/index.ts";
+import { abandonAfter, tuning } from "../../runtime/index.ts";
 
 /** Thrown to stop the enumeration, and always caught in this file. */
 class Found extends Error {}
@@ -11,7 +11,7 @@ export function firstInitialState({ program, init }: Problem): readonly Value[] 
   let first: readonly Value[] = [];
   if (init === null) return first;
   try {
-    metered(tuning.counterexamplesToInduction.initialState * ticksPerSecond, () =>
+    abandonAfter(tuning.counterexamplesToInduction.initialState, () =>
       createEvaluator(program).visitInitial(init, (values) => {
         first = [...values];
         throw new Found();

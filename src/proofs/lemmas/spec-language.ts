@@ -8,7 +8,7 @@ import { evaluatedParts, reachable } from "../../core/ir/reachable.ts";
 import { substitute } from "../../core/ir/substitute.ts";
 import { isElement, makeSet, printValue, type SetValue, type Value } from "../../core/value/index.ts";
 import { createEvaluator, EvaluationError } from "../../semantics/evaluator/index.ts";
-import { metered, spend, ticks } from "../../runtime/index.ts";
+import { abandonAfter, spend, ticks, ticksPerSecond } from "../../runtime/index.ts";
 import type { Glossary } from "../integers/glossary.ts";
 import { elementsIn, type Row, type QuantifierScope } from "../integers/scopes.ts";
 import { Sorts } from "./sorts.ts";
@@ -105,7 +105,7 @@ function compilerFor(program: Program): SpecLanguage["compile"] {
     };
     return (row) => {
       // the array distinguishes an undefined value from an exhausted budget
-      isCheap ??= metered(maxTicks, () => [evaluate(row)]).result !== undefined;
+      isCheap ??= abandonAfter(maxTicks / ticksPerSecond, () => [evaluate(row)]) !== undefined;
       return isCheap ? evaluate(row) : undefined;
     };
   };

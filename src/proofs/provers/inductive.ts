@@ -11,7 +11,7 @@ import { settledAtFirst } from "../settled-at-first.ts";
 import { isUnsupported } from "../../../encodings/tla/index.ts";
 import { createMachine } from "../../../encodings/unrolling/create-machine.ts";
 import { silentReporter } from "../../semantics/verdict/report.ts";
-import { type Budget, checkpoint, metered, stopwatch, tuning } from "../../runtime/index.ts";
+import { abandonAfter, type Budget, checkpoint, stopwatch, ticksPerSecond, tuning } from "../../runtime/index.ts";
 import { blastingSolver } from "../../solver/blasting-solver.ts";
 import { not } from "../../solver/term/term-table.ts";
 import { typeOf } from "../integers/type-of.ts";
@@ -104,7 +104,7 @@ async function mayBeInductive(
   try {
     conjuncts.forEach(module.textOf); // a standard operator in a type may be overridden
     // no signal interrupts the encoding, and a type may have millions of cells
-    const { result } = metered(tuning.asWritten.encodingTicks, () =>
+    const result = abandonAfter(tuning.asWritten.encodingTicks / ticksPerSecond, () =>
       typedSystem(module, conjuncts, machine, tuning.integerProofs.searchSize),
     );
     // the validation of a truncated set or sequence needs Z3

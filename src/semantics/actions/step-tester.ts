@@ -1,7 +1,7 @@
 import { noSpan } from "../../base/span.ts";
 import type { Expr, Program, VariableId } from "../../core/ir/ir.ts";
 import type { Value } from "../../core/value/index.ts";
-import { metered, ticksPerSecond, tuning } from "../../runtime/index.ts";
+import { abandonAfter, tuning } from "../../runtime/index.ts";
 import { createLevelled, EvaluationError, isUnlistable, type Levelled } from "../evaluator/index.ts";
 
 /** The two states of a step, each followed by the values of the slots. */
@@ -62,7 +62,7 @@ export class StepTester {
     try {
       if (needsWitnesses) return evaluator.step(expr, before, after, step.witnesses());
       if (this.#cheap.has(expr)) return evaluator.step(expr, before, after);
-      const { result } = metered(tuning.budgets.stepChoice * ticksPerSecond, () => evaluator.step(expr, before, after));
+      const result = abandonAfter(tuning.budgets.stepChoice, () => evaluator.step(expr, before, after));
       if (result !== undefined) {
         this.#cheap.add(expr);
         return result;

@@ -21,7 +21,7 @@ import { overflowDiagnostic } from "./runtime/recursions.ts";
 import type { Sampler } from "./runtime/sampler.ts";
 import { positiveBinders } from "../../core/ir/positive-binders.ts";
 import { Pins } from "./runtime/pins.ts";
-import { metered, ticksPerSecond, tuning, watchEvaluation } from "../../runtime/index.ts";
+import { abandonAfter, tuning, watchEvaluation } from "../../runtime/index.ts";
 import { asCalled, Asymmetry, type Interchange } from "./runtime/asymmetry.ts";
 import { CacheGuards } from "./runtime/cache-guards.ts";
 import { type Observe, OrderComparison } from "./runtime/order-comparison.ts";
@@ -196,7 +196,7 @@ class CompiledEvaluator implements Evaluator {
       const pins = new Pins(positive, (id) => (typeof id === "string" ? undefined : witnesses), maxWithoutWitnesses);
       const value = this.pinned(pins, run);
       if (value === true || !pins.hasSkipped) return value;
-      const { result } = metered(this.#enumerationSeconds * ticksPerSecond, run);
+      const result = abandonAfter(this.#enumerationSeconds, run);
       if (result !== undefined) return result;
       throw new EvaluationError(
         evaluationDiagnostic("E517", { set: "of choices", size: "too many", limit: maxSetSize }, expr.span),

@@ -14,7 +14,7 @@ import { type Chooser, positiveBinders } from "../../core/ir/positive-binders.ts
 import { Pins } from "./runtime/pins.ts";
 import { hasSummary, summaryReason } from "../../core/value/summary.ts";
 import type { Levelled } from "./levelled.ts";
-import { finishesWithin, metered, ticksPerSecond, tuning } from "../../runtime/index.ts";
+import { abandonAfter, tuning } from "../../runtime/index.ts";
 import { trustingFilters } from "./runtime/wide-filters.ts";
 
 /** `diagnostic` is that of a claimed evaluation error, which may be a limit of this evaluator. A refusal names the
@@ -163,9 +163,8 @@ class Replay {
     let isWhole = true;
     const seek = (visit: Visit): void => {
       // Init may have far too many states to enumerate
-      isWhole = finishesWithin(tuning.budgets.initialReplay * ticksPerSecond, () =>
-        this.#evaluator.visitInitial(init, visit),
-      );
+      isWhole =
+        abandonAfter(tuning.budgets.initialReplay, () => [this.#evaluator.visitInitial(init, visit)]) !== undefined;
     };
     return this.#isVisited(0, seek) ? null : { ...refused, undecided: refused.undecided || !isWhole };
   }
@@ -287,8 +286,8 @@ class Replay {
     };
     // many small sets multiply, and then they are pinned too
     const truth =
-      metered(tuning.bounded.firstErrorSeconds * ticksPerSecond, () => this.#asChosen(action, last + 1, search))
-        .result ?? this.#asChosen(action, last + 1, search, 1);
+      abandonAfter(tuning.bounded.firstErrorSeconds, () => this.#asChosen(action, last + 1, search)) ??
+      this.#asChosen(action, last + 1, search, 1);
     return typeof truth === "boolean" ? this.#truth(search) : truth;
   }
 

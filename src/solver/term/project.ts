@@ -1,3 +1,4 @@
+import { abandonAfter, giveUp } from "../../runtime/index.ts";
 import { boundaries } from "./boundaries.ts";
 import { cone } from "./cone.ts";
 import type { IntegerTerm } from "./integer-table.ts";
@@ -12,19 +13,12 @@ const mostPoints = 96;
 /** Disjuncts that are compared with one another at most. */
 const mostWays = 1000;
 
-class TooMuch extends Error {}
-
 /** The condition under which there are values of all variables younger than `age`, Boolean or integer, that make `root`
  *  true; exact. An integer is tried at each value at which a comparison with it may change, and beside those (the test
  *  points of Cooper and of Ferrante and Rackoff, where factors are one, or constant with `scaled`). Null where an
  *  integer is used in another way, or where this takes too many steps. */
 export function project(table: TermTable, root: Term, age: Age, scaled = false): Term | null {
-  try {
-    return new Projection(table, age, scaled).exists(root);
-  } catch (error) {
-    if (error instanceof TooMuch) return null;
-    throw error;
-  }
+  return abandonAfter(Infinity, () => new Projection(table, age, scaled).exists(root)) ?? null;
 }
 
 interface Young {
@@ -153,9 +147,9 @@ class Projection {
     for (const node of this.#cone(t)) {
       if (this.#table.kind(node) !== nodeKind.atom) continue;
       const here = boundaries(this.#table, node, x, this.#scaled);
-      if (here === null) throw new TooMuch();
+      if (here === null) giveUp();
       for (const v of here.values) for (const d of [-1n, 0n, 1n]) found.add(integers.add(v, integers.constant(d)));
-      if (found.size > mostPoints) throw new TooMuch();
+      if (found.size > mostPoints) giveUp();
     }
     return found.size === 0 ? [integers.constant(0n)] : [...found];
   }
@@ -177,7 +171,7 @@ class Projection {
 
   #spend(work: number): void {
     this.#work += work;
-    if (this.#work > mostWork) throw new TooMuch();
+    if (this.#work > mostWork) giveUp();
   }
 
   #young(t: Term): Young {

@@ -4,7 +4,7 @@ import { nameSteps } from "../../../src/analysis/explain/index.ts";
 import { explore } from "../../../src/commands/api/explore.ts";
 import { toJson, toText } from "../../../src/commands/report/index.ts";
 import { actionText, type Trace } from "../../../src/core/trace/index.ts";
-import { metered, ticksPerSecond } from "../../../src/runtime/index.ts";
+import { abandonAfter } from "../../../src/runtime/index.ts";
 import { scripted } from "./explained.ts";
 
 const base = String.raw`---- MODULE Base ----
@@ -142,6 +142,6 @@ test("all steps of a long trace are named, without compiling for each", () => {
   const { problem, trace } = scripted(files(wrapper), "M.tla", "Any(2) Any(2)");
   const long = { ...trace, states: [...trace.states, ...Array(20_000).fill(trace.states[2])] };
   // The budget of 0.2 seconds of counted work is too small to compile an expression for each step.
-  const { result } = metered(ticksPerSecond / 5, () => nameSteps(problem, long));
+  const result = abandonAfter(0.2, () => nameSteps(problem, long));
   expect(new Set(result?.states.map(({ action }) => action?.name))).toEqual(new Set([undefined, "Ask"]));
 });

@@ -5,7 +5,7 @@ import { printValue } from "../../../src/core/value/print.ts";
 import { explore } from "../../../src/engines/bfs/explore.ts";
 import { StateStore } from "../../../src/engines/bfs/store/state-store.ts";
 import { StateIdentity } from "../../../src/engines/shared/states/state-identity.ts";
-import { LimitReached, withWorkLimit } from "../../../src/runtime/index.ts";
+import { abandonAfter, LimitReached } from "../../../src/runtime/index.ts";
 import { silentReporter } from "../../../src/semantics/verdict/report.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 import { withTuning } from "../../override-tuning.ts";
@@ -38,7 +38,9 @@ test.each([
   ["x = 0", String.raw`\E n \in 5..7 : Jump(5 \div (6 - n))`, "INVARIANT Inv", ["0", "5 Jump 5"]],
   ["x = 0", String.raw`\E n \in 0..2000000000 : Pick(n, x..2000000000)`, "INVARIANT Inv", ["0", "5 Pick"]],
 ])("the trace needs no later state: %s, %s, %s", async (init, next, config, expected) => {
-  const result = await withWorkLimit(0.2, () => explore(model(init, next, config), plainOptions, silentReporter));
+  const result = await abandonAfter({ taskSeconds: 0.2 }, () =>
+    explore(model(init, next, config), plainOptions, silentReporter),
+  );
   const [finding] = result?.findings ?? [];
   const states = finding !== undefined && "trace" in finding ? finding.trace.states : [];
   const texts = states.map(({ values, action }) =>

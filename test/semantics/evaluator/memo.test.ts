@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { makeSet, makeTuple } from "../../../src/core/value/construct.ts";
 import { hashValue } from "../../../src/core/value/hash.ts";
-import { metered } from "../../../src/runtime/index.ts";
+import { ticksSpent } from "../../../src/runtime/index.ts";
 import { nextOf, specOf, successors } from "./spec.ts";
 
 /** Returns an evaluator and the check P with this body, in a spec with the variables s and n. */
@@ -19,9 +19,14 @@ function upTo(n: number) {
   return set;
 }
 
+function measured<T>(run: () => T): { readonly result: T; readonly ticks: number } {
+  const started = ticksSpent();
+  return { result: run(), ticks: ticksSpent() - started };
+}
+
 test("a costly set is built once for each value of the variable that it reads", () => {
   const { evaluator, expr } = checkOf("Cardinality({t \\in SUBSET s : Cardinality(t) = 2}) = n");
-  const at = (size: number, n: number) => metered(Infinity, () => evaluator.state(expr, [upTo(size), n]));
+  const at = (size: number, n: number) => measured(() => evaluator.state(expr, [upTo(size), n]));
   // the cardinality is "size choose 2"; the third run has the same s as the first, so it hits the memo
   const runs = [at(10, 45), at(9, 45), at(10, 44), at(9, 36)];
   expect(runs.map((run) => run.result)).toEqual([true, false, false, true]);
@@ -81,6 +86,6 @@ Next == s' = s /\\ n' = IF n = 0 THEN <<Cardinality(T)>>[1] ELSE Cardinality(T)`
 
 test("the values of a lazy function do not outlive their state", () => {
   const { evaluator, expr } = checkOf(`LET F == LET f[i \\in Nat] == IF i = 0 THEN s ELSE f[i - 1] IN f IN F[200] > n`);
-  const [first, second] = [0, 1].map((n) => metered(Infinity, () => evaluator.state(expr, [5, n])).ticks);
+  const [first, second] = [0, 1].map((n) => measured(() => evaluator.state(expr, [5, n])).ticks);
   expect(second).toBeGreaterThan(first / 2);
 });

@@ -13,7 +13,7 @@ import {
   unknownVerdict,
 } from "../../../semantics/verdict/verdict.ts";
 import { partsUnderEnabled } from "../../../frontend/generate/index.ts";
-import { metered, ticksPerSecond, tuning } from "../../../runtime/index.ts";
+import { abandonAfter, tuning } from "../../../runtime/index.ts";
 
 const caveat = "unless Gen makes values that were not tried";
 const omitted = "Gen may make values that were not tried (annotate its variable, or its LET definition, with @type)";
@@ -79,5 +79,5 @@ function hasGenUnderEnabled(problem: Problem, property: string | null, isLasso: 
 function isBlockedBeforeGen({ trace }: Counterexample, strict: Problem): boolean {
   const replay = (): boolean =>
     replayEnd(strict, createLevelled(strict.program), trace, trace, { kind: "deadlock" }, []).ok;
-  return metered(tuning.integers.replay * ticksPerSecond, replay).result === true;
+  return abandonAfter(tuning.integers.replay, replay) === true;
 }

@@ -12,7 +12,7 @@ import { configDiagnostic } from "../../../frontend/config/catalogue.ts";
 import { nothingToCheck } from "../../../frontend/config/nothing-to-check.ts";
 import type { Lowered } from "../../../frontend/lower/lowered.ts";
 import type { Model } from "../../../frontend/model/index.ts";
-import { metered, tuning } from "../../../runtime/index.ts";
+import { abandonAfter, ticksPerSecond, tuning } from "../../../runtime/index.ts";
 import { runDiagnostic } from "../../task/catalogue.ts";
 import { stringOrderWarnings } from "./string-order.ts";
 
@@ -43,7 +43,10 @@ export const falseInstanceAssumptions = remember(({ program, instances }: Lowere
   return instances.assumptions.flatMap(({ module, definition, through }) => {
     const { body, level, span } = definitions[definition];
     try {
-      if (level > 0 || metered(tuning.instanceAssumptionTicks, () => evaluator.constant(body)).result !== false)
+      if (
+        level > 0 ||
+        abandonAfter(tuning.instanceAssumptionTicks / ticksPerSecond, () => evaluator.constant(body)) !== false
+      )
         return [];
     } catch (error) {
       if (error instanceof EvaluationError) return [];

@@ -8,7 +8,7 @@ import { createEvaluator, EvaluationError } from "../../../semantics/evaluator/i
 import { close, type Part, unfold } from "../../../frontend/config/part.ts";
 import type { Model } from "../../../frontend/model/index.ts";
 import { valueFlowDiagnostic } from "../../../frontend/value-flow/catalogue.ts";
-import { metered, ticksPerSecond, tuning } from "../../../runtime/index.ts";
+import { abandonAfter, tuning } from "../../../runtime/index.ts";
 
 /** Warns of each conjunct `<>P` of a property, also under `\A`, whose P holds in every initial state (W364). It reports
  *  nothing if the initial states cannot be enumerated within `tuning.budgets.eventualities`. */
@@ -26,7 +26,7 @@ export function trivialEventualities({ request }: Model, { program, init, livene
     );
   };
   try {
-    const { result = [] } = metered(tuning.budgets.eventualities * ticksPerSecond, holdingGoals);
+    const result = abandonAfter(tuning.budgets.eventualities, holdingGoals) ?? [];
     return result.map(({ property, span }) => valueFlowDiagnostic("W364", { property }, span));
   } catch (error) {
     if (error instanceof EvaluationError) return []; // the engines report it

@@ -1,6 +1,6 @@
 // A compiled search may have to start again: with integers in another form, or without a sample that has misled it.
 import type { CircuitSample, WidePosition } from "../../../core/trace/hint-path.ts";
-import { tuning } from "../../../runtime/index.ts";
+import { tuning, type WorkLimit } from "../../../runtime/index.ts";
 import type { SearchTools } from "../../shared/states/search-tools.ts";
 import { type Checkpoints, readFeatures } from "../disk/checkpoint.ts";
 import { NeedsDigits } from "./digits.ts";
@@ -8,7 +8,6 @@ import { CompilerBug, Disagreement, Exhausted, type NoCircuit } from "./failures
 import { firstState } from "./feature-tools.ts";
 import type { FeatureRecords } from "./features.ts";
 import { isSampleOf } from "./sample.ts";
-import type { SpeculationLimit } from "./speculation-limit.ts";
 import { featuresOfValue } from "./stored-features.ts";
 
 /** The inputs of one start of a compiled search. */
@@ -29,7 +28,7 @@ export function resumingAttempt(checkpoints: Checkpoints | undefined): Attempt |
 }
 
 /** Ignores a sample that is from another model. Throws `NoCircuit`. */
-export function firstAttempt(tools: SearchTools, limit: SpeculationLimit, given?: CircuitSample): Attempt {
+export function firstAttempt(tools: SearchTools, limit: WorkLimit, given?: CircuitSample): Attempt {
   const sample = given && isSampleOf(tools.problem, firstState(tools), given, limit) ? given : undefined;
   return { wide: sample?.wide ?? [], sample, restartsLeft: tuning.compiled.digits.restarts };
 }

@@ -3,7 +3,7 @@
 import type { Diagnostic } from "../../../core/diagnostic/diagnostic.ts";
 import type { Check } from "../../../core/ir/ir.ts";
 import { mentionedVariables } from "../../../core/ir/mentioned-variables.ts";
-import { ticksSpent } from "../../../runtime/index.ts";
+import { abandonAfter, ticksSpent, type WorkLimit } from "../../../runtime/index.ts";
 import { Asymmetry, type Evaluator } from "../../../semantics/evaluator/index.ts";
 import { truthOf } from "../../../semantics/evaluator/judge.ts";
 import type { State } from "../../shared/states/expander.ts";
@@ -14,7 +14,6 @@ import * as format from "./format.ts";
 import { InvariantMemo } from "./invariant-memo.ts";
 import type { Expanded } from "./kernel.ts";
 import { RowReader } from "./row-batches.ts";
-import type { SpeculationLimit } from "./speculation-limit.ts";
 
 export type WarningPlace = Pick<Diagnostic, "code" | "span">;
 
@@ -26,7 +25,7 @@ export interface InvariantParts {
   readonly tools: SearchTools;
   readonly features: Features;
   readonly set: FingerprintSet;
-  readonly limit: SpeculationLimit;
+  readonly limit: WorkLimit;
   /** Whether the search has yet to report a warning. */
   readonly isNew: (warning: Diagnostic) => boolean;
   /** Returns the table of an invariant's `InvariantMemo`. */
@@ -126,7 +125,7 @@ export class InterpretedInvariants {
     try {
       const evaluator = this.#evaluator;
       // the search may end at an error before it gets to this candidate
-      const holds = this.#parts.limit.run(() => truthOf(evaluator, invariant, state, null)) === true;
+      const holds = abandonAfter(this.#parts.limit, () => truthOf(evaluator, invariant, state, null)) === true;
       return holds && !hasPrinted && this.#evaluator !== null;
     } catch (thrown) {
       if (thrown instanceof Asymmetry) return false;

@@ -8,7 +8,7 @@ import { createLevelled, type Levelled, truthOf } from "../../../semantics/evalu
 import { splitConjuncts } from "../../../semantics/problem/split-conjuncts.ts";
 import type { State } from "../../shared/states/expander.ts";
 import { NoCircuit } from "./failures.ts";
-import type { SpeculationLimit } from "./speculation-limit.ts";
+import { abandonAfter, type WorkLimit } from "../../../runtime/index.ts";
 
 const readsLevel = mayHave(["level"]);
 const hasOtherEffect = mayHaveOther(["level", "outside", "property"]);
@@ -32,11 +32,11 @@ export class LevelBounds {
   readonly #bounds: readonly Check[];
   readonly #levelled: Levelled;
   readonly #anyState: State;
-  readonly #limit: SpeculationLimit;
+  readonly #limit: WorkLimit;
   /** Whether a bound has warned on some level, which only the interpreter can report in its turn. */
   #hasWarned = false;
 
-  constructor(whole: Problem, limit: SpeculationLimit) {
+  constructor(whole: Problem, limit: WorkLimit) {
     const { problem, bounds } = splitLevelBounds(whole);
     this.rest = problem;
     this.#limit = limit;
@@ -53,7 +53,7 @@ export class LevelBounds {
    *  or is costly: behind a false conjunct, the interpreter would not evaluate it. */
   excludesAfter(steps: number): boolean {
     return this.#bounds.some((bound) => {
-      const truth = this.#limit.run(() => this.#truthAfter(bound, steps));
+      const truth = abandonAfter(this.#limit, () => this.#truthAfter(bound, steps));
       if (typeof truth !== "boolean")
         throw new NoCircuit(`${bound.name} is costly or has no value`, { span: bound.expr.span });
       if (this.#hasWarned) throw new NoCircuit(`${bound.name} gives a warning`, { span: bound.expr.span });
@@ -67,7 +67,7 @@ export class LevelBounds {
    */
   lastWithin(from: number, max: number): number {
     let steps = from;
-    this.#limit.run(() => {
+    abandonAfter(this.#limit, () => {
       while (steps < max && this.#bounds.every((bound) => this.#truthAfter(bound, steps) === true)) steps++;
     });
     return Math.min(max, steps + 1);

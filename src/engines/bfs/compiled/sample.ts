@@ -7,11 +7,10 @@ import { evaluatedParts, reachable } from "../../../core/ir/reachable.ts";
 import type { CircuitSample } from "../../../core/trace/hint-path.ts";
 import { hashValue } from "../../../core/value/hash.ts";
 import { sameState } from "../../../core/value/state-map.ts";
-import { tuning, workwatch } from "../../../runtime/index.ts";
+import { abandonAfter, tuning, type WorkLimit, workwatch } from "../../../runtime/index.ts";
 import type { State } from "../../shared/states/expander.ts";
 import { fromHintValue, toHintValue } from "../../shared/states/hint-value.ts";
 import type { Features, Row } from "./features.ts";
-import type { SpeculationLimit } from "./speculation-limit.ts";
 
 type StoredState = CircuitSample["states"][number];
 
@@ -53,12 +52,12 @@ function hashOfConstants(problem: Problem): number {
 }
 
 /** Whether a sample is likely to be from this model. One from larger constants would make the circuit needlessly costly. */
-export function isSampleOf(problem: Problem, first: State, sample: CircuitSample, limit: SpeculationLimit): boolean {
+export function isSampleOf(problem: Problem, first: State, sample: CircuitSample, limit: WorkLimit): boolean {
   const [{ program }, { variables, constants, states }] = [problem, sample];
   if (JSON.stringify(variables) !== JSON.stringify(namesOf(program)) || constants !== hashOfConstants(problem))
     return false;
   if (states.length === 0 || states.some(({ length }) => length !== variables.length)) return false;
-  return limit.run(() => sameState(stateOf(program, states[0]), first)) === true;
+  return abandonAfter(limit, () => sameState(stateOf(program, states[0]), first)) === true;
 }
 
 /** Widens the domains by the states of a sample, within a budget, and returns their rows. Precondition: `isSampleOf`. */
@@ -66,13 +65,13 @@ export function rowsOfSample(
   program: Program,
   features: Features,
   { states }: CircuitSample,
-  limit: SpeculationLimit,
+  limit: WorkLimit,
 ): readonly Row[] {
   const { maxKept, reading } = tuning.compiled.sample;
   const worked = workwatch();
   const rows: Row[] = [];
   for (const stored of states.slice(0, maxKept)) {
-    const state = limit.run(() => features.view.extend(stateOf(program, stored)));
+    const state = abandonAfter(limit, () => features.view.extend(stateOf(program, stored)));
     if (state === undefined || worked() > reading) break;
     rows.push(features.rowOf(state));
   }

@@ -2,7 +2,7 @@ import type { IntList } from "../../../base/int-list.ts";
 import { invariant } from "../../../base/invariant.ts";
 import type { Expr } from "../../../core/ir/ir.ts";
 import { EvaluationError, type Evaluator } from "../../../semantics/evaluator/index.ts";
-import { finishesWithin, spend, ticks, ticksSpent, tuning } from "../../../runtime/index.ts";
+import { abandonAfter, spend, ticks, ticksPerSecond, ticksSpent, tuning } from "../../../runtime/index.ts";
 import type { State } from "../../shared/states/expander.ts";
 import { type AtomPlan, type Group, group } from "./atom-plan.ts";
 
@@ -89,7 +89,7 @@ export class AtomDecider {
   #attempt(which: Group, maxTicks: number, evaluate: () => void): void {
     const before = ticksSpent();
     try {
-      if (!finishesWithin(maxTicks, evaluate)) this.#giveUp(which);
+      if (abandonAfter(maxTicks / ticksPerSecond, () => [evaluate()]) === undefined) this.#giveUp(which);
     } catch (error) {
       if (!(error instanceof EvaluationError)) throw error;
       this.#giveUp(which);

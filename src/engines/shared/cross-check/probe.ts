@@ -10,7 +10,7 @@ import { isUnlistedFunction } from "../../../semantics/evaluator/runtime/unliste
 import type { Expr, NamedExpr, Problem } from "../../../core/ir/ir.ts";
 import type { TraceState } from "../../../core/trace/trace.ts";
 import { domainList, isFunction, rangeList, type Value } from "../../../core/value/index.ts";
-import { metered, spend, ticks, tuning } from "../../../runtime/index.ts";
+import { abandonAfter, spend, ticks, ticksPerSecond, ticksSpent, tuning } from "../../../runtime/index.ts";
 import { trustingFilters } from "../../../semantics/evaluator/runtime/wide-filters.ts";
 
 type State = readonly Value[];
@@ -70,7 +70,8 @@ export class Probe {
   /** Runs an evaluation of `expr`. An expression that has exceeded its budget is not evaluated again. */
   attempt<T>(expr: Expr, run: () => T | EvaluationError): Probed<T> {
     if (this.#ticksLeft <= 0 || this.#tooCostly.has(expr)) return undefined;
-    const { result, ticks } = metered(this.#maxTicksPerEvaluation, () => {
+    const started = ticksSpent();
+    const result = abandonAfter(this.#maxTicksPerEvaluation / ticksPerSecond, () => {
       try {
         return trustingFilters(run, 0);
       } catch (error) {
@@ -78,6 +79,7 @@ export class Probe {
         throw error;
       }
     });
+    const ticks = ticksSpent() - started;
     this.#ticksLeft -= ticks;
     if (result === undefined) this.#tooCostly.add(expr);
     return result instanceof EvaluationError && !definiteErrors.has(result.diagnostic.code) ? undefined : result;

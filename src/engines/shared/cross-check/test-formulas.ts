@@ -16,7 +16,7 @@ import {
   type Sym,
 } from "../../../../encodings/tla/index.ts";
 import { hullSize } from "../../../../encodings/tla/operators/intervals.ts";
-import { metered, tuning } from "../../../runtime/index.ts";
+import { abandonAfter, ticksPerSecond, tuning } from "../../../runtime/index.ts";
 import type { Evaluator } from "../../../solver/term/evaluate.ts";
 import { not, type Term, TRUE } from "../../../solver/term/term-table.ts";
 import { Disagreement } from "./disagreement.ts";
@@ -62,7 +62,7 @@ export function testFormulas(problem: Problem, formulas: Formulas, probe: Probe)
   const { randomStates, termsPerState, formulaTicks, ticksPerTerm } = tuning.crossCheck;
   const wanted = randomStates + Math.floor(machine.m.terms.size / termsPerState);
   try {
-    metered(formulaTicks + ticksPerTerm * machine.m.terms.size, () => {
+    abandonAfter((formulaTicks + ticksPerTerm * machine.m.terms.size) / ticksPerSecond, () => {
       const comparison = new Comparison(formulas, next, probe);
       for (let round = 0; round < 4 * wanted && states < wanted; round++) if (comparison.run(round)) states++;
     });

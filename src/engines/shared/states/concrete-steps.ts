@@ -1,4 +1,4 @@
-import { abandonAfter, affordableWork, tuning, workwatch } from "../../../runtime/index.ts";
+import { abandonAfter, optionalBytes, tuning, type WorkLimit, workwatch } from "../../../runtime/index.ts";
 import { Expander, type State, type Visitor } from "./expander.ts";
 import type { Claim } from "./finding.ts";
 import { type SearchTools, searchTools } from "./search-tools.ts";
@@ -114,8 +114,9 @@ export class ConcreteSteps implements Visitor {
         weights = new Map();
       }
       state = unexpanded.pop() ?? state;
-      const seconds = affordableWork(memoryBytes, needed.delete(state) ? tuning.domains.sourceFactor * max : max);
-      const expansion = this.#speculate(state, false, seconds);
+      const seconds = needed.delete(state) ? tuning.domains.sourceFactor * max : max;
+      const limit = { seconds, bytes: optionalBytes(memoryBytes) };
+      const expansion = this.#speculate(state, false, limit);
       if (expansion === undefined) return null;
       const { states, excluded, error } = expansion;
       const { version } = domains;
@@ -128,7 +129,7 @@ export class ConcreteSteps implements Visitor {
         onWidened?.(widening);
       }
       // beyond an error, values often grow without bound
-      const wrong = error ?? (widening.length > 0 ? (this.#speculate(state, true, seconds)?.error ?? null) : null);
+      const wrong = error ?? (widening.length > 0 ? (this.#speculate(state, true, limit)?.error ?? null) : null);
       this.hasMetError ||= wrong !== null;
       if (wrong !== null && (starts.length > given || unexpanded.length === 0)) return wrong;
       state = this.#draw(state, states, weights);
@@ -137,8 +138,8 @@ export class ConcreteSteps implements Visitor {
   }
 
   /** Like `expand`, for a state that a walk may have reached only by passing an error. Undefined: it takes too long. */
-  #speculate(state: State, checksInvariants: boolean, seconds: number): Expansion | undefined {
-    return abandonAfter(seconds, () => this.expand(state, checksInvariants));
+  #speculate(state: State, checksInvariants: boolean, limit: WorkLimit): Expansion | undefined {
+    return abandonAfter(limit, () => this.expand(state, checksInvariants));
   }
 
   /** Draws a successor that changes the state. Steps that change the same variables have a common weight, which is

@@ -1,4 +1,4 @@
-import { isPowerTooLarge, isTooLarge, mostBits } from "../../../core/value/sizes.ts";
+import { isPowerTooLarge, isTooLarge, mostBits, spendOnInteger } from "../../../core/value/sizes.ts";
 import { makeInteger, modelType } from "../../../core/value/construct.ts";
 import { KindMismatch, strictEqual } from "../../../core/value/strict.ts";
 import type { Value } from "../../../core/value/value.ts";
@@ -8,7 +8,6 @@ import { Failure, failKind, type Site } from "./failure.ts";
 import { force, showOutcome } from "./force.ts";
 import { type LazySet, maxSetSize, type Outcome } from "./lazy.ts";
 import { Interval } from "./lazy-sets.ts";
-import { spend } from "../../../runtime/index.ts";
 
 /** A Boolean operand of `operator`. */
 export function bool(value: Outcome, operator: string, site: Site): boolean {
@@ -21,7 +20,7 @@ function failInteger(value: Outcome, operator: string, site: Site): never {
 }
 
 function big(value: Outcome, operator: string, site: Site): bigint {
-  if (typeof value === "bigint") return value;
+  if (typeof value === "bigint") return spendOnInteger(value);
   return typeof value === "number" ? BigInt(value) : failInteger(value, operator, site);
 }
 
@@ -103,9 +102,7 @@ export function multiply(a: Outcome, b: Outcome, site: Site): Value {
     const result = a * b;
     if (Number.isSafeInteger(result)) return result + 0;
   }
-  const product = big(a, "*", site) * big(b, "*", site);
-  // repeated squaring soon outweighs all other work
-  if (BigInt.asIntN(1024, product) !== product) spend(product.toString(16).length);
+  const product = spendOnInteger(big(a, "*", site) * big(b, "*", site));
   return isTooLarge(product) ? failTooLarge(site) : makeInteger(product);
 }
 
@@ -170,7 +167,7 @@ export function power(a: Outcome, b: Outcome, site: Site): Value {
       ),
     );
   if (isPowerTooLarge(base, exponent)) return failTooLarge(site);
-  return makeInteger(base ** exponent);
+  return makeInteger(spendOnInteger(base ** exponent));
 }
 
 export function less(a: Outcome, b: Outcome, operator: string, site: Site): boolean {

@@ -1,4 +1,4 @@
-import { mostCharacters } from "../../../core/value/sizes.ts";
+import { mostCharacters, spendOnText } from "../../../core/value/sizes.ts";
 import { emptyTuple, makeTuple, setOfSorted, functionOfSorted } from "../../../core/value/construct.ts";
 import type { Value } from "../../../core/value/value.ts";
 import { evaluationDiagnostic } from "../catalogue.ts";
@@ -51,8 +51,9 @@ export function concatenate(s: Outcome, t: Outcome, site: Site): Value {
       throw new Failure(site, (span) =>
         evaluationDiagnostic("E539", { what: "a string", limit: `${mostCharacters} characters` }, span),
       );
-    if (typeof t === "string") return s + t;
-    return failOperand("\\o", t, "a second string", site);
+    if (typeof t !== "string") return failOperand("\\o", t, "a second string", site);
+    spendOnText(s.length + t.length);
+    return s + t;
   }
   const left = elementsOf(s, "\\o", site);
   const right = elementsOf(t, "\\o", site);

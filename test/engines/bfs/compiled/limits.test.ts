@@ -3,7 +3,7 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import type { Problem } from "../../../../src/core/ir/ir.ts";
 import { Kernel, kernelCode } from "../../../../src/engines/bfs/compiled/kernel.ts";
 import { explore } from "../../../../src/engines/bfs/explore.ts";
-import { Budget, withWorkLimit } from "../../../../src/runtime/index.ts";
+import { abandonAfter, Budget } from "../../../../src/runtime/index.ts";
 import { type StepProgress, silentReporter } from "../../../../src/semantics/verdict/report.ts";
 import { problemOf } from "../../../fuzz/problem-of.ts";
 import { withTuning } from "../../../override-tuning.ts";
@@ -32,7 +32,7 @@ Inv == y = 1 => ${invariant}`,
     "INVARIANT Inv",
   );
   const overrides = { "compiled.encoding.maxPart": 1, "budgets.speculation": 0.01 };
-  const result = await withWorkLimit(2, () => compiledSearch(problem, {}, overrides));
+  const result = await abandonAfter({ taskSeconds: 2 }, () => compiledSearch(problem, {}, overrides));
   expect(result?.findings).toMatchObject([{ kind }]);
 });
 
@@ -46,7 +46,7 @@ Avoids == [][x' # 2]_x`,
     "INVARIANT Inv PROPERTY Avoids",
   );
   const overrides = { "compiled.encoding.maxInvariant": 0, "budgets.speculation": 0.01 };
-  const result = await withWorkLimit(2, () => compiledSearch(problem, {}, overrides));
+  const result = await abandonAfter({ taskSeconds: 2 }, () => compiledSearch(problem, {}, overrides));
   expect(result?.findings).toMatchObject([{ kind: "violated", property: "Avoids" }]);
 });
 

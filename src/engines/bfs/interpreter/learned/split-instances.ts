@@ -10,7 +10,7 @@ import { throughNames } from "../../../../core/ir/through-names.ts";
 import { setOfSorted } from "../../../../core/value/construct.ts";
 import type { Value } from "../../../../core/value/value.ts";
 import { Asymmetry, EvaluationError, type Evaluator } from "../../../../semantics/evaluator/index.ts";
-import { metered, tuning } from "../../../../runtime/index.ts";
+import { abandonAfter, ticksPerSecond, tuning } from "../../../../runtime/index.ts";
 import { areEqual, type Part } from "./layout.ts";
 
 /** A disjunct of Next or a conjunct of a check, without free locals, and the innermost definition around it. */
@@ -177,7 +177,7 @@ export class InstanceSplitter {
     if (freeLocals(closed).size > 0 || mentionedVariables(program, closed).size > 0 || mentionsPrime(program, closed))
       return undefined;
     try {
-      return metered(tuning.learning.constantTicks, () => this.#evaluator.constant(closed)).result;
+      return abandonAfter(tuning.learning.constantTicks / ticksPerSecond, () => this.#evaluator.constant(closed));
     } catch (error) {
       if (error instanceof EvaluationError || error instanceof Asymmetry) return undefined;
       throw error;

@@ -2,13 +2,13 @@
 // warns, the coordinator checks that batch again in its turn, so each effect is reported once, and in order.
 import { invariant } from "../../../../base/invariant.ts";
 import type { Check } from "../../../../core/ir/ir.ts";
-import { ticksPerSecond, ticksSpent, tuning } from "../../../../runtime/index.ts";
+import { ticksPerSecond, ticksSpent, tuning, type WorkLimit } from "../../../../runtime/index.ts";
 import type { SearchTools } from "../../../shared/states/search-tools.ts";
 import { Features } from "../../compiled/features.ts";
 import { InterpretedInvariants, isAmong, type WarningPlace } from "../../compiled/interpreted-invariants.ts";
 import { newMemoTable } from "../../compiled/invariant-memo.ts";
 import type { Expanded } from "../../compiled/kernel.ts";
-import { SpeculationLimit } from "../../compiled/speculation-limit.ts";
+import { speculationLimit } from "../../compiled/speculation-limit.ts";
 import { featuresOfValue } from "../../compiled/stored-features.ts";
 import { View } from "../../compiled/view.ts";
 import { valueOfBytes } from "../../disk/checkpoint.ts";
@@ -28,7 +28,7 @@ export interface InvariantRequest {
 export class InvariantTasks {
   readonly #tools: SearchTools;
   readonly #set: FingerprintSet;
-  readonly #limit: SpeculationLimit;
+  readonly #limit: WorkLimit;
   #request: InvariantRequest | null = null;
   /** Null until a task needs them for that request. */
   #invariants: InterpretedInvariants | null = null;
@@ -37,7 +37,7 @@ export class InvariantTasks {
   constructor(tools: SearchTools, set: FingerprintSet, memoryBytes: number, worked?: () => number) {
     this.#tools = tools;
     this.#set = set;
-    this.#limit = new SpeculationLimit(worked ?? (() => this.#request?.worked ?? 0), memoryBytes);
+    this.#limit = speculationLimit(worked ?? (() => this.#request?.worked ?? 0), memoryBytes);
   }
 
   use(request: InvariantRequest): void {
