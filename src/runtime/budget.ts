@@ -1,4 +1,5 @@
 import { type Deadline, deadlineIn } from "./clock.ts";
+import { interrupts, shortened } from "./interruptions.ts";
 import { LimitReached } from "./limit-reached.ts";
 import { nextTurn } from "./next-turn.ts";
 import { tuning } from "./tuning.ts";
@@ -19,7 +20,7 @@ export function every(seconds: number = tuning.scheduler.slice): () => boolean {
   const interval = Math.round(seconds * ticksPerSecond);
   let due = totalTicks() + interval;
   return () => {
-    if (totalTicks() < due) return false;
+    if (totalTicks() < due && !interrupts("pause")) return false;
     due = totalTicks() + interval;
     return true;
   };
@@ -111,7 +112,7 @@ export class Budget {
 
   /** Checks the limits now, and throws `LimitReached` if one is reached. */
   check(bytes: number): void {
-    const limit = this.spent() ?? (bytes > this.memoryBytes ? "memory" : null);
+    const limit = this.spent() ?? (bytes > this.memoryBytes || interrupts("memory") ? "memory" : null);
     if (limit !== null) throw new LimitReached(limit);
   }
 }
@@ -121,8 +122,9 @@ function signalAfterWork(signal: AbortSignal, seconds: number): AbortSignal {
   const workSeconds = workwatch();
   const spent = new AbortController();
   if (seconds < Infinity) {
+    const end = Math.min(seconds, shortened("budget", Infinity) / ticksPerSecond);
     const stop = observeWork(() => {
-      if (workSeconds() < seconds && !signal.aborted) return;
+      if (workSeconds() < end && !signal.aborted) return;
       stop();
       spent.abort();
     });

@@ -6,6 +6,7 @@ export { Budget, checkpoint, every, linkedSignal, workwatch } from "./budget.ts"
 export { asCall, resetBetweenCalls } from "./call-state.ts";
 export { type Deadline, deadlineIn, epochSeconds, repeatEvery, stopwatch, timeoutSignal } from "./clock.ts";
 export { evaluationSecondsLeft, overdueTest, watchEvaluation, withEvaluationLimit } from "./evaluation-limit.ts";
+export { interrupts, mayLoseThread } from "./interruptions.ts";
 export { type CutShort, type Limit, LimitReached } from "./limit-reached.ts";
 export { ThreadGrant, threadGrant } from "./thread-grant.ts";
 export { ticks, tuning } from "./tuning.ts";

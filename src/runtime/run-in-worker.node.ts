@@ -1,5 +1,6 @@
 import { parentPort } from "node:worker_threads";
 import type { Listener, Running } from "./executor.ts";
+import { interrupts } from "./interruptions.ts";
 import { isOutOfMemory } from "./is-out-of-memory.ts";
 import { Leftovers } from "./leftovers.node.ts";
 import { adoptGrant, ThreadGrant } from "./thread-grant.ts";
@@ -31,9 +32,15 @@ export function runInWorker<Event>(task: WorkerTask<Event>, listener: Listener<E
     released = Promise.resolve();
     inbox.died(cause, message);
   };
+  const lose = (): void => {
+    died("memory", "the loss of a worker was injected");
+    grant.cancel();
+    released = lease?.release();
+  };
   const receive = (message: WorkerMessage<Event> | { readonly kind: "idle" }): void => {
     if (message.kind === "leftover") leftovers.note(message);
     if (released !== undefined) return;
+    if (interrupts("thread")) return lose();
     if (message.kind !== "idle") return inbox.receive(message);
     inbox.receive({ kind: "ended" });
     void end();

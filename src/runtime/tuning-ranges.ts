@@ -32,6 +32,7 @@ const rows: readonly (readonly [names: RegExp, range: (usual: number) => TuningR
   // The words of the slots have 32-bit addresses.
   [/^compiled\.memory\.maxSlotBytes$/, (usual) => integer(2 ** 12, 8 * usual)],
   // 0 turns it off.
+  [/^interruptions\.seed$/, () => integer(0, 2 ** 31 - 1)],
   [/^prove\.errors\.seconds$/, (usual) => real(0, headroom * usual)],
   [/^bounded\.(testsAtOnce|trustsInit|split\.depth)$/, (usual) => integer(0, 2 * usual)],
   [/^bounded\.expansions\./, () => real(0, never)],

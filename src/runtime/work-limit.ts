@@ -1,5 +1,6 @@
 // The one way to give up a computation that does too much counted work. One that reaches checkpoints takes a
 // `Budget.child` instead.
+import { shortened } from "./interruptions.ts";
 import { isOutOfMemory } from "./is-out-of-memory.ts";
 import { LimitReached } from "./limit-reached.ts";
 import { tuning } from "./tuning.ts";
@@ -61,7 +62,8 @@ export const optionalBytes = (memoryBytes: number): number => tuning.memory.opti
 function runWithin<T>({ seconds, bytes, onAbandoned }: WorkLimit, run: () => T): T | undefined {
   const maxTicks = Math.min(seconds, (bytes ?? Infinity) / tuning.memory.bytesPerWorkSecond) * ticksPerSecond;
   const started = ticksSpent();
-  const lift: () => void = capWork(Math.max(1, Math.ceil(maxTicks / quantum)) * quantum, () => abandon(lift));
+  const rounded = Math.max(1, Math.ceil(maxTicks / quantum)) * quantum;
+  const lift: () => void = capWork(seconds < Infinity ? shortened("work", rounded) : rounded, () => abandon(lift));
   try {
     return run();
   } catch (error) {
@@ -75,7 +77,7 @@ function runWithin<T>({ seconds, bytes, onAbandoned }: WorkLimit, run: () => T):
 }
 
 async function runTask({ taskSeconds }: TaskLimit, run: () => unknown): Promise<unknown> {
-  const limit = limitWork(currentAccount(), taskSeconds * ticksPerSecond, () => {
+  const limit = limitWork(currentAccount(), shortened("work", taskSeconds * ticksPerSecond), () => {
     limit.lift();
     throw new LimitReached("interrupted");
   });

@@ -32,7 +32,7 @@ function pointOf({ min, max, kind }: TuningRange, percent: number): number {
 const settings: fc.Arbitrary<Overrides> = fc
   .tuple(
     ...[...tuningTable().constants].flatMap(([name, { range }]) => {
-      if (range === null) return [];
+      if (range === null || name === "interruptions.seed") return []; // that has a fuzzer of its own
       const percent = fc.oneof(fc.constantFrom(0, 0, 100), fc.integer({ min: 0, max: 100 }));
       return [percent.map((at) => [name, pointOf(range, at)] as const)];
     }),

@@ -7,7 +7,7 @@ import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { runDiagnostic } from "./catalogue.ts";
 import type { Model } from "../../frontend/model/index.ts";
-import { deadlineIn, tuning } from "../../runtime/index.ts";
+import { deadlineIn, interrupts, tuning } from "../../runtime/index.ts";
 import { CannotResume, type Checkpoint, type Checkpoints } from "../../engines/bfs/disk/checkpoint.ts";
 import { canSpill, DiskFolder } from "../../engines/bfs/disk/disk-folder.node.ts";
 import { DiskFailure } from "../../engines/bfs/disk/disk.ts";
@@ -140,7 +140,11 @@ function checkpointsIn({ model, problem, request, folder, disk }: Search, manife
     report("saved", search);
   };
   const resumed = (search: Checkpoint): void => report("resumed", search);
-  return { disk, dataFiles, saved, isDue: () => nextSave.expired(), resumed, save, discardCompiled };
+  const isDue = (): boolean => {
+    if (interrupts("checkpoint")) nextSave = deadlineIn(0);
+    return nextSave.expired();
+  };
+  return { disk, dataFiles, saved, isDue, resumed, save, discardCompiled };
 }
 
 function warningsAbout({ builds, search }: Manifest, folder: string): readonly Diagnostic[] {

@@ -6,9 +6,18 @@ import { join } from "node:path";
 import { replaceFile } from "../../../base/platform.node.ts";
 import { formatCount } from "../../../base/format-count.ts";
 import { noteLeftover } from "../../../base/leftover.ts";
-import { tuning } from "../../../runtime/index.ts";
+import { interrupts, tuning } from "../../../runtime/index.ts";
 import { type Disk, DiskFailure, type FileKind, type StoredFile } from "./disk.ts";
-import { withDiskErrors, digestOf, fillFile, newHash, openFile, systemCode, withFile } from "./file-access.node.ts";
+import {
+  withDiskErrors,
+  digestOf,
+  fillFile,
+  injectedError,
+  newHash,
+  openFile,
+  systemCode,
+  withFile,
+} from "./file-access.node.ts";
 
 /** The file that describes a checkpoint and lists its other files. */
 export const manifestName = "talus-checkpoint.json";
@@ -81,7 +90,7 @@ export class DiskFolder implements Disk {
   remove({ name }: Pick<StoredFile, "name">): void {
     if (this.#checkpointFiles.has(name)) return void this.#released.add(name);
     this.#released.delete(name);
-    withDiskErrors(this.#folder, () => fs.rmSync(join(this.#folder, name), { force: true }));
+    withDiskErrors(this.#folder, () => deleteFile(join(this.#folder, name)));
     this.#bytes -= this.#sizes.get(name) ?? 0;
     this.#sizes.delete(name);
   }
@@ -174,6 +183,11 @@ export class DiskFolder implements Disk {
     this.#bytes += bytes;
     this.peakBytes = Math.max(this.peakBytes, this.#bytes);
   }
+}
+
+function deleteFile(path: string): void {
+  if (interrupts("deletion")) throw injectedError("EBUSY");
+  fs.rmSync(path, { force: true });
 }
 
 const megabytes = (bytes: number): string => `${formatCount(Math.round(bytes / 2 ** 20))} MB`;

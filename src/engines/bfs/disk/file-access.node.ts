@@ -2,6 +2,7 @@
 // the search as `unknown`.
 import fs from "node:fs";
 import type { Hash } from "node:crypto";
+import { interrupts } from "../../../runtime/index.ts";
 import { DiskFailure, type OpenFile } from "./disk.ts";
 
 /** Returns the code of an error of the operating system, such as ENOSPC; null for any other error. */
@@ -9,9 +10,14 @@ export function systemCode(error: unknown): string | null {
   return error instanceof Error && "syscall" in error && "code" in error ? String(error.code) : null;
 }
 
+/** Returns an error like one of the operating system; see NOTE(interruptions). */
+export const injectedError = (code: string): Error =>
+  Object.assign(new Error(`${code}: injected`), { code, syscall: "none" });
+
 /** Runs `access`, and turns an error of the operating system into a `DiskFailure`. */
 export function withDiskErrors<T>(path: string, access: () => T): T {
   try {
+    if (interrupts("file")) throw injectedError("EIO");
     return access();
   } catch (error) {
     const code = systemCode(error);

@@ -1,6 +1,6 @@
 // All that a breadth-first search remembers: the fingerprints of the visited states, the queue, and for each state a
 // link to its predecessor, from which traces are rebuilt. A state's position is its number in the order of these links.
-import { LimitReached, spend, tuning } from "../../../runtime/index.ts";
+import { interrupts, LimitReached, spend, tuning } from "../../../runtime/index.ts";
 import type { Disk, FileSink } from "../disk/disk.ts";
 import { FingerprintSet, maxLoad, prefetchCount } from "./fingerprint-set.ts";
 import { Predecessors } from "./predecessors.ts";
@@ -122,7 +122,8 @@ export class StateStore {
 
   /** Spills the queue and the predecessors if they exceed their share. `sink` takes the place of the disk. */
   trim(sink?: FileSink): void {
-    if (this.#disk === undefined || this.#queueBytes <= this.#budget * tuning.disk.shares.queue) return;
+    if (this.#disk === undefined) return;
+    if (this.#queueBytes <= this.#budget * tuning.disk.shares.queue && !interrupts("spill")) return;
     this.#announce(this.#disk);
     this.spilledStates += this.flush(sink ?? this.#disk);
   }
@@ -144,7 +145,8 @@ export class StateStore {
   *stepsToRoom(mayGrow: boolean): Generator<ShardWork, void> {
     const { set } = this;
     spend(Math.min(set.bytes, 2 ** 30) / 4);
-    const pairs = mayGrow && this.mayDouble ? set.beginGrowth() : null;
+    const grows = mayGrow && this.mayDouble && (this.#disk === undefined || !interrupts("spill"));
+    const pairs = grows ? set.beginGrowth() : null;
     if (pairs !== null) return yield { kind: "split", count: pairs };
     if (this.#disk === undefined) throw new LimitReached("memory");
     this.#announce(this.#disk);

@@ -1,5 +1,5 @@
 import { type MessagePort, receiveMessageOnPort } from "node:worker_threads";
-import { LimitReached, ThreadGrant, deadlineIn, withEvaluationLimit } from "../../../runtime/index.ts";
+import { deadlineIn, LimitReached, mayLoseThread, ThreadGrant, withEvaluationLimit } from "../../../runtime/index.ts";
 import { markPhase } from "../../../runtime/mark-phase.ts";
 import { invariant } from "../../../base/invariant.ts";
 import type { Diagnostic } from "../../../core/diagnostic/diagnostic.ts";
@@ -145,6 +145,7 @@ class Helper {
           if (shared.roomWanted) this.#waitForRoom();
           if (explorer.outputBytes >= this.#maxOutputBytes) shared.endRound();
           if (shared.isRoundOver) return null;
+          mayLoseThread();
           const finding = explorer.next(steps + 1);
           if (finding === null) continue;
           shared.stop();

@@ -16,7 +16,7 @@ export interface Facts {
   level: number;
   /** The greatest level so far. */
   diameter: number;
-  /** The initial states that were generated. Absent until all are, and in a resumed search. */
+  /** The initial states that were generated. Absent until all are, or if a checkpoint lacks the number. */
   initial?: number | undefined;
   /** Counts of all threads. */
   readonly shared: SharedSearch;

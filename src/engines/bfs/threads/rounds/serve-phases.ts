@@ -1,4 +1,5 @@
 import type { MessagePort } from "node:worker_threads";
+import { mayLoseThread } from "../../../../runtime/index.ts";
 import { markPhase } from "../../../../runtime/mark-phase.ts";
 import { Kernel } from "../../compiled/kernel.ts";
 import { DiskFailure } from "../../disk/disk.ts";
@@ -32,8 +33,10 @@ export async function servePhases(
     }
     tasks.open(slots, features);
     const board = new TaskBoard(request.board);
-    for (let task = board.claim(thread); task >= 0; task = board.claim(thread))
+    for (let task = board.claim(thread); task >= 0; task = board.claim(thread)) {
+      mayLoseThread();
       board.run(task, (index) => tasks.run(phase, index));
+    }
     markPhase?.("idle");
     const bytes = tasks.kernel?.bytes ?? 0;
     if (bytes !== kernelBytes) post({ kind: "kernel", bytes });

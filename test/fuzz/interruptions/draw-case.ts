@@ -1,0 +1,103 @@
+import fc from "fast-check";
+import type { Options } from "../../../src/commands/task/options.ts";
+import type { Overrides } from "../../override-tuning.ts";
+import { generatedModels, isSuitable, type Subject } from "./models.ts";
+
+export type Command = "explore" | "check" | "prove" | "induct";
+
+/** One call of the command. All calls of a case but the last are cut short, and leave a checkpoint. */
+export interface Call {
+  /** That of NOTE(interruptions). */
+  readonly seed: number;
+  readonly workers: number;
+  /** The call is cancelled after this share of the reference's work, or bounded at this share of its depth. */
+  readonly cut: { readonly by: "work" | "depth"; readonly share: number } | null;
+}
+
+export interface Case {
+  readonly subject: Subject;
+  readonly command: Command;
+  readonly options: Options;
+  readonly tuning: Overrides;
+  readonly hasCheckpoints: boolean;
+  readonly calls: readonly Call[];
+}
+
+/** The kinds of cases to draw. */
+export interface Scope {
+  /** Each is equally likely. */
+  readonly commands: readonly Command[];
+  readonly workers: readonly number[];
+  /** See `generatedModels`. */
+  readonly size: number;
+  readonly corpus: readonly Subject[];
+}
+
+/** Values that take a small model down the paths of a large one. Each constant keeps its default half of the time. */
+const scaledDown: Readonly<Record<string, readonly number[]>> = {
+  "compiled.loan.delay": [0, 0.002],
+  "compiled.minTurn.first": [0.003],
+  "compiled.minTurn.later": [0.001],
+  "compiled.maxLabels": [4, 8, 16, 64],
+  "compiled.batchStates": [4, 64],
+  "compiled.rounds.shardSlots": [16, 64],
+  "compiled.trapDelay": [0, 0.01],
+  "compiled.wideInit.delay": [0],
+  "compiled.encoding.maxInvariant": [0],
+  "disk.roundBytes": [64, 1024],
+  "scheduler.warmUp": [0],
+};
+
+const tuning: fc.Arbitrary<Overrides> = fc
+  .tuple(
+    ...Object.entries(scaledDown).map(([name, values]) =>
+      fc.option(
+        fc.constantFrom(...values).map((value) => [name, value] as const),
+        { freq: 2 },
+      ),
+    ),
+  )
+  .map((entries) => ({
+    "compiled.walks.min": 0.005,
+    ...Object.fromEntries(entries.filter((entry) => entry !== null)),
+  }));
+
+const seeds = fc.integer({ min: 1, max: 2 ** 31 - 1 });
+const cuts = fc.record({
+  by: fc.constantFrom("work", "depth"),
+  share: fc.integer({ min: 0, max: 100 }).map((n) => n / 100),
+});
+
+/** Returns the case with this number. Those with an odd number have temporal properties. */
+export function drawCase(number: number, { commands, workers, size, corpus }: Scope): Case {
+  let draws = 0;
+  const draw = <T>(arbitrary: fc.Arbitrary<T>): T =>
+    fc.sample(fc.noBias(arbitrary), { seed: Math.imul(number, 0x9e3779b1) + 7919 * draws++, numRuns: 2 })[1];
+  const oneOf = <T>(...values: readonly T[]): T => draw(fc.constantFrom(...values));
+  const isTemporal = number % 2 === 1;
+  const candidates =
+    corpus.length > 0 && oneOf(true, false, false) ? Array.from({ length: 20 }, () => oneOf(...corpus)) : [];
+  const subject =
+    candidates.find((one) => isSuitable(one, isTemporal)) ??
+    draw(generatedModels(isTemporal, oneOf(1, size / 4, size)));
+  const command = oneOf(...commands);
+  const hasCheckpoints = command === "explore" && !isTemporal && oneOf(true, true, false);
+  const earlier = hasCheckpoints ? Array.from({ length: oneOf(0, 1, 1, 2, 3) }, () => draw(cuts)) : [];
+  const last = oneOf(true, ...Array<boolean>(7).fill(false)) ? draw(cuts) : null;
+  const calls = [...earlier.sort((a, b) => a.share - b.share), last].map((cut) => ({
+    seed: draw(seeds),
+    workers: oneOf(...workers),
+    cut,
+  }));
+  const ofExplore: Options = {
+    compile: oneOf("auto", "auto", "auto", "always", "never"),
+    eagerThreads: true,
+    depthFirst: !hasCheckpoints && last === null && oneOf(true, ...Array<boolean>(11).fill(false)),
+  };
+  const ofCheck: Options = {
+    engines: oneOf<Options["engines"]>(undefined, undefined, ["explore"]),
+    keepGoing: oneOf(false, false, true),
+  };
+  const options = command === "explore" ? ofExplore : command === "check" ? ofCheck : {};
+  return { subject, command, options, tuning: draw(tuning), hasCheckpoints, calls };
+}
