@@ -75,9 +75,11 @@ export function hasKey({ expr, shape }: Place, { value }: Ground, words: Vocabul
   return guard(call("\\in", key, call("DOMAIN", expr)), isIndex ? { of: expr, least: key.value } : null);
 }
 
-/** Returns `place = value`; for a boolean, `place` or `~place`. */
-export function hasValue({ expr }: Place, { value }: Ground, words: Vocabulary): Expr {
-  if (typeof value === "boolean") return value ? expr : call("~", expr);
+/** Returns `place = value`; `place` or `~place` if it is always a Boolean. One that starts as `defaultInitValue` is not. */
+export function hasValue({ expr, shape }: Place, { value }: Ground, words: Vocabulary): Expr {
+  const isBoolean =
+    shape.set === null && shape.function === null && shape.scalars.every((s) => typeof s.value === "boolean");
+  if (isBoolean && typeof value === "boolean") return value ? expr : call("~", expr);
   return call("=", expr, valueExpr(value, words));
 }
 
