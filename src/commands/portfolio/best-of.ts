@@ -62,7 +62,9 @@ export function bestOf(given: readonly Attempt[], cut: Cut, obligations?: readon
 }
 
 /** Builds the result when no engine has decided: the first reason that an engine gives. */
-function undecided(attempts: readonly Attempt[], cut: Cut): Result {
+function undecided(all: readonly Attempt[], cut: Cut): Result {
+  // the bounded search has accepted the model, so another engine's rejection is about a feature that only it lacks
+  const attempts = all.some(isBoundedSearch) ? all.filter((a) => ownVerdict(a)?.kind !== "error") : all;
   const causeOf = (attempt: Attempt | undefined): Unknown["cause"] => unknownIn(attempt?.answer)?.cause;
   // why the walks or an auxiliary strategy gave up says little about the model
   const earliest = attempts.find((a) => a.answer !== null && (hasSeenAll(a) || !(isSampler(a) || a.isAuxiliary)));
