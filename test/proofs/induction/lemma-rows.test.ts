@@ -59,6 +59,25 @@ test.each<[name: string, spec: string, config: string, options: Partial<InductOp
   expect((await run(spec, config, options)).text).toMatch(row);
 });
 
+const stock = "VARIABLES x, y; Init == x = 0 /\\ y = 0; Next == x' = x + 1 /\\ y' = y; Low == x \\in 0..3; L == TRUE";
+
+test.each([
+  ["TypeOK == Low /\\ y \\in 0..1 /\\ y >= 0; First == TRUE", "TypeOK.2, TypeOK.3"],
+  ["TypeOK == y \\in 0..1 /\\ y >= 0 /\\ Low; First == TRUE", "TypeOK.1, TypeOK.2"],
+  ["Both == Low /\\ y < 5; TypeOK == y \\in 0..1 /\\ Both; First == TRUE", "TypeOK.1"],
+  ["First == Low; Some == y >= 0; TypeOK == y \\in 0..1 /\\ Some /\\ y < 5", "TypeOK"],
+])("a definition has a row only if all its conjuncts are preserved: %s", async (definitions, names) => {
+  const { text } = await run(`${stock}; ${definitions}`);
+  expect(text.match(/(?<=- )TypeOK.*?(?= +preserved)/g)).toEqual([names]);
+});
+
+test("a long row of preserved lemmas counts them", async () => {
+  const names = Array.from({ length: 40 }, (_, i) => `Lemma${i}`);
+  const lemmas = names.map((name, i) => `${name} == y # ${i + 5}`).join("; ");
+  const { text } = await run(`${stock}; ${lemmas}; TypeOK == Low /\\ y \\in 0..1; First == ${names.join(" /\\ ")}`);
+  expect(text).toMatch(/\n {2}- 42 other conjuncts +preserved by every action\n/);
+});
+
 test("an edit of an action that assigns nothing checks the column of its caller again", async () => {
   const entries = new Map<string, string>();
   const onResult = (key: string, text: string): void => void entries.set(key, text);

@@ -1,7 +1,10 @@
 // The rows of a failed induction: first what the actions do to each lemma, and at the end what to do about the broken ones.
+import { formatCount } from "../../../base/format-count.ts";
 import { groupBy } from "../../../base/group-by.ts";
+import { remember } from "../../../base/remember.ts";
 import { fileAndLine, paintFor } from "../../../core/diagnostic/index.ts";
 import { isCounterexample } from "../../../semantics/verdict/verdict.ts";
+import { conjunctNames } from "../../induct/conjunct-names.ts";
 import { undefinedAction } from "../../induct/undefined-action.ts";
 import type { Checked, Induction } from "../../answer/answer.ts";
 import { type LemmaRow, lemmaRows } from "../../answer/lemma-row.ts";
@@ -17,7 +20,7 @@ const maxNameWidth = 32;
 /** The rows of the closing fill at most so many lines of 80 columns, besides one row that names the other lemmas. With the
  *  first conjecture and the verdict, that makes 15. */
 const maxClosingLines = 7;
-/** The characters of the names in one such row. */
+/** The characters of the names in one row. Further names are counted. */
 const maxNamesLength = 100;
 
 const evaluableSuffix = " can be evaluated";
@@ -37,17 +40,22 @@ export function rowLines(
     row.name.endsWith(evaluableSuffix)
       ? evaluationText(answer, row)
       : resultText(row, refuted.includes(row.name), answer.details.induction?.length ?? 1);
-  const byStem = groupBy(shown, stemOf);
   const isCrowded = new Set(shown.filter(isFine).map(stemOf)).size > maxSeparateRows;
-  const groups = groupBy(shown, (row) => (isFine(row) ? `${isCrowded ? "" : stemOf(row)} ${resultOf(row)}` : row.name));
-  const named = [...groups.values()].map((group) => {
-    const isWhole = (row: LemmaRow): boolean => byStem.get(stemOf(row))?.every((one) => group.includes(one)) === true;
+  const keyOf = (row: LemmaRow): string =>
+    isFine(row) ? `${isCrowded ? "" : stemOf(row)} ${resultOf(row)}` : row.name;
+  const results = new Map(shown.filter(isFine).map((row) => [row.name, resultOf(row)]));
+  const partsOf = remember((stem: string) => conjunctsUnder(stem, answer));
+  const isWhole = (row: LemmaRow): boolean =>
+    partsOf(stemOf(row))?.every((name) => results.get(name) === resultOf(row)) === true;
+  const named = [...groupBy(shown, keyOf).values()].map((group) => {
     const nameOf = (row: LemmaRow): string => {
       if (isFine(row) && isWhole(row)) return stemOf(row);
       return isFine(row) && group.length > 1 && stemOf(row) === "@types" ? "other @types" : subjectOf(row);
     };
-    const names = new Set(group.map(nameOf));
-    return { row: group[0], names: [...names].join(", ").replaceAll(/\s+/g, " ") };
+    const names = [...new Set(group.map(nameOf))];
+    const list = names.join(", ").replaceAll(/\s+/g, " ");
+    const isCounted = names.length > 1 && list.length > maxNamesLength;
+    return { row: group[0], names: isCounted ? `${formatCount(group.length)} other conjuncts` : list };
   });
   const width = Math.max(0, ...named.map(({ names }) => names.length).filter((length) => length <= maxNameWidth));
   const { strong } = paintFor(style.color);
@@ -55,6 +63,13 @@ export function rowLines(
     const change = row.change === undefined ? "" : strong(` (${row.change})`);
     return markedRow(markOf(row), `${names.padEnd(width)}  ${resultOf(row)}${change}`, style);
   });
+}
+
+/** Returns the names of all conjuncts that a row with this name would stand for; null if they are not known. */
+function conjunctsUnder(stem: string, { problem, details }: Checked): readonly string[] | null {
+  if (stem !== "@types") return problem && conjunctNames(problem.program, stem);
+  const names = details.induction?.obligations.map(({ conjunct }) => conjunct.name) ?? [];
+  return names.filter((name) => name.startsWith("@type("));
 }
 
 /** A preserved lemma has no tick, which stands for a proof. */
