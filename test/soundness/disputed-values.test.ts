@@ -99,6 +99,28 @@ test("the explicit search is followed only to its depth, or to its counterexampl
   expect(found).toEqual([[], [], ["W366 is 7 \\div d"]]);
 });
 
+const [inRange, quotient] = ["a \\in -2..2 /\\ b \\in -9..9", "I!Share(a - 3) < 0"];
+
+test.each<[name: string, run: (model: Model) => Promise<Checked>, expected: readonly string[]]>([
+  ["a candidate", (model) => induct(model, { candidate: [inRange, quotient] }), ["W366 is 7 \\div d"]],
+  ["--safety", (model) => induct(model, { candidate: [inRange], safety: [quotient] }), ["W366 is 7 \\div d"]],
+  ["a candidate that never has it", (model) => induct(model, { candidate: [inRange, "I!Share(a + 3) > 0"] }), []],
+  [
+    "a counterexample to induction alone",
+    (model) => induct(model, { candidate: [inRange, "b = -2 => I!Share(b) > 0 \\/ a # 0"] }),
+    ["W366 is 7 \\div d"],
+  ],
+  ["a witness", (model) => check(model, { workers, witnesses: [quotient] }), ["W366 may 7 \\div d"]],
+  ["a witness of prove", (model) => prove(model, { workers, witnesses: [quotient] }), ["W366 may 7 \\div d"]],
+])("a division in %s counts", async (_, run, expected) => {
+  expect(disputesOf(await run(await countdown("y")))).toEqual(expected);
+});
+
+test("a witness keeps the warning about an operator that Next uses safely", async () => {
+  const answer = await check(await countdown("Share(n + 3)"), { workers, witnesses: [quotient] });
+  expect(disputesOf(answer)).toEqual(["W366 may 7 \\div d"]);
+});
+
 test("a division in an invariant counts", async () => {
   const answer = await explore(await countdown("0", "7 \\div (a - 3) < 0"), { workers });
   expect(disputesOf(answer)).toEqual(["W366 is 7 \\div (a - 3)"]);
@@ -108,13 +130,15 @@ test.each([
   ["x' = x", "P == <>(7 \\div x = -3)", "PROPERTY P"],
   ["x' = (-3 :> 1)[7 \\div x]", "", ""],
   ["x' = x", "P == 7 \\div (-2) = -4", "POSTCONDITION P"],
+  ["x' = x", "P == 7 \\div x = -4", "_POSSIBLE P"],
 ])("the warning stays where the value causes the verdict: %s %s", async (next, definition, config) => {
   const spec = module("M", "EXTENDS Integers, TLC", "VARIABLE x", "Init == x = -2", `Next == ${next}`, definition);
   const model = await readModel(
     { spec: "M.tla" },
     memoryHost({ "M.tla": spec, "M.cfg": `INIT Init NEXT Next ${config}` }),
   );
-  expect(disputesOf(await explore(model, { workers }))).toEqual([expect.stringMatching(/^W366 /)]);
+  for (const command of [explore, check])
+    expect(disputesOf(await command(model, { workers }))).toEqual([expect.stringMatching(/^W366 /)]);
 });
 
 test.each(["check", "simulate"])("talus apalache %s warns, and keeps its verdict", async (command) => {
@@ -146,6 +170,7 @@ describe.runIf(hasQuint)("Quint", () => {
   action distinct = down(Map(n -> 1, 7 -> 2).get(7) + Map(Red -> 1, Green -> 2).get(Red) + Map(1 -> 1).put(n, 2).get(1))
   action step = positive
   val inv = y < 9
+  val ind = n.in((-1).to(2)) and y.in(0.to(3)) and (n - 9) % 2 >= 0
 }`;
 
   test.each([
@@ -159,6 +184,13 @@ describe.runIf(hasQuint)("Quint", () => {
   ])("%s warns of %j", async (next, expected) => {
     const model = await readModel({ spec: join(temporaryFolder({ "m.qnt": spec }), "m.qnt"), next });
     for (const run of commands) expect(disputesOf(await run(model))).toEqual(expected);
+  });
+
+  test.each([
+    "--backend veil --inductive-invariant ind",
+    "--backend veil --inductive-invariant y.in(0.to(9)) --invariant ind",
+  ])("quint verify %s warns", async (flags) => {
+    expect((await talus.run(`quint verify m.qnt ${flags}`.split(" "), { "m.qnt": spec })).stderr).toContain("W292");
   });
 
   test.each(["apalache", "tlc"])("quint verify --backend %s warns, and keeps its verdict", async (backend) => {

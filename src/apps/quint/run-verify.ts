@@ -15,6 +15,7 @@ import { formulasIn, never, openSpec } from "./open-spec.ts";
 import { runVeilCheck } from "./run-veil-check.ts";
 import { searchGoals } from "./search-backend.ts";
 import {
+  addWarnings,
   announceSuccess,
   expectStatePredicates,
   invalid,
@@ -114,7 +115,9 @@ async function searchObservations(outcome: Passed & Searched, run: Run): Promise
     return report;
   }
   const { model, names } = spec.translate({}, observations);
-  const found = await searchGoals(model, names, request.backend, session);
+  const found = await searchGoals(model, names, request.backend, session, (disputes) =>
+    addWarnings(disputes, model, run),
+  );
   if ("kind" in found) {
     const failure = reportFailure(found, [], model, run);
     return { ...failure, message: `observation search failed: ${failure.message}` };

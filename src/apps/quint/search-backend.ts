@@ -3,8 +3,10 @@ import { randomInt } from "node:crypto";
 import { isCounterexample, noErrorIn, type Verdict } from "../../commands/answer/index.ts";
 import { check } from "../../commands/api/check.ts";
 import { explore } from "../../commands/api/explore.ts";
+import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import { tlcText } from "../../core/trace/tlc-message.ts";
 import type { Model } from "../../frontend/model/index.ts";
+import { isDisputeWarning } from "../../frontend/value-flow/index.ts";
 import { findOutcome, type Outcome } from "../apalache/find-outcome.ts";
 import type { Session } from "../cli/drop-ins.ts";
 import { closingMessages } from "../tlc/count-messages.ts";
@@ -30,15 +32,17 @@ export async function searchBackend(model: Model, backend: Backend, { signal, po
   return { kind: "passed", success, caveat: "", warnings, examples: [], states: answer.details.search?.distinct };
 }
 
-/** Returns whether each goal is reachable within the backend's bound, or the verdict that leaves one undecided. */
+/** Returns whether each goal is reachable within the backend's bound, or the verdict that leaves one undecided.
+ *  `onDisputes` gets the warnings about disputed values, which the search for errors has not seen in the goals. */
 export async function searchGoals(
   model: Model,
   goals: readonly string[],
   backend: Backend,
   { signal, poll }: Session,
+  onDisputes: (warnings: readonly Diagnostic[]) => void,
 ): Promise<readonly boolean[] | Verdict> {
   const length = backend.kind === "apalache" ? backend.length : undefined;
-  const { verdict, details } = await check(model, {
+  const { verdict, details, warnings } = await check(model, {
     engines: backend.kind === "apalache" ? ["bounded", "explore"] : ["explore"],
     workers: backend.kind === "tlc" ? backend.workers : undefined,
     witnesses: goals,
@@ -48,6 +52,7 @@ export async function searchGoals(
     signal,
     poll,
   });
+  onDisputes(warnings.filter(isDisputeWarning));
   const reached = goals.map((goal) => {
     const witness = details.witnesses?.find(({ name }) => name === goal);
     if (witness === undefined || (witness.status === "not reached" && witness.depth < (length ?? Infinity)))

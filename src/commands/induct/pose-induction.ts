@@ -18,6 +18,8 @@ import type { Value } from "../../core/value/index.ts";
 import { sampleOf } from "../../engines/shared/cross-check/index.ts";
 import type { Narrowing } from "../../proofs/induction/type-sets.ts";
 import { throughNames } from "../../core/ir/through-names.ts";
+import { disputesIn, disputeWarnings, isDisputeWarning } from "../../frontend/value-flow/index.ts";
+import { withClaims } from "./with-claims.ts";
 
 /** The names or expressions that the user has given. */
 export interface InductionRequest {
@@ -116,7 +118,8 @@ function taskOf(
     safety: goals,
     view: view.expr ?? problem.view,
   };
-  return { task, diagnostics };
+  const disputes = disputeWarnings(disputesIn(withClaims(task.problem, task), model.quint !== undefined));
+  return { task, diagnostics: [...diagnostics.filter((one) => !isDisputeWarning(one)), ...disputes] };
 }
 
 /** Adds a definition with these conjuncts, so that their obligations are named `Types.1`, and not by their text. */

@@ -1,5 +1,5 @@
 // Tests the warnings of NOTE(disputed values), which come from the text alone, against the behaviours that a run has checked.
-import type { Checked } from "../answer/index.ts";
+import type { Checked, Witness } from "../answer/index.ts";
 import { conditional, literal } from "../../core/ir/build.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
 import type { Argument, Check, Problem } from "../../core/ir/ir.ts";
@@ -10,13 +10,20 @@ import {
   disputesIn,
   disputeWarnings,
   failingOnDisputes,
+  isDisputeWarning,
   placeOf,
 } from "../../frontend/value-flow/index.ts";
+import type { Value } from "../../core/value/index.ts";
+import { Probe } from "../../engines/shared/cross-check/probe.ts";
+import { EvaluationError } from "../../semantics/evaluator/index.ts";
+import { withClaims } from "../induct/with-claims.ts";
 import { tuning } from "../../runtime/index.ts";
 import { isCounterexample, isSuccess } from "../../semantics/verdict/verdict.ts";
 import { type Advice, advisory } from "../runner/advisory.ts";
 import type { Query, Turn, Work } from "../runner/stage.ts";
 import { coveredDepth, engineOf, workFor } from "./goals/decide-goals.ts";
+import { poseWitnesses } from "./goals/pose-witnesses.ts";
+import { witnessDisputes } from "./goals/witness-disputes.ts";
 import { sideQuery } from "./side-query.ts";
 
 /** Confirms or withdraws each warning. One that a search within the budget does not decide keeps its "may". */
@@ -24,17 +31,48 @@ export const disputedValues = advisory("disputed values", (query) => {
   if (query.options.besideOthers === true) return null;
   let advice: Advice | null = null;
   const after = (answer: Checked): Work | null => {
-    const { problem, model, warnings } = answer;
-    if (problem === null || !warnings.some(({ code }) => disputeCodes.some((own) => own === code))) return null;
+    const { model, warnings, details } = answer;
+    if (answer.problem === null || !warnings.some(isDisputeWarning)) return null;
+    const problem = details.induction === undefined ? answer.problem : withClaims(answer.problem, details.induction);
     return async (turn) => {
       const disputes = disputesIn(problem, model.quint !== undefined);
-      const { confirmed, open } = await searchDisputes(disputes, problem, answer, query, turn);
-      const kept = disputes.filter((one) => open.includes(one) || confirmed.has(placeOf(one.expr.span)));
-      advice = { warnings: disputeWarnings(kept, confirmed), renews: disputeCodes };
+      const found = await searchDisputes(disputes, problem, answer, query, turn);
+      const confirmed = new Set([...found.confirmed, ...inCounterexamplesToInduction(disputes, problem, answer)]);
+      const kept = disputes.filter((one) => found.open.includes(one) || confirmed.has(placeOf(one.expr.span)));
+      advice = { warnings: disputeWarnings([...kept, ...ofWitnesses(answer, query)], confirmed), renews: disputeCodes };
     };
   };
   return { after, advise: () => advice };
 });
+
+/** The search does not evaluate the witnesses, so their warnings stay. */
+function ofWitnesses({ model, details }: Checked, { options }: Query): readonly Dispute[] {
+  const posed = details.witnesses === undefined ? null : poseWitnesses(model, options.witnesses ?? []);
+  return posed === null || "errors" in posed ? [] : witnessDisputes(posed);
+}
+
+/** Returns the places at which a counterexample to induction has a disputed value. No search reaches its states. */
+function inCounterexamplesToInduction(
+  disputes: readonly Dispute[],
+  problem: Problem,
+  { details }: Checked,
+): readonly string[] {
+  const counterexamples = details.induction?.obligations.flatMap((o) => o.counterexamples) ?? [];
+  const traces = counterexamples.filter(isCounterexample).map(({ trace }) => trace.states.map(({ values }) => values));
+  if (traces.length === 0) return [];
+  const isMet = (dispute: Dispute): boolean => {
+    const failing = failingOnDisputes(problem, [dispute]);
+    const { next, checks } = failing;
+    const probe = new Probe(failing);
+    const isAssertion = (result: unknown): boolean =>
+      result instanceof EvaluationError && placeOf(result.diagnostic.span) === placeOf(dispute.expr.span);
+    const isMetIn = (state: readonly Value[], after: readonly Value[] | null): boolean =>
+      checks.some((check) => check.about === "state" && isAssertion(probe.truth(check, 1, state))) ||
+      (next !== null && after !== null && isAssertion(probe.successors(next, state)));
+    return traces.some((states) => states.some((state, i) => isMetIn(state, states.at(i + 1) ?? null)));
+  };
+  return disputes.filter(isMet).map(({ expr }) => placeOf(expr.span));
+}
 
 /** Returns the places at which a disputed value occurs, and the disputes that are neither confirmed nor excluded. */
 async function searchDisputes(
@@ -45,7 +83,7 @@ async function searchDisputes(
   { budget, ask }: Turn,
 ): Promise<{ readonly confirmed: ReadonlySet<string>; readonly open: readonly Dispute[] }> {
   const length = Math.min(
-    checkedLength(answer),
+    Math.max(checkedLength(answer), ...(answer.details.witnesses ?? []).map(witnessLength)),
     options.looksBeyond === false ? (options.length ?? Infinity) : Infinity,
   );
   const { loadStrategy } = await import("../portfolio/strategies.ts");
@@ -83,6 +121,11 @@ function checkedLength(answer: Checked): number {
   // any error but that of a state or a step has expanded the last state
   const endsThere = verdict.kind === "violated" && verdict.of !== "liveness";
   return verdict.trace.states.length - (endsThere ? 1 : 0);
+}
+
+function witnessLength(witness: Witness): number {
+  if (witness.status === "unreachable") return Infinity;
+  return witness.status === "reached" ? witness.trace.states.length - 1 : witness.depth;
 }
 
 /** Returns a problem that still evaluates its checks, but violates none. Temporal properties stay only if they hold. */

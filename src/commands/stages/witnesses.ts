@@ -4,6 +4,7 @@ import { GoalTable, hidingConstraints, searchGoals } from "../../analysis/goals/
 import type { Checked, CommandName } from "../answer/index.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import { mayReadRegister } from "../../core/ir/effects.ts";
+import { disputeWarnings, isDisputeWarning, placeOf } from "../../frontend/value-flow/index.ts";
 import { errorIn, isAboutSearch, isPastAssumptions } from "../../semantics/verdict/evidence.ts";
 import { isExact, scopeOf } from "../answer/scope.ts";
 import { tuning } from "../../runtime/index.ts";
@@ -13,6 +14,7 @@ import { decideGoals, workFor } from "./goals/decide-goals.ts";
 import { orBugReport } from "./goals/or-bug-report.ts";
 import { type PosedWitnesses, poseWitnesses } from "./goals/pose-witnesses.ts";
 import { seeksGoals } from "./goals/seeks-goals.ts";
+import { witnessDisputes } from "./goals/witness-disputes.ts";
 import { countedStatus, withWitnesses } from "./goals/witness-evidence.ts";
 import type { Command, Part, Query, Stage, Turn } from "../runner/stage.ts";
 import { inSortedOrder } from "./fold-orders.ts";
@@ -49,6 +51,7 @@ function partFor(posed: PosedWitnesses, { model, options }: Query, { name, loadE
   // the jobs of a cluster read the whole configuration
   const omitsPossible = !isCounting && options.elsewhere === undefined && canOmitPossible(posed, table);
   const areAllCounted = isCounting && goals.every(({ source }) => source === "_POSSIBLE");
+  const disputes = disputeWarnings(witnessDisputes(posed));
   const warnings: Diagnostic[] = [];
   let searched: Checked | undefined;
   let hasFinished = false;
@@ -79,7 +82,9 @@ function partFor(posed: PosedWitnesses, { model, options }: Query, { name, loadE
     if (main.obligations === undefined) return answer;
     // a trace is no witness in a model whose assumptions fail
     const results = hasFailedAtStart(main) ? new GoalTable(problem, goals) : table;
-    return withWitnesses({ ...answer, warnings: [...main.warnings, ...warnings] }, { goals, table: results, searched });
+    const warned = new Set(main.warnings.filter(isDisputeWarning).map(({ span }) => placeOf(span)));
+    const all = [...main.warnings, ...disputes.filter(({ span }) => !warned.has(placeOf(span))), ...warnings];
+    return withWitnesses({ ...answer, warnings: all }, { goals, table: results, searched });
   };
   // an undecided main query would use up a time limit, so the witnesses then get a turn before it
   const goesFirst = options.timeoutSeconds != null && !areAllCounted;

@@ -26,6 +26,8 @@ export interface Dispute {
 
 export const disputeCodes: readonly Dispute["code"][] = ["W292", "W366", "W367"];
 
+export const isDisputeWarning = ({ code }: Diagnostic): boolean => disputeCodes.some((own) => own === code);
+
 /** Returns the expressions of a problem that may have a disputed value. It ignores guards, so it errs towards too many. */
 export function disputesIn(problem: Problem, isQuint: boolean): readonly Dispute[] {
   const { program } = problem;

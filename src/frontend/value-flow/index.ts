@@ -9,6 +9,7 @@ export {
   disputesIn,
   disputeWarnings,
   failingOnDisputes,
+  isDisputeWarning,
   placeOf,
 } from "./disputed-values.ts";
 export { impossibleTests } from "./impossible-tests.ts";
