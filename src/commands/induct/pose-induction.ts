@@ -44,6 +44,7 @@ export interface InductionTask {
   readonly inferred: NamedExpr | null;
   /** The type annotations of the variables. */
   readonly annotations: Types;
+  readonly isTypeChecked: boolean;
   readonly narrowings: readonly Narrowing[];
   readonly safety: readonly NamedExpr[];
   readonly view: NamedExpr | null;

@@ -104,19 +104,23 @@ export class TypeSets {
     return { kind: "builtin", operator: "UNION", arguments: [sets], isLazy: true, span };
   }
 
-  /** The values of Str or of an uninterpreted type: the model values, and the spec's strings of that type. */
+  /** The values of Str or of an uninterpreted type: the model values, and the spec's strings of that type. In Quint, any
+   *  string is a `str`, and an uninterpreted type also has the sampled values, since constants may give it any. */
   #atoms(type: string, part: Part): Value {
     const program = this.#program;
     const isQuint = this.#sample !== undefined;
+    const hasType = (text: string): boolean => (isQuint && type === "Str") || typeOfString(text) === type;
     const strings = program.definitions
       .filter(({ span }) => !span.file.startsWith("<"))
       .flatMap(({ body }) => [...reachable(body)])
       .flatMap((e) => (e.kind === "literal" ? atomsIn(e.value) : []))
-      .filter((text) => typeof text === "string" && typeOfString(text) === type)
+      .filter((text) => typeof text === "string" && hasType(text))
       // the translation of Quint spells fields and tags as strings
       .filter((text) => !isQuint || !this.#fieldNames.has(text) || part.values().includes(text));
-    const set = makeSet([...strings, ...program.modelValues.map((name) => modelValue(name))]);
-    const subject = strings.some((text) => this.#fieldNames.has(text)) ? part.text : "";
+    const listed = makeSet([...strings, ...program.modelValues.map((name) => modelValue(name))]);
+    const set = isQuint && type !== "Str" ? makeSet([...listed.elements, ...part.values()]) : listed;
+    const isOwn = set.elements.length > listed.elements.length || strings.some((text) => this.#fieldNames.has(text));
+    const subject = isOwn ? part.text : "";
     const isKnown = (known: Narrowing): boolean =>
       known.kind === "strings" && known.subject === subject && equalValues(known.set, set);
     if (isQuint && !this.narrowings.some(isKnown)) this.narrowings.push({ kind: "strings", subject, set });

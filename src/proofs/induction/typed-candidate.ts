@@ -19,6 +19,8 @@ export interface TypedCandidate {
   readonly isEquivalent: boolean;
   /** The annotations that the conjuncts `@type(x)` come from. */
   readonly annotations: Types;
+  /** Whether Quint's compiler has checked them. */
+  readonly isTypeChecked: boolean;
   /** The facts that those conjuncts add to the declared types of a Quint spec. */
   readonly narrowings: readonly Narrowing[];
 }
@@ -37,6 +39,7 @@ export function typedCandidate(
   annotations: () => Types,
   sample?: () => readonly (readonly Value[])[],
 ): TypedCandidate {
+  const isTypeChecked = sample !== undefined;
   const all = splitConjuncts(program, given);
   const kept = all.filter(({ expr }) => !isGenerated(program, expr));
   const withoutGen = { ...given, expr: conjunction([literal(true), ...kept.map(({ expr }) => expr)], given) };
@@ -47,7 +50,7 @@ export function typedCandidate(
   const added = untyped.flatMap((one) => typeConjunct(program, one, facts, types.get(one.name), sets) ?? []);
   const conjuncts = [...kept, ...added];
   if (conjuncts.length === 0 || (added.length === 0 && kept.length === all.length))
-    return { program, candidate: given, isEquivalent: true, annotations: new Map(), narrowings: [] };
+    return { program, candidate: given, isEquivalent: true, annotations: new Map(), isTypeChecked, narrowings: [] };
   const defined = withDefinitions(program, conjuncts);
   const annotated = added.filter(({ isImplied }) => !isImplied).map(({ name }) => name);
   const base = kept.length === all.length ? given.name : `${asOperand(given.name)} without Gen`;
@@ -58,6 +61,7 @@ export function typedCandidate(
     candidate: { ...given, name, expr: conjunction(defined.references, given) },
     isEquivalent: name === given.name,
     annotations: types,
+    isTypeChecked,
     narrowings: sets.narrowings,
   };
 }
@@ -87,14 +91,18 @@ export function withDefinitions(
 
 /** Drops those counterexamples to a conjunct `@type(x)` in which x may still have the annotated type. The conjunct's
  *  set covers only part of that type: it lacks computed strings, for example. An obligation without a remaining
- *  counterexample becomes `unknown`. */
-export function withoutWellTyped(o: Obligation, { variables }: Program, annotations: Types): Obligation {
+ *  counterexample becomes `unknown`. If a compiler has checked the types, x always has its type. */
+export function withoutWellTyped(
+  o: Obligation,
+  { variables }: Program,
+  { annotations, isTypeChecked }: Pick<TypedCandidate, "annotations" | "isTypeChecked">,
+): Obligation {
   const variable = variables.find(({ name }) => o.conjunct.name === `@type(${name})`);
   const type = variable && annotations.get(variable.name);
   if (o.answer !== "fails" || variable === undefined || type === undefined) return o;
   const counterexamples = o.counterexamples.filter((verdict) => {
     const last = "trace" in verdict ? verdict.trace?.states.at(-1) : undefined;
-    return last !== undefined && !mayHaveType(last.values[variable.id], type);
+    return !isTypeChecked && last !== undefined && !mayHaveType(last.values[variable.id], type);
   });
   if (counterexamples.length > 0) return { ...o, counterexamples };
   const reason = `${variable.name} takes a value that ${o.conjunct.name} does not list, such as a computed string or a new key: add a conjunct ${variable.name} \\in S`;

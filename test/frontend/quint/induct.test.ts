@@ -41,6 +41,35 @@ describe.runIf(hasQuint)("induct on Quint", () => {
     );
   });
 
+  test.each([
+    ['"OUT_OF_GAS"', "proved"],
+    ['if (fuel == 0) "END_OF_FILE" else "PROOF_OF_WORK"', "proved"],
+  ])("the string %s is a str", async (status, verdict) => {
+    const meter = `module meter {
+      var fuel: int
+      var status: str
+      action init = all { fuel' = 3, status' = "RUNNING" }
+      action step = all { fuel' = if (fuel > 0) fuel - 1 else 0, status' = ${status} }
+      val nonNegative = fuel >= 0
+    }`;
+    expect((await run("meter", ["nonNegative"], meter)).verdict).toBe(verdict);
+  });
+
+  test.each(['{"a", "b"}', "{1, 2}"])("an uninterpreted type has the values of its constant %s", async (nodes) => {
+    const text = `module ring {
+      type NODE
+      const NODES: Set[NODE]
+      var seen: Set[NODE]
+      var n: int
+      action init = all { seen' = Set(), n' = 0 }
+      action step = { nondet p = NODES.oneOf()  all { seen' = seen.union(Set(p)), n' = 1 } }
+      val small = n <= 1
+    }`;
+    const spec = join(temporaryFolder({ "ring.qnt": text }), "ring.qnt");
+    const model = await readModel({ spec, invariants: ["small"], constants: [`NODES=${nodes}`] });
+    expect((await induct(model, { candidate: ["small"], workers: 1 })).verdict.kind).toBe("proved");
+  });
+
   test("a map that grows has some of the sampled keys", async () => {
     const { verdict, text } = await run("ledger", ["allTrue"]);
     expect([verdict, text]).toEqual(["proved", expect.stringContaining("seen.keys().subseteq(Set(1, 2))")]);
