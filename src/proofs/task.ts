@@ -21,8 +21,14 @@ import type { Certificate, CertificateSubject } from "./certificate/invariant/ce
 import type { RecheckOptions } from "./certificate/validate/recheck-options.ts";
 import type { Predicate } from "./predicates/with-predicates.ts";
 
+/** How much optional work follows the verdict of a proof. "basic" is for a caller that waits for the whole answer: it
+ *  gets the short searches. A search that may take many seconds, for a certificate or for other sizes, needs "full". */
+export type AdviceLevel = "none" | "basic" | "full";
+
 /** The resources of a prover. */
 export interface ProofRun {
+  /** Default: "full". */
+  readonly advice?: AdviceLevel;
   readonly budget: Budget;
   readonly reporter: Reporter;
   readonly crossCheck: boolean;

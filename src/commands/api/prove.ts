@@ -15,6 +15,7 @@ export type ProveOptions = OptionsOf<
   | "coverage"
   | "findVacuous"
   | "lemmas"
+  | "advice"
   | "encoding"
   | "seed"
   | "countsValues"

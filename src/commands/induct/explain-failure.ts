@@ -4,14 +4,17 @@ import type { Model } from "../../frontend/model/index.ts";
 import { evaluable, type Obligation } from "../../proofs/induction/obligation.ts";
 import type { ResultCache } from "../../proofs/induction/result-cache.ts";
 import type { StepStore } from "../../proofs/induction/step-store.ts";
+import type { AdviceLevel } from "../../proofs/task.ts";
 import type { Budget } from "../../runtime/index.ts";
 import type { Induction, LemmaTest } from "../answer/index.ts";
 import { lemmaRows } from "../answer/lemma-row.ts";
 import { falseLemmas } from "../answer/lemma-test.ts";
+import type { AdviceGuard } from "./advice-guard.ts";
 import type { Decision, Settings } from "./decide-induction.ts";
 import { withChanges } from "./mark-changes.ts";
 import type { InductionTask } from "./pose-induction.ts";
 import { reachableSample } from "./reachable-sample.ts";
+import { keepRefutations } from "./refuting-behaviours.ts";
 import { suggestLemmas } from "./suggest-lemmas.ts";
 import { type LemmaTester, testFailingLemmas, testSampledLemmas } from "./test-failing-lemmas.ts";
 
@@ -26,10 +29,17 @@ export interface Workbench {
   readonly tester: LemmaTester;
   /** Whether the client shows more than one counterexample. */
   readonly showsAll: boolean;
+  readonly advice: AdviceLevel;
+  /** Tells the obligations among which the user wants a failure; null without such a choice. */
+  readonly isInFocus: ((o: Obligation) => boolean) | null;
+  readonly guard: AdviceGuard;
 }
 
 /** The fields of an `Induction` that grow after its verdict. */
-export type Findings = Pick<Induction, "obligations" | "awaits" | "first" | "lemmaTests" | "suggestions">;
+export type Findings = Pick<
+  Induction,
+  "obligations" | "awaits" | "first" | "lemmaTests" | "suggestions" | "lateRefutations"
+>;
 
 /** Whether the text draws on a counterexample even if it is not the target: as the behaviour of a false lemma, or for the
  *  place of an undefined expression. */
@@ -42,38 +52,59 @@ export async function explainFailure(
   decision: Decision,
   publish: (findings: Findings) => void,
 ): Promise<Findings> {
-  const { model, task, cache, tester } = bench;
+  const { model, task, cache, tester, guard, isInFocus } = bench;
   const { problem, safety } = task;
   const rowsNow = (): ReturnType<typeof lemmaRows> =>
     withChanges(lemmaRows(decision.obligations), decision.obligations, model.request.spec, cache, bench.budget);
-  await decision.minimize(isQuoted);
-  const early = await testSampledLemmas(problem, safety, decision.obligations, tester, cache);
+  const minimize = (isWanted: (o: Obligation) => boolean): Promise<unknown> =>
+    guard.run("minimization", () => decision.minimize(isWanted));
+  const decidePostponed = (isWanted?: (o: Obligation) => boolean): Promise<unknown> =>
+    guard.run("postponed obligations", () => decision.decidePostponed(isWanted));
+  const isChosen = (o: Obligation): boolean => o.answer === "fails" && isInFocus?.(o) === true;
+  if (isInFocus !== null && !decision.obligations.some(isChosen)) await decidePostponed(isInFocus);
+  await minimize(isQuoted);
+  const early =
+    (await guard.run("lemma tests", () => testSampledLemmas(problem, safety, decision.obligations, tester, cache))) ??
+    [];
   const refuted = falseLemmas(early).map(({ lemma }) => lemma.name);
   const isWeak = (o: Obligation): boolean => o.answer === "fails" && !refuted.includes(o.conjunct.name);
-  const target = decision.obligations.findIndex(isWeak);
-  const first = { rows: rowsNow(), refuted, target };
+  const chosen = decision.obligations.findIndex(isChosen);
+  const target = chosen < 0 ? decision.obligations.findIndex(isWeak) : chosen;
+  const first = { rows: rowsNow(), refuted, target, focused: decision.obligations[chosen]?.conjunct.name };
+  /** The failures that a further lemma may repair, with the target first. */
+  const repairable = (): readonly Obligation[] => {
+    const aimed = decision.obligations[target];
+    return aimed !== undefined && isWeak(aimed) ? [...new Set([aimed, ...decision.obligations.filter(isWeak)])] : [];
+  };
   let findings: Omit<Findings, "obligations"> = { first, lemmaTests: early };
-  const publishBefore = (awaits: Findings["awaits"]): void =>
-    publish({ ...findings, obligations: decision.obligations, awaits });
-  publishBefore("counterexample");
+  const sofar = (): Findings => ({ ...findings, obligations: decision.obligations });
+  publish({ ...sofar(), awaits: "counterexample" });
 
-  await decision.minimize((o) => o === decision.unrevised[target]);
-  publishBefore("conjectures");
+  await minimize((o) => o === decision.unrevised[target]);
+  if (bench.advice === "none") return sofar();
+  publish({ ...sofar(), awaits: "conjectures" });
 
-  const { suggest, tests } = await conjectures(bench, decision.obligations.filter(isWeak), early);
-  findings = { ...findings, suggestions: suggest?.(decision.obligations.filter(isWeak)) };
-  publishBefore("searches");
+  const { suggest, tests = early } =
+    (await guard.run("conjectures", () => conjectures(bench, repairable(), early))) ?? {};
+  const suggestions = (): Promise<Findings["suggestions"]> =>
+    guard.run("conjectures", async () => suggest?.(repairable()));
+  findings = { ...findings, suggestions: await suggestions() };
+  publish({ ...sofar(), awaits: "searches" });
 
-  await decision.decidePostponed();
-  await decision.minimize((o) => bench.showsAll || isQuoted(o));
+  await decidePostponed();
+  await minimize((o) => bench.showsAll || isQuoted(o));
   rowsNow(); // the next run compares its rows with the final ones
-  const lemmaTests = await testFailingLemmas(problem, safety, decision.obligations, tester, cache, tests);
-  reachableSample(problem, cache, lemmaTests); // later conjectures must hold in the refuting behaviours
-  findings = { first, lemmaTests, suggestions: suggest?.(decision.obligations.filter(isWeak)) };
-  publishBefore("supports");
+  const testAll = async (): Promise<readonly LemmaTest[]> => {
+    const all = await testFailingLemmas(problem, safety, decision.obligations, tester, cache, tests);
+    keepRefutations(all, cache);
+    return all;
+  };
+  const lemmaTests = (await guard.run("lemma tests", testAll)) ?? tests;
+  findings = { first, lemmaTests, suggestions: await suggestions() };
+  publish({ ...sofar(), awaits: "supports" });
 
-  await decision.findSupport();
-  return { ...findings, obligations: decision.obligations };
+  await guard.run("supports", () => decision.findSupport());
+  return sofar();
 }
 
 /** Returns the conjectures, and the tests so far. A property that the candidate does not imply is a likely conjecture, so

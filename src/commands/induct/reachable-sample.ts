@@ -1,4 +1,4 @@
-import { falseLemmas, type LemmaTest } from "../answer/lemma-test.ts";
+import type { LemmaTest } from "../answer/lemma-test.ts";
 import { remember } from "../../base/remember.ts";
 import type { Entry, ResultCache } from "../../proofs/induction/result-cache.ts";
 import type { Problem } from "../../core/ir/ir.ts";
@@ -6,6 +6,7 @@ import { StateMap } from "../../core/value/state-map.ts";
 import { StateSample } from "../../engines/simulation/state-sample.ts";
 import { tuning } from "../../runtime/index.ts";
 import type { Row } from "../../proofs/integers/scopes.ts";
+import { keepRefutations } from "./refuting-behaviours.ts";
 
 /**
  * Returns a function that gives distinct states in which every lemma must hold. These are a sample of the reachable
@@ -17,16 +18,7 @@ export function reachableSample(
   cache: ResultCache,
   tests: readonly LemmaTest[] = [],
 ): () => readonly Row[] {
-  const entry = cache.reachableEntry<readonly Row[]>(["refuting states"]);
-  const newlyRefuting = falseLemmas(tests).flatMap(({ counterexample: { trace }, mayLeaveConstraint }) =>
-    // lemmas need not hold after a step outside an ACTION_CONSTRAINT
-    trace.states.slice(0, mayLeaveConstraint === true ? -1 : undefined).map(({ values }) => values),
-  );
-  // keep the latest states
-  const refuting = withoutDuplicates([...(entry.get() ?? []), ...newlyRefuting].toReversed())
-    .slice(0, Math.max(newlyRefuting.length, tuning.keptResults.refutingStates))
-    .toReversed();
-  if (newlyRefuting.length > 0) entry.set(refuting);
+  const refuting = keepRefutations(tests, cache).flatMap((states) => states.map(({ values }) => values));
   let states: readonly Row[] | undefined;
   return () => {
     states ??= keptSample(cache) ?? takeSample(problem, cache);
@@ -37,7 +29,7 @@ export function reachableSample(
 const sampleEntry = (cache: ResultCache): Entry<readonly Row[]> => cache.reachableEntry(["sample"]);
 
 /** Returns the sample of the reachable states that an earlier run has taken; null if there is none. */
-export const keptSample = remember(
+const keptSample = remember(
   (cache: ResultCache) => sampleEntry(cache).get() ?? null,
   new WeakMap<ResultCache, readonly Row[] | null>(),
 );

@@ -6,16 +6,18 @@ import type { ResultCache, Entry } from "../../proofs/induction/result-cache.ts"
 import { checksOf } from "../../core/ir/checks-of.ts";
 import { expressionKey } from "../../core/ir/expression-key.ts";
 import type { NamedExpr, Problem, Program } from "../../core/ir/ir.ts";
+import type { Wrong } from "../../core/ir/wrong.ts";
+import type { TraceState } from "../../core/trace/trace.ts";
+import { EvaluationError } from "../../semantics/evaluator/index.ts";
 import { splitConjuncts } from "../../semantics/problem/split-conjuncts.ts";
 import { isCounterexample } from "../../semantics/verdict/verdict.ts";
 import { tuning, type Budget } from "../../runtime/index.ts";
-import type { EngineName } from "../answer/engine-names.ts";
 import { falseLemmas, type UnrefutedLemma } from "../answer/lemma-test.ts";
 import { Probe } from "../../engines/shared/cross-check/probe.ts";
 import { constraintsOf } from "../../semantics/verdict/restriction.ts";
 import { sampleOf, statesWithin } from "../../engines/shared/cross-check/sample.ts";
-import { confirm } from "../../semantics/verdict/confirm.ts";
-import { keptSample } from "./reachable-sample.ts";
+import { replayedWalk } from "../../engines/shared/cross-check/sampled-error.ts";
+import { refutingBehaviours } from "./refuting-behaviours.ts";
 
 /** After a failed induction, searches the reachable states to tell the false conjuncts ("lemmas") of the candidate from
  *  those that are only too weak. The results are in the order of the obligations. Only conjuncts with a failed
@@ -31,19 +33,15 @@ export async function testFailingLemmas(
 ): Promise<readonly LemmaTest[]> {
   const lemmas = new Map<string, NamedExpr>();
   const tests = new Map(known.map((test) => [test.lemma.name, test]));
-  for (const { kind, conjunct: lemma, counterexamples } of obligations) {
-    const verdict = counterexamples.at(0);
-    // Skip the failures in which Init, Next or a constraint cannot be evaluated: they say nothing about the lemma.
-    if (verdict === undefined || !isCounterexample(verdict) || !("property" in verdict)) continue;
-    if (verdict.property !== lemma.name) continue;
+  for (const { kind, conjunct: lemma, counterexamples } of obligations.filter(isOfLemma)) {
+    const [verdict] = counterexamples.filter(isCounterexample);
     lemmas.set(lemma.name, lemma);
     // A failure in an initial state already shows that the lemma is false.
     if (kind === "initiation" && !tests.has(lemma.name))
       tests.set(lemma.name, { lemma, status: "false", counterexample: verdict });
   }
   const open = [...lemmas.values()].filter(({ name }) => !tests.has(name));
-  const { minWork, maxWork } = tuning.counterexamplesToInduction.test;
-  const workSeconds = Math.min(maxWork, Math.max(minWork, tester.workSoFar / 5));
+  const { workSeconds } = tester;
   // As in the induction, only the safety properties must hold after a step outside an ACTION_CONSTRAINT. The other
   // lemmas are tested within it (`isWithin`).
   const safetyConjuncts = safety.flatMap((property) => splitConjuncts(problem.program, property));
@@ -61,8 +59,16 @@ export async function testFailingLemmas(
     );
 }
 
-/** Returns the tests of the lemmas that are false in an initial state or on a walk of the cross-check's sample. The
- *  searches then only look for a shorter behaviour. */
+/** Whether the obligation fails because of its lemma. That Init, Next or a constraint is undefined says nothing about one. */
+function isOfLemma({ conjunct, counterexamples }: Obligation): boolean {
+  const verdict = counterexamples.at(0);
+  return (
+    verdict !== undefined && isCounterexample(verdict) && "property" in verdict && verdict.property === conjunct.name
+  );
+}
+
+/** Returns the tests of the lemmas that are false in an initial state, on a walk of the cross-check's sample, or in a
+ *  behaviour that has refuted an earlier lemma. The searches then only look for a shorter behaviour. */
 export async function testSampledLemmas(
   problem: Problem,
   safety: readonly NamedExpr[],
@@ -70,22 +76,25 @@ export async function testSampledLemmas(
   tester: LemmaTester,
   cache: ResultCache,
 ): Promise<readonly LemmaTest[]> {
-  const failed = obligations.filter(({ counterexamples }) => counterexamples.at(0)?.kind === "violated");
   const probe = new Probe(problem);
-  const walks = sampleOf(problem).walks.map((walk) => ({ variables: walk.variables, states: statesWithin(walk) }));
+  const kept = refutingBehaviours(problem, cache);
+  const walks = [...kept, ...sampleOf(problem).walks.map(statesWithin)];
   const sampled = new Map<string, LemmaTest>();
-  for (const [name, [{ kind, conjunct: lemma }]] of groupBy(failed, ({ conjunct }) => conjunct.name)) {
+  for (const [name, [{ kind, conjunct: lemma }]] of groupBy(obligations.filter(isOfLemma), (o) => o.conjunct.name)) {
     if (kind === "initiation") continue;
-    const [trace] = walks
-      .flatMap((walk) => {
-        const last = walk.states.findIndex(({ values }, i) => probe.truth(lemma, i + 1, values) === false);
-        return last < 0 ? [] : [{ ...walk, states: walk.states.slice(0, last + 1) }];
-      })
-      .sort((a, b) => a.states.length - b.states.length);
-    if (trace === undefined) continue;
     const check = { ...lemma, role: "required", about: "state" } as const;
-    const counterexample = confirm(problem, trace, { kind: "violated", check });
-    if (isCounterexample(counterexample)) sampled.set(name, { lemma, status: "false", counterexample });
+    const refutationsIn = (walk: readonly TraceState[]): readonly { states: typeof walk; claim: Wrong }[] => {
+      for (const [i, { values }] of walk.entries()) {
+        const truth = probe.truth(lemma, i + 1, values);
+        // a kept behaviour may be the only evidence that the lemma is undefined
+        if (truth === false || (truth instanceof EvaluationError && kept.includes(walk)))
+          return [{ states: walk.slice(0, i + 1), claim: { kind: truth ? "evaluation-error" : "violated", check } }];
+      }
+      return [];
+    };
+    const [shortest] = walks.flatMap(refutationsIn).sort((a, b) => a.states.length - b.states.length);
+    const counterexample = shortest === undefined ? null : replayedWalk(problem, shortest.states, shortest.claim);
+    if (counterexample !== null) sampled.set(name, { lemma, status: "false", counterexample });
   }
   const refuted = obligations.filter(({ kind, conjunct }) => kind === "initiation" || sampled.has(conjunct.name));
   const shortest = falseLemmas(await testFailingLemmas(problem, safety, refuted, tester, cache));
@@ -105,86 +114,51 @@ export interface LemmaSearch {
   readonly workSeconds: number;
   /** Whether to skip the steps that violate an ACTION_CONSTRAINT. */
   readonly isWithin: boolean;
-  /** If present, only this engine runs, and it stops once it has covered this depth. */
-  readonly only?: { readonly engine: EngineName; readonly depth: number } | undefined;
 }
 
 /** The searches of `check`, as a test of state predicates. */
 export interface LemmaTester {
   readonly test: (lemmas: readonly NamedExpr[], search: LemmaSearch) => Promise<readonly LemmaTest[]>;
   readonly budget: Budget;
-  /** The work seconds that the induction has taken. The tests get a share of that. */
-  readonly workSoFar: number;
+  /** The work for one test; see `testWork`. */
+  readonly workSeconds: number;
 }
 
-/**
- * Tests lemmas on the reachable states, and reuses the work of earlier runs of `induct`.
- *
- * A lemma that has survived an earlier test is not tested again. A false lemma is, because its trace refers to
- * positions in the text of the spec.
- *
- * A new test would mostly generate the same states as the last one. So the new lemmas are first evaluated on the cached
- * sample of reachable states. If they hold there, the walks are shortened by the cost of that sample, and only the
- * exhaustive search that went deepest is repeated.
- */
-async function testNewLemmas(
+/** Returns the work for a test of lemmas: a share of what the induction takes without a cache. `workSoFar` is what it has
+ *  taken in this run, so the costliest earlier run on this spec stands for the results that this one has reused. */
+export function testWork(workSoFar: number, spec: string, cache: ResultCache): number {
+  const entry = cache.lastingEntry<number>(["milliseconds of the induction", spec]);
+  const earlier = (entry.get() ?? 0) / 1000;
+  entry.set(Math.round(1000 * Math.max(earlier, workSoFar)));
+  const { minWork, maxWork } = tuning.counterexamplesToInduction.test;
+  return Math.min(maxWork, Math.max(minWork, (earlier + workSoFar) / 5));
+}
+
+/** Tests lemmas on the reachable states, except those that have survived a test of about this length in an earlier run. */
+export async function testNewLemmas(
   problem: Problem,
   lemmas: readonly NamedExpr[],
   tester: LemmaTester,
   search: LemmaSearch,
   cache: ResultCache,
 ): Promise<readonly LemmaTest[]> {
-  const entryOf = ({ expr }: NamedExpr): Entry<Omit<UnrefutedLemma, "lemma">> =>
+  type Survival = { readonly result: Omit<UnrefutedLemma, "lemma">; readonly milliseconds: number };
+  const entryOf = ({ expr }: NamedExpr): Entry<Survival> =>
     cache.reachableEntry(["lemma test", search.isWithin, constraintsOf(problem)], [expr]);
+  const milliseconds = Math.round(1000 * search.workSeconds);
+  const isEnough = (known: Survival): boolean =>
+    known.result.status === "true" ||
+    known.milliseconds >= tuning.counterexamplesToInduction.test.enough * milliseconds;
   const cached = lemmas.flatMap((lemma) => {
     const known = entryOf(lemma).get();
-    return known === undefined ? [] : [{ ...known, lemma }];
+    return known !== undefined && isEnough(known) ? [{ ...known.result, lemma }] : [];
   });
   const untested = lemmas.filter((lemma) => !cached.some((test) => test.lemma === lemma));
-  if (untested.length === 0) return cached;
-  const deepestSearch = cache.reachableEntry<LemmaSearch["only"]>(["deepest search", search.isWithin]);
-  const only = deepestSearch.get();
-  const sampledStates = only === undefined ? 0 : confirmingStates(problem, untested, cache);
-  const testWith = (subset: readonly NamedExpr[], plan: Partial<LemmaSearch>): Promise<readonly LemmaTest[]> =>
-    tester.test(subset, { ...search, ...plan });
-  const tests = await (sampledStates === 0
-    ? testWith(untested, {})
-    : testBeyondSample(untested, search.workSeconds, only, testWith));
-  const results = tests.map((test): LemmaTest => {
-    if (test.status === "false" || test.status === "untested" || tester.budget.spent() !== null) return test;
-    const { lemma, ...result } = { ...test, states: Math.max(test.states, sampledStates) };
-    entryOf(lemma).set(result);
-    const { status, engine, depth } = result;
-    if (sampledStates === 0 && status === "unrefuted" && engine !== undefined) deepestSearch.set({ engine, depth });
-    return { ...result, lemma };
-  });
-  return [...cached, ...results];
-}
-
-/** Runs one exhaustive search and then the walks, each with its usual share of the work. */
-async function testBeyondSample(
-  lemmas: readonly NamedExpr[],
-  workSeconds: number,
-  only: LemmaSearch["only"],
-  test: (lemmas: readonly NamedExpr[], plan: Partial<LemmaSearch>) => Promise<readonly LemmaTest[]>,
-): Promise<readonly LemmaTest[]> {
-  const { shares, minWork } = tuning.counterexamplesToInduction.test;
-  const searched = await test(lemmas, { only, workSeconds: shares.exhaustive * workSeconds });
-  if (workSeconds <= minWork) return searched;
-  const open = searched.filter(({ status }) => status === "unrefuted").map(({ lemma }) => lemma);
-  const walks = { engine: "walks", depth: Infinity } as const;
-  const walked = await test(open, { only: walks, workSeconds: shares.walks * (workSeconds - minWork) });
-  return searched.map((fromSearch) => {
-    const fromWalks = walked.find(({ lemma }) => lemma.name === fromSearch.lemma.name) ?? fromSearch;
-    return fromSearch.status === "unrefuted" && fromWalks.status === "unrefuted"
-      ? { ...fromSearch, walks: fromWalks.walks }
-      : fromWalks;
-  });
-}
-
-/** Returns the size of the kept sample if all lemmas are TRUE in all its states, and otherwise 0. */
-function confirmingStates(problem: Problem, lemmas: readonly NamedExpr[], cache: ResultCache): number {
-  const states = keptSample(cache) ?? [];
-  const probe = new Probe(problem);
-  return lemmas.every((lemma) => states.every((state) => probe.truth(lemma, 1, state) === true)) ? states.length : 0;
+  const tests = untested.length === 0 ? [] : await tester.test(untested, search);
+  for (const test of tests) {
+    if (test.status === "false" || test.status === "untested" || tester.budget.spent() !== null) continue;
+    const { lemma, ...result } = test;
+    entryOf(lemma).set({ result, milliseconds });
+  }
+  return [...cached, ...tests];
 }

@@ -19,8 +19,6 @@ export interface Objective {
   readonly workSeconds?: number;
   /** The most work seconds that a shorter trace is worth. */
   readonly shortening?: number;
-  /** The run ends once it has covered so many steps. */
-  readonly depth?: number | undefined;
 }
 
 const isRunning = (attempt: Attempt): boolean => attempt.isRunning;
@@ -46,8 +44,7 @@ export function terminationOf(attempts: readonly Attempt[], objective: Objective
   const failed = failedChecks(errors);
   const open = objective.obligations?.filter(({ kind, name }) => kind !== "assumption" && !failed.includes(name));
   const haveAllFailed = failed.length > 0 && open?.length === 0;
-  const isDeepEnough = depthOf(attempts) >= (objective.depth ?? Infinity);
-  if (!haveAllFailed && !isDeepEnough) {
+  if (!haveAllFailed) {
     const termination = ofOpenChecks(completed(attempts, open), { ...objective, obligations: open });
     if (termination !== settled) return termination;
   }

@@ -40,6 +40,7 @@ export async function proveModel(
     onKnown,
   );
   if (options.besideOthers === true) return report; // `check` does not wait for other sizes
+  if (run.advice === "none" && !isForAll) return report;
   const { all, allSmaller, attempt } = tuning.prove.generalizing;
   const limited = { ...task, run: { ...run, budget: run.budget.child({ workSeconds: isForAll ? allSmaller : all }) } };
   const best = await generalize(limited, report, isForAll);

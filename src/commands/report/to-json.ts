@@ -237,7 +237,7 @@ function detailFields({ details, model }: Checked): Partial<Report> {
     ...(induction === undefined ? {} : { obligations: obligationsJson(induction, model), missing: induction.missing }),
     ...(induction?.narrowings && { narrowings: induction.narrowings }),
     ...(induction?.addedInvariants && { addedInvariants: induction.addedInvariants }),
-    ...(induction?.suggestions === undefined ? {} : { suggestions: induction.suggestions }),
+    ...(induction?.suggestions === undefined ? {} : { suggestions: suggestionsJson(induction.suggestions) }),
     ...(induction?.unneeded?.length ? { unneeded: induction.unneeded } : {}),
     ...(explanation === undefined || "refused" in explanation
       ? {}
@@ -277,6 +277,10 @@ function engineJson({ engine, verdict, depth, seconds, states, walks, failure }:
     ...(walks === null ? {} : { walks }),
     reason: failure ?? (verdict === null ? null : reasonOf(verdict)),
   };
+}
+
+function suggestionsJson({ lemmas, ...search }: NonNullable<Induction["suggestions"]>): unknown {
+  return { ...search, lemmas: lemmas.map(({ formula, ...lemma }) => lemma) };
 }
 
 function obligationsJson({ candidate, obligations }: Induction, { sources }: Checked["model"]): readonly unknown[] {

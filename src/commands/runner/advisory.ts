@@ -3,7 +3,7 @@
 import type { Checked, Details } from "../answer/index.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import type { Dispute } from "../../frontend/value-flow/index.ts";
-import { bugReport, orBugReport } from "../stages/goals/or-bug-report.ts";
+import { bugReport, orBugReport } from "../task/or-bug-report.ts";
 import type { Options } from "../task/options.ts";
 import type { Command, Part, Query, Stage, Work } from "./stage.ts";
 

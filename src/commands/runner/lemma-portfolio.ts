@@ -66,18 +66,17 @@ function withLemmasAsInvariants(problem: Problem, lemmas: readonly Check[]): Pro
 }
 
 /** Runs the searches of `check`, without the provers, until an invariant is violated or the work is spent. */
-async function search(given: Model, problem: Problem, run: Run, { workSeconds, only }: Plan): Promise<Checked> {
+async function search(given: Model, problem: Problem, run: Run, { workSeconds }: Plan): Promise<Checked> {
   const invariants = checksOf(problem, "required").map(({ name }) => name);
   const model: Model = { ...given, request: { ...given.request, invariants, properties: [] }, problem };
   const { length, headStart, weights, overrun } = tuning.counterexamplesToInduction.test;
   const options = { ...inlineOptions, length, beyondLength: true, crossCheck: run.crossCheck };
-  const names = (["bounded", "explore", "walks"] as const).filter((name) => (only?.engine ?? name) === name);
-  const requests = names.map((name) => {
+  const requests = (["bounded", "explore", "walks"] as const).map((name) => {
     const request = requestWith(name, options, { weight: weights[name] });
     if (name === "bounded") return { ...request, delay: headStart };
     return { ...request, load: async () => abandonedAfter(await request.load(), overrun * workSeconds) };
   });
-  const objective = { options: {}, workSeconds, shortening: workSeconds / 2, depth: only?.depth };
+  const objective = { options: {}, workSeconds, shortening: workSeconds / 2 };
   return checkInline({ model, posed: pose(model), problem, run }, requests, objective);
 }
 

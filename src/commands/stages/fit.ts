@@ -9,7 +9,7 @@ import { tuning } from "../../runtime/index.ts";
 import { runDiagnostic } from "../task/catalogue.ts";
 import type { Unconcluded } from "../runner/answer/answer-of.ts";
 import type { Stage, Turn } from "../runner/stage.ts";
-import { orBugReport } from "./goals/or-bug-report.ts";
+import { orBugReport } from "../task/or-bug-report.ts";
 import { mapFindings } from "../../semantics/verdict/evidence.ts";
 
 /** With the option `fit`, looks for the largest instance that finishes, unless the model itself soon does. Nothing of

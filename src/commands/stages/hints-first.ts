@@ -4,7 +4,7 @@ import { errorIn } from "../../semantics/verdict/evidence.ts";
 import { failedChecks, errorsOf, withCheckErrors, withFurtherErrors } from "../portfolio/further-errors.ts";
 import type { Options } from "../task/options.ts";
 import type { Unconcluded } from "../runner/answer/answer-of.ts";
-import { orBugReport } from "./goals/or-bug-report.ts";
+import { orBugReport } from "../task/or-bug-report.ts";
 import type { EarlyAnswer, Stage, Turn } from "../runner/stage.ts";
 
 /** Follows the hints before any engine starts. They can only add replayed counterexamples, and cover nothing. */

@@ -7,7 +7,7 @@ import { tuning } from "../../runtime/index.ts";
 import { runDiagnostic } from "../task/catalogue.ts";
 import type { Hints, HintStore } from "../task/hints.ts";
 import type { Options } from "../task/options.ts";
-import { orBugReport } from "./goals/or-bug-report.ts";
+import { orBugReport } from "../task/or-bug-report.ts";
 import { parseHints } from "./hints/parse-hints.ts";
 import { printHints } from "./hints/print-hints.ts";
 import { type AdvisoryPart, advisory } from "../runner/advisory.ts";

@@ -11,7 +11,7 @@ import { tuning } from "../../runtime/index.ts";
 import { boundOf, type Options } from "../task/options.ts";
 import type { Unconcluded } from "../runner/answer/answer-of.ts";
 import { decideGoals, workFor } from "./goals/decide-goals.ts";
-import { orBugReport } from "./goals/or-bug-report.ts";
+import { orBugReport } from "../task/or-bug-report.ts";
 import { type PosedWitnesses, poseWitnesses } from "./goals/pose-witnesses.ts";
 import { seeksGoals } from "./goals/seeks-goals.ts";
 import { witnessDisputes } from "./goals/witness-disputes.ts";

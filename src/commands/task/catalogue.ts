@@ -173,6 +173,11 @@ export const runCatalogue = {
       `a bug in Talus: the explicit evaluator refutes the symbolic encoding of '${p.engine}': ${p.message}`,
     hint: "no symbolic engine can show that this spec has no error; try `talus explore`, and please report this with the spec",
   },
+  W767: {
+    text: (p: { focus: string; fault: string; others: string }) =>
+      `the focus ${p.focus} ${p.fault}${p.others === "" ? "" : `; choose from ${p.others}`}`,
+    hint: "the first failure is shown instead",
+  },
   E780: {
     text: (p: { folder: string; reason: string }) => `cannot resume from ${p.folder}: ${p.reason}`,
     hint: "resume with the original model and options, or start a new search with an empty folder",

@@ -152,6 +152,12 @@ export interface PlainOptions extends Omit<StorageOptions, "onCheckpoint"> {
   readonly safety?: readonly string[];
   /** The elements of each unbounded set or sequence in a counterexample to induction. Default: 3. */
   readonly maxSize?: number;
+  /** The lemma, and the action, whose failure `induct` shows and advises on. Default: the first failure. */
+  readonly focus?: string | undefined;
+  readonly focusAction?: string | undefined;
+  /** How much optional work follows the verdict of `induct` or `prove`. "none" gives no conjectures, supports or other
+   *  sizes, and "basic" omits the searches that may take many seconds. Default: "full". */
+  readonly advice?: "none" | "basic" | "full";
   /** Path of a trace to replay or explain, in the Informal Trace Format or in TLC's JSON. */
   readonly trace?: string;
   /** Paths of the logs to validate: JSON lines, a JSON array, or a trace in the Informal Trace Format. The disk host
@@ -211,6 +217,8 @@ export interface PlainOptions extends Omit<StorageOptions, "onCheckpoint"> {
   readonly bound?: number;
   /** `induct` minimizes only the counterexample that its text shows without `verbose`. Default false. */
   readonly showsOneCounterexample?: boolean;
+  /** Set by an idle `--watch`: after its advice, `induct` tests the unrefuted lemmas and conjectures for longer. */
+  readonly testsFurther?: boolean;
   /** Set by a portfolio, with `keepGoing`: the checks that other strategies have found errors of. */
   readonly failed?: readonly string[];
   /** Set by a portfolio: the maximum number of steps of a walk. Default 100. */

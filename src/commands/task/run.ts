@@ -3,6 +3,7 @@ import { type Profile, summarize } from "../../analysis/profile/index.ts";
 import type { Reporter, StepProgress } from "../../semantics/verdict/report.ts";
 import type { Program } from "../../core/ir/ir.ts";
 import { Profiler } from "../../core/profile/index.ts";
+import type { AdviceLevel } from "../../proofs/task.ts";
 import type { Options } from "./options.ts";
 
 /** The options of a small search whose only purpose is to find some error. */
@@ -13,6 +14,7 @@ export type EngineOptions = Pick<Run, "budget" | "now"> & { readonly profiler?: 
 
 /** The context of a running command: its budget, reporter, clock and profiler. */
 export interface Run {
+  readonly advice: AdviceLevel;
   readonly crossCheck: boolean;
   /** Other engines work on the same problem, so this one may leave obligations undecided. */
   readonly isPartial: boolean;
@@ -36,6 +38,7 @@ export function begin(options: Options): Run {
   const budget = new Budget(options);
   let profiler: Profiler | undefined;
   return {
+    advice: options.advice ?? "full",
     crossCheck: options.crossCheck ?? true,
     isPartial: options.besideOthers === true,
     reporter: reporterOf(options),

@@ -59,13 +59,14 @@ export class DeferredWork {
     return this.#perform(this.#minimizations, all, (o) => o.answer === "fails" && isWanted(o));
   }
 
-  /** Decides the postponed obligations. One that the budget leaves undecided gets its reason. */
-  async decide(all: readonly Obligation[]): Promise<readonly Obligation[]> {
+  /** Decides the wanted ones among the postponed obligations. One that the budget leaves undecided gets its reason. */
+  async decide(all: readonly Obligation[], isWanted = (_: Obligation) => true): Promise<readonly Obligation[]> {
+    const isDue = (o: Obligation): boolean => o.reason === postponed && isWanted(o);
     // after a constraint that enumerates an infinite set, the encoding may lack steps
     const isExact = all.every((o) => o.reason !== infiniteSet || !o.conjunct.name.endsWith(evaluable("")));
-    const decided = await this.#perform(this.#decisions, all, (o) => isExact && o.reason === postponed);
+    const decided = await this.#perform(this.#decisions, all, (o) => isExact && isDue(o));
     const reason = this.options.budget.spent() ?? infiniteSet;
-    return decided.map((o) => (o.reason === postponed ? { ...o, reason } : o));
+    return decided.map((o) => (isDue(o) ? { ...o, reason } : o));
   }
 
   dispose(): void {

@@ -27,8 +27,8 @@ export type Replayed =
       readonly step: number;
       readonly reason: string;
       readonly undecided: boolean;
-      /** Next cannot be evaluated in the state before, so the step is neither confirmed nor refuted. */
-      readonly isStepUndefined?: boolean;
+      /** Init, Next or a constraint cannot be evaluated on the way, so the claim is neither confirmed nor refuted. */
+      readonly isObstructed?: boolean;
     };
 
 /** The values that a solver has chosen in one step. */
@@ -68,6 +68,8 @@ export const maxUnpinned = 64;
 const smallIntegers = Array.from({ length: 129 }, (_, i) => i - 64);
 
 type Truth = boolean | EvaluationError;
+
+type Refusal = Extract<Replayed, { readonly ok: false }>;
 
 class Replay {
   readonly #problem: Problem;
@@ -158,8 +160,8 @@ class Replay {
     // Init may assign values that it cannot compare, as in `x = 1 \/ x = "a"`
     const isIncomparable =
       typeof truth !== "boolean" && truth.diagnostic.limit !== true && !isUnlistable(truth.diagnostic);
-    const refused = refuse(0, `the first state is not an initial state${because(truth, tried)}`, truth, tried);
-    if (!isIncomparable || refused.ok) return refused;
+    const refused = refuseOnTheWay(0, "the first state is not an initial state", truth, tried);
+    if (!isIncomparable) return refused;
     let isWhole = true;
     const seek = (visit: Visit): void => {
       // Init may have far too many states to enumerate
@@ -183,8 +185,7 @@ class Replay {
     const successors = (visit: Visit): void => this.#evaluator.visitSuccessors(next, this.#values(i - 1), visit);
     if (typeof truth !== "boolean" && this.#isVisited(i, successors)) return null;
     const reason = `the step from state ${i} to state ${i + 1} is not a step of the next-state relation`;
-    const refused = refuse(i, reason + because(truth, tried), truth, tried);
-    return truth === false || refused.ok ? refused : { ...refused, isStepUndefined: true };
+    return refuseOnTheWay(i, reason, truth, tried);
   }
 
   #isVisited(i: number, enumerate: (visit: Visit) => void): boolean {
@@ -213,7 +214,7 @@ class Replay {
     for (const check of checksOf(this.#problem, "restriction", about)) {
       const tried = this.#witnesses(i);
       const truth = truthOf(this.#evaluator, check, state, next, tried);
-      if (truth !== true) return refuse(i, `${reason} ${check.name}${because(truth, tried)}`, truth, tried);
+      if (truth !== true) return refuseOnTheWay(i, `${reason} ${check.name}`, truth, tried);
     }
     return null;
   }
@@ -259,7 +260,7 @@ class Replay {
     });
     if (count > 0) return refuse(last, "the last state has a successor");
     return typeof truth !== "boolean"
-      ? refuse(last, `the successors of the last state cannot be enumerated${because(truth)}`, truth)
+      ? refuseOnTheWay(last, "the successors of the last state cannot be enumerated", truth)
       : { ok: true, diagnostic: null };
   }
 
@@ -306,8 +307,13 @@ function because(truth: Truth, tried: readonly Value[] = []): string {
   return isPartial(tried) ? ", for the sampled elements of infinite sets" : "";
 }
 
+/** Refuses a trace because of Init, Next or a constraint, which is false or undefined. */
+function refuseOnTheWay(step: number, reason: string, truth: Truth, tried: readonly Value[] = []): Refusal {
+  return { ...refuse(step, reason + because(truth, tried), truth, tried), isObstructed: typeof truth !== "boolean" };
+}
+
 /** `tried`: what stood for the elements of infinite sets. */
-function refuse(step: number, reason: string, truth?: Truth, tried: readonly Value[] = []): Replayed {
+function refuse(step: number, reason: string, truth?: Truth, tried: readonly Value[] = []): Refusal {
   const diagnostic = truth instanceof EvaluationError ? truth.diagnostic : null;
   const isLimit = diagnostic !== null && (diagnostic.limit === true || isUnlistable(diagnostic));
   return { ok: false, step, reason, undecided: isLimit || isPartial(tried) };

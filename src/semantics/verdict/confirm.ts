@@ -15,12 +15,12 @@ import { printValue } from "../../core/value/print.ts";
 export class ReplayRefused extends InternalError {
   readonly trace: Trace;
   /** See `Replayed`. */
-  readonly isStepUndefined: boolean;
-  constructor(message: string, trace: Trace, isStepUndefined = false) {
+  readonly isObstructed: boolean;
+  constructor(message: string, trace: Trace, isObstructed = false) {
     super(message);
     this.name = "ReplayRefused";
     this.trace = trace;
-    this.isStepUndefined = isStepUndefined;
+    this.isObstructed = isObstructed;
   }
 }
 
@@ -62,7 +62,7 @@ export function confirm(
     throw new ReplayRefused(
       `a counterexample of the symbolic engine does not replay: ${replayed.reason}\n${statesText(trace)}`,
       trace,
-      replayed.isStepUndefined,
+      replayed.isObstructed,
     );
   switch (claim.kind) {
     case "deadlock":
@@ -87,6 +87,24 @@ export function confirm(
         trace,
       };
     }
+  }
+}
+
+/** The reason of a query whose only counterexamples pass an undefined expression. */
+export const uncomputable = "it depends on a value that cannot be computed";
+
+/**
+ * Like `confirm`, for a trace whose source has not excluded the spec's other errors, as an obligation of an induction
+ * has not. Such a source may take one disjunct of Init or Next although another is undefined, or pass an undefined
+ * constraint. The replay meets that error first, so the result is `unknown`: the trace is no counterexample, and no
+ * evaluator is refuted. A search from Init has excluded these errors, so for it the same refusal is a bug.
+ */
+export function confirmUnlessObstructed(...counterexample: Parameters<typeof confirm>): Verdict {
+  try {
+    return confirm(...counterexample);
+  } catch (error) {
+    if (error instanceof ReplayRefused && error.isObstructed) return unknownVerdict(uncomputable, -1);
+    throw error;
   }
 }
 

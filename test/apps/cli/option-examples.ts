@@ -54,6 +54,9 @@ export const files: Readonly<Record<string, string>> = {
   "Huge.cfg": `${config} CONSTANT N = 3`,
   "Rises.tla":
     "---- MODULE Rises ----\nEXTENDS Integers\nVARIABLES x, y\nInit == x = 0 /\\ y = 0\nNext == x' = x + 1 /\\ y' = y + 1\nInv == x + y \\in Int\n====",
+  "Lock.tla":
+    "---- MODULE Lock ----\nCONSTANT P\nVARIABLE held\nInit == held = {}\nNext == \\E p \\in P : held' = {p}\nInv == held \\subseteq P\n====",
+  "Lock.cfg": "INIT Init NEXT Next INVARIANT Inv CONSTANT P = {a, b}",
   "Reads.tla": "---- MODULE Reads ----\nEXTENDS Json, IOUtils\n====",
   "t.itf.json": JSON.stringify({ vars: ["x", "y"], states: [0, 2, 3].map(state) }),
   "open.itf.json": JSON.stringify({ vars: ["x", "y", "N"], states: [{ ...state(0), N: 1 }] }),
@@ -118,6 +121,10 @@ export const examples: Readonly<Record<string, string>> = {
   "explore --require-complete": "| --no-deadlock --depth 1",
   "--max-size": "1 | @/Grows.tla --inv Short",
   "--safety": "Few",
+  "--focus": "Few | --inv Few",
+  "--focus-action": "Nothing",
+  "--advice": "none",
+  "prove --advice": "none | @/Lock.tla",
   "--cinit": "Choose | --config @/Open.cfg",
   "--no-deadlock": "",
   "--check-deadlock": "| --config @/Stops.cfg",

@@ -181,9 +181,9 @@ test.each<[string, Edit]>([
   expect(lemmaStatuses(await check(store, [edit]))).toEqual(["Weak false"]);
 });
 
-test("a further lemma is tested on the kept sample and as deep as before, and a false one is still found", async () => {
+test("a cached round tests a further lemma as far as a cold one, and a false one is still found", async () => {
   const store = new ResultStore();
-  const after = async (lemma: string, spent = 0): Promise<LemmaTest | undefined> => {
+  const walksFor = async (lemma: string, spent: number, kept = store): Promise<number | string | undefined> => {
     const edits: readonly Edit[] = [
       ["Max = 3", "Max = 1000000"],
       ["x \\in 0..9 /\\ y \\in 0..10", "x \\in 0..Max /\\ y \\in 0..Max"],
@@ -192,21 +192,16 @@ test("a further lemma is tested on the kept sample and as deep as before, and a 
     // the test gets a fifth of the work of the induction
     const work = [spent];
     const onProgress = (): void => spendSeconds(work.pop() ?? 0);
-    return (await check(store, edits, { onProgress })).details.induction?.lemmaTests?.at(-1);
+    const test: LemmaTest | undefined = (await check(kept, edits, { onProgress })).details.induction?.lemmaTests?.at(
+      -1,
+    );
+    return test?.status === "unrefuted" ? test.walks : test?.status;
   };
-  const first = await after("TRUE");
-  // the cached sample replaces the walks
-  const second = await after("y <= x + z * (1 - x)");
-  expect(first).toMatchObject({ status: "unrefuted", walks: expect.toSatisfy((n) => n > 0) });
-  expect(second).toMatchObject({ status: "unrefuted", walks: 0, states: expect.toSatisfy((n) => n > 100) });
-  expect(second).toHaveProperty(
-    "depth",
-    expect.toSatisfy((n) => n >= 10),
-  );
-  // after a costly induction, the test has more work than the sample was worth, so it takes walks again
-  const longer = await after("y <= x + z * (2 - x)", 4);
-  expect(longer).toMatchObject({ status: "unrefuted", walks: expect.toSatisfy((n) => n > 0) });
-  expect(await after("x # 20")).toMatchObject({ status: "false" });
+  const lemma = "y <= x + z * (1 - x)";
+  const cold = Number(await walksFor(lemma, 5, new ResultStore()));
+  await walksFor("TRUE", 5);
+  expect(await walksFor(lemma, 0)).toBeGreaterThan(0.9 * cold);
+  expect(await walksFor("x # 20", 0)).toBe("false");
 });
 
 test("an ASSUME that the solver has decided is decided again before a proof", async () => {

@@ -8,6 +8,7 @@ const coverGoals = ["actions", "pairs", "branches", "all"] as const;
 /** The values of `--solver`. */
 export const solvers = ["auto", "z3", "sat", "portfolio", "z3-native", "cvc5", "cadical", "kissat", "minisat"];
 const compileModes = ["auto", "always", "never"] as const;
+const adviceLevels = ["none", "basic", "full"] as const;
 const undefinedModes = ["error", "skip"] as const;
 const encodings = ["auto", "mixed", "bits", "integers"];
 
@@ -127,6 +128,27 @@ export const searchOptions = {
     default: "3",
     commands: ["induct"],
     read: (value) => ({ options: { maxSize: value.count(1) } }),
+  },
+  focus: {
+    value: "LEMMA",
+    text: "show the counterexample and the conjectures for this lemma instead of the first broken one",
+    commands: ["induct"],
+    read: (value) => ({ options: { focus: value.text } }),
+  },
+  "focus-action": {
+    value: "ACTION",
+    text: "show the counterexample and the conjectures for a failure under this action",
+    commands: ["induct"],
+    read: (value) => ({ options: { focusAction: value.text } }),
+  },
+  advice: {
+    value: "LEVEL",
+    text: "work after the verdict: no conjectures, supports or other sizes; only the short searches; or all",
+    default: "full",
+    choices: adviceLevels,
+    commands: ["induct", "prove"],
+    byCommand: { prove: { text: "work after the verdict: no other sizes, only the short searches, or all" } },
+    read: (value) => ({ options: { advice: value.choice(adviceLevels) } }),
   },
   compile: {
     value: "WHEN",

@@ -21,32 +21,42 @@ const maxConjunctLength = 300;
 /** Returns the counterexample that a failed induction shows first: a behaviour for a lemma that was refuted at once, or
  *  else a counterexample to induction. Those of a false lemma are left out, since no strengthening removes them all. */
 export function firstCounterexample(answer: Checked, induction: Induction, style: Style): readonly Section[] {
-  const refuted = falseLemmas(induction.lemmaTests).find(({ lemma }) => induction.first?.refuted.includes(lemma.name));
+  const refuted = falseLemmas(induction.lemmaTests).find(({ lemma }) => refutedFirst(induction).includes(lemma.name));
   if (refuted !== undefined) return behaviourSections(answer, refuted, style);
   const shown = firstShown(induction);
   return shown === undefined ? [] : obligationSections(answer, shown, induction, style);
 }
 
-function firstShown({ obligations, first }: Induction): Obligation | undefined {
+/** Returns the lemmas whose behaviour may come first: those that were refuted at once, within the user's focus. */
+const refutedFirst = ({ first }: Induction): readonly string[] =>
+  first?.refuted.filter((name) => name === (first.focused ?? name)) ?? [];
+
+function firstShown(induction: Induction): Obligation | undefined {
+  const { obligations, first } = induction;
   if (first === undefined) return obligations.find(({ counterexamples }) => counterexamples.length > 0);
-  return first.refuted.length > 0 ? undefined : obligations[first.target];
+  return refutedFirst(induction).length > 0 ? undefined : obligations[first.target];
 }
 
-/** Returns the counterexample at which the conjectures aim, if a behaviour was shown in its place. */
+/** Returns the counterexample that the conjectures aim at or the user has chosen, if a behaviour was shown in its place. */
 export function aimedCounterexample(answer: Checked, induction: Induction, style: Style): readonly Section[] {
   const shown = shownForConjectures(induction);
   return shown === undefined ? [] : obligationSections(answer, shown, induction, style);
 }
 
-function shownForConjectures({ obligations, first, suggestions }: Induction): Obligation | undefined {
-  const isNeeded = first !== undefined && first.refuted.length > 0 && (suggestions?.lemmas.length ?? 0) > 0;
-  return isNeeded ? obligations[first.target] : undefined;
+function shownForConjectures(induction: Induction): Obligation | undefined {
+  const { obligations, first, suggestions } = induction;
+  const target = obligations[first?.target ?? -1];
+  // for a failure in Init, the behaviour is the counterexample
+  const isChosen = first?.focused !== undefined && target.kind !== "initiation";
+  return refutedFirst(induction).length > 0 && (isChosen || (suggestions?.lemmas.length ?? 0) > 0) ? target : undefined;
 }
 
 /** Returns the counterexamples that follow the conjectures: a behaviour if only the searches have found a false lemma,
  *  and the counterexample that `--explain` is about. */
 export function laterCounterexamples(answer: Checked, induction: Induction, style: Style): readonly Section[] {
-  const refuted = induction.first?.refuted.length === 0 ? falseLemmas(induction.lemmaTests).slice(0, 1) : [];
+  const { first, lemmaTests } = induction;
+  const wanted = falseLemmas(lemmaTests).filter(({ lemma }) => lemma.name === (first?.focused ?? lemma.name));
+  const refuted = first !== undefined && refutedFirst(induction).length === 0 ? wanted.slice(0, 1) : [];
   const shown = firstShown(induction) ?? shownForConjectures(induction);
   const explained = induction.obligations.filter(
     (obligation) => isExplained(answer, obligation) && obligation !== shown && obligation.kind !== "initiation",

@@ -15,10 +15,15 @@ export function sampledError(problem: Problem): Counterexample | null {
   const [first] = sampleOf(problem)
     .walks.flatMap((walk) => errorIn(walk, problem, probe) ?? [])
     .sort((a, b) => a.states.length - b.states.length);
-  if (first === undefined) return null;
-  const trace = { variables: problem.program.variables.map(({ name }) => name), states: first.states };
+  return first === undefined ? null : replayedWalk(problem, first.states, first.claim);
+}
+
+/** Returns the counterexample that a sampled walk is claimed to be. Returns null if its replay is costly, meets another
+ *  error first, or depends on more than the states. No encoding has produced the walk, so a refusal refutes none. */
+export function replayedWalk(problem: Problem, states: Walk["states"], claim: Wrong): Counterexample | null {
+  const trace = { variables: problem.program.variables.map(({ name }) => name), states };
   try {
-    const verdict = abandonAfter(tuning.prove.errors.replay, () => confirm(problem, trace, first.claim));
+    const verdict = abandonAfter(tuning.prove.errors.replay, () => confirm(problem, trace, claim));
     return verdict !== undefined && isCounterexample(verdict) ? verdict : null;
   } catch (error) {
     if (error instanceof ReplayRefused) return null;

@@ -1,5 +1,5 @@
-import type { Diagnostic } from "../../../core/diagnostic/index.ts";
-import { bugWarning } from "../../task/bug-warning.ts";
+import type { Diagnostic } from "../../core/diagnostic/index.ts";
+import { bugWarning } from "./bug-warning.ts";
 
 /** Runs a search for goals or advice, or along hints, which must not cost the main answer. A value that outgrows
  *  the runtime only ends the search. A bug becomes a `bugWarning`, except in tests. */
