@@ -1,3 +1,4 @@
+import { spendOnInteger, spendOnText } from "../../../src/core/value/sizes.ts";
 import { spend, ticks } from "../../../src/runtime/index.ts";
 import { invariant } from "../../../src/base/invariant.ts";
 import { FALSE, TRUE, type Term, type TermTable } from "../../../src/solver/term/term-table.ts";
@@ -65,6 +66,8 @@ export class SymTable {
   ground(value: Value): Ground {
     spend(ticks.symbolicValue);
     if (typeof value !== "object" || value.kind === "model") {
+      if (typeof value === "string") spendOnText(value.length);
+      if (typeof value === "bigint") spendOnInteger(value);
       const known = this.#scalars.get(value);
       if (known !== undefined) return known;
       const made: Ground = { kind: "ground", id: this.#count++, value };
