@@ -4,3 +4,4 @@ export const defaultMegabytes = (): number => 2048;
 export const heapOfWorker = defaultMegabytes;
 export const heapForHelper = defaultMegabytes;
 export const residentHeadroom = (): number => Infinity;
+export const isShortOfMemory = (): boolean => false;

@@ -1,4 +1,5 @@
 import { totalmem } from "node:os";
+import { getHeapSpaceStatistics, getHeapStatistics } from "node:v8";
 import { getEnvironmentData, resourceLimits, setEnvironmentData } from "node:worker_threads";
 import { memoryLimit } from "../base/platform.node.ts";
 import { tuning } from "./tuning.ts";
@@ -77,4 +78,14 @@ export function residentHeadroom(): number {
   const [limits, hasZ3] = [getEnvironmentData(limitKey), getEnvironmentData(z3Flag)];
   if (!Array.isArray(limits) || !(hasZ3 instanceof Int32Array)) return Infinity;
   return limits[0] + limits[1] * Atomics.load(hasZ3, 0) - process.memoryUsage.rss() / 2 ** 20;
+}
+
+/** Whether optional work should end before it fills this thread's heap, or the memory of the process. Garbage counts too,
+ *  but V8 collects it when it has taken half of the room that the live objects leave. */
+export function isShortOfMemory(): boolean {
+  const { fullHeap, minHeadroom } = tuning.memory;
+  const limit = resourceLimits.maxOldGenerationSizeMb ?? getHeapStatistics().heap_size_limit / 2 ** 20;
+  const old = getHeapSpaceStatistics().filter(({ space_name }) => !space_name.startsWith("new"));
+  const used = old.reduce((sum, { space_used_size }) => sum + space_used_size, 0) / 2 ** 20;
+  return used > fullHeap * limit || residentHeadroom() < 2 * minHeadroom;
 }

@@ -130,6 +130,9 @@ async function searchWithStorage(
   });
   const qualified = skipChecks(withMissedStates(await withShorterLasso(problem, report, seed, run), gap), skipped);
   const search = { ...notes.addedTo(report.details.search), whole: isExhaustive(report, verdictsOf(qualified)) };
+  // a worker builds the sample when it sends its result, so the verdict goes first
+  if (grant !== undefined && search.sample !== undefined)
+    emit(reported(qualified, { search: { ...search, sample: undefined } }));
   if (options.graph !== true) return reported(qualified, { search });
   const graph = await (await import("./state-graph.ts")).drawnGraph(problem, verdictOf(qualified));
   const graphWarnings = graph.isWhole ? [] : [runDiagnostic("W781", { states: graph.states.states.length }, noSpan)];

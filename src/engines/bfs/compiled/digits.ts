@@ -11,7 +11,7 @@ import { functionOfSorted, makeInteger, setOfSorted } from "../../../core/value/
 import { domainList, isFunction, isInteger, rangeList, type Value } from "../../../core/value/index.ts";
 import { spend, ticks, tuning } from "../../../runtime/index.ts";
 import type { State } from "../../shared/states/expander.ts";
-import { NoCircuit } from "./failures.ts";
+import { type NoCircuit, Outgrown } from "./failures.ts";
 
 /** The element of a set of digits that makes the number negative. */
 export const signDigit = -1;
@@ -26,7 +26,7 @@ export interface PositionTree {
 export const stepOf = (key: Value): string | null => (typeof key === "string" ? key : null);
 
 /** The search has to start again, with these further wide positions. */
-export class NeedsDigits extends NoCircuit {
+export class NeedsDigits extends Outgrown {
   readonly positions: readonly WidePosition[];
 
   constructor(variable: Variable, positions: readonly WidePosition[]) {
@@ -37,7 +37,7 @@ export class NeedsDigits extends NoCircuit {
 }
 
 export const tooManyValues = ({ name, span }: Variable): NoCircuit =>
-  new NoCircuit(`${name} has too many values`, { span, remedy: "bound it, or use smaller constants" });
+  new Outgrown(`${name} has too many values`, { span, remedy: "bound it, or use smaller constants" });
 
 /** Returns the failure for domains that have outgrown their limits in a variable. If integers are the cause, the other
  *  slots with many integers change their form too, since they would soon follow. */

@@ -19,6 +19,9 @@ export class Exhausted extends NoCircuit {
   }
 }
 
+/** The values of a variable do not fit the features. */
+export class Outgrown extends NoCircuit {}
+
 /** The platform cannot run the kernel, perhaps only for now. */
 export class Unavailable extends NoCircuit {}
 

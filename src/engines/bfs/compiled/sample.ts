@@ -7,16 +7,36 @@ import { evaluatedParts, reachable } from "../../../core/ir/reachable.ts";
 import type { CircuitSample } from "../../../core/trace/hint-path.ts";
 import { hashValue } from "../../../core/value/hash.ts";
 import { sameState } from "../../../core/value/state-map.ts";
-import { abandonAfter, tuning, type WorkLimit, workwatch } from "../../../runtime/index.ts";
+import { abandonAfter, optionalBytes, tuning, uncounted, type WorkLimit, workwatch } from "../../../runtime/index.ts";
 import type { State } from "../../shared/states/expander.ts";
 import { fromHintValue, toHintValue } from "../../shared/states/hint-value.ts";
 import type { Features, Row } from "./features.ts";
 
 type StoredState = CircuitSample["states"][number];
 
-/** Returns the first initial state, the witnesses of a circuit, and further states until they have all features. */
-export function sampleOf(problem: Problem, features: Features, witnesses: readonly Row[]): CircuitSample {
-  const { view } = features;
+/** Returns the sample of a search that has ended. Its states are built when they are first read, which follows the verdict. */
+export function sampleOf(
+  problem: Problem,
+  features: Features,
+  witnesses: readonly Row[],
+  memoryBytes: number,
+): CircuitSample {
+  let states: readonly StoredState[] | undefined;
+  return {
+    variables: namesOf(problem.program),
+    constants: hashOfConstants(problem),
+    wide: features.view.widePositions,
+    get states() {
+      states ??= uncounted(() => storedStates(features, witnesses, memoryBytes));
+      return states;
+    },
+  };
+}
+
+/** Returns the first initial state, the witnesses of a circuit, and further states until they have all features, as far as
+ *  the limit allows: a stored state shares no part with another. */
+function storedStates(features: Features, witnesses: readonly Row[], memoryBytes: number): readonly StoredState[] {
+  const { maxKept, writing } = tuning.compiled.sample;
   const covered = new Set(witnesses.flat());
   // a later state usually has more of the features
   const others = features.wideners.toReversed().filter((row) => {
@@ -24,13 +44,12 @@ export function sampleOf(problem: Problem, features: Features, witnesses: readon
     for (const feature of row) covered.add(feature);
     return covered.size > size;
   });
-  const rows = [[], ...witnesses, ...others].slice(0, tuning.compiled.sample.maxKept);
-  return {
-    variables: namesOf(problem.program),
-    constants: hashOfConstants(problem),
-    wide: view.widePositions,
-    states: rows.map((row) => view.restrict(features.decode(row)).map((value) => toHintValue(value))),
-  };
+  const states: StoredState[] = [];
+  abandonAfter({ seconds: writing, bytes: optionalBytes(memoryBytes) }, () => {
+    for (const row of [[], ...witnesses, ...others].slice(0, maxKept))
+      states.push(features.view.restrict(features.decode(row)).map((value) => toHintValue(value)));
+  });
+  return states;
 }
 
 const namesOf = ({ variables }: Program): readonly string[] => variables.map(({ name }) => name);

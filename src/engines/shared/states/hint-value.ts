@@ -13,8 +13,10 @@ export function toHintValue(value: Value, nesting = 0): HintValue {
   if (typeof value === "bigint") return ["integer", String(value)];
   if (typeof value !== "object") return value;
   if (value.kind === "model") return ["model", value.name];
-  spend(ticks.element);
-  const convert = (parts: readonly Value[]): HintValue[] => parts.map((part) => toHintValue(part, nesting + 1));
+  const convert = (parts: readonly Value[]): HintValue[] => {
+    spend((1 + parts.length) * ticks.element);
+    return parts.map((part) => toHintValue(part, nesting + 1));
+  };
   if (value.kind === "set" || value.kind === "tuple") return [value.kind, convert(value.elements)];
   return ["function", convert(domainList(value)), convert(rangeList(value))];
 }
