@@ -8,7 +8,7 @@ import type { Problem } from "../../core/ir/ir.ts";
 import { runDiagnostic } from "./catalogue.ts";
 import type { Model } from "../../frontend/model/index.ts";
 import { deadlineIn, interrupts, tuning } from "../../runtime/index.ts";
-import { CannotResume, type Checkpoint, type Checkpoints } from "../../engines/bfs/disk/checkpoint.ts";
+import { CannotResume, type Checkpoint, type Checkpoints, totalsOf } from "../../engines/bfs/disk/checkpoint.ts";
 import { canSpill, DiskFolder } from "../../engines/bfs/disk/disk-folder.node.ts";
 import { DiskFailure } from "../../engines/bfs/disk/disk.ts";
 import { withDiskErrors } from "../../engines/bfs/disk/file-access.node.ts";
@@ -83,7 +83,7 @@ function openFolder(search: Search): Storage {
   const unlock = lockFolder(folder);
   try {
     if (resume === false) disk.clear();
-    const manifest = readManifest(folder, model);
+    const manifest = resume === false ? null : readManifest(folder, model);
     if (manifest === null && resume === true) throw new CannotResume("it holds no checkpoint");
     // Format 1 treated `Guess` as CHOOSE. The states of such a checkpoint are reachable, but others are missing.
     const lacksGuesses = manifest?.search.fingerprints === "legacy" && guessesFreely(model.request, problem);
@@ -96,9 +96,12 @@ function openFolder(search: Search): Storage {
     const diagnostics = manifest === null ? [] : warningsAbout(manifest, folder);
     const close = (isFinished: boolean): boolean =>
       cleanUp(disk, request, () => {
-        if (isFinished) disk.clear();
-        disk.close();
-        withDiskErrors(folder, unlock);
+        try {
+          if (isFinished) disk.clear();
+          disk.close();
+        } finally {
+          withDiskErrors(folder, unlock);
+        }
       });
     const gap = lacksGuesses ? missingGuessesReason : undefined;
     return { problem: recordingDataFiles(problem, checkpoints.dataFiles), diagnostics, disk, checkpoints, close, gap };
@@ -128,12 +131,24 @@ function checkpointsIn({ model, problem, request, folder, disk }: Search, manife
     latest = search;
     for (const file of search === null ? [] : describingFiles(search.files)) disk.remove(file); // once it is replaced
   };
+  let outgrown = saved?.outgrown;
+  const retire = (search: Checkpoint | undefined): void => {
+    outgrown = search;
+    for (const file of search === undefined ? [] : filesOf(search)) disk.remove(file); // once it is passed
+  };
   hold(saved);
+  retire(outgrown);
+  const keepUntilPassed = (): void => {
+    if (latest?.fingerprints === "features" && outgrown === undefined) retire(latest);
+  };
   const discardCompiled = (): void => {
+    outgrown = undefined;
     if (latest?.fingerprints === "features") disk.discardCheckpoint();
   };
   const save = (write: () => Checkpoint): void => {
-    const search = write();
+    const written = write();
+    if (totalsOf(written).expanded >= totalsOf(outgrown).expanded) outgrown = undefined;
+    const search = { ...written, outgrown };
     const text = manifestText({ builds, model: identify(model, problem, request, dataFiles), search }, model);
     disk.commit(text, filesOf(search));
     hold(search);
@@ -144,7 +159,7 @@ function checkpointsIn({ model, problem, request, folder, disk }: Search, manife
     if (interrupts("checkpoint")) nextSave = deadlineIn(0);
     return nextSave.expired();
   };
-  return { disk, dataFiles, saved, isDue, resumed, save, discardCompiled };
+  return { disk, dataFiles, saved, isDue, resumed, save, keepUntilPassed, discardCompiled };
 }
 
 function warningsAbout({ builds, search }: Manifest, folder: string): readonly Diagnostic[] {

@@ -79,7 +79,7 @@ function faultIn(answer: Checked, reference: Checked, one: Case, call: Call): st
   if (crash !== undefined) return crash.message;
   const isDisturbed = call.cut !== null || fatalPoints.some((point) => rateOf(point, call.seed) > 0);
   if (verdict.kind === "error") {
-    const [{ code, message }] = verdict.diagnostics;
+    const [{ code, message }] = verdict.diagnostics.filter(({ severity }) => severity === "error");
     const isRefusal =
       code === "E781" ? one.calls.some(({ seed }) => rateOf("file", seed) > 0) : message.includes("beyond the bound");
     return isRefusal || (one.command !== "explore" && code !== "E780") ? null : `${code}: ${message}`;

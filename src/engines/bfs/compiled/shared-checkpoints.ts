@@ -27,8 +27,10 @@ export class SharedCheckpoints {
     };
   }
 
-  /** Lets the next leader replace the checkpoint, whose search would fail again. */
+  /** Lets the next leader replace the checkpoint, whose search would fail again. Otherwise a series of short runs would never
+   *  get further. */
   abandon(): void {
     this.#expanded = 0;
+    this.#checkpoints.keepUntilPassed();
   }
 }

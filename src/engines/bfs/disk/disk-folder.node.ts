@@ -3,21 +3,13 @@
 import fs from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { replaceFile } from "../../../base/platform.node.ts";
+import { freeBytes, replaceFile } from "../../../base/platform.node.ts";
 import { formatCount } from "../../../base/format-count.ts";
 import { noteLeftover } from "../../../base/leftover.ts";
-import { interrupts, tuning } from "../../../runtime/index.ts";
+import { tuning } from "../../../runtime/index.ts";
+import { Deletions } from "./deletions.node.ts";
 import { type Disk, DiskFailure, type FileKind, type StoredFile } from "./disk.ts";
-import {
-  withDiskErrors,
-  digestOf,
-  fillFile,
-  injectedError,
-  newHash,
-  openFile,
-  systemCode,
-  withFile,
-} from "./file-access.node.ts";
+import { withDiskErrors, digestOf, fillFile, newHash, openFile, systemCode, withFile } from "./file-access.node.ts";
 
 /** The file that describes a checkpoint and lists its other files. */
 export const manifestName = "talus-checkpoint.json";
@@ -43,6 +35,7 @@ export class DiskFolder implements Disk {
   #checkpointFiles: ReadonlySet<string> = new Set();
   /** Those among them that no search needs any more. Each search of a race keeps its files when the other saves. */
   readonly #released = new Set<string>();
+  readonly #deletions = new Deletions();
   /** The random start of this run's file names. A counter, `#written`, follows it. */
   #prefix: string | undefined;
   #written = 0;
@@ -87,12 +80,14 @@ export class DiskFolder implements Disk {
     return new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length);
   }
 
-  remove({ name }: Pick<StoredFile, "name">): void {
+  /** `after` is the path of a file that must go first. */
+  remove({ name }: Pick<StoredFile, "name">, after?: string): void {
     if (this.#checkpointFiles.has(name)) return void this.#released.add(name);
     this.#released.delete(name);
-    withDiskErrors(this.#folder, () => deleteFile(join(this.#folder, name)));
-    this.#bytes -= this.#sizes.get(name) ?? 0;
+    const bytes = this.#sizes.get(name);
+    if (bytes === undefined && this.#deletions.has(join(this.#folder, name))) return;
     this.#sizes.delete(name);
+    this.#deletions.add(join(this.#folder, name), () => this.#freed(bytes ?? 0), after);
   }
 
   /** Takes ownership of the files of a checkpoint, and removes all other files that a killed run has left. */
@@ -111,6 +106,7 @@ export class DiskFolder implements Disk {
       for (const file of [...files, draft]) if (!old.has(file.name)) withFile(this.pathOf(file), "r+", fs.fsyncSync);
       syncFolder(folder);
       replaceFile(this.pathOf(draft), join(folder, manifestName));
+      this.#deletions.cancel(join(folder, manifestName));
       this.#checkpointFiles = new Set(files.map(({ name }) => name));
       syncFolder(folder);
     });
@@ -129,16 +125,19 @@ export class DiskFolder implements Disk {
     return this.#checkpointFiles.size > 0;
   }
 
-  /** Removes all files, including the checkpoint. */
+  /** Removes all files, including the checkpoint. That stays whole for as long as its manifest cannot be deleted. */
   clear(): void {
+    const saved = this.#checkpointFiles;
     this.#checkpointFiles = new Set();
     if ("folder" in this.#location) this.remove({ name: manifestName });
-    for (const name of this.#sizes.keys()) this.remove({ name });
+    for (const name of this.#sizes.keys())
+      this.remove({ name }, saved.has(name) ? join(this.#folder, manifestName) : undefined);
   }
 
-  /** Removes everything but the checkpoint. */
+  /** Removes everything but the checkpoint. Throws `DiskFailure` if a file remains. */
   close(): void {
     for (const name of this.#sizes.keys()) this.remove({ name });
+    this.#deletions.finish();
     const path = this.#path;
     if (path === undefined) return;
     withDiskErrors(path, () => fs.rmSync(path, { recursive: true, force: true }));
@@ -154,8 +153,9 @@ export class DiskFolder implements Disk {
   /** The maximum number of bytes. By default it is a share of the space that is free at the first use. */
   get #limit(): number {
     if (this.#maxBytes !== undefined) return this.#maxBytes;
-    const { bavail, bsize } = withDiskErrors(this.#folder, () => fs.statfsSync(this.#folder));
-    this.#maxBytes = (this.#bytes + bavail * bsize) * tuning.disk.defaultShare;
+    const folder = this.#folder;
+    const free = withDiskErrors(folder, () => freeBytes(folder, fs.statfsSync(folder)));
+    this.#maxBytes = (this.#bytes + free) * tuning.disk.defaultShare;
     return this.#maxBytes;
   }
 
@@ -164,6 +164,7 @@ export class DiskFolder implements Disk {
     this.#prefix ??= `talus-${crypto.randomUUID().slice(0, 8)}`;
     const name = `${this.#prefix}-${this.#written++}.${extension}`;
     const claim = (bytes: number): void => {
+      if (this.#bytes + bytes > this.#limit) this.#deletions.retry();
       if (this.#bytes + bytes > this.#limit)
         throw new DiskFailure(`the disk limit of ${megabytes(this.#limit)} was reached in ${this.#folder}`);
       this.#addSize(name, bytes);
@@ -177,17 +178,16 @@ export class DiskFolder implements Disk {
     return name;
   }
 
+  #freed(bytes: number): void {
+    this.#bytes -= bytes;
+  }
+
   /** Adds bytes to the recorded size of a file. */
   #addSize(name: string, bytes: number): void {
     this.#sizes.set(name, (this.#sizes.get(name) ?? 0) + bytes);
     this.#bytes += bytes;
     this.peakBytes = Math.max(this.peakBytes, this.#bytes);
   }
-}
-
-function deleteFile(path: string): void {
-  if (interrupts("deletion")) throw injectedError("EBUSY");
-  fs.rmSync(path, { force: true });
 }
 
 const megabytes = (bytes: number): string => `${formatCount(Math.round(bytes / 2 ** 20))} MB`;

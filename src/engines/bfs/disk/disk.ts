@@ -20,7 +20,7 @@ export interface OpenFile {
   close(): void;
 }
 
-/** The folder that a search spills to. All methods throw `DiskFailure`. */
+/** The folder that a search spills to. All methods throw `DiskFailure`, but a failed deletion is tried again later. */
 export interface Disk {
   /** The peak disk usage, in bytes. */
   readonly peakBytes: number;

@@ -21,8 +21,9 @@ export const describingFiles = ({ values, features }: Checkpoint["files"]): read
   features === undefined ? [values] : [values, features];
 
 /** Returns all files of a checkpoint except its manifest. */
-export function filesOf({ files }: Checkpoint): readonly StoredFile[] {
-  return [...files.links, ...files.current, ...files.next, ...describingFiles(files)];
+export function filesOf({ files, outgrown }: Checkpoint): readonly StoredFile[] {
+  const earlier = outgrown === undefined ? [] : filesOf(outgrown);
+  return [...files.links, ...files.current, ...files.next, ...describingFiles(files), ...earlier];
 }
 
 /** Returns the JSON of a manifest. Its spans have module names instead of paths, so the spec can be moved. */

@@ -14,6 +14,7 @@ import { InvariantTasks } from "../../../../src/engines/bfs/threads/rounds/invar
 import { diskHost } from "../../../../src/frontend/model/disk-host.ts";
 import type { Model } from "../../../../src/frontend/model/index.ts";
 import { readModel } from "../../../../src/frontend/model/read-model.ts";
+import { Budget } from "../../../../src/runtime/index.ts";
 import { Judge } from "../../../../src/semantics/evaluator/index.ts";
 import { explore } from "../../../commands/portfolio/alone.ts";
 import { type Overrides, withTuning } from "../../../override-tuning.ts";
@@ -80,10 +81,10 @@ test.each([
   [
     "after it, and the search starts again",
     3,
-    ["The resumed search starts again from Init: next has too many values."],
+    ["The resumed search starts again from Init: held has too many values."],
   ],
 ])("integers become wide %s", async (_, depth, restarts) => {
-  const [model, narrow, notes] = [tickets("", 8), { "compiled.maxLabels": 6 }, [] as string[]];
+  const [model, narrow, notes] = [tickets("", 12), { "compiled.maxLabels": 6 }, [] as string[]];
   const checkpointFolder = await savedAt(model, depth, narrow);
   const resumed = await run(model, { checkpointFolder, onNote: (text) => notes.push(text) }, narrow);
   expect(resultOf(resumed)).toEqual(await uninterrupted(model));
@@ -92,7 +93,7 @@ test.each([
 });
 
 test("the interpreter answers if a resumed search outgrows its circuits", async () => {
-  const [model, narrow] = [tickets("", 8), { "compiled.maxLabels": 8, "compiled.digits.restarts": 0 }];
+  const [model, narrow] = [tickets("", 14), { "compiled.maxLabels": 8, "compiled.digits.restarts": 0 }];
   const resumed = await run(model, { checkpointFolder: await savedAt(model, 2, narrow) }, narrow);
   expect([resultOf(resumed), resumed.stats.compiledStates]).toEqual([await uninterrupted(model), undefined]);
 });
@@ -309,4 +310,73 @@ test("a stored checkpoint of a compiled search resumes", async () => {
   const warnings = answer.warnings.filter(({ code }) => code !== "W783");
   expect(resultOf({ ...answer, warnings })).toEqual(await uninterrupted(model));
   expect(answer.stats.resumedStates).toBeGreaterThan(10);
+});
+
+const paths = (): Model =>
+  modelOfLines(
+    [
+      "VARIABLES path, n",
+      'Init == path = "" /\\ n = 0',
+      String.raw`Next == n < 7 /\ n' = n + 1 /\ \E side \in {"l", "r"} : path' = path \o side`,
+    ],
+    "INIT Init NEXT Next CHECK_DEADLOCK FALSE",
+  );
+
+const fewLabels: Overrides = { "compiled.maxLabels": 16, "compiled.walks.maxSteps": 200 };
+
+test("strings that outgrow the compiler do not refuse a checkpoint", async () => {
+  const resumed = await run(paths(), { checkpointFolder: await savedAt(paths(), 2, fewLabels) }, fewLabels);
+  expect(resultOf(resumed)).toEqual(await uninterrupted(paths()));
+});
+
+test("a search that starts again keeps the old files until it has passed them, also in later runs", async () => {
+  const checkpointFolder = await savedAt(paths(), 3, fewLabels);
+  const old = fs.readdirSync(checkpointFolder).filter((name) => name !== manifest);
+  const saves: (readonly [isBehind: boolean, hasOld: boolean])[] = [];
+  const onCheckpoint: ExploreOptions["onCheckpoint"] = ({ distinct, queue }) => {
+    if (fingerprintsIn(checkpointFolder) === "features") return;
+    saves.push([distinct - queue < 7, old.every((name) => fs.existsSync(join(checkpointFolder, name)))]);
+  };
+  // the interpreter stops after its first state
+  let hasRestarted = false;
+  const onNote = (text: string): void => {
+    hasRestarted ||= text.includes("starts again");
+  };
+  const due = vi.spyOn(Budget.prototype, "due", "get").mockReturnValue(true);
+  const spent = vi.spyOn(Budget.prototype, "spent").mockImplementation(() => (hasRestarted ? "interrupted" : null));
+  onTestFinished(() => void vi.restoreAllMocks());
+  await run(paths(), { checkpointFolder, onCheckpoint, onNote }, fewLabels);
+  for (const spy of [due, spent]) spy.mockRestore();
+  await run(paths(), { checkpointFolder, checkpointSeconds: 0, onCheckpoint }, fewLabels);
+  expect(new Set(saves.map(String))).toEqual(new Set(["true,true", "false,false"]));
+  expect(fs.readdirSync(checkpointFolder)).toEqual([]);
+});
+
+test("values that only the walks meet do not restart a resumed search", async () => {
+  const model = modelOfLines(
+    [
+      "VARIABLES c, clock",
+      String.raw`Init == c = [i \in 1..3 |-> 0] /\ clock = 0`,
+      String.raw`Next == \E i \in 1..3 : c' = [c EXCEPT ![i] = (@ + 1) % 4] /\ clock' = clock + 1`,
+      "View == c",
+    ],
+    "INIT Init NEXT Next VIEW View",
+  );
+  const notes: string[] = [];
+  const options = { checkpointFolder: await savedAt(model, 7, fewLabels), onNote: (text: string) => notes.push(text) };
+  expect(resultOf(await run(model, options, fewLabels))).toEqual(await uninterrupted(model));
+  expect(notes.filter((text) => text.includes("again"))).toEqual([]);
+});
+
+test.each(["never", "always"] as const)('TLCGet("stats").initial survives resuming (compile: %s)', async (compile) => {
+  const lines = [
+    "VARIABLE x",
+    "Init == x \\in 0..2",
+    "Next == x' = (x + 3) % 30",
+    'Post == TLCGet("stats").initial = 3',
+  ];
+  const [model, checkpointFolder] = [modelOfLines(lines, "INIT Init NEXT Next POSTCONDITION Post"), scratchFolder()];
+  await run(model, { checkpointFolder, depth: 2, compile });
+  const { verdict, stats } = await run(model, { checkpointFolder, compile });
+  expect([verdict.kind, stats.resumedStates]).toEqual(["holds", 9]);
 });
