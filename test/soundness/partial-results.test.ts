@@ -32,7 +32,7 @@ test("a search for several errors emits the first one", async () => {
 
 test("an induction emits its obligations so far, and keeps its first failure", async () => {
   const codes = await draftsOf((options) => induct(model, { ...options, candidate: ["Safe"] }));
-  expect(codes.join()).toMatch(/^20(,12)+$/);
+  expect(codes.join()).toMatch(/^(20,)+12(,12)+$/);
 });
 
 test("a partial sweep never holds, and a later combination's draft does not hide a violation", async () => {

@@ -8,7 +8,7 @@ import { toText } from "./text/to-text.ts";
 import { pageOfCounterexample, pageOfTrace, type TracePage } from "./trace-page.ts";
 import { problemOfObligation } from "../induct/problem-of-obligation.ts";
 import type { Problem } from "../../core/ir/ir.ts";
-import { describe, type Obligation, statusOf } from "../../proofs/induction/obligation.ts";
+import { describe, lacksSupport, type Obligation, statusOf } from "../../proofs/induction/obligation.ts";
 import { type ProofTable, proofTable } from "./proof-table.ts";
 import { version } from "./version.ts";
 import { headline } from "../answer/headline.ts";
@@ -108,6 +108,8 @@ export interface ProofPage {
 
 /** An obligation on the page. */
 export interface ProofCell extends Pick<Obligation, "reason" | "size" | "support" | "isCached"> {
+  /** It holds, and the search for its support has not finished. */
+  readonly lacksSupport?: boolean;
   readonly text: string;
   readonly status: ReturnType<typeof statusOf>;
   /** The index of its first counterexample in the page's `counterexamples`. */
@@ -131,7 +133,8 @@ function proofPage(answer: Checked, induction: Induction, counterexamples: reado
     const { reason, size, support, isCached } = obligation;
     const counterexample = owners.includes(obligation) ? owners.indexOf(obligation) : null;
     const text = describe(obligation, induction.candidate.name);
-    return { text, status: statusOf(obligation), reason, size, support, isCached, counterexample };
+    const unknown = induction.length === 1 && lacksSupport(obligation) && { lacksSupport: true };
+    return { text, status: statusOf(obligation), reason, size, support, isCached, counterexample, ...unknown };
   };
   const { columns, rows, others } = proofTable(induction);
   const [finding, ...rest] = toText(answer, { color: false, width: 120 }).split("\n");

@@ -5,7 +5,7 @@ import { remember } from "../../base/remember.ts";
 import type { Span } from "../../base/span.ts";
 import { innerPaths } from "../../analysis/explain/index.ts";
 import { describePlace, diagnosticToJson, type Sources } from "../../core/diagnostic/index.ts";
-import { describe, isImplication, statusOf, unfinished } from "../../proofs/induction/obligation.ts";
+import { describe, isImplication, lacksSupport, statusOf, unfinished } from "../../proofs/induction/obligation.ts";
 import type { FailingConjunct } from "../../semantics/replay/index.ts";
 import { statusOfUncovered, whyNotFound } from "../answer/uncovered.ts";
 import { restrictionText } from "../../semantics/verdict/restriction.ts";
@@ -239,6 +239,9 @@ function detailFields({ details, model }: Checked): Partial<Report> {
     ...(induction?.addedInvariants && { addedInvariants: induction.addedInvariants }),
     ...(induction?.suggestions === undefined ? {} : { suggestions: suggestionsJson(induction.suggestions) }),
     ...(induction?.unneeded?.length ? { unneeded: induction.unneeded } : {}),
+    ...(induction?.length === 1 && induction.obligations.some(lacksSupport)
+      ? { unknownSupports: induction.obligations.filter(lacksSupport).length }
+      : {}),
     ...(explanation === undefined || "refused" in explanation
       ? {}
       : { explanation: explanationJson(explanation.explained, explanation.choices, sources) }),

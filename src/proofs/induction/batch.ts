@@ -13,7 +13,16 @@ import type { ClauseProver } from "./clause-prover.ts";
 import { type Claim, type Decided, decide } from "./decide.ts";
 import type { Query } from "./finite-support.ts";
 import type { InductionContext } from "./induction.ts";
-import { describe, fromCache, keyOf, leftToOthers, type Obligation, postponed, undecided } from "./obligation.ts";
+import {
+  describe,
+  fromCache,
+  keyOf,
+  leftToOthers,
+  notReached,
+  type Obligation,
+  postponed,
+  undecided,
+} from "./obligation.ts";
 import { passesThrough } from "./passes-through.ts";
 import { type Refutable, refute, type RefuteOptions } from "./refute.ts";
 
@@ -56,6 +65,8 @@ export class Batch {
   /** Gives the witness with the assertions of this batch, also after the induction has gone on. */
   readonly #witness: () => Promise<Solver>;
   readonly #unminimized = new Map<Asked, Obligation>();
+  /** The results that are known before their turn. */
+  readonly #early = new Map<Asked, Obligation>();
   /** Whether the path enumerates no infinite set. */
   #isFinite: boolean | undefined;
 
@@ -70,7 +81,9 @@ export class Batch {
     const known = new Map<Asked, Obligation>();
     for (const one of own) {
       const result = await this.#withoutSearch(one);
-      if (result !== null) known.set(one, result);
+      if (result === null) continue;
+      known.set(one, result);
+      this.#early.set(one, result);
     }
     const answers = await this.#answers(
       own.filter((one) => !known.has(one)),
@@ -83,16 +96,35 @@ export class Batch {
     }
   }
 
+  /** Returns what is known about an obligation that `results` has not yielded. */
+  sofar(asked: Asked): Obligation {
+    const known = this.#early.get(asked) ?? this.#unminimized.get(asked);
+    return known ?? { ...asked.question, ...undecided, reason: notReached };
+  }
+
   /** Once the candidate is refuted, the user will edit it. So a hard obligation is then put off. */
   #answers(fresh: readonly Asked[], clauses: ClauseProver | undefined): Promise<ReadonlyMap<Asked, Decided>> {
-    const { machine, options, reporter, solver, elapsed } = this.#cx;
+    const { machine, options, reporter, solver, elapsed, onSettled } = this.#cx;
     const { patience, query } = tuning.induction.afterFailure;
     const progress = { depth: this.#path.steps.length - 1, terms: machine.m.terms.size };
     const isReportDue = every(tuning.progress);
     const waiting = new Set<Asked>();
     let workedSinceFailure: (() => number) | undefined;
-    return decide(fresh, async (one, terms, limits) => {
+    const { seconds: interval, perBatch } = tuning.induction.partialResults;
+    const isResultDue = every(interval);
+    let unreported = 0;
+    const noteProof = (one: Asked, { answer, seconds }: Decided): void => {
+      if (answer.kind !== "unsat") return;
+      this.#early.set(one, { ...one.question, answer: "holds", counterexamples: [], reason: null, seconds });
+      unreported++;
+    };
+    const check = async (one: Asked, terms: readonly Term[], limits: CheckLimits): Promise<Answer> => {
       if (terms.includes(FALSE)) return excluded;
+      // the process may be killed during any query
+      if (unreported > 0 && (isResultDue() || unreported * perBatch >= fresh.length)) {
+        unreported = 0;
+        onSettled();
+      }
       const mayWait = this.#mayWait(one);
       if (mayWait) workedSinceFailure ??= workwatch();
       const isCase = terms !== one.bad;
@@ -108,7 +140,8 @@ export class Batch {
       if (answer.kind === "sat") await this.#replayModel(one, answer.model, solver, options.budget);
       if (mayWait && answer.kind === "unknown" && answer.detail === budgetSpent.detail) waiting.add(one);
       return waiting.has(one) ? putOff : answer;
-    });
+    };
+    return decide(fresh, check, noteProof);
   }
 
   /** Whether the obligation may be decided after the verdict. The encoding must be exact: otherwise its result would be

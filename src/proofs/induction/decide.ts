@@ -20,13 +20,15 @@ export interface Decided {
 const conflictsBeforeSplit = 300;
 
 /** Decides claims, and splits those that take long into cases. `check` asks the solver whether all the given terms
- *  can be true. */
+ *  can be true. `onDecided` gets each result as soon as it is final. */
 export async function decide<C extends Claim>(
   claims: readonly C[],
   check: (claim: C, terms: readonly Term[], limits: CheckLimits) => Promise<Answer>,
+  onDecided?: (claim: C, result: Decided) => void,
 ): Promise<ReadonlyMap<C, Decided>> {
   // a claim is unsatisfiable until one of its cases says otherwise
   const results = new Map<C, Decided>(claims.map((c) => [c, { answer: { kind: "unsat", core: [] }, seconds: 0 }]));
+  const openCases = new Map(claims.map((claim) => [claim, 1]));
   let pending = claims.map((claim) => ({ claim, terms: claim.bad, splits: claim.splits }));
   while (pending.length > 0) {
     const nextRound: typeof pending = [];
@@ -41,10 +43,14 @@ export async function decide<C extends Claim>(
       const needsSplit = split !== undefined && answer.kind === "unknown" && answer.reason === "timeout";
       if (needsSplit) nextRound.push(...split.map((part) => ({ claim, terms: [...part, ...terms], splits })));
       const previous = results.get(claim) ?? { answer, seconds: 0 };
-      results.set(claim, {
+      const result = {
         answer: needsSplit || priority[answer.kind] < priority[previous.answer.kind] ? previous.answer : answer,
         seconds: previous.seconds + elapsed(),
-      });
+      };
+      results.set(claim, result);
+      const open = (openCases.get(claim) ?? 1) - 1 + (needsSplit ? split.length : 0);
+      openCases.set(claim, open);
+      if (open === 0 || answer.kind === "sat") onDecided?.(claim, result);
     }
     pending = nextRound;
   }

@@ -103,6 +103,7 @@ function Details({ cell }: { readonly cell: ProofCell }) {
       <code>{text}</code>: {resultOf(cell)}.{" "}
       {support !== undefined &&
         (support.length === 0 ? "It needs no other lemma. " : `It needs ${support.join(", ")}. `)}
+      {cell.lacksSupport === true && "Its support is unknown. "}
       {reason !== null && `Reason: ${reason}.`}
     </p>
   );
@@ -115,5 +116,7 @@ function resultOf({ status, size, isCached }: ProofCell): string {
 
 /** Returns the lemmas that any obligation of a row needs. */
 function supportOfRow(cells: readonly (readonly ProofCell[])[]): readonly string[] {
-  return [...new Set(cells.flat().flatMap(({ support = [] }) => support))];
+  const known = [...new Set(cells.flat().flatMap(({ support = [] }) => support))];
+  if (!cells.flat().some(({ lacksSupport }) => lacksSupport)) return known;
+  return [...known, known.length === 0 ? "unknown" : "perhaps more"];
 }

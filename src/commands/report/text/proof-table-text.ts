@@ -1,7 +1,18 @@
 // Formats the obligations of `induct`. A small proof gets one line for each obligation. A large one gets a grid of
 // lemmas and actions, reduced to the "open" obligations: those that fail or are undecided.
 import type { Induction } from "../../answer/answer.ts";
-import { describe, firstOpen, type Obligation, statusOf, unfinished } from "../../../proofs/induction/obligation.ts";
+import { plural } from "../../../base/format-count.ts";
+import {
+  decidedCount,
+  describe,
+  firstOpen,
+  isCutOff,
+  lacksSupport,
+  notReached,
+  type Obligation,
+  statusOf,
+  unfinished,
+} from "../../../proofs/induction/obligation.ts";
 import { type Paint, paintFor } from "../../../core/diagnostic/index.ts";
 import { type ProofTable, proofTable } from "../proof-table.ts";
 import { shortName } from "./short-name.ts";
@@ -26,33 +37,56 @@ const markWidth = "unknown".length;
 /** Lists the obligations of an induction and the unneeded lemmas. `full` lists every obligation with the lemmas that
  *  its proof uses. */
 export function proofLines(induction: Induction, style: Style): readonly string[] {
-  const { candidate, unneeded = [] } = induction;
   const obligations = induction.obligations.filter((obligation) => obligation.reason !== unfinished);
   const hasFailed = obligations.some((obligation) => obligation.answer === "fails");
   const headlineReason = hasFailed ? null : firstOpen(induction.obligations)?.reason;
-  const lineOf = (obligation: Obligation): string =>
-    obligationLine(obligation, shortName(candidate), headlineReason, style);
-  const unneededLines = unneeded.length === 0 ? [] : ["", `The proof does not need ${unneeded.join(", ")}.`];
-  if (obligations.length <= maxListed || style.full === true) return [...obligations.map(lineOf), ...unneededLines];
+  const lineOf = (obligation: Obligation): string => obligationLine(obligation, induction, headlineReason, style);
+  const unneededLines = hasFailed ? [] : supportLines(induction);
+  const cut = cutOffLines(induction);
+  if (obligations.length <= maxListed || style.full === true)
+    return [...obligations.map(lineOf), ...cut, ...unneededLines];
   // After a failure, larger sizes are not tried, so an obligation that holds up to some size does not count as open.
   const isOpen = (obligation: Obligation): boolean =>
     obligation.answer !== "holds" && !(hasFailed && obligation.size !== undefined);
   const table = proofTable(induction);
   const open = [...gridLines(table, isOpen, style), ...table.others.filter(isOpen).map(lineOf)];
-  return [...open, `  ${countText(obligations, isOpen)}`, ...unneededLines];
+  return [...open, ...cut, `  ${countText(obligations, isOpen, cut.length > 0)}`, ...unneededLines];
+}
+
+/** Names the unneeded lemmas, and says if the search for them is incomplete. */
+function supportLines({ obligations, unneeded = [], length }: Induction): readonly string[] {
+  const isProved = obligations.every(({ answer }) => answer === "holds");
+  const unknown = isProved && length === 1 ? obligations.filter(lacksSupport).length : 0;
+  const lines = [
+    ...(unneeded.length === 0 ? [] : [`The proof does not need ${unneeded.join(", ")}.`]),
+    ...(unknown === 0
+      ? []
+      : [`The search for unneeded lemmas is incomplete: the support of ${plural(unknown, "obligation")} is unknown.`]),
+  ];
+  return lines.length === 0 ? [] : ["", ...lines];
+}
+
+/** Says how far a run has come that was cut short; nothing for any other. */
+function cutOffLines({ obligations }: Induction): readonly string[] {
+  if (!obligations.some(isCutOff)) return [];
+  const hasOpen = obligations.some(({ answer, reason }) => answer !== "holds" && reason !== unfinished);
+  const rest = hasOpen ? "" : ", but there may be more, and the proof was not cross-checked";
+  return [`  Decided ${decidedCount(obligations)}${rest}.`];
 }
 
 /** Says why the first few obligations are undecided, beside a counterexample. For one that was merely not reached,
  *  its row says all. */
-export function undecidedLines({ obligations, candidate }: Induction, style: Style): readonly string[] {
-  const undecided = obligations.filter(
-    (one) => statusOf(one) === "undecided" && ![unfinished, "interrupted"].includes(one.reason ?? ""),
+export function undecidedLines(induction: Induction, style: Style): readonly string[] {
+  const undecided = induction.obligations.filter(
+    (one) => statusOf(one) === "undecided" && ![unfinished, notReached, "interrupted"].includes(one.reason ?? ""),
   );
+  const cut = cutOffLines(induction);
   const more = undecided.length - maxUndecided;
   return [
-    ...(undecided.length === 0 ? [] : [""]),
-    ...undecided.slice(0, maxUndecided).map((one) => obligationLine(one, shortName(candidate), null, style)),
+    ...(undecided.length + cut.length === 0 ? [] : [""]),
+    ...undecided.slice(0, maxUndecided).map((one) => obligationLine(one, induction, null, style)),
     ...(more > 0 ? [`  ${more} more are undecided.`] : []),
+    ...cut,
   ];
 }
 
@@ -103,11 +137,12 @@ function cellText(open: readonly Obligation[], width: number, style: Style): str
 }
 
 /** Counts the obligations that the grid leaves out. */
-function countText(obligations: readonly Obligation[], isOpen: IsOpen): string {
+function countText(obligations: readonly Obligation[], isOpen: IsOpen, isCutShort: boolean): string {
   const rest = obligations.filter((obligation) => !isOpen(obligation));
   const sizes = rest.flatMap(({ size }) => size ?? []);
   const cached = rest.filter((obligation) => obligation.isCached).length;
-  const subject = rest.length === obligations.length ? `All ${rest.length} obligations` : `The other ${rest.length}`;
+  const all = isCutShort ? `These ${rest.length}` : `All ${rest.length} obligations`;
+  const subject = rest.length === obligations.length ? all : `The other ${rest.length}`;
   const bounded = sizes.length === 0 ? "" : `, ${sizes.length} of them up to size ${Math.min(...sizes)}`;
   const counted = rest.length === 0 ? "" : `${subject} hold${bounded}${cached === 0 ? "" : ` (${cached} cached)`}. `;
   return `${counted}--full lists each obligation.`;
@@ -116,7 +151,7 @@ function countText(obligations: readonly Obligation[], isOpen: IsOpen): string {
 /** Formats one obligation. `headlineReason` is the reason given in the headline, which the line does not repeat. */
 function obligationLine(
   obligation: Obligation,
-  name: string,
+  { candidate, length }: Induction,
   headlineReason: string | null | undefined,
   style: Style,
 ): string {
@@ -125,13 +160,16 @@ function obligationLine(
   const { size, support = [] } = obligation;
   const notes = [
     ...(size === undefined ? [] : [`up to size ${size}`]),
-    ...(status === "undecided" && obligation.reason !== headlineReason && obligation.reason !== null
+    ...(status === "undecided" &&
+    obligation.reason !== null &&
+    ![headlineReason, notReached].includes(obligation.reason)
       ? [obligation.reason]
       : []),
     ...(style.full === true && support.length > 0 ? [`by ${support.join(", ")}`] : []),
+    ...(style.full === true && length === 1 && lacksSupport(obligation) ? ["support unknown"] : []),
     ...(obligation.isCached ? ["cached"] : []),
   ];
   const mark = paintFor(style.color)[color](word.padEnd(markWidth));
   const note = notes.length === 0 ? "" : `  (${notes.join("; ")})`;
-  return `  ${mark} ${obligation.seconds.toFixed(2).padStart(7)} s  ${describe(obligation, name)}${note}`;
+  return `  ${mark} ${obligation.seconds.toFixed(2).padStart(7)} s  ${describe(obligation, shortName(candidate))}${note}`;
 }

@@ -1,0 +1,85 @@
+import { groupBy } from "../../base/group-by.ts";
+import { splitNext } from "../../core/ir/split-next.ts";
+import {
+  decidedCount,
+  evaluable,
+  keyOf,
+  notReached,
+  type Obligation,
+  type Question,
+  undecided,
+} from "../../proofs/induction/obligation.ts";
+import { stopwatch } from "../../runtime/index.ts";
+import { innerActions } from "../../semantics/actions/index.ts";
+import { splitConjuncts } from "../../semantics/problem/split-conjuncts.ts";
+import type { Reporter, StepProgress } from "../../semantics/verdict/report.ts";
+import type { InductionTask } from "./pose-induction.ts";
+
+/** Lists all obligations of an unfinished induction, for its partial results and its progress line. The induction poses
+ *  those of a step only once it has encoded the step, so until then they are taken from the text of the spec. */
+export class InductionProgress {
+  /** Begins each phase with the count of the latest `update`. */
+  readonly reporter: Reporter;
+  readonly #revised: Revision;
+  readonly #elapsed = stopwatch();
+  #all: readonly Obligation[];
+  #count = "";
+  #latest: StepProgress = { depth: 0, seconds: 0, terms: 0 };
+
+  /** `revised` turns the obligations into those that an answer lists. */
+  constructor(task: InductionTask, length: number, reporter: Reporter, revised: Revision) {
+    this.#all = questionsOf(task, length).map((question) => ({ ...question, ...undecided, reason: notReached }));
+    this.#revised = revised;
+    const step = (progress: StepProgress): void => {
+      this.#latest = progress;
+      reporter.step({ ...progress, phase: [this.#count, progress.phase ?? []].flat().join(" · ") });
+    };
+    this.reporter = { ...reporter, step };
+  }
+
+  /** Takes the obligations that a pass has posed so far, and returns all. */
+  update(posed: readonly Obligation[] = this.#all): readonly Obligation[] {
+    this.#all = this.completed(posed);
+    const listed = this.#revised(this.#all);
+    this.#count = `${decidedCount(listed)} decided`;
+    this.reporter.step({ ...this.#latest, seconds: this.#elapsed(), phase: undefined });
+    return listed;
+  }
+
+  /** Adds what is known about the groups of obligations that a pass has not reached. */
+  completed(posed: readonly Obligation[]): readonly Obligation[] {
+    const earlier = groupBy(this.#all, keyOf);
+    const groups = new Set(posed.map(groupOf));
+    const orEarlier = (o: Obligation): Obligation => {
+      const same = o.reason === notReached ? earlier.get(keyOf(o)) : undefined;
+      return same?.length === 1 ? same[0] : o;
+    };
+    const unposed = this.#all.filter((o) => groupOf(o) !== null && !groups.has(groupOf(o)));
+    return [...posed.map(orEarlier), ...unposed].toSorted((a, b) => kinds.indexOf(a.kind) - kinds.indexOf(b.kind));
+  }
+}
+
+type Revision = (obligations: readonly Obligation[]) => readonly Obligation[];
+
+function questionsOf({ problem: { program, next }, candidate, safety }: InductionTask, length: number): Question[] {
+  const conjuncts = splitConjuncts(program, candidate);
+  const actions = next === null ? [] : splitNext(program, next, innerActions(program, next));
+  const implied = safety.flatMap((property) => splitConjuncts(program, property));
+  const afterInit = (steps: number): Question[] =>
+    conjuncts.map((conjunct) => ({ kind: "initiation", conjunct, action: null, steps }));
+  return [
+    ...Array.from({ length }, (_, steps) => afterInit(steps)).flat(),
+    ...conjuncts.flatMap((conjunct) =>
+      actions.map(({ name }): Question => ({ kind: "consecution", conjunct, action: name, steps: 0 })),
+    ),
+    ...implied.map((conjunct): Question => ({ kind: "safety", conjunct, action: null, steps: 0 })),
+  ];
+}
+
+const kinds: readonly Obligation["kind"][] = ["initiation", "consecution", "safety"];
+
+/** Names the obligations that are posed at once; null for one that only an encoding calls for. */
+function groupOf({ kind, steps, conjunct, action, isPlaceholder }: Obligation): string | null {
+  const isOwn = isPlaceholder === true || conjunct.name.endsWith(evaluable("")) || action?.startsWith("~") === true;
+  return isOwn ? null : `${kind} ${steps}`;
+}
