@@ -8,7 +8,8 @@ import { tuning } from "../../runtime/index.ts";
 import { codeExamples } from "./codes/code-examples.ts";
 import { forecastText } from "./progress.ts";
 import { takesOption } from "./options.ts";
-import { repeatedWith } from "./repeated-with.ts";
+import { type Focus, nextFocus } from "../../commands/api/focus.ts";
+import { repeatedWith, withOption } from "./repeated-with.ts";
 import type { Settings } from "./settings.ts";
 import { longerTimeout, unknownAdvice } from "./unknown-advice.ts";
 
@@ -33,6 +34,8 @@ function followUp(answer: Checked, settings: AdviceSettings): string {
   if (answer.details.mutation !== undefined)
     return `To re-run one mutant: ${commandLine("mutate", [request.spec], [...given, ["mutant", "N"]])}`;
   const directory = request.mutation === undefined ? settings.out : null;
+  const otherFailure = answer.details.induction && nextFocus(answer.details.induction);
+  if (otherFailure != null) return focusAdvice(otherFailure, settings);
   if (isCounterexample(answer.verdict)) return afterTrace(answer, given, directory, settings.words);
   if (request.mutation !== undefined) return "";
   if (answer.details.fit?.length) {
@@ -41,6 +44,17 @@ function followUp(answer: Checked, settings: AdviceSettings): string {
   }
   const remedy = growthAdvice(answer) ?? completionAdvice(answer, given) ?? fitAdvice(answer, settings);
   return remedy ?? effortAdvice(answer, given, settings);
+}
+
+/** Suggests the options for another failure of an induction. */
+function focusAdvice({ focus = "", focusAction }: Focus, { words = [], options }: AdviceSettings): string {
+  // an implication has no action, so an earlier choice of one would exclude it
+  if (words.length === 0 || (focusAction === undefined && options.focusAction !== undefined)) return "";
+  const line =
+    focusAction === undefined
+      ? repeatedWith(words, "focus", focus)
+      : repeatedWith(withOption(words, "focus", focus), "focus-action", focusAction);
+  return `To see the next failure: ${line}`;
 }
 
 /** Suggests `--fit` for a model that is too large; null if it is not, or if that does not apply. */

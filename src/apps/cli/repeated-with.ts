@@ -5,11 +5,16 @@ import { talusLine } from "../../commands/report/index.ts";
 export function repeatedWith(words: readonly string[] | undefined, name: string, value?: string): string {
   const flag = `--${name}`;
   if (words === undefined || words.length === 0) return value === undefined ? `add ${flag}` : `use ${flag} ${value}`;
+  return talusLine(withOption(words, name, value));
+}
+
+/** Like `repeatedWith`, as words. */
+export function withOption(words: readonly string[], name: string, value?: string): readonly string[] {
+  const flag = `--${name}`;
   const isReplaced = (word: string, i: number): boolean =>
     word === flag || word.startsWith(`${flag}=`) || (value !== undefined && words[i - 1] === flag);
   const [command, ...rest] = words.filter((word, i) => !isReplaced(word, i));
-  const added = value === undefined ? [flag] : [flag, value];
   // all words after `--` are operands
   const end = rest.includes("--") ? rest.indexOf("--") : rest.length;
-  return talusLine([command, ...rest.toSpliced(end, 0, ...added)]);
+  return [command, ...rest.toSpliced(end, 0, flag, ...(value === undefined ? [] : [value]))];
 }

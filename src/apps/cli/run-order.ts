@@ -62,7 +62,8 @@ export async function runOrder(order: RunOrder, { emit, signal, poll }: Supervis
     onNote: (text) => emit({ kind: "note", text }),
     onProfile: (profile) => emit({ kind: "profile", forms: profileForms(profile, model, order) }),
     keptResults: kept && { entries: kept, digest: hashOf, onResult, memory },
-    showsOneCounterexample: !(verbose || full || json || html || explain) && out === null,
+    showsOneCounterexample:
+      !(verbose || full || json || html || explain) && (out === null || (given.advice ?? "full") !== "full"),
     hints: hintStoreOf(order, emit),
     onDraft: (draft) => emit({ kind: "draft", outcome: format(draft) }),
     onRows: (draft) => emit({ kind: "draft", outcome: format(draft) }),
@@ -118,6 +119,8 @@ export interface RunOrder {
   readonly warnsEarly?: boolean;
   /** Each file that the run reads is emitted as an "input". */
   readonly reportsInputs?: boolean;
+  /** Set under `--watch`: the `warningKeys` of the last run. Such warnings are only counted. */
+  readonly shownWarnings?: readonly string[] | undefined;
 }
 
 /** The progress messages of the supervised worker. */

@@ -42,30 +42,41 @@ export class WatchedFiles {
   }
 }
 
+/** What a command offers between its runs. */
+export interface Idling {
+  /** Returns the keys besides r and q, as in "e to explain". */
+  readonly keys?: () => readonly string[];
+  /** Optional work, which has to end soon after `signal`. */
+  readonly work?: (signal: AbortSignal) => Promise<void>;
+}
+
 /** Calls `run`, and calls it again after each change of its files, or on a key; for `list`, see `WatchedFiles`. Returns
  *  the last exit code once `signal` is aborted, or the user quits. */
 export async function watchFiles(
   list: () => readonly string[],
   terminal: Terminal,
   signal: AbortSignal,
-  run: (files: WatchedFiles, explain: boolean) => Promise<number>,
-  canExplain = false,
+  run: (files: WatchedFiles, key: WatchKey | null) => Promise<number>,
+  idling: Idling = {},
 ): Promise<number> {
   const tell = (text: string): void => terminal.tell(`${paintFor(terminal.errorColor).faint(text)}\n`);
   const hasKeys = terminal.live && process.stdin.isTTY === true;
-  const prompt = hasKeys ? `r to run again, ${canExplain ? "e to explain, " : ""}q to quit` : "Ctrl-C to stop";
+  const prompt = (): string =>
+    hasKeys ? ["r to run again", ...(idling.keys?.() ?? []), "q to quit"].join(", ") : "Ctrl-C to stop";
   let key: WatchKey | null = null;
   for (;;) {
     const files = new WatchedFiles(list);
     const pressed = new AbortController();
     const polling = files.poll(AbortSignal.any([signal, pressed.signal]));
-    const code = await run(files, key === "explain");
+    const code = await run(files, key);
     process.exitCode = code;
     const isIdle = !signal.aborted && !files.stale.aborted;
-    if (isIdle) tell(`Watching for changes${hasKeys && !isInForeground(process.pid) ? "" : `; press ${prompt}`}.`);
+    if (isIdle) tell(`Watching for changes${hasKeys && !isInForeground(process.pid) ? "" : `; press ${prompt()}`}.`);
+    const working = isIdle ? idling.work?.(AbortSignal.any([signal, pressed.signal, files.stale])) : undefined;
     key = isIdle && hasKeys ? await nextKey(process.stdin, polling) : null;
     if (key !== null) pressed.abort();
     await polling;
+    await working;
     if (signal.aborted || key === "quit") return code;
     terminal.clear();
     tell(key === null ? `${terminal.live ? "" : "\n"}A file has changed; running again.` : "Running again.");

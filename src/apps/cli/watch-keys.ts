@@ -1,7 +1,7 @@
 import { isInForeground, suspendJob } from "../../base/platform.node.ts";
 import { within } from "../../runtime/within.ts";
 
-export type WatchKey = "run" | "explain" | "quit";
+export type WatchKey = "run" | "explain" | "next" | "quit";
 
 type Input = Pick<NodeJS.ReadStream, "setRawMode" | "on" | "off" | "resume" | "pause">;
 
@@ -10,6 +10,7 @@ const keys: ReadonlyMap<string, WatchKey | "suspend"> = new Map([
   ["r", "run"],
   ["\r", "run"],
   ["e", "explain"],
+  ["n", "next"],
   ["q", "quit"],
   ["\u0003", "quit"],
   ["\u0004", "quit"],

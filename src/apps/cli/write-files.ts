@@ -28,7 +28,7 @@ export function writeInto(
 }
 
 /** Returns the message for files that were written: `Wrote Lock.cfg`, `Wrote a.txt, b.txt to traces`. */
-export function wroteText(directory: string, files: readonly OutFile[]): string {
+export function wroteText(directory: string, files: readonly Pick<OutFile, "name">[]): string {
   return `Wrote ${files.map(({ name }) => name).join(", ")}${directory === "." ? "" : ` to ${directory}`}`;
 }
 

@@ -55,3 +55,30 @@ test.runIf(hasScript)("a background job watches on, and Ctrl-Z suspends one that
   type("q");
   await shown("status 12");
 });
+
+test.runIf(hasScript)("the key n moves through the failures of an induction, and a save keeps the choice", async () => {
+  const folder = temporaryFolder();
+  const spec = (second: string): string =>
+    module(
+      "M",
+      "EXTENDS Naturals",
+      "VARIABLE x",
+      "Init == x = 0",
+      "Next == x' = IF x > 0 THEN (x + 1) % 9 ELSE 0",
+      "A == x # 3",
+      `B == ${second}`,
+      "Inv == x \\in 0..8 /\\ A /\\ B",
+    );
+  writeFileSync(join(folder, "M.tla"), spec("x # 6"));
+  const { type, shown } = startShell(folder);
+  const failure = async (): Promise<string> => /for Inv .* => (\w)'/.exec(await shown("q to quit."))?.[1] ?? "";
+  type(`'${process.execPath}' '${join(inject("dist"), "start.mjs")}' induct M.tla --inv Inv --watch\n`);
+  expect(await failure()).toBe("A");
+  type("n");
+  expect(await failure()).toBe("B");
+  writeFileSync(join(folder, "M.tla"), spec("x # 7"));
+  expect(await failure()).toBe("B");
+  type("n");
+  expect(await failure()).toBe("A");
+  type("q");
+});

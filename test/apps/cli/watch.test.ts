@@ -121,3 +121,56 @@ test("test --watch follows libraries, data and expectations, but not its own out
   const listed = suiteFiles([join(first.directory, "specs")]).map((path) => basename(path));
   expect([listed.includes("M.cfg"), listed.filter((name) => name.startsWith("results"))]).toEqual([true, []]);
 });
+
+/** `n # 4000` is false beyond a short test. */
+const slowCounter = (comment: string): string =>
+  module(
+    "M",
+    `EXTENDS Naturals ${comment}`,
+    "VARIABLE n",
+    "Init == n = 0",
+    "Next == n < 5000 /\\ n' = n + 1",
+    "Inv == n \\in 0..5000 /\\ n >= 0 /\\ n # 4000",
+  );
+
+test("an idle induct --watch refutes a lemma, and the next run shows the behaviour", async () => {
+  const files = { "M.tla": slowCounter(""), "M.cfg": "INIT Init NEXT Next" };
+  const short = "counterexamplesToInduction.test.minWork=0.006";
+  const { stdout, stderr, code } = await talus.run("induct M.tla --inv Inv --workers 1 --watch -q".split(" "), files, {
+    environment: { TALUS_TUNING: short },
+    reactions: [
+      ["reached after 4000 steps", save("M.tla", slowCounter("\n\\* moved"))],
+      ["Watching", () => {}],
+    ],
+  });
+  expect(stderr).toMatch(/Watching for changes.*\nInv\.3 is false in a state reached after 4000 steps\./);
+  expect(stdout).toMatch(/Inv\.3 may (only be|be false or) weak[^]*Behaviour that violates Inv\.3/);
+  expect(code).toBe(12);
+});
+
+test("--watch repeats a warning only if it has changed", async () => {
+  const spec = (comment: string, mode: string): string =>
+    module(
+      "M",
+      comment,
+      "VARIABLE x",
+      'Init == x = "on"',
+      `Next == x' = "off" /\\ x # "${mode}"`,
+      'Inv == x \\in {"on"}',
+    );
+  const files = { "M.tla": spec("", "of"), "M.cfg": "INIT Init NEXT Next" };
+  for (const command of ["induct", "check"]) {
+    const { stderr } = await talus.run([command, ..."M.tla --inv Inv --workers 1 --watch".split(" ")], files, {
+      reactions: [
+        ["Watching", save("M.tla", spec("\\* moved\n", "of"))],
+        ["Watching", save("M.tla", spec("", "onn"))],
+        ["Watching", () => {}],
+      ],
+    });
+    expect(stderr.match(/^warning|^Unchanged.*/gm)).toEqual([
+      "warning",
+      expect.stringMatching(/^Unchanged since the last run: 1 warning \(W\d+\)\.$/),
+      "warning",
+    ]);
+  }
+});

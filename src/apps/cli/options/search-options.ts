@@ -133,13 +133,13 @@ export const searchOptions = {
     value: "LEMMA",
     text: "show the counterexample and the conjectures for this lemma instead of the first broken one",
     commands: ["induct"],
-    read: (value) => ({ options: { focus: value.text } }),
+    read: (value) => ({ options: { focus: value.text || undefined } }),
   },
   "focus-action": {
     value: "ACTION",
     text: "show the counterexample and the conjectures for a failure under this action",
     commands: ["induct"],
-    read: (value) => ({ options: { focusAction: value.text } }),
+    read: (value) => ({ options: { focusAction: value.text || undefined } }),
   },
   advice: {
     value: "LEVEL",

@@ -1,0 +1,1 @@
+export { type Focus, nextFocus } from "../induct/focus.ts";
