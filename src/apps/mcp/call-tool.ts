@@ -1,4 +1,5 @@
 import { basename, dirname } from "node:path";
+import { groupBy } from "../../base/group-by.ts";
 import { terminalText } from "../../core/diagnostic/terminal-text.ts";
 import { newInductionSession } from "../cli/induction-session.ts";
 import { noteVerdict } from "../cli/note-verdict.ts";
@@ -15,7 +16,7 @@ import { type Operand, type Tool, tools } from "./tools.ts";
 import { defaultMegabytes } from "../../runtime/memory.node.ts";
 import { epochMilliseconds } from "../../runtime/clock.ts";
 import type { Reporter } from "../../commands/api/options.ts";
-import { essential, plain, textOf, withLead } from "../../commands/report/index.ts";
+import { essential, type OutFile, plain, textOf, withLead } from "../../commands/report/index.ts";
 import type { DataAccess } from "../../frontend/model/data-access.ts";
 import { UsageError } from "../cli/usage-error.ts";
 import { testOutcome } from "./test-outcome.ts";
@@ -42,6 +43,9 @@ export type ToolInput = Readonly<Record<string, string | number | boolean | read
 const limits = { timeoutSeconds: 30, memoryMegabytes: 2048 };
 /** The maximum length of an answer, in characters. */
 const maxAnswerLength = 4_000;
+
+/** More files than this are named by patterns. */
+const maxListedFiles = 8;
 
 const session = newInductionSession();
 
@@ -149,11 +153,30 @@ function withServerSettings(settings: Settings, server: Settings, { command }: T
   return withChanges(settings, {
     request: { libraries: server.request.libraries },
     options: {
+      advice: settings.options.advice ?? "basic", // an agent waits for the whole answer
       timeoutSeconds: settings.options.timeoutSeconds ?? server.options.timeoutSeconds ?? limits.timeoutSeconds,
       memoryMegabytes: server.options.memoryMegabytes ?? Math.min(limits.memoryMegabytes, defaultMegabytes()),
     },
     quiet: command !== "parse" && command !== "step", // these would leave out the definitions and the guards
   });
+}
+
+/** Shortens a long list of files. Each trace comes in several formats, of which the tools read only one, so the traces
+ *  are named as in `Spec_CTI{1..12}.itf.json`. */
+function shortNames(files: readonly OutFile[]): readonly Pick<OutFile, "name">[] {
+  if (files.length <= maxListedFiles) return files;
+  const stemOf = ({ name }: OutFile): string => name.replace(/\d+\.[a-z.]+$/, "");
+  const traces = files.filter(({ name }) => /\d\.itf\.json$/.test(name));
+  const byStem = groupBy(traces, stemOf);
+  const isOfTrace = (file: OutFile): boolean => byStem.has(stemOf(file));
+  const patterns = [...byStem].map(([stem, group]) => {
+    const numbers = group.map(({ name }) => Number.parseInt(name.slice(stem.length), 10));
+    const isRange = group.length > 1 && numbers.every((number, i) => number === i + 1);
+    return isRange ? `${stem}{1..${group.length}}.itf.json` : group.map(({ name }) => name).join(", ");
+  });
+  const others = files.filter(isOfTrace).length - traces.length;
+  const count = others === 0 ? [] : [`and ${others} more in other formats`];
+  return [...files.filter((file) => !isOfTrace(file)), ...[...patterns, ...count].map((name) => ({ name }))];
 }
 
 /** Builds the answer and writes the outcome's files, plus the full text if it is too long for an answer. The answer
@@ -175,7 +198,7 @@ function answerOf(
   if (isLong) byFolder.set(folder, [...(byFolder.get(folder) ?? []), { name: "answer.txt", text: `${whole}\n` }]);
   const written = [...byFolder]
     .filter(([, folderFiles]) => folderFiles.length > 0)
-    .map(([to, folderFiles]) => writeInto(to, folderFiles, results)?.message ?? wroteText(to, folderFiles));
+    .map(([to, folderFiles]) => writeInto(to, folderFiles, results)?.message ?? wroteText(to, shortNames(folderFiles)));
   return {
     verdict: json.verdict,
     answer: [isLong ? shortenAnswer(parts, maxAnswerLength) : whole, ...written].join("\n\n"),

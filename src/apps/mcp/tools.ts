@@ -30,6 +30,9 @@ const optionTexts = {
   "beyond-length": "report an error beyond length as the verdict",
   safety: "properties that the candidate must imply; default: the configured invariants",
   full: "list every obligation with the lemmas that it needs, and all variables of each state",
+  focus: "the broken lemma to advise on",
+  "focus-action": "the action that breaks it",
+  advice: "none (fastest), basic (default) or full (long searches)",
   lemma: "state predicates to try first as lemmas: names or expressions",
   witness: "state predicates or actions to reach; returns their traces",
   "keep-going": "answer every check, also after an error",
@@ -43,7 +46,7 @@ const optionTexts = {
   seed: "random seed",
   unlogged: "number of steps that the log may leave out before each line",
   field: 'roles of log fields, such as "event=action"',
-  timeout: "time limit in seconds; undecided checks are unknown",
+  timeout: "time limit in seconds",
 } as const;
 
 type ToolOption = keyof typeof optionTexts;
@@ -96,7 +99,7 @@ export const tools: Readonly<Record<string, Tool>> = {
     about: "Prove the properties of a model by inferring an inductive invariant, or find a counterexample.",
     operands: { spec },
     needs: ["spec"],
-    options: [...model, "lemma", "no-deadlock", "witness", "keep-going", "timeout"],
+    options: [...model, "lemma", "no-deadlock", "witness", "keep-going", "advice", "timeout"],
   },
   induct: {
     command: "induct",
@@ -105,7 +108,7 @@ export const tools: Readonly<Record<string, Tool>> = {
       "Add lemmas and call it again: proved obligations are cached.",
     operands: { spec },
     needs: ["spec", "inv"],
-    options: [...model, "safety", "full", "timeout"],
+    options: [...model, "safety", "focus", "focus-action", "advice", "full", "timeout"],
     texts: { inv: "the conjuncts of the candidate, types included: names or expressions" },
   },
   explain: {

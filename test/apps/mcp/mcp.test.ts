@@ -228,6 +228,19 @@ test("induct reports its verdict as progress, before the advice", async () => {
   expect(messages).toContainEqual(expect.stringMatching(/ is not an inductive invariant\.$/));
 });
 
+test("induct takes a focus and a level of advice, and names many files by patterns", async () => {
+  const input = { spec: "Count.tla", inv: ["n \\in 0..9", "n # 2", "n # 4"], safety: ["n # 7"] };
+  const { text } = await call("induct", input);
+  expect(text).toContain("Conjectures");
+  expect(text).toMatch(/^Wrote .*Count_CTI\{1\.\.3\}\.itf\.json, .*and \d+ more in other formats to \S+$/m);
+  const brief = (await call("induct", { ...input, focus: "n # 7", "focus-action": "", advice: "none" })).text;
+  expect(brief.match(/^(Verdict|Counterexample|Behaviour|Conjectures).*/gm)).toEqual([
+    "Verdict: violated",
+    expect.stringMatching(/^Counterexample to induction .* => \(n # 7\)$/),
+  ]);
+  expect((await call("induct", { ...input, advice: "some" })).text).toContain("takes none, basic or full");
+});
+
 test("a long answer is truncated in the middle, and saved in full to a file", async () => {
   const { text } = await call("evaluate", { expression: "1..9000" });
   expect(text.length).toBeLessThan(4_300); // 4,000 characters, plus the verdict and the notes
