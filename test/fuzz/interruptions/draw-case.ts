@@ -39,6 +39,7 @@ const scaledDown: Readonly<Record<string, readonly number[]>> = {
   "compiled.minTurn.first": [0.003],
   "compiled.minTurn.later": [0.001],
   "compiled.maxLabels": [4, 8, 16, 64],
+  "compiled.walks.maxSteps": [1, 3, 200],
   "compiled.batchStates": [4, 64],
   "compiled.rounds.shardSlots": [16, 64],
   "compiled.trapDelay": [0, 0.01],
@@ -65,7 +66,7 @@ const tuning: fc.Arbitrary<Overrides> = fc
 const seeds = fc.integer({ min: 1, max: 2 ** 31 - 1 });
 const cuts = fc.record({
   by: fc.constantFrom("work", "depth"),
-  share: fc.integer({ min: 0, max: 100 }).map((n) => n / 100),
+  share: fc.integer({ min: 0, max: 100 }).map((n) => (n / 100) ** 2),
 });
 
 /** Returns the case with this number. Those with an odd number have temporal properties. */
@@ -90,7 +91,7 @@ export function drawCase(number: number, { commands, workers, size, corpus }: Sc
     cut,
   }));
   const ofExplore: Options = {
-    compile: oneOf("auto", "auto", "auto", "always", "never"),
+    compile: oneOf("auto", "auto", isTemporal ? "auto" : "always", "always", "never"),
     eagerThreads: true,
     depthFirst: !hasCheckpoints && last === null && oneOf(true, ...Array<boolean>(11).fill(false)),
   };

@@ -27,6 +27,7 @@ const counters = [
   ["0", "IF c < N THEN c + 1 ELSE c"],
   ["0", String.raw`(2 * c + d) % N`],
   ['"0"', 'IF Len(c) < 2 + (N % 7) THEN c \\o ToString(d) ELSE "0"'],
+  ['""', "IF Len(c) < 3 + (N % 3) THEN ToString(d) \\o c ELSE c"],
   ["{}", String.raw`IF Cardinality(c) < 1 + (N % 5) THEN c \cup {<<Cardinality(c), d>>} ELSE {}`],
 ] as const;
 

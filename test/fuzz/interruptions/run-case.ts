@@ -103,7 +103,9 @@ function faultIn(answer: Checked, reference: Checked, one: Case, call: Call): st
 }
 
 /** The least depth of a claim that contradicts the reference's error; Infinity if only a complete one does. */
-function stepsToError({ verdict }: Checked): number {
+function stepsToError({ verdict, problem }: Checked): number {
+  // it may be the error of a temporal property
+  if (verdict.kind === "evaluation-error" && problem?.liveness.length !== 0) return Infinity;
   if (!("trace" in verdict) || (verdict.kind === "violated" && verdict.of === "liveness")) return Infinity;
   // the states at a bound are not expanded
   return verdict.trace.states.length - (verdict.kind === "violated" ? 1 : 0);
