@@ -54,7 +54,7 @@ const rows: readonly (readonly [names: RegExp, range: (usual: number) => TuningR
   [/^compiled\.wideInit\.(maxWait|perState)$/, (usual) => real(0, headroom * usual)],
   [/^compiled\.invariants\.(batch|max)Seconds$/, (usual) => real(0, headroom * usual)],
   // 0 turns an optimization off.
-  [/^compiled\.digits\.restarts$/, (usual) => integer(0, headroom * usual)],
+  [/^compiled\.digits\.restarts$|^bfs\.audit\.maxStates$/, (usual) => integer(0, headroom * usual)],
   [/^scheduler\./, (usual) => real(usual / 10, 10 * usual)],
   // Work seconds, though their defaults may be whole numbers.
   [

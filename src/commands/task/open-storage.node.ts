@@ -141,9 +141,9 @@ function checkpointsIn({ model, problem, request, folder, disk }: Search, manife
   const keepUntilPassed = (): void => {
     if (latest?.fingerprints === "features" && outgrown === undefined) retire(latest);
   };
-  const discardCompiled = (): void => {
+  const discard: Checkpoints["discard"] = (fingerprints) => {
     outgrown = undefined;
-    if (latest?.fingerprints === "features") disk.discardCheckpoint();
+    if (fingerprints === undefined || latest?.fingerprints === fingerprints) disk.discardCheckpoint();
   };
   const save = (write: () => Checkpoint): void => {
     const written = write();
@@ -159,7 +159,7 @@ function checkpointsIn({ model, problem, request, folder, disk }: Search, manife
     if (interrupts("checkpoint")) nextSave = deadlineIn(0);
     return nextSave.expired();
   };
-  return { disk, dataFiles, saved, isDue, resumed, save, keepUntilPassed, discardCompiled };
+  return { disk, dataFiles, saved, isDue, resumed, save, keepUntilPassed, discard };
 }
 
 function warningsAbout({ builds, search }: Manifest, folder: string): readonly Diagnostic[] {

@@ -2,7 +2,7 @@
 import { every, observeWork, tuning } from "../../runtime/index.ts";
 import type { Reporter } from "../../semantics/verdict/report.ts";
 import { unknownVerdict, type Verdict } from "../../semantics/verdict/verdict.ts";
-import { type Claim, isErrorOfSpec } from "../shared/states/finding.ts";
+import { type Claim, type Finding, isErrorOfSpec } from "../shared/states/finding.ts";
 import { rebuildTrace } from "../shared/states/rebuild-trace.ts";
 import type { SearchTools } from "../shared/states/search-tools.ts";
 
@@ -31,4 +31,11 @@ export function concludeFinding(
   } finally {
     stopWatching();
   }
+}
+
+/** Returns the finding of one level with the shortest trace. */
+export function shortest(findings: readonly Finding[]): Finding {
+  const length = ({ claim }: Finding): number =>
+    claim.kind === "deadlock" || (claim.kind === "evaluation-error" && claim.check === null) ? 0 : 1;
+  return findings.reduce((a, b) => (length(b) < length(a) ? b : a));
 }

@@ -37,6 +37,8 @@ export interface ExploreOptions {
   /** When the spec is compiled to a circuit: if that is likely to pay, or from the first state on. Default: never, so that
    *  an oracle trusts only the explicit evaluator. */
   readonly compile?: "auto" | "always" | "never";
+  /** False turns off NOTE(audit). */
+  readonly crossCheck?: boolean;
   /** Called once if a long search is not compiled. */
   readonly onObstacles?: ((obstacles: readonly Obstacle[]) => void) | undefined;
   /** The sample of an earlier search, which is not trusted; and whether the result should have one. See NOTE(sample). */

@@ -12,7 +12,6 @@ import { engineDiagnostic } from "../../semantics/verdict/catalogue.ts";
 import { checkAssumptions } from "../../semantics/verdict/check-assumptions.ts";
 import { limitOrError } from "../../semantics/verdict/limit-verdict.ts";
 import { type Reporter, silentReporter } from "../../semantics/verdict/report.ts";
-import type { Untaken } from "../../semantics/verdict/untaken.ts";
 import { isExitVerdict, type Unknown, type Verdict } from "../../semantics/verdict/verdict.ts";
 import type { SearchStatistics } from "../shared/states/counters.ts";
 import type { BreadthFirstSettings, ExploreOptions, ExploreResult } from "./explore-options.ts";
@@ -20,6 +19,7 @@ import { type Aspect, aspectOf } from "../shared/states/aspect.ts";
 import { asksForQueue, type Facts } from "../shared/states/facts.ts";
 import { needsOneThread } from "../shared/states/needs-one-thread.ts";
 import { asymmetricConstant } from "../shared/symmetry/asymmetric-constant.ts";
+import { nothing, report } from "./report.ts";
 import { afterViolations } from "./violations.ts";
 import { afterSearch, asksOnlyPostcondition } from "../shared/states/after-search.ts";
 import { BreadthFirstSearch } from "./breadth-first-search.ts";
@@ -224,8 +224,10 @@ async function searchSafety(
 ): Promise<Searched> {
   const [{ problem }, { bound }] = [tools, settings];
   const { search, verdict, sample } = await runSearch(tools, settings, reporter, (one, isHeard) => {
-    if (isHeard && one.steps === bound?.steps && decidesBound(problem, one))
+    if (isHeard && one.steps === bound?.steps && decidesBound(problem, one)) {
+      one.audit.checkSample();
       bound.tell(reportOfBound(problem, one, warnings));
+    }
     return Promise.resolve(null);
   });
   return { search, sample, ended: evidenceOf(verdict === null ? [] : [verdict]) };
@@ -284,6 +286,7 @@ function finalReport(
   const result = report(findings, warnings, search.statistics(), seen?.untaken);
   return {
     ...result,
+    stats: { ...result.stats, ...(search.audit.states > 0 && { auditedStates: search.audit.states }) },
     covered: [
       ...searched,
       ...(isClean || isSafe ? after.covered : []),
@@ -410,59 +413,4 @@ function openBeyondDepth(ended: Evidence): Evidence {
   const names = bounded.obligations.map(({ name }) => name).join(", ");
   const detail = `${names}: no counterexample among the behaviours within the depth bound; others were not checked`;
   return evidenceOf([{ kind: "unknown", depth: bounded.depth, reason: "incomplete", cause: "bound", detail }]);
-}
-
-/** The state-space statistics of a search that found no state. */
-const nothing: SearchStatistics = {
-  generated: 0,
-  distinct: 0,
-  queue: 0,
-  depth: 0,
-  degrees: [],
-  isShared: false,
-  actions: [],
-  possible: [],
-  bytes: 0,
-};
-
-const optionalCounts = [
-  "violations",
-  "diskBytes",
-  "spilledStates",
-  "spilledFingerprints",
-  "resumedStates",
-  "detectedPermutations",
-] as const;
-
-function report(
-  findings: readonly Verdict[],
-  warnings: readonly Diagnostic[],
-  search: SearchStatistics,
-  untaken?: readonly Untaken[],
-): ExploreResult {
-  return {
-    ...evidenceOf(findings),
-    warnings,
-    details: { untaken, search },
-    depth: Math.max(0, search.depth - 1),
-    engine: "explicit",
-    solver: "none",
-    stats: {
-      solverSeconds: 0,
-      terms: 0,
-      generated: search.generated,
-      distinct: search.distinct,
-      queue: search.queue,
-      searchDepth: search.depth,
-      ...(search.compiled && {
-        compiledStates: search.compiled.states,
-        trappedStates: search.compiled.trapped,
-        comparedStates: search.compiled.crossChecked,
-        circuits: search.compiled.circuits,
-      }),
-      ...Object.fromEntries(
-        optionalCounts.flatMap((name) => (search[name] === undefined ? [] : [[name, search[name]]])),
-      ),
-    },
-  };
 }

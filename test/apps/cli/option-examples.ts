@@ -169,6 +169,7 @@ export const examples: Readonly<Record<string, string>> = {
   "prove --encoding": "bits | --init Unbounded --strategy ic3", // a short error is found before any prover starts
   "induct --encoding": "bits | @/M.tla --inv Unbounded",
   "check --no-cross-check": "| --no-deadlock",
+  "explore --no-cross-check": "| --no-deadlock",
   "explain --no-cross-check": "| --no-deadlock",
   "--seed": "7 | --init Random",
   "check --seed": "7 | @/M.tla --engine explore --init Random",

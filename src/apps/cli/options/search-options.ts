@@ -237,8 +237,8 @@ export const searchOptions = {
   },
   "no-cross-check": {
     value: null,
-    text: "do not test symbolic results against sampled concrete behaviours",
-    commands: ["check", "mutate", "prove", "induct", "explain"],
+    text: "do not test a success against sampled concrete behaviours",
+    commands: ["check", "explore", "mutate", "prove", "induct", "explain"],
     read: () => ({ options: { crossCheck: false } }),
   },
   seed: {

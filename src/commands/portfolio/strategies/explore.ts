@@ -112,6 +112,7 @@ async function searchWithStorage(
       ...settings,
       ...resources,
       compile: options.compile ?? "auto",
+      crossCheck: run.crossCheck,
       onObstacles: notes.add,
       sample: options.circuitSample,
       keepsSample: options.keepsSample,

@@ -244,6 +244,11 @@ export function splitBatch(batch: QueuedBatch, size: number, featureCount: numbe
   });
 }
 
+/** Returns a batch of one state, which has this position. */
+export function rowAsBatch(row: Row, first: number): QueuedBatch {
+  return { first, count: 1, bytes: new Uint8Array(Uint16Array.from([...row, endOfState]).buffer) };
+}
+
 /** Returns the rows of every `stride`-th state of a batch. */
 export function rowsOf(batch: Batch, featureCount: number, stride: number): readonly Row[] {
   const reader = new RowReader(differencesOf(batch), featureCount);

@@ -17,8 +17,8 @@ export interface Manifest {
 }
 
 /** Returns the files that only the checkpoint needs, and not a running search. */
-export const describingFiles = ({ values, features }: Checkpoint["files"]): readonly StoredFile[] =>
-  features === undefined ? [values] : [values, features];
+export const describingFiles = ({ values, features, sample }: Checkpoint["files"]): readonly StoredFile[] =>
+  [values, features, sample?.file].filter((file) => file !== undefined);
 
 /** Returns all files of a checkpoint except its manifest. */
 export function filesOf({ files, outgrown }: Checkpoint): readonly StoredFile[] {

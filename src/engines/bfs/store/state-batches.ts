@@ -95,6 +95,11 @@ export class BatchReader {
     return this.#reader.bytes;
   }
 
+  /** Where the state ends in `bytes`. */
+  get end(): number {
+    return this.#reader.at;
+  }
+
   /** The encoded values of the state. */
   get values(): Uint8Array {
     return this.bytes.subarray(this.at, this.#reader.at);

@@ -44,6 +44,7 @@ export class StateGraph {
   /** For each node, the source of the last edge to it. That detects duplicate edges. */
   readonly #seenFrom = new IntList();
   #initial = 0;
+  #skipped = 0;
   /** The first node of each level. */
   readonly #levels: number[] = [];
   #expanded = Infinity;
@@ -70,6 +71,11 @@ export class StateGraph {
   /** Nodes below this number were expanded. */
   get expanded(): number {
     return Math.min(this.#expanded, this.#firstEdge.length);
+  }
+
+  /** The lists of edges that it has got, without those that are `unexpanded`. */
+  get edgeLists(): number {
+    return this.#firstEdge.length - this.#skipped;
   }
 
   /** Returns the node's breadth-first level; initial states have level 1. */
@@ -99,7 +105,7 @@ export class StateGraph {
     this.#levels.push(this.size);
     for (const batch of states) this.#add(batch);
     if (this.#firstEdge.length === 0 && edges.length === 0) this.#initial = this.size;
-    for (const words of edges) this.#connect(words);
+    for (const words of edges.filter(Boolean)) this.#connect(words); // the audit reports a batch that is missing
   }
 
   /** Gives every unexpanded node its stuttering step, and no other edge. */
@@ -147,7 +153,7 @@ export class StateGraph {
       this.#firstEdge.push(target.length);
       if (words[at] > 0) stateBits.push(words, at + 1);
       else stateBits.pushZeros();
-      if (words === unexpanded) return;
+      if (words === unexpanded) return void this.#skipped++;
       const end = at + 1 + words[at];
       for (at += 1 + stateBits.width; at < end; at += 1 + stepBits.width) {
         const to = this.#states.nodeOf(words[at]);

@@ -21,6 +21,11 @@ export class StateQueue {
     return this.#entries.filter((entry) => "name" in entry);
   }
 
+  /** Unlike `size`, it notices a batch or a file that was lost. */
+  get isEmpty(): boolean {
+    return this.#entries.length === 0;
+  }
+
   push(batch: QueuedBatch): void {
     this.#entries.push(batch);
     this.#account(batch, 1);
@@ -60,7 +65,7 @@ export class StateQueue {
   takeExactly(bytes: number, disk: Disk | undefined): readonly QueuedBatch[] {
     const taken: QueuedBatch[] = [];
     let [bytesLeft, end] = [bytes, 0];
-    while (bytesLeft > 0 && (end < taken.length || this.size > 0)) {
+    while (bytesLeft > 0 && (end < taken.length || !this.isEmpty)) {
       if (end === taken.length) for (const batch of this.take(bytesLeft, disk)) taken.push(batch);
       bytesLeft -= taken[end++].bytes.length;
     }
@@ -99,7 +104,7 @@ export class StateQueue {
 }
 
 /** Yields the contents of a queue file: a header and the bytes of each batch. */
-function* partsOf(batches: readonly QueuedBatch[]): Generator<Uint8Array> {
+export function* partsOf(batches: readonly QueuedBatch[]): Generator<Uint8Array> {
   const header = new ByteWriter();
   for (const { first, count, bytes } of batches) {
     header.position(first);

@@ -39,7 +39,7 @@ export class StateStack {
       reader.open(batch);
       for (let first = batch.first, start = 0; reader.left > 0; first++) {
         reader.next();
-        const bytes = batch.bytes.subarray(start, reader.at + reader.values.length);
+        const bytes = batch.bytes.subarray(start, reader.end);
         start += bytes.length;
         this.#entries.push({ bytes, count: 1, first, steps });
         this.bytes += entryBytes + bytes.length;

@@ -42,6 +42,8 @@ export class StateStore {
   next = new StateQueue();
   /** Queued states that were written to disk for lack of memory. */
   spilledStates = 0;
+  /** Called with each batch of new states. */
+  onQueued = (_batch: QueuedBatch): void => {};
   /** A thread must hand over its new states when they take this many bytes. */
   readonly maxOutputBytes: number;
   readonly maxDictionarySize: number;
@@ -82,7 +84,9 @@ export class StateStore {
   add({ batches, links }: NewStates): void {
     let first = this.predecessors.size;
     for (const { bytes, count } of batches) {
-      this.next.push({ first, count, bytes });
+      const batch = { first, count, bytes };
+      this.onQueued(batch);
+      this.next.push(batch);
       first += count;
     }
     this.predecessors.append(links);

@@ -31,7 +31,7 @@ test("the search for cycles evaluates no atom that the circuit decides", async (
     "<>(s = P)",
   );
   const read = vi.spyOn(StateGraph.prototype, "read");
-  const { findings, stats } = await compiledSearch(problemOf(spec, config));
+  const { findings, stats } = await compiledSearch(problemOf(spec, config), { crossCheck: false });
   expect([findings, stats.trappedStates]).toEqual([[], 0]);
   expect(new Set(read.mock.calls.map(([node]) => node)).size).toBeLessThan(20); // of 96, for `checkSample`
 });

@@ -91,7 +91,7 @@ test.each<[fairness: string, property: string, verdict: string, config?: string]
 test("the search for cycles reads no state that several threads have expanded", async () => {
   const problem = problemWith(`${each} WF_vars(Drop(p))`, "lamp = 1 ~> van = {}");
   const read = vi.spyOn(StateGraph.prototype, "read");
-  expect((await search(problem, threadsFor(problem))).kind).toBe("holds");
+  expect((await search(problem, { ...threadsFor(problem), crossCheck: false })).kind).toBe("holds");
   expect(read.mock.calls.length).toBeLessThan(16); // of 64 states; these are the sample of the self-check
 });
 
