@@ -193,6 +193,12 @@ describe.runIf(hasQuint)("Quint", () => {
     expect((await talus.run(`quint verify m.qnt ${flags}`.split(" "), { "m.qnt": spec })).stderr).toContain("W292");
   });
 
+  test("quint verify --search-observations warns", async () => {
+    const files = { "m.qnt": spec.replace("val inv", "observation odd = (n - 9) % 2 == 1\n  val inv") };
+    const line = "quint verify m.qnt --invariant inv --max-steps 3 --search-observations";
+    expect((await talus.run(line.split(" "), files)).stderr).toContain("W292");
+  });
+
   test.each(["apalache", "tlc"])("quint verify --backend %s warns, and keeps its verdict", async (backend) => {
     const line = `quint verify m.qnt --invariant inv --max-steps 3 --backend ${backend} --step`.split(" ");
     const run = (step: string) => talus.run([...line, step], { "m.qnt": spec });

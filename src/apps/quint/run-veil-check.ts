@@ -1,8 +1,7 @@
 // The symbolic checks of `--backend veil`, as queries of `check`, `prove` and `induct`. They print Quint's verdict lines,
 // except that they never credit Veil or Lean.
 import { plural } from "../../base/format-count.ts";
-import { type Checked, headline, type Induction, noErrorIn, type Verdict } from "../../commands/answer/index.ts";
-import { completedWarnings } from "../../commands/api/apalache-queries.ts";
+import { headline, type Induction, noErrorIn, type Verdict } from "../../commands/answer/index.ts";
 import { induct } from "../../commands/api/induct.ts";
 import { prove } from "../../commands/api/prove.ts";
 import { type Model, pose } from "../../frontend/model/index.ts";
@@ -141,7 +140,11 @@ async function checkInduction(candidate: string, run: Run): Promise<Report> {
   const count = formulasIn(candidate).length;
   const [firstLine, ...lines] = phaseLines(candidate, run);
   print("detail", firstLine);
-  const answer = await inductWithoutAdvice(model, names.slice(0, count), names.slice(count), run);
+  const { signal, poll } = run.session;
+  const claims = { candidate: names.slice(0, count), safety: names.slice(count) };
+  // Quint's output has no place for advice
+  const answer = await induct(model, { ...claims, advice: "none", signal, poll });
+  addWarnings(answer.warnings, model, run);
   const { obligations = [], narrowings = [], missing = [], addedTypes } = answer.details.induction ?? {};
   const added = [...narrowings, ...(addedTypes === undefined ? [] : missing)];
   for (const text of added)
@@ -179,29 +182,3 @@ const checkOf = ({ kind, conjunct, action, answer }: Obligation): NonNullable<Re
   check: { initiation: "initializer", consecution: action ?? "step", safety: "implication" }[kind],
   status: { holds: "proven", fails: "disproven", unknown: "unknown" }[answer],
 });
-
-/** Ends `induct` once it has a proof or a minimized counterexample, since Quint's output has no place for the rest. */
-async function inductWithoutAdvice(
-  model: Model,
-  candidate: readonly string[],
-  safety: readonly string[],
-  run: Run,
-): Promise<Checked> {
-  const { signal, poll } = run.session;
-  const decided = new AbortController();
-  let early: Checked | undefined;
-  const onDraft = (draft: Checked): void => {
-    if (!["conjectures", "searches", "supports"].includes(draft.details.induction?.awaits ?? "")) return;
-    early ??= draft;
-    decided.abort();
-  };
-  const last = await induct(model, {
-    candidate,
-    safety,
-    onDraft,
-    poll,
-    signal: AbortSignal.any([signal, decided.signal]),
-  });
-  addWarnings(early === undefined ? last.warnings : await completedWarnings(early, { signal, poll }), model, run);
-  return early ?? last;
-}
