@@ -84,7 +84,10 @@ export function residentHeadroom(): number {
  *  but V8 collects it when it has taken half of the room that the live objects leave. */
 export function isShortOfMemory(): boolean {
   const { fullHeap, minHeadroom } = tuning.memory;
-  const limit = resourceLimits.maxOldGenerationSizeMb ?? getHeapStatistics().heap_size_limit / 2 ** 20;
+  const limit = Math.min(
+    resourceLimits.maxOldGenerationSizeMb ?? Infinity,
+    getHeapStatistics().heap_size_limit / 2 ** 20,
+  );
   const old = getHeapSpaceStatistics().filter(({ space_name }) => !space_name.startsWith("new"));
   const used = old.reduce((sum, { space_used_size }) => sum + space_used_size, 0) / 2 ** 20;
   return used > fullHeap * limit || residentHeadroom() < 2 * minHeadroom;
