@@ -42,7 +42,7 @@ const scaledDown: Readonly<Record<string, readonly number[]>> = {
   "compiled.walks.maxSteps": [1, 3, 200],
   "compiled.batchStates": [4, 64],
   "compiled.rounds.shardSlots": [16, 64],
-  "compiled.trapDelay": [0, 0.01],
+  "compiled.trapDelay": [0.05, 0.02],
   "compiled.wideInit.delay": [0],
   "compiled.encoding.maxInvariant": [0],
   "disk.roundBytes": [64, 1024],
@@ -92,7 +92,10 @@ export function drawCase(number: number, { commands, workers, size, corpus }: Sc
   }));
   const ofExplore: Options = {
     compile: oneOf("auto", "auto", isTemporal ? "auto" : "always", "always", "never"),
-    eagerThreads: true,
+    eagerThreads: oneOf(true, true, true, false),
+    continue: oneOf(true, ...Array<boolean>(7).fill(false)),
+    // the search reports this bound, and goes on
+    ...oneOf<Options>({}, { length: oneOf(1, 3, 5), onBound: () => {} }),
     depthFirst: !hasCheckpoints && last === null && oneOf(true, ...Array<boolean>(11).fill(false)),
   };
   const ofCheck: Options = {

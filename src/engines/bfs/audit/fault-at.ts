@@ -3,7 +3,7 @@ import { mayHave } from "../../../core/ir/effects.ts";
 import type { Problem } from "../../../core/ir/ir.ts";
 import { sameState } from "../../../core/value/state-map.ts";
 import type { Value } from "../../../core/value/value.ts";
-import { spend, ticks } from "../../../runtime/index.ts";
+import { spend, ticks, ticksSpent, uncounted } from "../../../runtime/index.ts";
 import { Judge, type Tell } from "../../../semantics/evaluator/index.ts";
 import { searchedExpressions } from "../../shared/states/aspect.ts";
 import type { State } from "../../shared/states/expander.ts";
@@ -36,12 +36,23 @@ const rethrow: Tell = (_, error) => {
   throw error;
 };
 
+/** Computes a fingerprint, and counts its work afterwards. The search may go on after the audit has reached its limit, which
+ *  must not leave the caches of symmetry reduction half updated. */
+function identify({ identity }: SearchTools, state: State): void {
+  const work = uncounted(() => {
+    const started = ticksSpent();
+    identity.of(state);
+    return ticksSpent() - started;
+  });
+  spend(work);
+}
+
 /** Expands a state that the search has expanded, and returns what the search has wrong about it, or null. Its position in
  *  the store is also its node. Throws `EvaluationError`. Precondition: `isRepeatable`. */
 export function faultAt(search: Audited, state: State, position: number): string | null {
   const { tools, store, atoms } = search;
   const { problem, evaluator, identity } = tools;
-  identity.of(state);
+  identify(tools, state);
   if (identity.words.join() !== store.fingerprintAt(position).join()) return "it was queued under another fingerprint";
   const judge = new Judge(problem, evaluator);
   const successors = new Map<string, State>();
@@ -49,7 +60,7 @@ export function faultAt(search: Audited, state: State, position: number): string
   const visit = (successor: State): void => {
     spend(ticks.state + successor.length * ticks.variable);
     if (!judge.allowsState(successor, rethrow) || !judge.allowsStep(state, successor, rethrow)) return;
-    identity.of(successor);
+    identify(tools, successor);
     isMissing ||= !store.set.has(identity.words[0], identity.words[1]);
     if (atoms !== null) successors.set(identity.words.join(), successor.slice());
   };
