@@ -8,6 +8,7 @@ import { evaluate, evaluateBool } from "../evaluate.ts";
 import { type Exchange, doubt, reorders } from "../actions/first-choice.ts";
 import { hasOpenOrder, inspectStrings } from "../actions/fresh-strings.ts";
 import { Inputs } from "../actions/outcome.ts";
+import { quantifyByFields } from "./quantify-by-fields.ts";
 import { someChoice } from "./some-choice.ts";
 import { subsetsInOrder } from "./subsets.ts";
 import type { Sym } from "../values/sym.ts";
@@ -36,7 +37,7 @@ export function evaluateQuantifier(cx: Context, e: Quantifier): Term {
   const decided = e.bindings.some(({ set }) => pickable(cx, set, inputs)) ? someChoice(cx, e) : null;
   if (decided !== null) return e.kind === "forall" ? not(decided) : decided;
   const sets = e.bindings.map((b) => evaluate(cx, b.set));
-  return eliminated(cx, e, sets) ?? evaluateListed(cx, e, sets);
+  return eliminated(cx, e, sets) ?? quantifyByFields(cx, e, sets) ?? evaluateListed(cx, e, sets);
 }
 
 /** Quantifier elimination over huge or infinite sets. It fails if the body may fail, or is not linear in the variable.
