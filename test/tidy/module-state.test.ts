@@ -42,6 +42,7 @@ const harmless: Readonly<Record<string, readonly string[]>> = {
     "engines/shared/symmetry/legacy-symmetric-hash.ts: #nextId",
     "engines/shared/symmetry/symmetric-hash.ts: #count",
     "engines/shared/symmetry/value-summaries.ts: #count",
+    "proofs/inference/logic/node.ts: #count",
   ],
   "the state of a process, thread or page, and not of a model": [
     "apps/web/trace-answers.ts: opened",

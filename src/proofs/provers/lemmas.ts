@@ -1,60 +1,56 @@
-import { Probe } from "../../engines/shared/cross-check/probe.ts";
-import { junction } from "../../core/ir/build.ts";
+import { isUnsupported } from "../../../encodings/tla/index.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
 import { expressionKey } from "../../core/ir/expression-key.ts";
-import type { Expr, Problem } from "../../core/ir/ir.ts";
-import { type Concrete, Strengthening, type Turn } from "../houdini/strengthening.ts";
-import { SharedSteps } from "../houdini/shared-steps.ts";
-import type { TypedSystem } from "../houdini/typed-system.ts";
-import { type ProofResult, type ProveOptions, engineOptions, type ProofTask, silenced } from "../task.ts";
-import { settledAtFirst } from "../settled-at-first.ts";
-import { StateSample } from "../../engines/simulation/state-sample.ts";
-import { isUnsupported } from "../../../encodings/tla/index.ts";
+import type { Check, Expr } from "../../core/ir/ir.ts";
+import { isPrintable } from "../../frontend/print/index.ts";
+import { type Budget, checkpoint, stopwatch, tuning, workwatch } from "../../runtime/index.ts";
 import { evidenceOf } from "../../semantics/verdict/evidence.ts";
 import { silentReporter } from "../../semantics/verdict/report.ts";
-import { type Budget, checkpoint, stopwatch, tuning, workwatch } from "../../runtime/index.ts";
+import { autoSolver } from "../../solver/auto-solver.ts";
 import { SolverUnavailable } from "../../solver/index.ts";
-import type { Row } from "../integers/scopes.ts";
-import type { LemmaMiner } from "../lemmas/lemma-miner.ts";
+import { reportLearned } from "../candidates/learned.ts";
+import { hasQuorums } from "../candidates/lemma-module.ts";
 import { type ProofModule, proofModule } from "../candidates/proof-module.ts";
 import { reportOf } from "../certify.ts";
-import { reportLearned } from "../candidates/learned.ts";
-import { hasQuorums, minerFor, sampledTypes, specPrinter } from "../candidates/lemma-module.ts";
-import { type SearchTypes, searchTypes, statedTypes } from "../candidates/search-types.ts";
+import { hasWideIntegers } from "../has-wide-integers.ts";
+import { CandidateQueries } from "../houdini/candidate-queries.ts";
+import { SharedSteps } from "../houdini/shared-steps.ts";
+import { distinctConjuncts } from "../houdini/stated-conjuncts.ts";
+import type { TypedSystem } from "../houdini/typed-system.ts";
+import { finiteTypes, type ProofTypes, statedTypes, unboundedTypes } from "../inference/proof-types.ts";
+import { mentionsIntegers } from "../inference/sample/cut-integers.ts";
+import { sampledViolation } from "../inference/sampled-violation.ts";
+import { formulasOf, StepQueries } from "../inference/step-queries.ts";
+import { Strengthening, type Turn } from "../inference/strengthening.ts";
+import { conjunctsFor } from "../inference/text/conjuncts.ts";
+import { Workbench } from "../inference/workbench.ts";
+import type { Row } from "../integers/scopes.ts";
+import { statedCandidates } from "../integers/stated-candidates.ts";
+import { settledAtFirst } from "../settled-at-first.ts";
+import { engineOptions, type ProofResult, type ProofTask, type ProveOptions, silenced } from "../task.ts";
 
-/** The lemma languages, tried in turn. A richer one excludes more counterexamples, but more of its clauses hold in the
- *  sample by accident. */
-const stages = [
-  { isBasic: true, maxLiterals: 3 },
-  { isBasic: false, maxLiterals: 3 },
-  { isBasic: false, maxLiterals: 4 },
-] as const;
 /** Types that were widened this often will not converge. */
 const maxWidenings = 4;
-/** A given formula below this cost was written by the user. */
-const statedCost = 1;
 
 /**
- * Proves the problem by quantified lemmas. It finds a counterexample to induction among small values, mines a lemma
- * that excludes it and holds in all sampled states, and repeats until the lemmas are inductive.
+ * Proves the problem by quantified lemmas, which it derives from the preconditions of counterexamples to induction.
  *
  * A sampled state that violates an invariant ends it with a counterexample. Returns null if it finds neither;
  * `onLearned` gets the inductive lemmas along the way. The search is not trusted: `proved` requires that `recheck`
  * validates the certificate.
  */
 export async function proveByLemmas(task: ProofTask): Promise<ProofResult | null> {
-  const { model, problem: posed } = task;
   const options = engineOptions(silenced(task));
-  const problem = { ...posed, liveness: [] };
-  if (problem.program.variables.length === 0 || (await settledAtFirst(problem, options, silentReporter)) !== null)
+  const problem = { ...task.problem, liveness: [] };
+  // an invariant over Nat cannot be tested here, and the validation covers its initial states
+  const isTestable = ({ about, role, expr }: Check): boolean =>
+    about !== "state" || role !== "required" || !mentionsIntegers(problem.program, expr);
+  const testable = { ...problem, checks: problem.checks.filter(isTestable) };
+  if (problem.program.variables.length === 0 || (await settledAtFirst(testable, options, silentReporter)) !== null)
     return null;
   try {
-    return await new LemmaProof(
-      proofModule(model, problem, task.options.lemmas),
-      new StateSample(posed),
-      options,
-      task.steps ?? new SharedSteps(),
-    ).run(statedTypes(model, posed));
+    const module = proofModule(task.model, problem, task.options.lemmas);
+    return await new LemmaProof(module, options, task.steps ?? new SharedSteps()).run();
   } catch (error) {
     if (!isUnsupported(error) && !(error instanceof SolverUnavailable)) throw error;
     options.onObstacle?.(error.message);
@@ -62,196 +58,173 @@ export async function proveByLemmas(task: ProofTask): Promise<ProofResult | null
   }
 }
 
+/** How the search within some types has ended, if not with a result. "untyped": they must admit this state too. */
+type Ending = { readonly kind: "untyped"; readonly state: Row } | { readonly kind: "failed"; readonly reason: string };
+
 class LemmaProof {
   readonly #module: ProofModule;
-  readonly #sample: StateSample;
   readonly #options: ProveOptions;
   readonly #budget: Budget;
   readonly #steps: SharedSteps;
+  readonly #bench: Workbench;
   readonly #seconds = stopwatch();
   readonly #worked = workwatch();
-  /** States that the types must admit, besides the sample. */
-  readonly #outliers: Row[] = [];
-  /** The work seconds that were spent on the sample. */
-  #samplingWork = 0;
-  /** The types that the spec states, for as long as the search can use them. */
-  #stated: SearchTypes | null = null;
   #nextReportAt: number = tuning.lemmas.firstReport;
   /** Identifies the lemmas of the last report. */
   #reportedKey: string | null = null;
 
-  constructor(module: ProofModule, sample: StateSample, options: ProveOptions, steps: SharedSteps) {
-    this.#steps = steps;
+  constructor(module: ProofModule, options: ProveOptions, steps: SharedSteps) {
+    const { problem } = module;
     this.#module = module;
-    this.#sample = sample;
     this.#options = options;
+    this.#steps = steps;
     const workSeconds = tuning.lemmas.seconds[hasQuorums(module) ? "withQuorums" : "without"];
     this.#budget = options.budget.child({ workSeconds, timeoutSeconds: null });
+    this.#bench = new Workbench(problem, {
+      samplingSeconds: tuning.inference.sample.first,
+      allowsInfinite: hasWideIntegers(problem),
+      canPrint: (e) => isPrintable(problem.program, e),
+    });
   }
 
-  async run(stated: SearchTypes | null): Promise<ProofResult | null> {
-    this.#stated = stated;
-    while (this.#samplingWork < tuning.lemmas.sample.first) {
-      if ((await this.#growSample()) === null) break;
+  async run(): Promise<ProofResult | null> {
+    const [module, bench] = [this.#module, this.#bench];
+    if (bench.configuredStates().length === 0) return null;
+    await checkpoint(this.#budget.signal);
+    bench.propose(statedCandidates(module.problem, module.stated()).map((expr) => ({ expr })));
+    let reason = "no type invariant was found";
+    for (const typesFor of this.#typeSources()) {
+      const outliers: Row[] = [];
+      for (let types = typesFor(outliers); types !== null && this.#budget.spent() === null; ) {
+        const ended = await this.#search(types);
+        if (ended === null || "covered" in ended) return ended;
+        reason = ended.kind === "failed" ? ended.reason : "the types are not inductive";
+        const widens = ended.kind === "untyped" && types.isInferred && outliers.push(ended.state) <= maxWidenings;
+        types = widens ? typesFor(outliers) : null;
+      }
     }
-    if (this.#sample.states.length === 0) return null;
-    for (let stage = 0; stage < stages.length && this.#outliers.length <= maxWidenings; ) {
-      const ended = await this.#attempt(stages[stage]);
-      if (this.#budget.spent() !== null) this.#options.onObstacle?.("the search for lemmas ran out of work");
-      if (ended === null || "covered" in ended) return ended;
-      // a state outside the types repeats the stage: with inferred ones, or with wider ones
-      if (ended.kind !== "untyped") stage++;
-      else if (this.#stated !== null) this.#stated = null;
-      else this.#outliers.push(ended.state);
-    }
-    const isUntyped = this.#outliers.length > maxWidenings;
-    this.#options.onObstacle?.(
-      isUntyped ? "the inferred types are not inductive" : "no short lemma excludes a counterexample to induction",
-    );
+    this.#options.onObstacle?.(this.#budget.spent() === null ? reason : "the search for lemmas ran out of work");
     return null;
   }
 
-  /** Runs one search with fixed types. Returns a proof, the turn that ended the search, or null if no search can
-   *  succeed. */
-  async #attempt({ isBasic, maxLiterals }: (typeof stages)[number]): Promise<ProofResult | Turn | null> {
-    const module = this.#module;
-    const { problem, glossary } = module;
-    const samples = this.#sample.states;
-    const states = [...samples, ...this.#outliers];
-    const sampled = sampledTypes(glossary, states);
-    const print = specPrinter(module.model, problem);
-    const miner = minerFor(module, sampled, samples, (e) => print(e) !== null, { isBasic });
-    const invariants = checksOf(problem, "required", "state").map(({ expr }) => expr);
-    const violation = this.#violationIn(samples, miner);
-    if (violation !== undefined) return violation;
-    if (this.#stated?.proved.some((type) => samples.some((state) => miner.fails(type, state)))) this.#stated = null;
-    const slack = checksOf(problem, "restriction").length > 0 ? 1 : 0; // a step may leave a CONSTRAINT
-    const stated = await this.#statedSystem();
-    const types = this.#stated ?? searchTypes(sampled, states, glossary, slack);
-    const typed = stated ?? (await this.#systemFor(types, "bits"));
-    if (typed === null) return null;
+  /** Returns the kinds of type invariant in the order in which they are tried. Finite ones are the easiest to validate. */
+  #typeSources(): readonly ((outliers: readonly Row[]) => ProofTypes | null)[] {
+    const [module, bench] = [this.#module, this.#bench];
+    const stated = statedTypes(module, bench);
+    const statesWith = (outliers: readonly Row[]): readonly Row[] => [...outliers, ...bench.configuredStates()];
+    const isWide = bench.survey.allowsInfinite;
+    return [
+      () => (stated?.isFinite === true ? stated : null),
+      (outliers) => (isWide ? null : finiteTypes(module, bench, statesWith(outliers))),
+      () => (stated?.isFinite === false ? stated : null),
+      (outliers) => (isWide || stated === null ? unboundedTypes(module, bench, statesWith(outliers)) : null),
+    ];
+  }
+
+  /** Searches for lemmas within these types. Returns null if no search can succeed. */
+  async #search(types: ProofTypes): Promise<ProofResult | Ending | null> {
+    const bench = this.#bench;
+    const invariants = distinctConjuncts(bench.problem.program, checksOf(bench.problem, "required", "state"));
+    const ofInvariants = invariants.map(({ expr }) => bench.stated(expr, "required"));
+    const ofTypes = types.proved
+      .filter((type) => !invariants.some(({ expr }) => expr === type))
+      .map((type) => bench.stated(type, "required", types.isInferred ? "configured" : "all"));
+    const given = [...ofInvariants, ...ofTypes];
+    bench.require(given);
+    const typed = bench.violation === null ? await this.#systemFor(types) : null;
+    const refutation = (): ProofResult | Ending | null => {
+      if (bench.violation === null) return null;
+      const { lemma, state } = bench.violation;
+      const found = sampledViolation(bench.problem, state);
+      if (found === null) return ofTypes.includes(lemma) ? { kind: "untyped", state: state.values } : null;
+      return {
+        ...evidenceOf([found]),
+        depth: found.trace.states.length - 1,
+        engine: "lemmas",
+        details: { isShortest: false },
+      };
+    };
+    if (typed === null || "kind" in typed) return typed ?? refutation();
     // the validation of a report encodes the step again
     this.#nextReportAt = Math.max(this.#nextReportAt, 3 * this.#worked());
-    const type = junction("and", types.proved);
-    const concrete = concreteOf(problem, samples);
-    const search = new Strengthening({ typed, miner, concrete, type, invariants, maxLiterals, budget: this.#budget });
+    const queries = new StepQueries(formulasOf(typed.system), this.#budget);
+    const noError = { goal: null, action: undefined, failsIf: () => [typed.system.bad], hasStep: true };
+    const required = [...given.flatMap((lemma) => queries.preservationOf(lemma)), noError];
+    const search = new Strengthening(bench, queries, given, required, this.#budget);
     try {
-      for (const conjecture of miner.plausible(statedCost)) await search.add(conjecture);
-      const turn = await this.#runTurns(search, miner, types);
-      if (turn === null || "covered" in turn) return turn;
-      if (this.#budget.spent() !== null) return null;
-      const proof = turn.kind === "inductive" ? await this.#validate(types, turn.lemmas) : null;
-      if (proof === null && turn.kind !== "untyped") await this.#report(search, types);
-      return proof ?? (turn.kind === "inductive" ? null : turn);
+      const turn = await this.#runTurns(search, types, typed);
+      if (bench.violation !== null) return refutation();
+      if (turn.kind === "inductive") return await this.#validate(search, types);
+      if (turn.kind === "stuck" && turn.after !== undefined && ofTypes.some((type) => type === turn.goal))
+        return { kind: "untyped", state: turn.after };
+      if (turn.kind === "stuck") await this.#report(search, types, typed);
+      return { kind: "failed", reason: "no short lemma excludes a counterexample to induction" };
     } finally {
-      search.dispose();
+      queries.dispose();
     }
   }
 
-  /**
-   * Runs turns of the strengthening loop until one ends the search. Between turns the sample grows, and inductive
-   * lemmas are reported.
-   */
-  async #runTurns(search: Strengthening, miner: LemmaMiner, types: SearchTypes): Promise<ProofResult | Turn | null> {
-    const type = junction("and", types.proved);
+  /** Runs turns until one ends the search. Between them the sample grows, and inductive lemmas are reported. */
+  async #runTurns(search: Strengthening, types: ProofTypes, typed: TypedSystem): Promise<Turn> {
+    const bench = this.#bench;
+    const { sample, withLarger } = tuning.inference;
     for (;;) {
       const turn = await search.turn();
-      if (turn.kind !== "progress" || this.#budget.spent() !== null) return turn;
-      const isSamplingDue = this.#samplingWork < tuning.lemmas.sample.share * this.#worked();
-      const added = (isSamplingDue ? await this.#growSample() : null) ?? [];
-      const violation = this.#violationIn(added, miner);
-      if (violation !== undefined) return violation;
-      const state = added.find((sampled) => !miner.holds(type, sampled));
-      if (state !== undefined) return { kind: "untyped", state };
-      search.dropRefuted(added);
-      if (this.#worked() >= this.#nextReportAt) await this.#report(search, types);
+      const isStalled =
+        turn.kind === "stuck" ? turn.after === undefined || !types.isInferred : this.#worked() > withLarger;
+      if (bench.violation !== null || this.#budget.spent() !== null) return turn;
+      if (isStalled && turn.kind !== "inductive" && bench.hasLargerInstance) bench.dropLargerInstance();
+      else if (turn.kind !== "progress") return turn;
+      if (bench.samplingWork < sample.share * this.#worked()) bench.grow(sample.portion);
+      if (this.#worked() >= this.#nextReportAt) await this.#report(search, types, typed);
     }
   }
 
-  /** Returns the system over the stated types. It gives them up if the SAT solver cannot search all their states. */
-  async #statedSystem(): Promise<TypedSystem | null> {
-    if (this.#stated === null) return null;
-    // with Houdini's encoding, the two share their step
-    const typed = await this.#systemFor(this.#stated, "mixed").catch((error: unknown) => {
-      if (isUnsupported(error)) return null;
-      throw error;
-    });
-    if (typed !== null && !typed.isTruncated && typed.system.machine.m.terms.integers.variables === 0) return typed;
-    this.#stated = null;
-    return null;
-  }
-
-  #systemFor({ searched }: SearchTypes, encoding: "bits" | "mixed"): Promise<TypedSystem | null> {
-    const { problem, constantInit, given } = this.#module;
-    const subject = { problem, constantInit, needed: [...checksOf(problem, "required", "state"), ...given] };
-    const settings = { encoding, size: tuning.lemmas.maxLength, maxWork: tuning.lemmas.encoding };
-    return this.#steps.systemFor(subject, searched, settings, this.#budget);
-  }
-
-  /** Returns the counterexample that ends in the first of these sampled states to violate an invariant; null if it
-   *  cannot be replayed, and undefined if there is no such state. */
-  #violationIn(states: readonly Row[], miner: LemmaMiner): ProofResult | null | undefined {
-    for (const check of checksOf(this.#module.problem, "required", "state")) {
-      const state = states.find((sampled) => miner.fails(check.expr, sampled));
-      if (state === undefined) continue;
-      const found = this.#sample.counterexample(state);
-      const details = { isShortest: false };
-      return found && { ...evidenceOf([found]), depth: found.trace.states.length - 1, engine: "lemmas", details };
+  /** Encodes a step within the types, with the choices from Nat cut short. */
+  async #systemFor({ searched }: ProofTypes): Promise<TypedSystem | Ending | null> {
+    const { problem } = this.#bench.sample.configured;
+    const subject = { problem, constantInit: this.#module.constantInit };
+    const settings = { encoding: "bits", size: tuning.lemmas.maxLength, maxWork: tuning.lemmas.encoding } as const;
+    try {
+      return await this.#steps.systemFor(subject, searched, settings, this.#budget);
+    } catch (error) {
+      if (!isUnsupported(error)) throw error;
+      return { kind: "failed", reason: error.message };
     }
-    return undefined;
   }
 
-  /** Extends the sample by one portion, and returns the new states; null if it cannot grow. */
-  async #growSample(): Promise<readonly Row[] | null> {
-    const { portion, states: maxStates } = tuning.lemmas.sample;
-    const { states, isExhausted } = this.#sample;
-    const { length } = states;
-    if (isExhausted || length >= maxStates || this.#budget.spent() !== null) return null;
-    this.#sample.grow(portion, maxStates);
-    this.#samplingWork += portion;
-    await checkpoint(this.#budget.signal);
-    return states.slice(length);
-  }
-
-  async #validate({ proved, isFinite }: SearchTypes, lemmas: readonly Expr[]): Promise<ProofResult | null> {
-    const certificate = this.#module.certificate([...proved, ...lemmas]);
+  async #validate(search: Strengthening, { proved, isFinite }: ProofTypes): Promise<ProofResult | Ending> {
+    const module = this.#module;
+    await search.minimize(this.#budget.child({ workSeconds: 1 + this.#worked() / 2 }));
+    const invariants = checksOf(module.problem, "required", "state").map(({ expr }) => expr);
+    const certificate = module.certificate(
+      conjunctsFor(module, this.#bench, [...proved, ...invariants], search.lemmas()),
+    );
     const budget = this.#options.budget.child({ workSeconds: tuning.integerProofs.validation, timeoutSeconds: null });
     const checked = await this.#options.recheck(certificate, { budget, encoding: isFinite ? "bits" : "integers" });
-    if (!checked.proved) return null;
-    return { ...reportOf(this.#module.problem, certificate, checked, this.#seconds()), engine: "lemmas" };
+    if (!checked.proved) return { kind: "failed", reason: "the lemmas were proved only for small values" };
+    return { ...reportOf(module.problem, certificate, checked, this.#seconds()), engine: "lemmas" };
   }
 
   /** Passes the lemmas that are inductive so far to `onLearned`, unless they are those of the last report. */
-  async #report(search: Strengthening, { proved: types }: SearchTypes): Promise<void> {
+  async #report(search: Strengthening, { proved: types }: ProofTypes, typed: TypedSystem): Promise<void> {
     const { onLearned, besideOthers } = this.#options;
+    this.#nextReportAt = 3 * this.#worked();
     if (onLearned === undefined || besideOthers === true) return;
-    const lemmas = (await search.inductivePart()).map(({ expr }) => expr);
-    const key = lemmas.map(expressionKey).join();
-    const budget = this.#budget.child({ workSeconds: Math.max(tuning.lemmas.firstReport, this.#worked() / 2) });
-    if (key !== this.#reportedKey)
-      await reportLearned(this.#module, { types, lemmas, isExact: false }, search.queries, {
-        ...this.#options,
-        budget,
-      });
+    const inductive = search.inductivePart().filter(({ expr }) => !types.includes(expr));
+    const lemmas: readonly Expr[] = conjunctsFor(this.#module, this.#bench, [], inductive);
+    const key = inductive.map(({ expr }) => expressionKey(expr)).join();
+    if (key === this.#reportedKey) return;
     this.#reportedKey = key;
+    const budget = this.#budget.child({ workSeconds: Math.max(tuning.lemmas.firstReport, this.#worked() / 4) });
+    const solver = autoSolver(typed.system.machine.m.terms, {});
+    try {
+      // a choice from a part of Nat is a truncation too
+      const queries = new CandidateQueries({ ...typed, isTruncated: true }, solver, budget, tuning.lemmas.query);
+      await reportLearned(this.#module, { types, lemmas, isExact: false }, queries, { ...this.#options, budget });
+    } finally {
+      solver.dispose();
+    }
     this.#nextReportAt = 3 * this.#worked();
   }
-}
-
-/**
- * Returns the explicit evaluation that the search needs: the samples, successors within the constraints, and random
- * numbers.
- */
-function concreteOf(problem: Problem, samples: readonly Row[]): Concrete {
-  const probe = new Probe(problem, tuning.crossCheck.ticksAtOnce, Infinity);
-  const { next } = problem;
-  const stateConstraints = checksOf(problem, "restriction", "state");
-  const actionConstraints = checksOf(problem, "restriction", "step");
-  const successors = (state: Row): readonly Row[] => {
-    if (next === null || !stateConstraints.every((check) => probe.truth(check, 1, state) === true)) return [];
-    const found = probe.successors(next, state);
-    const states = found !== undefined && "states" in found ? found.states : [];
-    return states.filter((after) => actionConstraints.every((check) => probe.truth(check, 1, state, after) === true));
-  };
-  return { samples, successors, below: (limit) => probe.sampler.below(limit) };
 }

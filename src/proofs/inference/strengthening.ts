@@ -1,0 +1,186 @@
+// The loop that strengthens an invariant until it is inductive. An obligation says that one action preserves one lemma,
+// or that no error occurs. Its support is the set of lemmas that its proof assumes. Starting from the required
+// obligations, the loop proves only the lemmas that some support needs, the cheapest first, and asks the sources for a
+// lemma against each counterexample. A lemma that is refuted or cannot be proved is dropped, and the obligations that
+// rested on it are open again.
+import { remember } from "../../base/remember.ts";
+import { type Budget, checkpoint } from "../../runtime/index.ts";
+import type { Row } from "../integers/scopes.ts";
+import { deriveLemma, type Failure } from "./derive-lemma.ts";
+import { byCost, type Lemma } from "./lemma-pool.ts";
+import type { Obligation, StepQueries } from "./step-queries.ts";
+import type { Workbench } from "./workbench.ts";
+
+/** The result of one turn. "stuck": a required obligation has a counterexample that no lemma excludes, or a query about
+ *  it was not decided. `after` is the second state of that counterexample. */
+export type Turn =
+  | { readonly kind: "inductive" | "progress" }
+  | { readonly kind: "stuck"; readonly goal: Lemma | null; readonly after: Row | undefined };
+
+const progress = { kind: "progress" } as const;
+/** So many known lemmas are offered at once against a counterexample. */
+const offeredAtOnce = 2;
+
+export class Strengthening {
+  readonly #bench: Workbench;
+  readonly #queries: StepQueries;
+  readonly #budget: Budget;
+  /** The conjuncts that the invariant has in any case, and the obligations that must be proved. */
+  readonly #given: readonly Lemma[];
+  readonly #required: readonly Obligation[];
+  readonly #supports = new Map<Obligation, readonly Lemma[]>();
+  readonly #obligationsOf = remember((lemma: Lemma) => this.#queries.preservationOf(lemma));
+  readonly #isAdmitted = remember((lemma: Lemma) => this.#queries.admits(lemma));
+
+  constructor(
+    bench: Workbench,
+    queries: StepQueries,
+    given: readonly Lemma[],
+    required: readonly Obligation[],
+    budget: Budget,
+  ) {
+    this.#bench = bench;
+    this.#queries = queries;
+    this.#given = given;
+    this.#required = required;
+    this.#budget = budget;
+  }
+
+  /** Works on one open obligation: a required one, or else one of the cheapest lemma. */
+  async turn(): Promise<Turn> {
+    await checkpoint(this.#budget.signal);
+    const { lemmas, open } = this.#needs(this.#required);
+    const costOf = ({ goal }: Obligation): number => goal?.cost ?? 0;
+    const [cheapest] = open.toSorted((a, b) => costOf(a) - costOf(b));
+    return cheapest === undefined ? { kind: "inductive" } : this.#prove(cheapest, lemmas);
+  }
+
+  /** Returns the lemmas that the proof of a required obligation assumes; undefined while it is open. */
+  supportOf(obligation: Obligation): readonly Lemma[] | undefined {
+    const support = this.#supports.get(obligation);
+    return support?.every((lemma) => this.#bench.pool.has(lemma)) === true ? support : undefined;
+  }
+
+  /** Returns the lemmas that the proof has so far, apart from the given ones. */
+  lemmas(): readonly Lemma[] {
+    return byCost(this.#needs(this.#required).lemmas);
+  }
+
+  /** Returns the given and needed lemmas whose proofs are complete. */
+  inductivePart(): readonly Lemma[] {
+    const obligationsOf = (lemma: Lemma): readonly Obligation[] =>
+      lemma.source === "required" ? this.#required.filter(({ goal }) => goal === lemma) : this.#obligationsOf(lemma);
+    let kept = [...this.#given, ...this.lemmas()];
+    for (let length = Infinity; kept.length < length; ) {
+      ({ length } = kept);
+      const isProved = (one: Obligation): boolean =>
+        this.supportOf(one)?.every((lemma) => kept.includes(lemma)) === true;
+      kept = kept.filter((lemma) => obligationsOf(lemma).every(isProved));
+    }
+    return kept;
+  }
+
+  /** Drops each lemma, the costliest first, without which the others still hold. Precondition: the proof is complete. */
+  async minimize(budget: Budget): Promise<void> {
+    for (const lemma of this.lemmas().toReversed()) {
+      const rest = this.lemmas().filter((other) => other !== lemma);
+      const users = [...this.#required, ...rest.flatMap(this.#obligationsOf)].filter((one) =>
+        this.#supports.get(one)?.includes(lemma),
+      );
+      for (const obligation of users) {
+        if (budget.spent() !== null) return;
+        const outcome = await this.#queries.attempt(obligation, [...this.#given, ...rest]);
+        if (outcome.kind !== "holds") break;
+        this.#supports.set(obligation, outcome.support);
+      }
+      await checkpoint(budget.signal);
+    }
+  }
+
+  /** Follows the supports from these obligations. */
+  #needs(from: readonly Obligation[]): { readonly lemmas: ReadonlySet<Lemma>; readonly open: readonly Obligation[] } {
+    const lemmas = new Set<Lemma>();
+    const open: Obligation[] = [];
+    const obligations = [...from];
+    for (const obligation of obligations) {
+      const support = this.supportOf(obligation);
+      if (support === undefined) open.push(obligation);
+      for (const lemma of support ?? []) {
+        if (lemma.source === "required" || lemmas.has(lemma)) continue;
+        lemmas.add(lemma);
+        obligations.push(...this.#obligationsOf(lemma));
+      }
+    }
+    return { lemmas, open };
+  }
+
+  /** Assumes first the lemmas that are needed anyway, then known ones, then new ones. */
+  async #prove(obligation: Obligation, needed: ReadonlySet<Lemma>): Promise<Turn> {
+    const { pool, sample } = this.#bench;
+    const { goal, action } = obligation;
+    const isWanted = (): boolean => (goal === null || pool.has(goal)) && this.#bench.violation === null;
+    let offered = [...this.#given, ...needed];
+    while (isWanted() && this.#budget.spent() === null) {
+      offered = offered.filter((lemma) => pool.has(lemma));
+      const outcome = await this.#queries.attempt(obligation, offered);
+      if (outcome.kind === "holds") {
+        this.#supports.set(obligation, await this.#pruned(obligation, outcome.support, offered, needed));
+        break;
+      }
+      const at =
+        outcome.kind === "fails" ? { values: outcome.before, next: outcome.after, constants: sample.configured } : null;
+      const added = at === null ? [] : await this.#lemmasAgainst({ goal, action, at }, offered);
+      offered.push(...added);
+      this.#bench.admit();
+      await checkpoint(this.#budget.signal);
+      if (added.length > 0 || !isWanted() || this.#budget.spent() !== null) continue;
+      if (goal === null || goal.source === "required") return { kind: "stuck", goal, after: at?.next };
+      pool.reject(goal);
+    }
+    return progress;
+  }
+
+  async #lemmasAgainst(failure: Failure, offered: readonly Lemma[]): Promise<readonly Lemma[]> {
+    const bench = this.#bench;
+    const { goal } = failure;
+    const found: Lemma[] = [];
+    const accept = async (lemma: Lemma): Promise<void> => {
+      if (await this.#isAdmitted(lemma)) found.push(lemma);
+      else bench.pool.reject(lemma);
+    };
+    for (const lemma of bench.pool.against(failure.at)) {
+      if (!offered.includes(lemma)) await accept(lemma);
+      if (found.length === offeredAtOnce) break;
+    }
+    // a required goal gets lemmas for its own size if there are no others
+    const mayNarrow = (goal === null || goal.source === "required") && bench.hasLargerInstance;
+    for (const reach of new Set([goal?.reach ?? "all", ...(mayNarrow ? (["configured"] as const) : [])])) {
+      for (let tries = 0; found.length === 0 && tries < maxRejected; tries++) {
+        const lemma = await deriveLemma(bench, failure, reach, this.#budget);
+        if (lemma === null) break;
+        await accept(lemma);
+      }
+    }
+    return found;
+  }
+
+  /** Removes from a support the lemmas that it can do without and that nothing needs yet: each would have to be proved. */
+  async #pruned(
+    obligation: Obligation,
+    core: readonly Lemma[],
+    offered: readonly Lemma[],
+    needed: ReadonlySet<Lemma>,
+  ): Promise<readonly Lemma[]> {
+    let [support, rest] = [core, offered];
+    for (const lemma of byCost(offered).toReversed()) {
+      if (lemma.source === "required" || needed.has(lemma) || !support.includes(lemma)) continue;
+      const others = rest.filter((other) => other !== lemma);
+      const outcome = await this.#queries.attempt(obligation, others);
+      if (outcome.kind === "holds") [support, rest] = [outcome.support, others];
+    }
+    return support;
+  }
+}
+
+/** The lemmas against one counterexample that may fail initially, or be too costly to encode. */
+const maxRejected = 3;
