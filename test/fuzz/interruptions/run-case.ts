@@ -6,6 +6,7 @@ import type { Options } from "../../../src/commands/task/options.ts";
 import { type Model, pose } from "../../../src/frontend/model/index.ts";
 import { Budget } from "../../../src/runtime/index.ts";
 import { type InterruptionPoint, rateOf } from "../../../src/runtime/interruptions.ts";
+import { isAboutInfinity } from "../../../src/semantics/verdict/limit-verdict.ts";
 import { scratchFolder } from "../../engines/bfs/stored-search.ts";
 import { withTuning } from "../../override-tuning.ts";
 import type { Call, Case, Command } from "./draw-case.ts";
@@ -44,6 +45,9 @@ export async function runCase(one: Case): Promise<string> {
     reference.warnings.filter(({ code }) => bugCodes.includes(code)),
     subject.description,
   ).toEqual([]);
+  // other engines go on where the explicit search cannot enumerate a set
+  if (reference.verdict.kind === "evaluation-error" && isAboutInfinity(reference.verdict.diagnostic))
+    return "skipped (infinite)";
   if (isOpen(reference))
     return `skipped (${reference.verdict.kind === "error" ? reference.verdict.diagnostics[0].message : "too large"})`;
   const checkpointFolder = hasCheckpoints ? scratchFolder() : undefined;
