@@ -116,6 +116,15 @@ test.each<[name: string, run: (model: Model) => Promise<Checked>, expected: read
   expect(disputesOf(await run(await countdown("y")))).toEqual(expected);
 });
 
+test.each([
+  ["b \\in {-4, 2, 3}", ["W366 is 7 \\div d"]],
+  ["b \\in {2, 3}", []],
+])("a proof counts the unreachable states of its candidate: %s", async (lemma, expected) => {
+  const model = await countdown("IF y = 0 THEN 2 ELSE IF Share(y) < 0 THEN -4 ELSE 3");
+  const answer = await induct(model, { candidate: [inRange, `b = 0 \\/ ${lemma}`] });
+  expect([answer.verdict.kind, disputesOf(answer)]).toEqual(["proved", expected]);
+});
+
 test("a witness keeps the warning about an operator that Next uses safely", async () => {
   const answer = await check(await countdown("Share(n + 3)"), { workers, witnesses: [quotient] });
   expect(disputesOf(answer)).toEqual(["W366 may 7 \\div d"]);

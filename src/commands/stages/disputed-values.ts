@@ -36,9 +36,16 @@ export const disputedValues = advisory("disputed values", (query) => {
     const problem = details.induction === undefined ? answer.problem : withClaims(answer.problem, details.induction);
     return async (turn) => {
       const disputes = disputesIn(problem, model.quint !== undefined);
-      const found = await searchDisputes(disputes, problem, answer, query, turn);
-      const confirmed = new Set([...found.confirmed, ...inCounterexamplesToInduction(disputes, problem, answer)]);
-      const kept = disputes.filter((one) => found.open.includes(one) || confirmed.has(placeOf(one.expr.span)));
+      const confirmed = new Set(inCounterexamplesToInduction(disputes, problem, answer));
+      const isConfirmed = ({ expr }: Dispute): boolean => confirmed.has(placeOf(expr.span));
+      const open = new Set<Dispute>();
+      for (const scope of [fromInit(problem, answer, query), ...fromCandidate(problem, answer)]) {
+        const unconfirmed = disputes.filter((one) => !isConfirmed(one));
+        const found = await searchDisputes(unconfirmed, scope, answer, query, turn);
+        for (const place of found.confirmed) confirmed.add(place);
+        for (const one of found.open) open.add(one);
+      }
+      const kept = disputes.filter((one) => open.has(one) || isConfirmed(one));
       advice = { warnings: disputeWarnings([...kept, ...ofWitnesses(answer, query)], confirmed), renews: disputeCodes };
     };
   };
@@ -74,20 +81,37 @@ function inCounterexamplesToInduction(
   return disputes.filter(isMet).map(({ expr }) => placeOf(expr.span));
 }
 
-/** Returns the places at which a disputed value occurs, and the disputes that are neither confirmed nor excluded. */
-async function searchDisputes(
-  disputes: readonly Dispute[],
-  problem: Problem,
-  answer: Checked,
-  { options }: Query,
-  { budget, ask }: Turn,
-): Promise<{ readonly confirmed: ReadonlySet<string>; readonly open: readonly Dispute[] }> {
+/** Behaviours that an answer is about. */
+interface Scope {
+  readonly problem: Problem;
+  readonly length: number;
+  readonly needsSolver: boolean;
+}
+
+function fromInit(problem: Problem, answer: Checked, { options }: Query): Scope {
   const length = Math.min(
     Math.max(checkedLength(answer), ...(answer.details.witnesses ?? []).map(witnessLength)),
     options.looksBeyond === false ? (options.length ?? Infinity) : Infinity,
   );
-  const { loadStrategy } = await import("../portfolio/strategies.ts");
   const needsSolver = length < Infinity && (problem.program.skipsUndefined === true || answer.engine === "chained");
+  return { problem, length, needsSolver };
+}
+
+/** That a candidate is inductive is a claim about the steps from all its states, reachable or not. */
+function fromCandidate(problem: Problem, { details: { induction } }: Checked): readonly Scope[] {
+  if (induction?.obligations.every(({ kind, answer }) => kind === "safety" || answer === "holds") !== true) return [];
+  return [{ problem: { ...problem, init: induction.candidate.expr }, length: 1, needsSolver: true }];
+}
+
+/** Returns the places at which a disputed value occurs, and the disputes that are neither confirmed nor excluded. */
+async function searchDisputes(
+  disputes: readonly Dispute[],
+  { problem, length, needsSolver }: Scope,
+  answer: Checked,
+  { options }: Query,
+  { budget, ask }: Turn,
+): Promise<{ readonly confirmed: ReadonlySet<string>; readonly open: readonly Dispute[] }> {
+  const { loadStrategy } = await import("../portfolio/strategies.ts");
   const engine = await loadStrategy(needsSolver ? "bounded" : engineOf(answer, false));
   const share = budget.child({ workSeconds: Math.max(tuning.stages.sideQuery, workFor(answer, false).engine) });
   const { undefinedValues, choosesUndefined, seed } = options;
