@@ -9,7 +9,7 @@ import { codeExamples } from "./codes/code-examples.ts";
 import { forecastText } from "./progress.ts";
 import { takesOption } from "./options.ts";
 import { type Focus, nextFocus } from "../../commands/api/focus.ts";
-import { repeatedWith, withOption } from "./repeated-with.ts";
+import { repeatedWith, withOption, withoutOption } from "./repeated-with.ts";
 import type { Settings } from "./settings.ts";
 import { longerTimeout, unknownAdvice } from "./unknown-advice.ts";
 
@@ -35,7 +35,8 @@ function followUp(answer: Checked, settings: AdviceSettings): string {
     return `To re-run one mutant: ${commandLine("mutate", [request.spec], [...given, ["mutant", "N"]])}`;
   const directory = request.mutation === undefined ? settings.out : null;
   const otherFailure = answer.details.induction && nextFocus(answer.details.induction);
-  if (otherFailure != null) return focusAdvice(otherFailure, settings);
+  // `merge` also answers with an induction, but has no focus
+  if (otherFailure != null && settings.words?.[0] === "induct") return focusAdvice(otherFailure, settings.words);
   if (isCounterexample(answer.verdict)) return afterTrace(answer, given, directory, settings.words);
   if (request.mutation !== undefined) return "";
   if (answer.details.fit?.length) {
@@ -47,12 +48,11 @@ function followUp(answer: Checked, settings: AdviceSettings): string {
 }
 
 /** Suggests the options for another failure of an induction. */
-function focusAdvice({ focus = "", focusAction }: Focus, { words = [], options }: AdviceSettings): string {
+function focusAdvice({ focus = "", focusAction }: Focus, words: readonly string[]): string {
   // an implication has no action, so an earlier choice of one would exclude it
-  if (words.length === 0 || (focusAction === undefined && options.focusAction !== undefined)) return "";
   const line =
     focusAction === undefined
-      ? repeatedWith(words, "focus", focus)
+      ? repeatedWith(withoutOption(words, "focus-action", true), "focus", focus)
       : repeatedWith(withOption(words, "focus", focus), "focus-action", focusAction);
   return `To see the next failure: ${line}`;
 }

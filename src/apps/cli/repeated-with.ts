@@ -11,10 +11,15 @@ export function repeatedWith(words: readonly string[] | undefined, name: string,
 /** Like `repeatedWith`, as words. */
 export function withOption(words: readonly string[], name: string, value?: string): readonly string[] {
   const flag = `--${name}`;
-  const isReplaced = (word: string, i: number): boolean =>
-    word === flag || word.startsWith(`${flag}=`) || (value !== undefined && words[i - 1] === flag);
-  const [command, ...rest] = words.filter((word, i) => !isReplaced(word, i));
+  const [command, ...rest] = withoutOption(words, name, value !== undefined);
   // all words after `--` are operands
   const end = rest.includes("--") ? rest.indexOf("--") : rest.length;
   return [command, ...rest.toSpliced(end, 0, flag, ...(value === undefined ? [] : [value]))];
+}
+
+export function withoutOption(words: readonly string[], name: string, takesValue: boolean): readonly string[] {
+  const flag = `--${name}`;
+  return words.filter(
+    (word, i) => !(word === flag || word.startsWith(`${flag}=`) || (takesValue && words[i - 1] === flag)),
+  );
 }

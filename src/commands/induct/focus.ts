@@ -2,6 +2,7 @@
 import { noSpan } from "../../base/span.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import type { Program } from "../../core/ir/ir.ts";
+import type { Model } from "../../frontend/model/index.ts";
 import { evaluable, type Obligation, statusOf } from "../../proofs/induction/obligation.ts";
 import { asOperand } from "../../semantics/problem/as-operand.ts";
 import type { Induction } from "../answer/index.ts";
@@ -10,6 +11,9 @@ import type { Options } from "../task/options.ts";
 import { conjunctNames } from "./conjunct-names.ts";
 
 export type Focus = Pick<Options, "focus" | "focusAction">;
+
+/** The program of the induction, and the names of the root module. */
+type Spec = { readonly program: Program } & Pick<Model, "lowered">;
 
 /** W767 names so many lemmas or actions. */
 const maxChoices = 8;
@@ -24,9 +28,14 @@ const lemmaOf = ({ conjunct: { name } }: Obligation): string =>
 const withoutSpaces = (text: string): string => text.replaceAll(/\s+/g, "");
 
 /** Returns a test for the obligations in the focus; null without one. A definition stands for all its conjuncts. */
-export function inFocus(program: Program, { focus, focusAction }: Focus): ((o: Obligation) => boolean) | null {
+export function inFocus(
+  { program, lowered }: Spec,
+  { focus, focusAction }: Focus,
+): ((o: Obligation) => boolean) | null {
   if (focus === undefined && focusAction === undefined) return null;
-  const names = focus === undefined ? [] : [focus, ...(conjunctNames(program, focus) ?? [])].map(withoutSpaces);
+  // an overridden name stands for its replacement
+  const partsOf = (name: string): readonly string[] => conjunctNames(program, lowered?.find(name)?.name ?? name) ?? [];
+  const names = focus === undefined ? [] : [focus, ...partsOf(focus)].map(withoutSpaces);
   const isOfLemma = (o: Obligation): boolean => {
     const own = withoutSpaces(lemmaOf(o));
     return focus === undefined || names.includes(own) || own.startsWith(`${withoutSpaces(asOperand(focus))}.`);
@@ -35,13 +44,9 @@ export function inFocus(program: Program, { focus, focusAction }: Focus): ((o: O
 }
 
 /** Returns W767 if some obligation fails, but none in the focus had when the failure to show was chosen. */
-export function focusWarnings(
-  program: Program,
-  given: Focus,
-  { obligations, first }: Induction,
-): readonly Diagnostic[] {
-  const matching = (focus: Focus): readonly Obligation[] => obligations.filter(inFocus(program, focus) ?? (() => true));
-  if (first === undefined || first.focused !== undefined || inFocus(program, given) === null) return [];
+export function focusWarnings(spec: Spec, given: Focus, { obligations, first }: Induction): readonly Diagnostic[] {
+  const matching = (focus: Focus): readonly Obligation[] => obligations.filter(inFocus(spec, focus) ?? (() => true));
+  if (first === undefined || first.focused !== undefined || inFocus(spec, given) === null) return [];
   const { focus: lemma, focusAction: action } = given;
   const failedOfLemma =
     lemma === undefined ? [] : matching({ focus: lemma }).filter(({ answer }) => answer === "fails");

@@ -70,3 +70,28 @@ test.each<{ readonly run: string; readonly next: string; readonly code: number }
   const second = await talus.run(words(line), {}, { directory: first.directory });
   expect(second.code, second.stderr).toBe(code);
 });
+
+test("the suggestions of induct lead through all failures, also to one without an action", async () => {
+  let line = `induct ${spec} --inv 'x \\in 0..30,x # 2,x # 4' --safety 'x > 1' --advice none`;
+  const foci: string[] = [];
+  while (foci.length < 3) {
+    const { code, stderr } = await talus.run(words(line), files);
+    expect([code, stderr.includes("W767")]).toEqual([12, false]);
+    line = /^To see the next failure: talus (.*)$/m.exec(stderr)?.[1] ?? "";
+    foci.push(line.replace(/^.* --advice none /, ""));
+    if (line === "") break;
+  }
+  expect(foci).toEqual([
+    "--focus 'x # 4' --focus-action Next",
+    "--focus 'x > 1'",
+    "--focus 'x # 2' --focus-action Next",
+  ]);
+});
+
+test("merge suggests no option of induct", async () => {
+  const given = ["my specs/Spec.tla", "jobs", "--induct", "x \\in 0..30,x # 2,x # 4", "--parts", "1"];
+  const { directory } = await talus.run(["split", ...given], files);
+  await talus.run(["run-job", "jobs/job-1.json"], {}, { directory });
+  const { code, stderr } = await talus.run(["merge", "jobs"], {}, { directory });
+  expect([code, stderr.includes("--focus")]).toEqual([12, false]);
+});

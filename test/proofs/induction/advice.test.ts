@@ -101,6 +101,15 @@ test.each<[Partial<InductOptions>, titles: readonly string[]]>([
   expect(text.match(/^ {2}x \S+ .*broken by/gm)).toHaveLength(3);
 });
 
+test("a focus may name a definition that the configuration overrides", async () => {
+  const spec = failing.replace(
+    "Inv == Types /\\ NotThree /\\ Early /\\ Rest",
+    "Stub == TRUE; Inv == Types /\\ NotThree /\\ Stub",
+  );
+  const { text, warnings } = await run(spec, "CONSTANT Stub <- Rest", { focus: "Stub" });
+  expect([warnings, /^Counterexample to induction for (.*)/m.exec(text)?.[1]]).toEqual([[], "Inv /\\ Up => Rest.2'"]);
+});
+
 test("the conjectures aim at the focus", async () => {
   const copies =
     "VARIABLES x, y, z; Init == x = 0 /\\ y = 0 /\\ z = 0; Up == x < 3 /\\ x' = x + 1 /\\ UNCHANGED <<y, z>>; " +
