@@ -3,12 +3,13 @@ import type { Outcome } from "./outcome.ts";
 import type { Progress } from "./progress.ts";
 
 /** Returns a listener for partial results, for a client that gets a single answer. It reports the verdict of an
- *  induction as progress, once, as soon as that is final. */
+ *  induction, or a proof of `prove`, as progress: once, as soon as that is final. */
 export function noteVerdict({ note, pin = note }: Reporter & Pick<Progress, "pin">): (draft: Outcome) => void {
   let isNoted = false;
-  return ({ early, json }) => {
-    if (isNoted || early === undefined || json.command !== "induct") return;
+  return ({ early, text, json: { command, verdict } }) => {
+    const final = command === "induct" ? early : command === "prove" && verdict === "proved" ? text : undefined;
+    if (isNoted || final === undefined) return;
     isNoted = true;
-    pin(early.slice(0, early.indexOf("\n")));
+    pin(final.slice(0, final.indexOf("\n")));
   };
 }

@@ -228,6 +228,13 @@ test("induct reports its verdict as progress, before the advice", async () => {
   expect(messages).toContainEqual(expect.stringMatching(/ is not an inductive invariant\.$/));
 });
 
+test("prove reports its proof as progress, before the search for other sizes", async () => {
+  const messages: unknown[] = [];
+  const input = { spec: "Count.tla" };
+  await client.callTool({ name: "prove", arguments: input }, { onprogress: ({ message }) => messages.push(message) });
+  expect(messages).toContainEqual(expect.stringMatching(/^No error in any reachable state/));
+});
+
 test("induct takes a focus and a level of advice, and names many files by patterns", async () => {
   const input = { spec: "Count.tla", inv: ["n \\in 0..9", "n # 2", "n # 4"], safety: ["n # 7"] };
   const { text } = await call("induct", input);
