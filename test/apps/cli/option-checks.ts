@@ -76,8 +76,9 @@ const ofOutputAndLimits = (bench: Bench): Checks => ({
     expect((await talus.run(["run-job", "scratch/job-1.json", "--quiet"], {}, { directory })).stderr).toBe("");
   },
   "--timeout": async (command) => {
-    const { code, stdout } = await runLine(bench, command, "--timeout 0.2", "Endless");
-    expect([code, stdout]).toEqual([20, expect.stringMatching(/time limit/i)]);
+    const { code, stdout, stderr } = await runLine(bench, command, "--timeout 0.2", "Endless");
+    // beside a partial result, W705 names the limit
+    expect([code, stdout + stderr]).toEqual([20, expect.stringMatching(/time limit/i)]);
   },
   "--memory": async (command) => {
     const { code, stdout } = await runLine(bench, command, "--memory 64", "Huge");

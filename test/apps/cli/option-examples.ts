@@ -49,7 +49,11 @@ export const files: Readonly<Record<string, string>> = {
   "Differs.cfg": `${config} CONSTANT N = 3`,
   "Writes.tla": `---- MODULE Writes ----\nEXTENDS Json\nVARIABLE x\nInit == x = 0\nNext == x' = 1 /\\ JsonSerialize("@/scratch/x.json", x)\n====`,
   "Grows.tla": `---- MODULE Grows ----\nEXTENDS Sequences\nVARIABLE q\nInit == q = <<>>\nNext == q' = Append(q, 0)\nInv == q \\in Seq({0})\nShort == Inv /\\ Len(q) # 3\n====`,
-  "Endless.tla": spec("Endless", `\nCount == IF \\A a, b, c \\in 1..30000 : a + b + c > 0 THEN 3 ELSE 0`),
+  // true, and no engine can see that without trying each of the 10^10 cases
+  "Endless.tla": spec(
+    "Endless",
+    `\nCount == IF \\A a, b, c, d, e \\in 1..100 : a^5 + b^5 + c^5 + d^5 # e^5 THEN 3 ELSE 0`,
+  ),
   "Endless.cfg": `${config} CONSTANT N <- Count`,
   "Huge.cfg": `${config} CONSTANT N = 3`,
   "Rises.tla":
