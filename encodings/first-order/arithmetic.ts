@@ -1,6 +1,5 @@
 // The first-order encoding of integer, sequence and set operators, as a table with one rule for each operator. A rule
-// takes lifted values (see lifted.ts) and builds SMT-LIB text. It applies only if the vocabulary has arithmetic, that
-// is, in proofs about unbounded integers and sequences; lift-builtin.ts has the other encodings.
+// takes lifted values (see lifted.ts) and builds SMT-LIB text. lift-builtin.ts has the other encodings.
 import type { BuiltinName } from "../../src/core/ir/builtins.ts";
 import type { Expr } from "../../src/core/ir/ir.ts";
 import { bagToSet, combinedBags, copiesIn, isBag } from "./bags.ts";
@@ -41,14 +40,13 @@ export interface Applied {
 /** Encodes one operator. Returns null if the rule does not apply to these operands. */
 type Rule = (operands: readonly Lifted[], vocabulary: Vocabulary) => Applied | null;
 
-/** Applies an operator on unbounded integers, sequences or sets of them. Null for other operators, and where the
- *  vocabulary has no arithmetic. */
+/** Applies an operator on unbounded integers, sequences or sets of them. Null for other operators. */
 export function applyArithmetic(
   lifter: Lifter,
   e: Extract<Expr, { kind: "builtin" }>,
   scope: FirstOrderScope,
 ): Applied | null {
-  const rule = lifter.vocabulary.hasArithmetic ? rules[e.operator] : undefined;
+  const rule = rules[e.operator];
   if (rule === undefined) return null;
   const operands = e.arguments.flatMap((a) => (a.kind === "lambda" ? [] : [lifter.value(a, scope)]));
   return rule(operands, lifter.vocabulary);

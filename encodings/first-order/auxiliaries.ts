@@ -19,10 +19,12 @@ type Some = (check: Template) => Formula;
 /** Builds the applications of an uninterpreted function. */
 type Builder = ReturnType<Declare>;
 
-/** An auxiliary function that is determined by the set of the integers `k` that satisfy `holds`. */
-interface Closed {
+/** An auxiliary function that is determined by the set of the values `k` that satisfy `holds`. */
+interface Defined {
   readonly holds: Formula;
   readonly of: Builder;
+  /** The declarations of the bound variables that it depends on, as in `(x1 set_0)`. */
+  readonly binders: readonly string[];
 }
 
 /** The maximum number of functions of one name that `#relate` connects, since each pair needs an axiom. */
@@ -36,8 +38,8 @@ export class Auxiliaries {
   readonly #vocabulary: Vocabulary;
   readonly #assert: (axiom: Formula) => void;
   readonly #symbols = new Map<string, readonly Builder[]>();
-  /** The functions that depend on no bound variable, by name. */
-  readonly #closed = new Map<string, readonly Closed[]>();
+  /** The functions that depend on no bound variable, or only on elements of parameter sets, by name. */
+  readonly #related = new Map<string, readonly Defined[]>();
 
   /** `assert` adds a closed formula to the query. */
   constructor(vocabulary: Vocabulary, assert: (axiom: Formula) => void) {
@@ -55,10 +57,11 @@ export class Auxiliaries {
     return chosen;
   }
 
-  /** Returns an integer that satisfies `holds` if one of `some` does. Equal predicates have equal choices. */
-  choice(holds: Template, some: Some): Formula {
-    const matches = this.#vocabulary.template("Int", holds);
-    const [chosen] = this.#define("CHOOSE", matches, [[]], ([x]) => any([not(some(matches)), matches(x([]))]));
+  /** Returns a value of the sort that satisfies `holds` if one of `some` does. Equal predicates have equal choices. */
+  choice(holds: Template, some: Some, sort = "Int"): Formula {
+    const matches = this.#vocabulary.template(sort, holds);
+    const axiom = ([x]: readonly Builder[]): Formula => any([not(some(matches)), matches(x([]))]);
+    const [chosen] = this.#define(`CHOOSE ${sort}`, matches, [[]], axiom, sort);
     return chosen([]);
   }
 
@@ -158,42 +161,50 @@ export class Auxiliaries {
     if (violated !== no) this.#assert(not(violated));
   }
 
-  /** Declares integer functions, one for each list of parameter sorts in `signatures`, and asserts `axiom` about them.
-   *  They depend only on `name` and on the set of integers that satisfy `holds`, so a second call with the same formula
+  /** Declares functions to the sort, one for each list of parameter sorts in `signatures`, and asserts `axiom` about them.
+   *  They depend only on `name` and on the set of its values that satisfy `holds`, so a second call with the same formula
    *  returns the same functions. */
   #define(
     name: string,
     holds: Template,
     signatures: readonly (readonly string[])[],
     axiom: (functions: readonly Builder[]) => Formula,
+    sort = "Int",
   ): readonly Builder[] {
     const vocabulary = this.#vocabulary;
     const variable = `x${vocabulary.depth + 1}`;
-    const set = `(exists ((${variable} Int)) ${holds(variable)})`;
+    const set = `(exists ((${variable} ${sort})) ${holds(variable)})`;
     const { args, sorts } = vocabulary.parametersOf(set);
     const key = [name, ...sorts, withCanonicalNames(`${args.join(" ")} ${set}`)].join(" ");
     const known = this.#symbols.get(key);
-    const symbols = known ?? signatures.map((extra) => vocabulary.declare([...sorts, ...extra], "Int"));
+    const symbols = known ?? signatures.map((extra) => vocabulary.declare([...sorts, ...extra], sort));
     const functions = symbols.map((f) => (extra: readonly Formula[]) => f([...args, ...extra]));
     if (known !== undefined) return functions;
     this.#symbols.set(key, symbols);
     this.#assume(axiom(functions), args);
-    if (args.length === 0 && signatures.length === 1)
-      this.#relate(name, { holds: holds("k"), of: symbols[0] }, signatures[0]);
+    if (sorts.every((of) => of.startsWith("set_")) && signatures.length === 1) {
+      const binders = args.map((x, i) => `(${x} ${sorts[i]})`);
+      this.#relate(name, { holds: holds("k"), of: functions[0], binders }, signatures[0], sort);
+    }
     return functions;
   }
 
-  /** States that the function equals each earlier one of its name if their sets are equal. */
-  #relate(name: string, added: Closed, sorts: readonly string[]): void {
-    const earlier = this.#closed.get(name) ?? [];
+  /** States that the function equals each earlier one of its name if their sets are equal. One of the two must be closed,
+   *  so that their variables cannot clash. */
+  #relate(name: string, added: Defined, sorts: readonly string[], sort: string): void {
+    const earlier = this.#related.get(name) ?? [];
     if (earlier.length >= maxRelated) return;
-    this.#closed.set(name, [...earlier, added]);
-    for (const other of earlier) {
-      const differs = (args: readonly Formula[]): Formula =>
-        args.length === sorts.length
-          ? not(iff(added.of(args), other.of(args)))
-          : this.#vocabulary.exists(sorts[args.length], (x) => differs([...args, x]));
-      this.#assume(any([`(exists ((k Int)) ${not(iff(added.holds, other.holds))})`, not(differs([]))]), []);
+    this.#related.set(name, [...earlier, added]);
+    for (const other of earlier.filter(({ binders }) => binders.length === 0 || added.binders.length === 0)) {
+      const args = sorts.map((_, i) => `y${i}`);
+      const forAll = (binders: readonly string[], body: Formula): Formula =>
+        not(binders.reduceRight((inner, binder) => `(exists (${binder}) ${inner})`, not(body)));
+      const areEqual = forAll(
+        args.map((y, i) => `(${y} ${sorts[i]})`),
+        iff(added.of(args), other.of(args)),
+      );
+      const differ = `(exists ((k ${sort})) ${not(iff(added.holds, other.holds))})`;
+      this.#assert(forAll([...added.binders, ...other.binders], any([differ, areEqual])));
     }
   }
 }

@@ -11,6 +11,7 @@ import {
   type Chooser,
   groundCases,
   type Lifted,
+  type LiftedElement,
   type LiftedSet,
   notEncodable,
   nothing,
@@ -32,14 +33,14 @@ const hasQuantifier = reaches((e) => e.kind === "forall" || e.kind === "exists")
 export function choice(lifter: Lifter, e: Extract<Expr, { kind: "choose" }>, scope: FirstOrderScope): Lifted {
   const { vocabulary, evaluator } = lifter;
   const setExpr = e.set ?? notEncodable("CHOOSE has no set");
-  if (!vocabulary.hasArithmetic) notEncodable("choose depends on the number of elements");
   const set = lifter.set(setExpr, scope);
   const scopeWith = (v: Lifted): FirstOrderScope =>
     lifter.withValues([{ variable: e.variable, set: setExpr }], [v], scope);
   const matches: Check = (v) => lifter.truth(e.body, scopeWith(v));
   const cover = set.cover?.();
   if (cover?.every(({ value }) => groundCases(value) !== null) === true) return firstMatch(set, matches, vocabulary);
-  if (!hasOnlyIntegers(set)) return set.choose(matches, chooserOf(vocabulary));
+  if (!hasOnlyIntegers(set))
+    return chosenElement(set, matches, vocabulary) ?? set.choose(matches, chooserOf(vocabulary));
   if (cover !== undefined) {
     const members = cover.map(({ when, value }) => ({
       term: vocabulary.shared(integerOf(value), "Int"),
@@ -52,6 +53,22 @@ export function choice(lifter: Lifter, e: Extract<Expr, { kind: "choose" }>, sco
     for (const which of ["greatest", "least"] as const) extremum(set, which, vocabulary);
   const isMatch: Template = (term) => all([set.has({ kind: "integer", term }), matches({ kind: "integer", term })]);
   return integer(vocabulary.auxiliaries.choice(isMatch, someInteger(set)));
+}
+
+/** Returns the choice from a subset of a parameter set; null for any other set. Equal sets of matches have equal
+ *  choices, so `Leader == CHOOSE n \in Node : TRUE` is one node. */
+function chosenElement(set: LiftedSet, matches: Check, vocabulary: Vocabulary): Lifted | null {
+  let first: LiftedElement | undefined;
+  const hasOthers = set.some((v) => {
+    if (v.kind !== "element" || v.members !== null) return yes;
+    first ??= v;
+    return v.sort === first.sort ? no : yes;
+  });
+  const like = first;
+  if (hasOthers !== no || like === undefined) return null;
+  const isMatch: Template = (term) => all([set.has({ ...like, term }), matches({ ...like, term })]);
+  const some = (check: Template): Formula => vocabulary.exists(like.sort, check);
+  return { ...like, term: vocabulary.auxiliaries.choice(isMatch, some, like.sort) };
 }
 
 /** Returns the set's quantifier, over the terms of its elements. */

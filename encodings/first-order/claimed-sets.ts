@@ -1,6 +1,7 @@
 import type { Program } from "../../src/core/ir/ir.ts";
-import type { SizeClaim } from "../../src/semantics/verdict/verdict.ts";
+import type { IntegerClaim, SizeClaim } from "../../src/semantics/verdict/verdict.ts";
 import { type FreeSet, freeSets } from "./free-sets.ts";
+import { type IntegerConstant, integerConstants } from "./open-constants.ts";
 
 /** A set of a claim, with its definition. */
 export type ClaimedSet = FreeSet & SizeClaim["sets"][number];
@@ -11,3 +12,12 @@ export const claimedSets = (program: Program, claim: SizeClaim | undefined): rea
   (claim?.sets ?? []).flatMap((claimed) =>
     freeSets(program).flatMap((set) => (set.name === claimed.name ? [{ ...set, ...claimed }] : [])),
   );
+
+/** Returns the integers and the sets of integers of a claim about this program, with their conditions. */
+export const claimedIntegers = (program: Program, claim: IntegerClaim | undefined): readonly IntegerConstant[] =>
+  integerConstants(program).flatMap((constant) => {
+    const claimed = (constant.kind === "integer" ? claim?.values : claim?.sets)?.find(
+      ({ name }) => name === constant.name,
+    );
+    return claimed === undefined ? [] : [{ ...constant, ...claimed }];
+  });

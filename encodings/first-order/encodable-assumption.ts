@@ -1,30 +1,16 @@
-import { call, junction, literal } from "../../src/core/ir/build.ts";
+import { call, literal } from "../../src/core/ir/build.ts";
 import type { Expr } from "../../src/core/ir/ir.ts";
 import { throughNames } from "../../src/core/ir/through-names.ts";
 import type { FreeSet } from "./free-sets.ts";
 import { operand } from "./lift-builtin.ts";
 import type { Lifter } from "./lifter.ts";
 
-/** Rewrites common assumptions that have no first-order encoding, such as `Cardinality(Node) \in Nat`. The result is
+/** Rewrites common assumptions that have no first-order encoding, such as `Node \subseteq STRING`. The result is
  *  equivalent at every size of the `open` sets, whose added elements are new values of the same kind. */
 export function encodableAssumption(lifter: Lifter, e: Expr, open: readonly FreeSet[]): Expr {
   if (ignoresNewElements(lifter, e, open) && lifter.tryConstant(e) === true) return literal(true);
   const printed = operandsOf(lifter, e, "PrintT");
-  if (printed !== null) return call("=", printed[0], printed[0]); // it only needs a value
-  const member = operandsOf(lifter, e, "\\in");
-  if (member === null || operandsOf(lifter, member[0], "Cardinality") === null) return e;
-  return countIn(lifter, member[0], member[1]) ?? e;
-}
-
-/** Returns `count \in set` as comparisons, for a set such as `Nat` or `Nat \ {0}`; null for any other set. */
-function countIn(lifter: Lifter, count: Expr, set: Expr): Expr | null {
-  if (["Nat", "Int"].some((name) => operandsOf(lifter, set, name) !== null)) return call("\\geq", count, literal(0));
-  const difference = operandsOf(lifter, set, "\\");
-  if (difference === null) return null;
-  const [whole, removed] = difference;
-  const isInWhole = countIn(lifter, count, whole);
-  if (isInWhole === null || removed.kind !== "set") return null;
-  return junction("and", [isInWhole, ...removed.elements.map((n) => call("#", count, n))]);
+  return printed === null ? e : call("=", printed[0], printed[0]); // it only needs a value
 }
 
 /** Whether `e` has a form that stays true when an open set loses elements or gains new ones: `Node \subseteq STRING`,
@@ -36,7 +22,7 @@ function ignoresNewElements(lifter: Lifter, e: Expr, open: readonly FreeSet[]): 
     return open.some(({ definition }) => definition === id) || (!recursive && isOpen(body));
   };
   // an infinite set has no value, and may contain a new element
-  const isKnown = (x: Expr): boolean => lifter.isOneValue(x) && lifter.tryConstant(x) !== null;
+  const isKnown = (x: Expr): boolean => lifter.isFixed(x) && lifter.tryConstant(x) !== null;
   const subset = operandsOf(lifter, e, "\\subseteq");
   if (subset !== null) return isOpen(subset[0]) && operandsOf(lifter, subset[1], "STRING") !== null;
   const outside = operandsOf(lifter, e, "\\notin");

@@ -5,14 +5,14 @@ import { choose, type Formula } from "./formula.ts";
 import { ground, type Lifted, type LiftedSet, same, type Single, setOf, termOf } from "./lifted.ts";
 import type { Vocabulary } from "./sorts.ts";
 
-/** Returns the value as a set. If the vocabulary has arithmetic, a constant set of two or more scalars becomes an SMT
+/** Returns the value as a set. A constant set of two or more scalars becomes an SMT
  *  enumeration sort, so that a choice from it is one term and not a case split.
  *
  *  With `isQuantified`, `some` also uses a quantifier over that sort instead of a disjunction. For the fields of
  *  messages, that gives Z3 one trigger for a whole set. */
 export function enumerated(value: Lifted, vocabulary: Vocabulary, isQuantified = false): LiftedSet {
   const set = setOf(value, vocabulary.declare);
-  if (!vocabulary.hasArithmetic || value.kind !== "ground") return set;
+  if (value.kind !== "ground") return set;
   const elements = typeof value.value === "object" && value.value.kind === "set" ? value.value.elements : [];
   if (elements.length < 2 || elements.some((v) => typeof v === "object" && v.kind !== "model")) return set;
   const { sort, constants } = vocabulary.enumeration(exactText(value.value), elements.length);

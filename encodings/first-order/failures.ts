@@ -1,38 +1,47 @@
 // Encodes the condition under which the evaluation of an expression fails, for example by applying a function outside
 // its domain. `Lifter.value` is exact only where the evaluation succeeds, so every claim includes this condition.
 //
-// An operand of the wrong kind is not part of the condition: `Lifter.value` throws NotLifted for it. But that encodes
+// An operand of the wrong kind is mostly not part of the condition: `Lifter.value` throws NotLifted for it. But that encodes
 // functions and sets lazily, so this file encodes their parts too, whether or not the formula uses them.
 import { absurd } from "../../src/base/invariant.ts";
 import { children } from "../../src/core/ir/children.ts";
 import type { Binding, Expr } from "../../src/core/ir/ir.ts";
-import { reaches } from "../../src/core/ir/reaches.ts";
 import { applyArithmetic } from "./arithmetic.ts";
-import { countedQuorums, isFromCounts } from "./counted-quorums.ts";
+import { isNotBoolean } from "./boolean-operands.ts";
+import { comparedCount } from "./compared-count.ts";
+import { countedQuorums } from "./counted-quorums.ts";
 import { all, any, type Formula, no, not, yes } from "./formula.ts";
 import { scopeOfBody } from "./function-value.ts";
 import { applyHigherOrder } from "./higher-order.ts";
-import { combinations, comparedCount, operand, partialType } from "./lift-builtin.ts";
-import { groundCases, type Lifted, type LiftedSet, nothing, NotLifted, same, test } from "./lifted.ts";
-import { asFunction, type Lifter, type FirstOrderScope } from "./lifter.ts";
+import { combinations, operand, partialType } from "./lift-builtin.ts";
+import { encodedAt, groundCases, type Lifted, type LiftedSet, nothing, NotLifted, same, test } from "./lifted.ts";
+import { asFunction, type Lifter, type FirstOrderScope, unsupportedKinds } from "./lifter.ts";
 import { truthsUntil } from "./short-circuit.ts";
 
 /** Returns an over-approximation of the condition under which evaluating `e` fails: it includes operands that
  *  short-circuit evaluation might skip. `isAction`: `e` is a conjunct of Init or Next, where TLC also explores the
  *  disjuncts after a true one. */
 export function failures(lifter: Lifter, e: Expr, scope: FirstOrderScope, isAction = false): Formula {
-  const encode = (): Formula => lifter.bounded(encodeFailures(lifter, e, scope, isAction), "Bool");
+  const encode = (): Formula =>
+    encodedAt(e.span, () => lifter.bounded(encodeFailures(lifter, e, scope, isAction), "Bool"));
   return isAction ? encode() : lifter.knownFailures.get(e, scope, lifter.vocabulary, encode);
+}
+
+/** Like `failures`, where the value must be a Boolean. Each use of `Lifter.truth` in a goal needs this condition. */
+export function formulaFailures(lifter: Lifter, e: Expr, scope: FirstOrderScope, isAction = false): Formula {
+  const fails = failures(lifter, e, scope, isAction);
+  return fails === yes ? yes : any([fails, isNotBoolean(lifter, e, scope)]);
 }
 
 function encodeFailures(lifter: Lifter, e: Expr, scope: FirstOrderScope, isAction: boolean): Formula {
   // `branch` is for a part that is still an action if `e` is one; `failsIn` for a part that is evaluated as a value
   const branch = (x: Expr, inner: FirstOrderScope = scope): Formula => failures(lifter, x, inner, isAction);
   const failsIn = (x: Expr, inner: FirstOrderScope = scope): Formula => failures(lifter, x, inner);
+  const testFails = (x: Expr, asAction = false): Formula => formulaFailures(lifter, x, scope, asAction);
   const holds = (x: Expr): Formula => lifter.truth(x, scope);
   // a failure counts only if the conditions lead the evaluation to it
   const under = (conditions: readonly Formula[], fails: () => Formula): Formula =>
-    lifter.vocabulary.hasArithmetic && conditions.includes(no) ? no : all([...conditions, fails()]);
+    conditions.includes(no) ? no : all([...conditions, fails()]);
   if (e.kind === "literal") return no;
   if (lifter.isFixed(e)) return lifter.tryConstant(e) === null ? yes : no;
   switch (e.kind) {
@@ -53,36 +62,36 @@ function encodeFailures(lifter: Lifter, e: Expr, scope: FirstOrderScope, isActio
       return failsIn(e.body, { ...scope, primed: true });
     case "and":
       return any(
-        e.items.map((item, i) => under(truthsUntil(lifter, e.items.slice(0, i), scope, no), () => branch(item))),
+        e.items.map((item, i) =>
+          under(truthsUntil(lifter, e.items.slice(0, i), scope, no), () => testFails(item, isAction)),
+        ),
       );
     case "or":
-      if (isAction) return any(e.items.map((item) => branch(item)));
+      if (isAction) return any(e.items.map((item) => testFails(item, true)));
       return any(
         e.items.map((item, i) =>
-          under(truthsUntil(lifter, e.items.slice(0, i), scope, yes).map(not), () => failsIn(item)),
+          under(truthsUntil(lifter, e.items.slice(0, i), scope, yes).map(not), () => testFails(item)),
         ),
       );
     case "map":
       requireComparable(lifter.set(e, scope));
-      return quantifierFailures(lifter, e.bindings, e.body, scope);
+      return quantifierFailures(lifter, e.bindings, scope, (inner) => failsIn(e.body, inner));
     case "exists":
     case "forall":
-      return quantifierFailures(lifter, e.bindings, e.body, scope, isAction);
+      return quantifierFailures(lifter, e.bindings, scope, (inner) => formulaFailures(lifter, e.body, inner, isAction));
     case "function":
       if (e.self !== null) requireTermination(lifter.value(e, scope));
       return lazyBodyFailures(lifter, e.bindings, e.body, scopeOfBody(lifter, e, scope), "value");
     case "set":
       requireComparable(lifter.set(e, scope));
       return any(e.elements.map((x) => failsIn(x)));
-    case "filter": {
-      if (lifter.isOneValue(e) || countedQuorums(lifter, e, scope) !== null) return no;
-      // a failure occurs only positively in a query, so a sequence or a function can be chosen
-      const quantifier = lifter.vocabulary.hasArithmetic ? "pick" : "some";
-      return lazyBodyFailures(lifter, [e.binding], e.body, scope, "truth", quantifier);
-    }
+    case "filter":
+      return countedQuorums(lifter, e, scope) === null
+        ? lazyBodyFailures(lifter, [e.binding], e.body, scope, "truth")
+        : no;
     case "if":
       return any([
-        failsIn(e.condition),
+        testFails(e.condition),
         under([holds(e.condition)], () => branch(e.then)),
         under([not(holds(e.condition))], () => branch(e.else)),
       ]);
@@ -91,7 +100,7 @@ function encodeFailures(lifter: Lifter, e: Expr, scope: FirstOrderScope, isActio
       const earlierGuardsFail = (i: number): readonly Formula[] => guards.slice(0, i).map(not);
       return any([
         ...e.arms.flatMap((arm, i) => [
-          all([...earlierGuardsFail(i), failsIn(arm.guard)]),
+          all([...earlierGuardsFail(i), testFails(arm.guard)]),
           under([...earlierGuardsFail(i), guards[i]], () => branch(arm.value)),
         ]),
         all([...earlierGuardsFail(guards.length), e.other === null ? "true" : branch(e.other)]),
@@ -112,7 +121,7 @@ function encodeFailures(lifter: Lifter, e: Expr, scope: FirstOrderScope, isActio
       return any([failsIn(e.body), failsIn(e.body, { ...scope, primed: true })]);
     case "box-action":
     case "angle-action":
-      return any([branch(e.action), failsIn({ kind: "unchanged", body: e.subscript, span: e.span })]);
+      return any([testFails(e.action, isAction), failsIn({ kind: "unchanged", body: e.subscript, span: e.span })]);
     case "tuple":
     case "record":
     case "product":
@@ -123,13 +132,14 @@ function encodeFailures(lifter: Lifter, e: Expr, scope: FirstOrderScope, isActio
       const bindings = [{ variable: e.variable, set: e.set }];
       const hasMatch = lifter.bind(bindings, scope, (inner) => lifter.truth(e.body, inner));
       lifter.value(e, scope); // states the axioms that show a match
-      return any([quantifierFailures(lifter, bindings, e.body, scope), not(hasMatch)]);
+      const bodyFails = (inner: FirstOrderScope): Formula => formulaFailures(lifter, e.body, inner);
+      return any([quantifierFailures(lifter, bindings, scope, bodyFails), not(hasMatch)]);
     }
     case "enabled":
     case "replaced":
     case "temporal":
     case "unbounded":
-      throw new NotLifted(`${e.kind} depends on the number of elements`);
+      throw new NotLifted(unsupportedKinds[e.kind]);
     default:
       return absurd(e);
   }
@@ -166,12 +176,11 @@ function requireTermination(f: Lifted): void {
 function quantifierFailures(
   lifter: Lifter,
   bindings: readonly Binding[],
-  body: Expr,
   scope: FirstOrderScope,
-  isAction = false,
+  bodyFails: (inner: FirstOrderScope) => Formula,
 ): Formula {
   const sets = bindings.map((b) => failures(lifter, b.set, scope));
-  return any([...sets, lifter.bind(bindings, scope, (inner) => failures(lifter, body, inner, isAction))]);
+  return any([...sets, lifter.bind(bindings, scope, bodyFails)]);
 }
 
 /** Like `quantifierFailures`, for the body of a function or a filter. It also encodes the body, by the method `as`. */
@@ -181,18 +190,18 @@ function lazyBodyFailures(
   body: Expr,
   scope: FirstOrderScope,
   as: "value" | "truth",
-  by: "some" | "pick" = "some",
 ): Formula {
   const sets = bindings.map((b) => failures(lifter, b.set, scope));
   const failsAt = (inner: FirstOrderScope): Formula => {
-    const fails = failures(lifter, body, inner);
+    const fails = (as === "truth" ? formulaFailures : failures)(lifter, body, inner);
     if (fails !== yes) lifter[as](body, inner);
     return fails;
   };
-  return any([...sets, lifter.bind(bindings, scope, failsAt, by)]);
+  // a failure occurs only positively in a query, so a filter's sequence or function can be chosen
+  return any([...sets, lifter.bind(bindings, scope, failsAt, as === "truth" ? "pick" : "some")]);
 }
 
-const countsElements = reaches((e) => e.kind === "builtin" && e.operator === "Cardinality");
+const connectives: readonly string[] = ["~", "=>", "<=>"];
 
 /** Returns the condition that an operand fails, or that the operator is undefined for the operands. */
 function builtinFailures(
@@ -201,7 +210,7 @@ function builtinFailures(
   scope: FirstOrderScope,
   isAction: boolean,
 ): Formula {
-  const sets = partialType(lifter, e);
+  const sets = partialType(e);
   if (sets !== null) return any(sets.map((set) => failures(lifter, set, scope)));
   const higherOrder = applyHigherOrder(lifter, e, scope);
   if (higherOrder !== null)
@@ -210,10 +219,12 @@ function builtinFailures(
       higherOrder.fails(),
     ]);
   const [a, b] = e.arguments.map(operand);
-  if (e.operator === "=>" && lifter.vocabulary.hasArithmetic && lifter.truth(a, scope) === no)
-    return failures(lifter, a, scope);
+  if (e.operator === "=>" && lifter.truth(a, scope) === no) return formulaFailures(lifter, a, scope);
+  const counted = comparedCount(lifter, e, scope);
+  if (counted !== null) return any(counted.sets.map((set) => failures(lifter, set.body, set.scope)));
+  const isTest = (i: number): boolean => connectives.includes(e.operator) || (e.operator === "Assert" && i === 0);
   const ofOperands = e.arguments.map((x, i) =>
-    failures(lifter, operand(x), scope, isAction && e.operator === "=>" && i === 1),
+    (isTest(i) ? formulaFailures : failures)(lifter, operand(x), scope, isAction && e.operator === "=>" && i === 1),
   );
   if (e.operator === "\\union") requireComparable(lifter.set(a, scope), lifter.set(b, scope));
   if (e.operator === "\\intersect" || e.operator === "\\") {
@@ -230,9 +241,6 @@ function builtinFailures(
   }
   const applied = applyArithmetic(lifter, e, scope);
   if (applied !== null) return any([...ofOperands, applied.fails]);
-  const isCounting = countsElements(lifter.evaluator.program, e);
-  if (isCounting && (isFromCounts(lifter, e, scope) || comparedCount(lifter, e, scope) !== null))
-    return any(ofOperands);
   if (!e.arguments.every((x) => groundCases(lifter.value(operand(x), scope)) !== null)) {
     lifter.value(e, scope); // throws NotLifted unless the operator has an encoding for these operands
     return any(ofOperands);

@@ -20,6 +20,7 @@ import { somePart } from "../../src/core/value/apply.ts";
 /** A parameter set, which may have any number of elements. It consists of model values from the configuration, or of
  *  strings that the spec uses nowhere else. */
 export interface FreeSet {
+  readonly kind: "set";
   readonly definition: DefId;
   readonly name: string;
   readonly elements: readonly Value[];
@@ -53,7 +54,7 @@ export const freeSets = perProgram((program: Program): readonly FreeSet[] => {
 
 /** Whether the same text was lowered again, as when its module is both extended and instantiated, or for a
  *  subexpression such as `Node!1`. A user who edits it changes every copy, whereas a proof would resize only one. */
-function hasCopy({ definitions }: Program, id: DefId): boolean {
+export function hasCopy({ definitions }: Program, id: DefId): boolean {
   const { span, body } = definitions[id];
   // a value from the configuration has no subexpressions, and may have no span of its own
   const isCopy = (other: Definition): boolean =>
@@ -67,8 +68,11 @@ const isWithin = (a: Span, b: Span): boolean => a.start >= b.start && a.end <= b
 
 const isAt = (a: Span, b: Span): boolean => a.start === b.start && a.end === b.end && a.file === b.file;
 
-/** Whether the name of the set may mean another definition, so that a claim about it would be ambiguous. */
-function isShadowed({ definitions, namespace }: Program, { definition, name }: FreeSet): boolean {
+/** Whether the name of a constant may mean another definition, so that a claim about it would be ambiguous. */
+export function isShadowed(
+  { definitions, namespace }: Program,
+  { definition, name }: Pick<FreeSet, "definition" | "name">,
+): boolean {
   const isInRootScope = namespace.definitions.get(definition)?.length === 1;
   return !isInRootScope && definitions.some((other) => other.id !== definition && other.name === name);
 }
@@ -79,10 +83,6 @@ export const counterpartIn = (program: Program, { elements }: FreeSet): FreeSet 
   freeSets(program).find(
     (set) => set.elements.length === elements.length && set.elements.every((v) => elements.includes(v)),
   );
-
-/** Returns the definitions that change with the `open` sets: their own, and those of their listed quorums. */
-export const resizedWith = (program: Program, open: readonly FreeSet[]): ReadonlySet<DefId> =>
-  new Set([...open, ...listedQuorums(program, open)].map(({ definition }) => definition));
 
 /** Returns the constants that list subsets of one of the `free` sets. */
 export function listedQuorums(program: Program, free: readonly FreeSet[]): readonly ListedQuorums[] {
@@ -114,11 +114,11 @@ export function areSubsets(value: Value, { elements }: FreeSet): boolean {
 /** Returns the constants whose values are non-empty sets. */
 const givenSets = (program: Program): readonly FreeSet[] =>
   givenValues(program).flatMap(({ value, ...given }) =>
-    isSet(value) && value.elements.length > 0 ? [{ ...given, elements: value.elements }] : [],
+    isSet(value) && value.elements.length > 0 ? [{ kind: "set", ...given, elements: value.elements }] : [],
   );
 
 /** A constant with a literal value, usually from the configuration. */
-interface GivenValue {
+export interface GivenValue {
   readonly definition: DefId;
   readonly name: string;
   readonly value: Value;
@@ -126,7 +126,7 @@ interface GivenValue {
 
 /** Returns the constants with literal values. It leaves out aliases, and the definitions of an INSTANCE other than its
  *  sets of strings and its sets of sets, which may be quorums. */
-function givenValues(program: Program): readonly GivenValue[] {
+export function givenValues(program: Program): readonly GivenValue[] {
   return program.definitions.flatMap(({ id, name, parameters, body }) => {
     const value = parameters.length === 0 && body.kind !== "apply" ? givenValue(program, body) : null;
     if (value === null) return [];
@@ -159,5 +159,7 @@ const isSet = (value: Value): value is SetValue => typeof value === "object" && 
 /** Whether one of the elements occurs in the value. */
 export function mentions(value: Value, elements: ReadonlySet<Value>): boolean {
   if (typeof value !== "object" || value.kind === "model") return elements.has(value);
+  // a function from strings has the form of a record
+  if (value.kind === "record" && value.fields.some((field) => elements.has(field))) return true;
   return somePart(value, (part) => mentions(part, elements));
 }

@@ -22,11 +22,11 @@ interface Result {
 
 type Operator = (...values: readonly Lifted[]) => Result;
 
-/** Applies SelectSeq or a fold. Null for other operators, and where the vocabulary has no arithmetic. */
+/** Applies SelectSeq or a fold. Null for other operators. */
 export function applyHigherOrder(lifter: Lifter, e: Builtin, scope: FirstOrderScope): Result | null {
   const { vocabulary } = lifter;
   const lambda = e.arguments.find((a) => a.kind === "lambda");
-  if (!vocabulary.hasArithmetic || lambda === undefined) return null;
+  if (lambda === undefined) return null;
   const value = (i: number): Lifted => lifter.value(operand(e.arguments[i]), scope);
   const apply: Operator = (...values) => {
     const locals = new Map(scope.locals);

@@ -1,8 +1,8 @@
 // The values of the first-order encoding ("lifted" values), and the basic operations on them. A lifted value describes
-// a TLA+ value by SMT-LIB terms and by functions that build such terms. The encoding has two uses:
-// - proofs for all sizes of the parameter sets, such as `Node`, each of which becomes an uninterpreted sort;
-// - proofs "with arithmetic", in which the constants are fixed but integers, sets and sequences are unbounded.
+// a TLA+ value by SMT-LIB terms and by functions that build such terms.
+// Integers, sets and sequences are unbounded, and constants may be left open; see open-constants.ts.
 // Where evaluation would fail, a lifted value is meaningless; failures.ts encodes that condition separately.
+import { isBuiltIn, type Span } from "../../src/base/span.ts";
 import {
   compareValues,
   domainList,
@@ -20,14 +20,36 @@ import { all, any, choose, type Formula, iff, no, not, yes } from "./formula.ts"
 
 /** Thrown if the first-order encoding gives no result, usually because it does not support an expression. The message
  *  is the reason. */
-export class NotLifted extends Error {}
+export class NotLifted extends Error {
+  /** The innermost expression of the spec that was being encoded. */
+  span: Span | undefined;
+
+  constructor(reason: string, span?: Span) {
+    super(reason);
+    this.span = span;
+  }
+}
+
+/** The reason of NotLifted for a query that exceeds a limit of the encoder. */
+export const tooLarge = "the spec is too large";
+
+/** Returns the result of `encode`. If that throws NotLifted without a place, the error gets this one. */
+export function encodedAt<T>(span: Span, encode: () => T): T {
+  try {
+    return encode();
+  } catch (error) {
+    if (error instanceof NotLifted && span.file !== "" && !isBuiltIn(span)) error.span ??= span;
+    throw error;
+  }
+}
 
 /** The value of an expression for all sizes of the parameter sets. */
 export type Lifted =
   /** A concrete value that contains no element of a parameter set. */
   | { readonly kind: "ground"; readonly value: Value }
   | { readonly kind: "truth"; readonly holds: Formula }
-  | { readonly kind: "integer"; readonly term: Formula }
+  /** `memberOf` names a set that contains it wherever the formulas that are built from it matter. */
+  | { readonly kind: "integer"; readonly term: Formula; readonly memberOf?: string }
   | LiftedElement
   /** The value whose condition holds; exactly one does. `code`: its term in an enumeration sort. */
   | {
@@ -74,7 +96,7 @@ export interface LiftedSet {
   sample(test: (value: Lifted) => Formula): Formula;
   /** Returns an element that passes the test, which may be any such element. It is meaningless if there is none. */
   choose(test: (value: Lifted) => Formula, chooser: Chooser): Lifted;
-  /** An arbitrary element that depends on arguments of these sorts. With arithmetic it may also lie outside the set. */
+  /** An arbitrary element that depends on arguments of these sorts. It may also lie outside the set. */
   arbitrary(parameters: readonly string[]): (args: readonly Formula[]) => Lifted;
   /** Returns an encoding of the elements as terms, which are equal exactly for equal elements. */
   code(): Code;
@@ -129,7 +151,8 @@ export const nothing: Lifted = ground(modelValue("no value"));
 
 export const truth = (holds: Formula): Lifted => ({ kind: "truth", holds });
 
-const isBoolean = (v: Single): boolean => v.kind === "truth" || (v.kind === "ground" && typeof v.value === "boolean");
+export const isBoolean = (v: Single): boolean =>
+  v.kind === "truth" || (v.kind === "ground" && typeof v.value === "boolean");
 
 /** Merges guarded values, of which exactly one condition holds, into one value. Returns `nothing` if no condition can
  *  hold. */
@@ -187,6 +210,23 @@ export function truthOf(value: Lifted): Formula {
     if (v.kind === "ground" && typeof v.value === "boolean") return v.value ? yes : no;
     throw new NotLifted("a formula has a non-Boolean value");
   });
+}
+
+/** Like `truthOf`, but false in the cases that are not Booleans, if there are others. See `isNotBoolean`. */
+export const partialTruthOf = (value: Lifted): Formula =>
+  value.kind === "cases" && value.branches.some((branch) => isBoolean(branch.value))
+    ? test(value, (v) => (isBoolean(v) ? truthOf(v) : no))
+    : truthOf(value);
+
+/** Returns the conjunction of a test of each item. It stops at the first that is `no`, as TLC does when it compares two
+ *  records: their later fields may be of different kinds. */
+export function allUntilFalse<T>(items: readonly T[], holds: (item: T, i: number) => Formula): Formula {
+  const results: Formula[] = [];
+  for (const [i, item] of items.entries()) {
+    results.push(holds(item, i));
+    if (results.at(-1) === no) break;
+  }
+  return all(results);
 }
 
 /** Returns the ground values that the value may have, each with its condition; null if some case is not ground. */
@@ -339,6 +379,16 @@ export function notEncodable(reason: string): never {
   throw new NotLifted(reason);
 }
 
+/** Returns the result of `encode`; null if it throws NotLifted. */
+export function unlessNotLifted<T>(encode: () => T): T | null {
+  try {
+    return encode();
+  } catch (error) {
+    if (error instanceof NotLifted) return null;
+    throw error;
+  }
+}
+
 /** Returns the formula that `a` is a subset of `b`. */
 export const within = (a: LiftedSet, b: LiftedSet): Formula => not(a.some((v) => not(b.has(v))));
 
@@ -387,12 +437,15 @@ function sameSets(a: Single, b: Single): Formula {
 
 function sameFunctions(f: LiftedFunction, g: LiftedFunction): Formula {
   const { keys } = f;
-  if (keys === null) return all([same(f.domain, g.domain), not(f.domain.some((k) => not(same(f.at(k), g.at(k)))))]);
+  if (keys === null) {
+    const hasSameKeys = same(f.domain, g.domain);
+    return hasSameKeys === no ? no : all([hasSameKeys, not(f.domain.some((k) => not(same(f.at(k), g.at(k)))))]);
+  }
   if (g.keys !== null && !sameKeys(keys, g.keys)) return no;
-  return all([
-    g.keys === null ? same(f.domain, g.domain) : yes,
-    ...keys.map((k) => same(f.at(ground(k)), g.at(ground(k)))),
-  ]);
+  const hasSameKeys = g.keys === null ? same(f.domain, g.domain) : yes;
+  return hasSameKeys === no
+    ? no
+    : all([hasSameKeys, allUntilFalse(keys, (k) => same(f.at(ground(k)), g.at(ground(k))))]);
 }
 
 /** Whether two sorted lists of keys are equal. Throws NotLifted unless they can be compared, which those of a tuple and

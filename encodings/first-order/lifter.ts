@@ -4,10 +4,10 @@ import { spend, ticks } from "../../src/runtime/index.ts";
 import type { Evaluator } from "../../src/semantics/evaluator/index.ts";
 import { EvaluationError } from "../../src/semantics/evaluator/index.ts";
 import { freeLocals } from "../../src/core/ir/free-locals.ts";
-import type { Argument, Binding, DefId, Expr, LocalId, Parameter } from "../../src/core/ir/ir.ts";
+import type { Argument, Binding, DefId, Expr, LocalId, Parameter, VariableId } from "../../src/core/ir/ir.ts";
 import { mentionedVariables } from "../../src/core/ir/mentioned-variables.ts";
 import { reaches } from "../../src/core/ir/reaches.ts";
-import { domainList, exactText, printValue, rangeList, type Value } from "../../src/core/value/index.ts";
+import { domainList, exactText, rangeList, type Value } from "../../src/core/value/index.ts";
 import { all, any, type Formula, no, not, yes } from "./formula.ts";
 import { choice } from "./choice.ts";
 import { exceptValue } from "./except-value.ts";
@@ -16,11 +16,12 @@ import { onceForEachKey } from "./once-for-each-key.ts";
 import { chosenFrom } from "./chosen-subsets.ts";
 import { countedQuorums } from "./counted-quorums.ts";
 import { enumerated } from "./enumeration.ts";
-import { type FreeSet, freeSets, type ListedQuorums, listedQuorums, mentions } from "./free-sets.ts";
+import { type FreeSet, type ListedQuorums, listedQuorums, mentions } from "./free-sets.ts";
 import { isOpaque, liftBuiltin } from "./lift-builtin.ts";
 import {
   cases,
   each,
+  encodedAt,
   functionOf,
   ground,
   type Lifted,
@@ -30,14 +31,16 @@ import {
   nothing,
   NotLifted,
   partialCases,
+  partialTruthOf,
   same,
   type Single,
+  tooLarge,
   truth,
-  truthOf,
   withKeys,
 } from "./lifted.ts";
+import { type IntegerConstant, integersAmong, type OpenConstant, setsAmong } from "./open-constants.ts";
 import { ScopeCache } from "./scope-cache.ts";
-import { filtered, image, mapped, product } from "./sets.ts";
+import { filtered, image, product } from "./sets.ts";
 import { truthsUntil } from "./short-circuit.ts";
 import type { Vocabulary } from "./sorts.ts";
 import { unenumerated } from "./unenumerated.ts";
@@ -83,30 +86,37 @@ const maxRepeated = 100_000;
 /** The subsets of a set with more elements are not enumerated. */
 const maxFilteredElements = 12;
 
-/** Encodes expressions in first-order logic, for any size of the parameter sets. Throws NotLifted for an expression
+/** The reason for each kind of expression that has no encoding. */
+export const unsupportedKinds = {
+  enabled: "ENABLED is not supported",
+  replaced: "ENABLED is not supported",
+  temporal: "a temporal formula is not supported",
+  unbounded: "a quantifier has no set",
+} as const;
+
+/** Encodes expressions in first-order logic, for any value of the open constants. Throws NotLifted for an expression
  *  that this logic cannot express. */
 export class Lifter {
   readonly vocabulary: Vocabulary;
   readonly evaluator: Evaluator;
   /** A hypothesis may assume that the sets in its state are finite. */
   readonly hasFiniteStates: boolean;
-  /** All parameter sets. Those in `#open` may have any size; the others keep their configured elements. */
+  readonly hasOpenConstants: boolean;
   readonly #sets: readonly FreeSet[];
-  readonly #open: readonly FreeSet[];
+  readonly #integers: readonly IntegerConstant[];
   readonly #quorums: readonly ListedQuorums[];
-  /** Whether an expression mentions an element of a parameter set, directly or through definitions. */
+  /** Whether an expression mentions an element of a parameter set, or is too large to be evaluated. */
   readonly #depends: (e: Argument) => boolean;
-  readonly #dependsOnOpen: (e: Argument) => boolean;
   readonly #isOver: () => boolean;
   /** The results of `failures`, outside actions. */
   readonly knownFailures = new ScopeCache<Formula>();
   readonly #values = new ScopeCache<Lifted>();
   #expressionCount = 0;
 
-  /** `open` are the parameter sets whose size is left open. `isOver` says that the budget is spent. */
+  /** Precondition: the evaluator's program is `withOpenIntegers` of `open`. `isOver` says that the budget is spent. */
   constructor(
     evaluator: Evaluator,
-    open: readonly FreeSet[],
+    open: readonly OpenConstant[],
     vocabulary: Vocabulary,
     isOver = (): boolean => false,
     hasFiniteStates = false,
@@ -116,24 +126,21 @@ export class Lifter {
     const { program } = evaluator;
     this.evaluator = evaluator;
     this.vocabulary = vocabulary;
-    this.#sets = vocabulary.hasArithmetic ? [] : freeSets(program);
-    this.#open = open;
-    this.#quorums = listedQuorums(program, open);
-    const isLarge = vocabulary.hasArithmetic ? unenumerated(evaluator) : null;
-    const dependsOn = (sets: readonly FreeSet[]): ((e: Argument) => boolean) => {
-      const elements = new Set(sets.flatMap((s) => s.elements));
-      const test = reaches(
-        (e) => (e.kind === "literal" && mentions(e.value, elements)) || (e.kind === "builtin" && isOpaque(e)),
-      );
-      return (e) => test(program, e) || isLarge?.(e) === true;
-    };
-    this.#depends = dependsOn(this.#sets);
-    this.#dependsOnOpen = dependsOn(open);
+    this.hasOpenConstants = open.length > 0;
+    this.#sets = setsAmong(open);
+    this.#integers = integersAmong(open);
+    this.#quorums = listedQuorums(program, this.#sets);
+    const isLarge = unenumerated(evaluator);
+    const elements = new Set(this.#sets.flatMap((s) => s.elements));
+    const test = reaches(
+      (e) => (e.kind === "literal" && mentions(e.value, elements)) || (e.kind === "builtin" && isOpaque(e)),
+    );
+    this.#depends = (e) => test(program, e) || isLarge(e);
   }
 
-  /** Returns the formula of a Boolean expression. */
+  /** Returns the formula of a Boolean expression, which is exact wherever `formulaFailures` is false. */
   truth(e: Expr, scope: FirstOrderScope): Formula {
-    return truthOf(this.value(e, scope));
+    return encodedAt(e.span, () => partialTruthOf(this.value(e, scope)));
   }
 
   /** Returns the value of a set expression. `isField` says that it is a field of a record set or a factor of a
@@ -145,7 +152,7 @@ export class Lifter {
   /** Returns the value of an expression, which is exact wherever `failures` is false. */
   value(e: Expr, scope: FirstOrderScope): Lifted {
     return this.#values.get(e, scope, this.vocabulary, () => {
-      const value = this.#encode(e, scope);
+      const value = encodedAt(e.span, () => this.#encode(e, scope));
       // any other value keeps its identity, by which the frame rule and `fieldOfArgument` recognize it
       if (value.kind === "integer" && value.term.length > maxRepeated)
         return { ...value, term: this.bounded(value.term, "Int") };
@@ -156,22 +163,18 @@ export class Lifter {
 
   /** Returns the term, or a name for a very long one, so that nested definitions do not multiply its text. */
   bounded(term: Formula, sort: string): Formula {
-    if (term.length > maxText) throw new NotLifted("the spec is too large");
+    if (term.length > maxText) throw new NotLifted(tooLarge);
     return term.length > maxRepeated ? this.vocabulary.shared(term, sort) : term;
   }
 
   #encode(e: Expr, scope: FirstOrderScope): Lifted {
     spend(ticks.firstOrderExpr);
     if (++this.#expressionCount > maxExpressions || (this.#expressionCount % 256 === 0 && this.#isOver()))
-      throw new NotLifted("the spec is too large");
+      throw new NotLifted(tooLarge);
     if (this.isFixed(e)) return ground(this.constant(e));
     switch (e.kind) {
-      case "variable": {
-        const value = (scope.primed ? scope.next : scope.now)[e.variable];
-        if (value === undefined)
-          throw new NotLifted(`${this.evaluator.program.variables[e.variable].name} is read before it is constrained`);
-        return value;
-      }
+      case "variable":
+        return this.#variable(e.variable, scope);
       case "local":
         return this.#local(e.id, [], scope);
       case "apply-local":
@@ -242,8 +245,7 @@ export class Lifter {
         return this.#filter(e, scope);
       case "map": {
         const sets = e.bindings.map((b) => this.set(b.set, scope));
-        const make = this.vocabulary.hasArithmetic ? image : mapped;
-        const set = make(sets, (values) => this.value(e.body, this.withValues(e.bindings, values, scope)));
+        const set = image(sets, (values) => this.value(e.body, this.withValues(e.bindings, values, scope)));
         return { ...set, has: onceForEachKey(this.vocabulary, set.has) };
       }
       case "function":
@@ -255,8 +257,21 @@ export class Lifter {
       case "literal":
         return this.#literal(e.value);
       default:
-        throw new NotLifted(`${e.kind} depends on the number of elements`);
+        throw new NotLifted(unsupportedKinds[e.kind]);
     }
+  }
+
+  #variable(id: VariableId, scope: FirstOrderScope): Lifted {
+    const value = (scope.primed ? scope.next : scope.now)[id] ?? this.openInteger(id);
+    if (value === null)
+      throw new NotLifted(`${this.evaluator.program.variables[id].name} is read before it is constrained`);
+    return value;
+  }
+
+  /** Returns the value of the open integer, or set of integers, that this variable stands for; null for one of the spec. */
+  openInteger(id: VariableId): Lifted | null {
+    const index = id - (this.evaluator.program.variables.length - this.#integers.length);
+    return index < 0 ? null : this.vocabulary.open.valueOf(this.#integers[index]);
   }
 
   /** Returns the formula that some elements of the bindings' sets pass `check`. `by` selects the kind of quantifier. */
@@ -274,14 +289,9 @@ export class Lifter {
     return visit([]);
   }
 
-  /** Whether the expression has the same value in every state, and for all sizes of the parameter sets. */
+  /** Whether the expression has the same value in every state, and for all values of the open constants. */
   isFixed(e: Expr): boolean {
     return !this.#depends(e) && this.#isConstant(e);
-  }
-
-  /** Like `isFixed`, but the value may contain elements of the parameter sets that keep their configured size. */
-  isOneValue(e: Expr): boolean {
-    return !this.#dependsOnOpen(e) && this.#isConstant(e);
   }
 
   readonly #isConstant = (e: Expr): boolean =>
@@ -333,47 +343,30 @@ export class Lifter {
   /** Returns the parameter set or the listed quorums that the definition stands for; null for any other definition. */
   #parameterSet(definition: DefId): LiftedSet | null {
     const set = this.#sets.find((s) => s.definition === definition);
-    if (set !== undefined) return this.#sized(set);
+    const { open } = this.vocabulary;
+    if (set !== undefined) return open.parameterSet(set).set;
     const quorums = this.#quorums.find((q) => q.definition === definition);
     if (quorums === undefined) return null;
     const { name, of, elements } = quorums;
-    this.#sized(of);
-    return this.vocabulary.quorums(of.definition, { kind: "listed", definition, name, sets: elements });
-  }
-
-  /** Returns a parameter set as an uninterpreted sort. */
-  #sized(set: FreeSet): LiftedSet {
-    const open = this.#open.find((o) => o.definition === set.definition);
-    const names = open === undefined ? set.elements.map(printValue) : null;
-    return this.vocabulary.sized(set.definition, names, typeof set.elements[0] === "string", open?.minSize);
-  }
-
-  /** Returns the open parameter set that this value is; null for any other value. */
-  openSet(value: Lifted): FreeSet | null {
-    return this.#open.find((s) => this.#sized(s) === value) ?? null;
+    return open.quorums(open.parameterSet(of), { kind: "listed", definition, name, sets: elements });
   }
 
   /** Lifts a concrete value, which may contain named elements of the parameter sets. */
   #literal(value: Value): Lifted {
-    if (typeof value !== "object") return ground(value);
-    if (value.kind === "model") {
+    if (typeof value !== "object" || value.kind === "model") {
       const set = this.#sets.find((s) => s.elements.includes(value));
-      if (set === undefined) return ground(value);
-      this.#sized(set);
-      return this.vocabulary.named(set.definition, value.name);
+      return set === undefined ? ground(value) : this.vocabulary.open.named(set, value);
     }
     if (value.kind === "set")
       return listed(
         value.elements.map((v) => this.#literal(v)),
         this.vocabulary.declare,
       );
-    const keys = domainList(value);
-    if (keys.some((key) => this.#literal(key).kind !== "ground"))
-      throw new NotLifted("the domain of a constant function contains elements of a parameter set");
-    return withKeys(
-      keys,
-      rangeList(value).map((v) => this.#literal(v)),
-    );
+    const [keys, values] = [domainList(value), rangeList(value)].map((list) => list.map((v) => this.#literal(v)));
+    const elements = new Set(this.#sets.flatMap((set) => set.elements));
+    if (!domainList(value).some((key) => mentions(key, elements))) return withKeys(domainList(value), values);
+    const at = (key: Lifted): Lifted => partialCases(keys.map((k, i) => ({ when: same(key, k), value: values[i] })));
+    return { kind: "function", keys: null, domain: listed(keys, this.vocabulary.declare), at };
   }
 
   /** Returns the scope in which the body of an applied operator is evaluated. */
@@ -387,7 +380,6 @@ export class Lifter {
    *  recursion's conditions; otherwise this throws NotLifted at the limit. */
   unfolded(name: string, scope: FirstOrderScope): FirstOrderScope {
     const unfoldings = (scope.unfoldings ?? 0) + 1;
-    if (!this.vocabulary.hasArithmetic) throw new NotLifted(`${name} is recursive`);
     if (unfoldings > maxUnfoldings)
       throw new NotLifted(`the recursion of ${name} is too deep, or depends on the state`);
     return { ...scope, unfoldings };
@@ -425,7 +417,6 @@ export class Lifter {
   ): FirstOrderScope {
     const locals = new Map(scope.locals);
     for (const { id, parameters, body, recursive, name } of definitions) {
-      if (recursive && !this.vocabulary.hasArithmetic) throw new NotLifted(`${name} is recursive`);
       locals.set(id, { kind: "expression", body, parameters, locals, ...(recursive ? { recursiveName: name } : {}) });
     }
     return { ...scope, locals };
@@ -483,7 +474,6 @@ export class Lifter {
   }
 
   #filter(e: Extract<Expr, { kind: "filter" }>, scope: FirstOrderScope): Lifted {
-    if (this.isOneValue(e)) return this.#literal(this.constant(e));
     const quorums = countedQuorums(this, e, scope);
     if (quorums !== null) return quorums;
     const base = this.set(e.binding.set, scope);
@@ -492,7 +482,7 @@ export class Lifter {
     const { bounds } = base;
     const size = (): Formula | undefined =>
       bounds && this.vocabulary.auxiliaries.count(bounds.low, bounds.high, (term) => passes({ kind: "integer", term }));
-    return this.vocabulary.hasArithmetic ? { ...set, arbitrary: base.arbitrary, size } : set;
+    return { ...set, arbitrary: base.arbitrary, size };
   }
 }
 

@@ -25,6 +25,7 @@ function scalarText(v: Lifted): string | null {
     const fields = v.keys.map((key) => [exactText(key), scalarText(v.at(ground(key)))]);
     return fields.some(([, text]) => text === null) ? null : JSON.stringify(fields);
   }
+  if (v.kind === "integer") return `Int ${v.term} in ${v.memberOf}`;
   const coded = scalarTerm(v);
   return coded === undefined ? null : `${coded.sort} ${coded.term}`;
 }

@@ -1,4 +1,4 @@
-// The first-order encoding of `SUBSET S` in proofs about unbounded data. First-order logic cannot quantify over
+// The first-order encoding of `SUBSET S`. First-order logic cannot quantify over
 // subsets, so a quantifier is expanded if S is small, and a choice becomes a fresh membership predicate.
 import { all, any, choose, type Formula, yes } from "./formula.ts";
 import {
@@ -8,10 +8,10 @@ import {
   type LiftedSet,
   listed,
   notEncodable,
-  NotLifted,
   restricted,
   same,
   setOf,
+  unlessNotLifted,
 } from "./lifted.ts";
 import { setFromTests, filtered, image, subsets, union } from "./sets.ts";
 import type { Vocabulary } from "./sorts.ts";
@@ -19,8 +19,9 @@ import type { Vocabulary } from "./sorts.ts";
 /** The largest set whose subsets are enumerated. */
 const maxExpanded = 8;
 
-/** Returns `SUBSET set` for a vocabulary with arithmetic. */
+/** Returns `SUBSET set`. */
 export function powerset(set: LiftedSet, vocabulary: Vocabulary): LiftedSet {
+  vocabulary.open.universeOf(set); // a count that is compared with N is then taken to be about `1..N`
   const arbitrary: LiftedSet["arbitrary"] = (parameters) => arbitrarySubset(set, parameters, vocabulary);
   const cover = (): readonly Branch[] | undefined => {
     const elements = set.cover?.();
@@ -93,15 +94,11 @@ function arbitrarySubset(
 }
 
 /** Returns the encoding of the elements as terms; null if there is none, or if the set cannot be quantified over. */
-function codeOf(set: LiftedSet): Code | null {
-  try {
+const codeOf = (set: LiftedSet): Code | null =>
+  unlessNotLifted(() => {
     set.some(() => yes);
     return set.code();
-  } catch (error) {
-    if (error instanceof NotLifted) return null;
-    throw error;
-  }
-}
+  });
 
 type Subset = (args: readonly Formula[]) => LiftedSet;
 

@@ -1,8 +1,9 @@
 // Constructors of lifted sets: union, filter, image, product, powerset and function set. A lifted set does not list its
 // elements. It has methods that build the formulas for membership and quantification; `LiftedSet` documents them.
 import { compareValues, equalValues, type Value } from "../../src/core/value/index.ts";
-import { all, any, type Formula, no, not } from "./formula.ts";
+import { all, any, type Formula, no, not, yes } from "./formula.ts";
 import {
+  allUntilFalse,
   type Branch,
   cases,
   coverOf,
@@ -16,12 +17,12 @@ import {
   listed,
   notEncodable,
   nothing,
-  NotLifted,
   restricted,
   same,
   sameKeys,
   setOf,
   test,
+  unlessNotLifted,
   within,
   withKeys,
 } from "./lifted.ts";
@@ -163,15 +164,13 @@ export function image(sets: readonly LiftedSet[], f: (values: readonly Lifted[])
 
 /** Returns a key with `at(x)[key] = x` for each x in the domain; null if none is found. */
 function fieldOfArgument(domain: LiftedSet, at: (x: Lifted) => Lifted): Value | null {
-  try {
+  return unlessNotLifted(() => {
     const x = domain.arbitrary([])([]);
-    const result = x.kind === "integer" ? at(x) : x;
-    if (x.kind !== "integer" || result.kind !== "function") return null;
+    const isScalar = x.kind === "integer" || (x.kind === "element" && x.members === null);
+    const result = isScalar ? at(x) : x;
+    if (!isScalar || result.kind !== "function") return null;
     return result.keys?.find((key) => result.at(ground(key)) === x) ?? null;
-  } catch (error) {
-    if (error instanceof NotLifted) return null;
-    throw error;
-  }
+  });
 }
 
 /** Returns the set of all tuples or records that have an element of each set under the corresponding key. */
@@ -179,6 +178,7 @@ export function product(keys: readonly Value[], sets: readonly LiftedSet[]): Lif
   const tuples = mapped(sets, (values) => withKeys(keys, values));
   const part = (value: Lifted, i: number): Lifted => each(value, (v) => functionOf(v)?.at(ground(keys[i])) ?? nothing);
   const sortedKeys = keys.toSorted(compareValues);
+  const order = sortedKeys.map((key) => keys.indexOf(key));
   const keySet = listed(keys.map(ground), null);
   return {
     ...tuples,
@@ -187,7 +187,7 @@ export function product(keys: readonly Value[], sets: readonly LiftedSet[]): Lif
         const f = functionOf(v);
         if (f === null) return foreignMember(v);
         if (f.keys === null) return all([same(f.domain, keySet), ...sets.map((set, i) => set.has(part(v, i)))]);
-        return sameKeys(f.keys, sortedKeys) ? all(sets.map((set, i) => set.has(part(v, i)))) : "false";
+        return sameKeys(f.keys, sortedKeys) ? allUntilFalse(order, (i) => sets[i].has(part(v, i))) : no;
       }),
     arbitrary(parameters) {
       const parts = sets.map((set) => set.arbitrary(parameters));
@@ -245,6 +245,8 @@ export function functions(domain: LiftedSet, range: LiftedSet): LiftedSet {
 /** Returns `UNION sets`. */
 export const bigUnion = (sets: LiftedSet): LiftedSet =>
   setFromTests({
+    isFinite:
+      sets.isFinite === true && unlessNotLifted(() => sets.some((set) => (setOf(set).isFinite ? no : yes))) === no,
     has: (v) => sets.some((set) => setOf(set).has(v)),
     some: (check) => sets.some((set) => setOf(set).some(check)),
     pick: (check) => sets[sets.cover?.() === undefined ? "pick" : "some"]((set) => setOf(set).pick(check)),

@@ -2,7 +2,7 @@ import type { Expr } from "../../src/core/ir/ir.ts";
 import type { Formula } from "./formula.ts";
 import type { Lifter, FirstOrderScope } from "./lifter.ts";
 
-/** Encodes the operands of a conjunction or disjunction from left to right. If the vocabulary has arithmetic, it stops
+/** Encodes the operands of a conjunction or disjunction from left to right. It stops
  *  after the first whose formula is the constant `decisive`. Later operands may have no encoding then: after a false
  *  test of a message's type, they may read fields that the message lacks. */
 export function truthsUntil(
@@ -14,7 +14,7 @@ export function truthsUntil(
   const truths: Formula[] = [];
   for (const e of operands) {
     truths.push(lifter.truth(e, scope));
-    if (lifter.vocabulary.hasArithmetic && truths.at(-1) === decisive) break;
+    if (truths.at(-1) === decisive) break;
   }
   return truths;
 }

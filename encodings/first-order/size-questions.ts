@@ -1,15 +1,18 @@
 // The proof obligations of an inductive invariant, as first-order queries. Each query encodes the negation of its claim
 // with a fresh vocabulary, and the claim is proved if the solver finds that unsatisfiable.
 import { remember } from "../../src/base/remember.ts";
-import type { Evaluator } from "../../src/semantics/evaluator/index.ts";
+import { createEvaluator, type Evaluator } from "../../src/semantics/evaluator/index.ts";
 import type { Expr, NamedExpr, Problem, VariableId } from "../../src/core/ir/ir.ts";
+import { makeSet } from "../../src/core/value/index.ts";
 import { encodableAssumption } from "./encodable-assumption.ts";
-import { failures } from "./failures.ts";
+import { formulaFailures } from "./failures.ts";
 import { hasFiniteStates } from "./finite-states.ts";
 import { all, any, type Formula, no, not, yes } from "./formula.ts";
-import type { FreeSet } from "./free-sets.ts";
+import { ground, same } from "./lifted.ts";
 import { Lifter, type FirstOrderScope } from "./lifter.ts";
-import { type Refuted, Vocabulary } from "./sorts.ts";
+import { integersAmong, type OpenConstant, setsAmong, withOpenIntegers } from "./open-constants.ts";
+import type { Refuted } from "./quorum-axioms.ts";
+import { Vocabulary } from "./sorts.ts";
 import { type States, take } from "./take.ts";
 
 const emptyScope: FirstOrderScope = { locals: new Map(), now: [], next: [], primed: false };
@@ -34,13 +37,15 @@ export interface SizePremises {
   readonly elements: readonly string[];
 }
 
-/** Proof queries about a problem whose parameter sets have any non-zero size, for a solver of quantified formulas. Each
+/** Proof queries about a problem with unbounded integers, sets and sequences, for a solver of quantified formulas. Each
  *  method returns whether its claim was proved, so false also means unknown. Throws `NotLifted` for an expression
  *  without a first-order encoding. */
 export class SizeQuestions {
   readonly #problem: Problem;
-  readonly #open: readonly FreeSet[] | "arithmetic";
+  readonly #open: readonly OpenConstant[];
   readonly #evaluator: Evaluator;
+  /** The evaluator without the values of the open integers. */
+  readonly #opened: Evaluator;
   readonly #refuted: Refuted;
   readonly #isOver: () => boolean;
   readonly #hasFiniteStates: boolean;
@@ -50,12 +55,11 @@ export class SizeQuestions {
   /** See `excluding`. */
   #path: readonly Expr[] | null = null;
 
-  /** `open` are the parameter sets, or "arithmetic" for the configured constants with unbounded integers, sets and
-   *  sequences in the state. Once `isOver` is true, nothing more is proved; it is polled because encoding a query may
-   *  take a second. */
+  /** The `open` constants have any values that meet their conditions, and the others their configured ones. Once `isOver`
+   *  is true, nothing more is proved; it is polled because encoding a query may take a second. */
   constructor(
     problem: Problem,
-    open: readonly FreeSet[] | "arithmetic",
+    open: readonly OpenConstant[],
     evaluator: Evaluator,
     refuted: Refuted,
     isOver: () => boolean = () => false,
@@ -63,8 +67,10 @@ export class SizeQuestions {
     this.#isOver = isOver;
     this.#problem = problem;
     this.#open = open;
-    this.#hasFiniteStates = open === "arithmetic" && hasFiniteStates(problem);
+    this.#hasFiniteStates = hasFiniteStates(problem);
     this.#evaluator = evaluator;
+    const integers = integersAmong(open);
+    this.#opened = integers.length === 0 ? evaluator : createEvaluator(withOpenIntegers(evaluator.program, integers));
     this.#refuted = refuted;
     this.#isTextRefuted = remember((text: string) => refuted([text]));
   }
@@ -84,9 +90,9 @@ export class SizeQuestions {
 
   /** Whether the constant predicate holds. */
   holds(constant: NamedExpr): Promise<boolean> {
-    const open = this.#open;
     return this.#isRefuted((lifter) => {
-      const expr = open === "arithmetic" ? constant.expr : encodableAssumption(lifter, constant.expr, open);
+      const expr =
+        this.#open.length === 0 ? constant.expr : encodableAssumption(lifter, constant.expr, setsAmong(this.#open));
       return violates(lifter, { ...constant, expr }, emptyScope);
     });
   }
@@ -145,26 +151,31 @@ export class SizeQuestions {
 
   /** Returns the formula that a query seeks a model of: the violation, or the first or `primed` state of `#path`. */
   #goal(lifter: Lifter, violation: Formula, states: States, primed = false): Formula {
-    return this.#path === null ? violation : lifter.truth(this.#path[primed ? 1 : 0], { ...scopeOf(states), primed });
+    if (this.#path === null) return violation;
+    // the path is one of the configured model, so this also tests that its constants meet their conditions
+    const configured = integersAmong(this.#open).map((c) =>
+      same(lifter.vocabulary.open.valueOf(c), ground(c.kind === "integer" ? c.value : makeSet(c.elements))),
+    );
+    return all([...configured, lifter.truth(this.#path[primed ? 1 : 0], { ...scopeOf(states), primed })]);
   }
 
   /** Encodes the formula with a fresh vocabulary, and returns whether the solver proves it unsatisfiable. */
   async #isRefuted(formula: (lifter: Lifter) => Formula): Promise<boolean> {
     if (this.#isOver()) return false;
-    const vocabulary = new Vocabulary(this.#open === "arithmetic");
-    const open = this.#open === "arithmetic" ? [] : this.#open;
-    const text = formula(new Lifter(this.#evaluator, open, vocabulary, this.#isOver, this.#hasFiniteStates));
-    vocabulary.listed.forEach((name) => this.#quorums.add(name));
-    vocabulary.namedElements.forEach((name) => this.#elements.add(name));
+    const vocabulary = new Vocabulary();
+    const text = formula(new Lifter(this.#opened, this.#open, vocabulary, this.#isOver, this.#hasFiniteStates));
+    const { open } = vocabulary;
+    open.listed.forEach((name) => this.#quorums.add(name));
+    open.namedElements.forEach((name) => this.#elements.add(name));
     // even a trivial query needs this call, which throws if the quorums cannot be a sort
-    const axioms = await vocabulary.axioms((lines) => this.#isTextRefuted(lines.join("\n")));
+    const axioms = await open.axioms((lines) => this.#isTextRefuted(lines.join("\n")));
     return text === "false" || this.#refuted([...vocabulary.lines, ...axioms, `(assert ${text})`]);
   }
 }
 
 /** Returns the formula that the predicate is false, or cannot be evaluated. */
 const violates = (lifter: Lifter, { expr }: NamedExpr, scope: FirstOrderScope): Formula =>
-  any([failures(lifter, expr, scope), not(lifter.truth(expr, scope))]);
+  any([formulaFailures(lifter, expr, scope), not(lifter.truth(expr, scope))]);
 
 const scopeOf = (states: States): FirstOrderScope => ({ ...emptyScope, ...states });
 

@@ -7,9 +7,9 @@ import { freeLocals } from "../../src/core/ir/free-locals.ts";
 import { reaches } from "../../src/core/ir/reaches.ts";
 import { mapsSubsets } from "./finite-states.ts";
 import { all, any, type Formula, no, not, yes } from "./formula.ts";
-import { failures } from "./failures.ts";
+import { failures, formulaFailures } from "./failures.ts";
 import { operand } from "./lift-builtin.ts";
-import type { Lifted } from "./lifted.ts";
+import { encodedAt, type Lifted } from "./lifted.ts";
 import type { Lifter, FirstOrderScope, State } from "./lifter.ts";
 
 /** The current and the next state, whose variables may be unassigned. */
@@ -44,14 +44,24 @@ export function take(
   mode: AssignmentMode,
   then: Continuation,
 ): Formula {
+  return encodedAt(e.span, () => takeByKind(lifter, e, scope, mode, then));
+}
+
+function takeByKind(
+  lifter: Lifter,
+  e: Expr,
+  scope: FirstOrderScope,
+  mode: AssignmentMode,
+  then: Continuation,
+): Formula {
   const { program } = lifter.evaluator;
   const encode = (x: Expr, inner: FirstOrderScope, rest: Continuation = then): Formula =>
     take(lifter, x, inner, mode, rest);
   const failing = (x: Expr, isAction = false): Formula =>
-    mode.orFails ? failures(lifter, x, scope, isAction) : "false";
+    mode.orFails ? formulaFailures(lifter, x, scope, isAction) : no;
   const states: States = { now: scope.now, next: scope.next };
   const under = (condition: Formula, rest: () => Formula): Formula =>
-    lifter.vocabulary.hasArithmetic && condition === "false" ? condition : all([condition, rest()]);
+    condition === no ? no : all([condition, rest()]);
   const test = asTest(lifter, e, scope, mode);
   if (test !== null) return any([test.fails, under(test.holds, () => then(states))]);
   switch (e.kind) {
@@ -64,7 +74,7 @@ export function take(
       return any(e.items.map((item) => encode(item, scope)));
     case "exists":
       return any([
-        ...e.bindings.map((b) => failing(b.set)),
+        ...e.bindings.map((b) => (mode.orFails ? failures(lifter, b.set, scope) : no)),
         lifter.bind(
           e.bindings,
           scope,
@@ -137,7 +147,7 @@ function asTest(
   mode: AssignmentMode,
 ): { readonly holds: Formula; readonly fails: Formula } | null {
   const isBranching = e.kind === "or" || e.kind === "exists" || e.kind === "if";
-  if (!isBranching || mode.isTest === true || !lifter.vocabulary.hasArithmetic) return null;
+  if (!isBranching || mode.isTest === true) return null;
   let assigns = false;
   const holds = take(lifter, e, scope, { ...mode, orFails: false, isTest: true }, ({ now, next }) => {
     assigns ||= now !== scope.now || next !== scope.next;

@@ -1,7 +1,7 @@
 // The input and the result of all provers. The folders are:
 //   candidates      conjectures from the spec, the user and sampled states
 //   provers         each searches for an inductive invariant, and ends in `certify.ts`, so no search has to be trusted
-//   generalization  the same proof for constant sets of any size
+//   sizes           the same proof for other sizes of the constants
 //   liveness        temporal properties, as safety properties of a monitor
 //   workbench       checks the user's own invariant
 // `commands/portfolio/prove-model.ts` schedules the provers.

@@ -44,7 +44,7 @@ function compared(state: string, text: string) {
   } catch (error) {
     if (!(error instanceof EvaluationError)) throw error;
   }
-  const queries = new SizeQuestions(problem, "arithmetic", evaluator, (query) => solver.refutes(query, 0.1));
+  const queries = new SizeQuestions(problem, [], evaluator, (query) => solver.refutes(query, 0.1));
   const proves = (claim: (e: Expr) => Expr): Promise<boolean> =>
     queries.follows(known, { name: "claim", expr: claim(e), span: e.span }).catch((error: unknown) => {
       if (error instanceof NotLifted) return false;

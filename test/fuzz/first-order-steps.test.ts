@@ -132,7 +132,7 @@ async function check(action: string, claim: string, starts: readonly string[], c
   const { program, init, next } = problem;
   const [known, e] = ["Known", "Claim"].map((name) => program.definitions.find((d) => d.name === name)?.body ?? init);
   const evaluator = createEvaluator(program);
-  const queries = new SizeQuestions(problem, "arithmetic", evaluator, (query) => solver.refutes(query, 0.05));
+  const queries = new SizeQuestions(problem, [], evaluator, (query) => solver.refutes(query, 0.05));
   const expectUnproved = async (kind: string, from: readonly Value[], after: Expr): Promise<void> => {
     const hypothesis = junction("and", [known, isState(problem, from)]);
     const claimed = { name: "Claim", expr: after, span: e.span, primed: true };

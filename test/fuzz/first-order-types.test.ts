@@ -60,7 +60,7 @@ test("a type is proved to lie within another only if it does", async () => {
       const lines = [`A == ${first}`, `B == ${second}`, `Init == ${init}`, "Next == x' = x", "Inv == x \\in B"];
       // the encoding gets D as a filter of Nat, and the enumeration gets the same set as an interval
       const problem = problemOf("{k \\in Nat : k < 3}", lines);
-      const queries = new SizeQuestions(problem, "arithmetic", createEvaluator(problem.program), solver.refutes);
+      const queries = new SizeQuestions(problem, [], createEvaluator(problem.program), solver.refutes);
       const isProved = await queries.holdsAtFirst(problem.checks[0]).catch((error: unknown) => {
         if (error instanceof NotLifted) return false;
         throw error;

@@ -3,7 +3,7 @@
 import fc from "fast-check";
 import { afterAll, expect, test } from "vitest";
 import { Budget } from "../../src/runtime/index.ts";
-import { holdForAll } from "../../encodings/first-order/hold-for-all.ts";
+import { holdForAll } from "../../src/proofs/sizes/hold-for-all.ts";
 import { checkInductive } from "../../src/proofs/induction/check-inductive.ts";
 import { silentReporter } from "../../src/semantics/verdict/report.ts";
 import type { NamedExpr, Problem } from "../../src/core/ir/ir.ts";

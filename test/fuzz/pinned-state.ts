@@ -81,11 +81,8 @@ export function pinnedState(mode: Mode, texts: readonly string[], solver: Quanti
   const framed = (action: Expr): Expr => junction("and", [bodyOf("Frame"), action]);
   /** With 0 seconds, a query is only encoded. */
   const queries = (seconds: number, next = problem.next): SizeQuestions =>
-    new SizeQuestions(
-      { ...problem, next },
-      mode === "arithmetic" ? mode : freeSets(program),
-      evaluator,
-      async (query) => (seconds === 0 ? true : solver.refutes(wellFormed(query), seconds)),
+    new SizeQuestions({ ...problem, next }, mode === "arithmetic" ? [] : freeSets(program), evaluator, async (query) =>
+      seconds === 0 ? true : solver.refutes(wellFormed(query), seconds),
     );
   return {
     formulas: texts.map((_, i) => bodyOf(`E${i}`)),

@@ -22,7 +22,7 @@ async function proofOf(body: readonly string[], size: number, more = "", options
 
 /** Returns the sets that may have any size according to a proof, and the kind of any other verdict. */
 const sizesOf = ({ verdict }: Checked): unknown =>
-  verdict.kind === "proved" ? verdict.anySize && { ...verdict.anySize, claim: undefined } : verdict.kind;
+  verdict.kind === "proved" ? { ...verdict.anySize, claim: undefined, obstacles: undefined } : verdict.kind;
 
 /** Nodes hand a key to each other. */
 const keys = [
@@ -44,7 +44,7 @@ test("a proof for a few nodes holds for thirty", async () => {
 
 test.each([
   ["ic3", { sets: ["Node"], quorums: [] }],
-  ["samples", undefined],
+  ["samples", { sets: [], quorums: [] }],
 ])("an invariant of %s with many conjuncts holds for the sizes %j", async (strategy, sizes) => {
   const options = { strategies: [strategy] };
   const answer = await withTuning({ "clauses.maxGeneralized": 1 }, () => proofOf(keys, 4, "", options));

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { Budget } from "../../src/runtime/index.ts";
 import { checksOf } from "../../src/core/ir/checks-of.ts";
-import { provedSizes } from "../../src/proofs/generalization/proved-sizes.ts";
+import { provedSizes } from "../../src/proofs/sizes/proved-sizes.ts";
 import { pose } from "../../src/frontend/model/index.ts";
 import { memoryHost, readModel } from "../../src/index.ts";
 

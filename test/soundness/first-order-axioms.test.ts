@@ -32,7 +32,7 @@ async function follows(claim: string, known = "k \\in Nat /\\ k = 3"): Promise<b
   );
   const problem = pose(model).problem ?? expect.unreachable("the model is valid");
   const [hypothesis, goal] = checksOf(problem, "required", "state");
-  const queries = new SizeQuestions(problem, "arithmetic", createEvaluator(problem.program), solver.refutes);
+  const queries = new SizeQuestions(problem, [], createEvaluator(problem.program), solver.refutes);
   return queries.follows(hypothesis.expr, goal);
 }
 
@@ -129,9 +129,7 @@ test("an unchanged integer needs no solver", async () => {
   );
   const problem = pose(model).problem ?? expect.unreachable("the model is valid");
   const [type, claim] = checksOf(problem, "required", "state");
-  const queries = new SizeQuestions(problem, "arithmetic", createEvaluator(problem.program), () =>
-    Promise.resolve(false),
-  );
+  const queries = new SizeQuestions(problem, [], createEvaluator(problem.program), () => Promise.resolve(false));
   // the solver above refutes no query, so only the frame rule can prove the claim
   const framed = { ...claim, primed: true, frame: problem.program.variables.map(({ id }) => id) };
   expect(await queries.holdsAfter(type.expr, problem.next ?? expect.unreachable(), [framed])).toBe(true);

@@ -9,6 +9,7 @@ import { Auxiliaries } from "../../encodings/first-order/auxiliaries.ts";
 import { Probe } from "../../src/engines/shared/cross-check/index.ts";
 import { Lifter } from "../../encodings/first-order/lifter.ts";
 import { Vocabulary } from "../../encodings/first-order/sorts.ts";
+import { OpenSets } from "../../encodings/first-order/open-sets.ts";
 import { silentReporter } from "../../src/semantics/verdict/report.ts";
 import { pose } from "../../src/frontend/model/index.ts";
 import { begin } from "../../src/commands/task/run.ts";
@@ -93,8 +94,12 @@ test.each([
 /** Makes the axioms of each query with a CHOOSE among records unsatisfiable. */
 function breakChoices(): void {
   const witness = vi.spyOn(Auxiliaries.prototype, "witness");
-  vi.spyOn(Vocabulary.prototype, "axioms").mockImplementation(async function (this: Vocabulary) {
-    return witness.mock.contexts.includes(this.auxiliaries) ? ["(assert false)"] : [];
+  const linesOf = Object.getOwnPropertyDescriptor(Vocabulary.prototype, "lines")?.get;
+  vi.spyOn(Vocabulary.prototype, "lines", "get").mockImplementation(function (this: Vocabulary) {
+    return [
+      ...(linesOf?.call(this) ?? []),
+      ...(witness.mock.contexts.includes(this.auxiliaries) ? ["(assert false)"] : []),
+    ];
   });
 }
 
@@ -190,7 +195,7 @@ test("a proof for any size says so if none of its steps could be cross-checked",
 test("a proof for any size notices an axiom that excludes real states", async () => {
   expect(await anySizeOf()).toEqual(["Node"]);
   // walks with one more node cannot refute this claim, since it is true
-  vi.spyOn(Vocabulary.prototype, "axioms").mockResolvedValue(["(assert (forall ((a set_0) (b set_0)) (= a b)))"]);
+  vi.spyOn(OpenSets.prototype, "axioms").mockResolvedValue(["(assert (forall ((a set_0) (b set_0)) (= a b)))"]);
   await expect(anySizeOf()).rejects.toThrow("the first-order encoding excludes real states or steps");
 });
 

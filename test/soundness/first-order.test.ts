@@ -2,7 +2,7 @@
 // error.
 import { afterAll, expect, test } from "vitest";
 import { freeSets } from "../../encodings/first-order/free-sets.ts";
-import { holdForAll } from "../../encodings/first-order/hold-for-all.ts";
+import { holdForAll } from "../../src/proofs/sizes/hold-for-all.ts";
 import { createEvaluator } from "../../src/semantics/evaluator/index.ts";
 import { checksOf } from "../../src/core/ir/checks-of.ts";
 import { type Model, pose } from "../../src/frontend/model/index.ts";

@@ -1,7 +1,8 @@
 // The cross-check refutes a bounded success and a first-order proof whose encoding is wrong.
 import { afterEach, expect, test, vi } from "vitest";
 import { isSampleWithin, sampleOf, sampleWith, testClaim } from "../../src/engines/shared/cross-check/index.ts";
-import { crossCheckAnySize } from "../../src/proofs/induction/cross-check-any-size.ts";
+import { crossCheckAnySize } from "../../src/proofs/sizes/cross-check-any-size.ts";
+import { SizeObligations } from "../../src/proofs/sizes/hold-for-all.ts";
 import { crossCheckFirstOrder } from "../../src/proofs/induction/cross-check-first-order.ts";
 import { createEvaluator } from "../../src/semantics/evaluator/index.ts";
 import { SizeQuestions } from "../../encodings/first-order/size-questions.ts";
@@ -90,13 +91,12 @@ test.each(["holdsAtFirst", "follows", "holdsAfter", "hasSuccessor"] as const)(
   "a proof for any size is refuted if %s excludes a real state",
   async (query) => {
     const problem = problemOf(free, r`x \in 0..3`, "INVARIANT P");
-    const solver = {
-      refutes: async () => false,
-      unsatCore: async () => null,
-      solveHorn: async () => null,
-      dispose() {},
-    };
-    const run = () => crossCheckAnySize(problem, { ...problem.checks[0], name: "Ind" }, [], solver, new Budget());
+    const [candidate, refutes] = [
+      { ...problem.checks[0], name: "Ind", expr: { ...problem.checks[0].expr } },
+      async () => false,
+    ];
+    const obligations = new SizeObligations(problem, candidate, createEvaluator(problem.program), refutes);
+    const run = () => crossCheckAnySize(problem, candidate, [], obligations, refutes, new Budget());
     expect(await run()).toBe(1);
     vi.spyOn(SizeQuestions.prototype, query).mockResolvedValue(true);
     await expect(run()).rejects.toThrow("excludes real states");
@@ -118,7 +118,7 @@ test.each([
   const action = { ...candidate, name: "Next", expr: problem.next ?? candidate.expr };
   const groups = [{ section: "steps", evaluable: { action }, together: async () => false }] as const;
   const hypothesis = { types: [], lemmas: [{ ...candidate, variables: [] }] };
-  const queries = new SizeQuestions(problem, "arithmetic", createEvaluator(problem.program), async () => true);
+  const queries = new SizeQuestions(problem, [], createEvaluator(problem.program), async () => true);
   const proof = { problem, candidate, groups, hypothesis, sample: sampleWith([]), models: [step.map((x) => [x])] };
   const tested = crossCheckFirstOrder(proof, queries, new Budget());
   await (reason === null ? expect(tested).resolves.toEqual(groups) : expect(tested).rejects.toThrow(reason));

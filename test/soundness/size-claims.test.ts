@@ -25,7 +25,8 @@ const inductionOf = (modules: Modules, config: string): Promise<Checked> =>
 
 function claimOf(answer: Checked): string {
   if (answer.verdict.kind !== "proved") return answer.verdict.kind;
-  return sizesLines(answer.verdict, answer)[0]?.replace("This also holds for any number of elements in ", "") ?? "none";
+  const [line] = sizesLines(answer.verdict, answer);
+  return line.startsWith("No claim") ? "none" : line.replace("This also holds for any number of elements in ", "");
 }
 
 /** At most one node is down. */
@@ -144,7 +145,7 @@ test.each([
   const sizeClaim = { sets: [{ name: "MCNode", minSize, contains: [] }], quorums: [], fixed: ["N"] };
   expect({ anySize: undefined, ...toJson(answer) }).toMatchObject({ anySize, sizeClaim });
   const theorem = filesOf(answer, new Date(0), new Date(0)).find(({ name }) => name === "Root_theorem.tla");
-  expect(theorem?.text).toContain(`ASSUME Constants ==\n  /\\ ${fact}\n  /\\ N = MCN\n\n`);
+  expect(theorem?.text).toContain(`ASSUME Constants ==\n  /\\ ${fact}\n  /\\ IsFiniteSet(Node)\n  /\\ N = MCN\n\n`);
 });
 
 test("a certificate calls a set of the Toolbox by the name of its constant", async () => {

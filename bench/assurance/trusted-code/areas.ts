@@ -23,11 +23,18 @@ export const areas: Readonly<Record<string, readonly string[]>> = {
   "proof checker": ["solver/proof-checker.ts", "solver/translation-checker.ts"],
   "cross-check": [
     "engines/shared/cross-check",
-    "proofs/induction/cross-check-any-size.ts",
+    "proofs/sizes/cross-check-any-size.ts",
     "proofs/induction/cross-check-first-order.ts",
     "engines/bmc/bounded-cross-check.ts",
   ],
-  "first-order": ["../encodings/first-order", "proofs/induction/first-order-obligations.ts"],
+  "first-order": [
+    "../encodings/first-order",
+    "proofs/induction/first-order-obligations.ts",
+    "proofs/sizes/hold-for-all.ts",
+    "proofs/sizes/size-proof.ts",
+    "proofs/sizes/conditions.ts",
+    "proofs/sizes/split-claim.ts",
+  ],
   fairness: [
     "frontend/config/split-specification.ts",
     "frontend/pluscal/write-fairness.ts",

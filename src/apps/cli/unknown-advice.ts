@@ -22,6 +22,8 @@ export function unknownAdvice(answer: Checked, verdict: Unknown, options: Option
   if (verdict.reason === "interrupted" || !takesOption(command, "timeout")) return "";
   const unsupported = unsupportedAdvice(answer);
   if (unsupported !== null) return unsupported;
+  if (details.induction?.obligations.some(({ refusal }) => refusal !== undefined))
+    return "To get a proof: rewrite that expression, or bound the types, as in Len(s) <= 3";
   const moreTime = `To run longer: ${repeatedWith(words, "timeout", longerTimeout(answer))}`;
   if (verdict.reason === "timeout") return moreTime;
   if (verdict.reason === "memory") return memoryAdvice;

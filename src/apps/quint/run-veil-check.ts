@@ -108,7 +108,7 @@ async function synthesize(invariant: string, run: Run): Promise<Report> {
   const invariants = [...new Set([invariant, ...spec.invariants])];
   translated(invariants, "synthesize-invariant", ["prove", ...optionsFor("inv", invariants)], run);
   const { model } = spec.translate({ invariants });
-  const answer = await prove(model, { findVacuous: false, signal: session.signal, poll: session.poll });
+  const answer = await prove(model, { findVacuous: false, advice: "none", signal: session.signal, poll: session.poll });
   addWarnings(answer.warnings, model, run);
   const { verdict } = answer;
   const success = noErrorIn(answer, [], []);

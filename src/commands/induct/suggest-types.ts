@@ -12,6 +12,7 @@ import { typeInvariant } from "../../proofs/integers/type-invariant.ts";
 import { isSubset, typeOf } from "../../proofs/integers/type-of.ts";
 import { sampledTypes, specPrinter } from "../../proofs/candidates/lemma-module.ts";
 import { proofModule } from "../../proofs/candidates/proof-module.ts";
+import { splitVariants } from "./split-variants.ts";
 import { unlessUnsupported } from "./work-share.ts";
 import { Probe } from "../../engines/shared/cross-check/index.ts";
 import { tuning } from "../../runtime/index.ts";
@@ -33,25 +34,28 @@ export function suggestTypes(
     ? sampledTypes(glossary, [...samples, ...restartedWalks(problem, candidate, samples[0])])
     : sampled;
   const types = sampled.map((type, v) => (hasFiniteIntegers(type) ? widened[v] : type));
+  const named = glossary.sets.filter((set) => !set.elements.some(isInteger));
   const print = specPrinter(model, problem);
   /** Writes a set that the spec cannot list as a named set and the rest, as in `Node \union {Nil}`. */
   const withUnions = (e: Expr): Expr => {
     if (e.kind !== "literal") return mapParts(e, withUnions);
     const { value } = e;
     if (typeof value !== "object" || value.kind !== "set" || print(e) !== null) return e;
-    const named = glossary.sets.findLast(
+    const largest = glossary.sets.findLast(
       (set) => set.elements.length > 0 && isSubset(set, value) && print(literal(set)) !== null,
     );
-    if (named === undefined) return e;
-    const rest = makeSet(value.elements.filter((v) => !isElement(v, named)));
-    return call("\\union", literal(named), withUnions(literal(rest)));
+    if (largest === undefined) return e;
+    const rest = makeSet(value.elements.filter((v) => !isElement(v, largest)));
+    return call("\\union", literal(largest), withUnions(literal(rest)));
   };
   return variables.flatMap((v) => {
     const values = samples.map((state) => state[v]);
     const conjuncts =
       types[v].length === 0
         ? []
-        : (unlessUnsupported(() => conjunctsFor(glossary.variables[v], types[v], values, glossary)) ?? []);
+        : (unlessUnsupported(() =>
+            conjunctsFor(glossary.variables[v], splitVariants(types[v], values, named), values, glossary),
+          ) ?? []);
     const texts = conjuncts.map((conjunct) => print(withUnions(conjunct)));
     return texts.every((text) => text !== null) ? texts : [];
   });

@@ -4,7 +4,7 @@ import { unknownIn, verdictOf } from "../../semantics/verdict/conclude.ts";
 import type { Coverage } from "../../semantics/verdict/coverage.ts";
 import { mapFindings, unanswered } from "../../semantics/verdict/evidence.ts";
 import { type Finding, isComplete } from "../../semantics/verdict/verdict.ts";
-import { setsNamedBy } from "../../proofs/generalization/generalize.ts";
+import { setsNamedBy } from "../../proofs/sizes/generalize.ts";
 import { hasWideIntegers } from "../../proofs/has-wide-integers.ts";
 import { Pipeline } from "../../proofs/provers/pipeline.ts";
 import { tuning } from "../../runtime/index.ts";

@@ -5,10 +5,11 @@ import { assumesInvariants } from "../../semantics/problem/assumes-invariants.ts
 import { proofIn } from "../../semantics/verdict/evidence.ts";
 import { countOpenSets, isCounterexample } from "../../semantics/verdict/verdict.ts";
 import { proofModule } from "../../proofs/candidates/proof-module.ts";
-import { generalize } from "../../proofs/generalization/generalize.ts";
+import { generalize, withObstacles } from "../../proofs/sizes/generalize.ts";
 import { hasWideIntegers, startsWide } from "../../proofs/has-wide-integers.ts";
 import type { LivenessTask } from "../../proofs/liveness/prove-liveness.ts";
 import { proveSmaller } from "../../proofs/provers/smaller.ts";
+import { sizeBudget } from "../../proofs/sizes/proved-sizes.ts";
 import type { ProofResult } from "../../proofs/task.ts";
 import { tuning } from "../../runtime/index.ts";
 import { heapForHelper } from "../../runtime/memory.node.ts";
@@ -28,7 +29,7 @@ export async function proveModel(
   task: ModelTask,
   { isForAll = false, onKnown }: { readonly isForAll?: boolean; readonly onKnown?: (report: ProofResult) => void } = {},
 ): Promise<ProofResult> {
-  const { problem, options, run } = task;
+  const { options } = task;
   const { besideOthers, strategies: named, profile } = options;
   const looksForErrors = besideOthers !== true && named === undefined && profile !== true && !isForAll;
   const early = looksForErrors ? await errorFirst(task) : "none";
@@ -40,9 +41,22 @@ export async function proveModel(
     onKnown,
   );
   if (options.besideOthers === true) return report; // `check` does not wait for other sizes
-  if (run.advice === "none" && !isForAll) return report;
+  if (task.run.advice === "none" && !isForAll) return report;
+  const general = await mostGeneral(task, report, planned, isForAll);
+  return isForAll ? general : withObstacles(task, general);
+}
+
+/** Returns the proof with the most sizes that it, or another invariant, is found to cover. */
+async function mostGeneral(
+  task: ModelTask,
+  report: ProofResult,
+  planned: readonly Request[],
+  isForAll: boolean,
+): Promise<ProofResult> {
+  const { problem, run } = task;
   const { all, allSmaller, attempt } = tuning.prove.generalizing;
-  const limited = { ...task, run: { ...run, budget: run.budget.child({ workSeconds: isForAll ? allSmaller : all }) } };
+  const whole = isForAll ? run.budget.child({ workSeconds: allSmaller }) : sizeBudget(run.budget, all);
+  const limited = { ...task, run: { ...run, budget: whole } };
   const best = await generalize(limited, report, isForAll);
   // If the invariants were inductive as written (the engine "induction"), an inferred invariant may hold for more
   // sizes, so the other provers get a turn.

@@ -94,7 +94,7 @@ function checkedFields(answer: Checked): Partial<Report> {
     replayed: found === null ? null : true,
     reason: details.exported === undefined && details.horn === undefined ? reasonOf(verdict) : null,
     invariant: proof?.invariant ?? null,
-    ...(proof?.anySize && sizeFields(proof.anySize)),
+    ...(proof?.anySize && sizeFields(proof.anySize, answer)),
     ...(proof?.byStateGraph === undefined ? {} : { byStateGraph: proof.byStateGraph }),
     ...("byDiagram" in verdict ? { byDiagram: verdict.byDiagram } : {}),
     ...(proof?.restsOn === undefined ? {} : { restsOn: proof.restsOn }),
@@ -299,6 +299,7 @@ function obligationsJson({ candidate, obligations }: Induction, { sources }: Che
       ...(obligation.size === undefined ? {} : { size: obligation.size }),
       ...(obligation.support === undefined ? {} : { support: obligation.support }),
       ...(obligation.obstacle === undefined ? {} : { obstacle: describePlace(obligation.obstacle, sources) }),
+      ...(obligation.refusal && { refusal: withPlaceJson(obligation.refusal, { sources }) }),
       ...(obligation.isCached === true ? { cached: true } : {}),
       seconds: roundToMilliseconds(obligation.seconds),
       counterexamples: obligation.counterexamples.length,
@@ -424,7 +425,21 @@ function parsedFields({ warnings }: Parsed): Partial<Report> {
   return reason === null ? { verdict: "parsed" } : { reason };
 }
 
+/** Replaces a span by the text of its place. */
+const withPlaceJson = (
+  { span, ...rest }: { readonly span?: Span },
+  { sources }: Pick<Checked["model"], "sources">,
+): object => ({
+  ...rest,
+  ...(span && { place: describePlace(span, sources) }),
+});
+
 /** Returns the claim for other sizes. `anySize` is present only if it starts at one element. */
-function sizeFields({ claim, ...anySize }: AnySize): object {
-  return claim === undefined ? {} : { ...(anySize.sets.length > 0 && { anySize }), sizeClaim: claim };
+function sizeFields({ sets, quorums, claim, integers, obstacles = [] }: AnySize, { model }: Checked): object {
+  const sizeObstacles = obstacles.map((obstacle) => withPlaceJson(obstacle, model));
+  return {
+    ...(claim && { ...(sets.length > 0 && { anySize: { sets, quorums } }), sizeClaim: claim }),
+    ...(integers && { integerClaim: integers }),
+    ...(obstacles.length > 0 && { sizeObstacles }),
+  };
 }

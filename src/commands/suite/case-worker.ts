@@ -125,6 +125,7 @@ async function runOneEngine(
     },
     uniform: true, // recorded expectations assume uniform walks and unminimized traces
     minimize: "none",
+    advice: "none", // no expectation is about other sizes
     workers: 1, // one thread for each model
     ...(length === null || hasDepth ? {} : { length, walkLength: length, bound: length, looksBeyond: true }),
     ...(hasDepth ? { depth } : {}),

@@ -212,6 +212,11 @@ export const runCatalogue = {
     text: (p: { name: string; reason: string }) => `cannot write hints to ${p.name}: ${p.reason}`,
     hint: "the result is not affected, but the next run cannot use its traces",
   },
+  W789: {
+    text: (p: { name: string; type: string }) =>
+      `the values of ${p.name} are of different kinds, so the inferred type ${p.type} cannot be evaluated`,
+    hint: "use a model value, such as None, in place of a number or string that stands for no value",
+  },
   W790: {
     text: (p: { instance: string; error: string }) => `with ${p.instance}: ${p.error}`,
     hint: "this error does not replay on the configured model, which may or may not have it; check the instance to see its trace",

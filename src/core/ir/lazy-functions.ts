@@ -14,8 +14,8 @@ export function lazyFunctions(e: Expr): { readonly domains: Expr; readonly range
 export const maxListedKeys = 10;
 
 /** Prepares the right side of a membership test. `UNION {[d -> R] : d \in SUBSET {k1, ..., kn}}`, the type of a bag in a
- *  certificate, becomes lazy if it has many keys; any other set is unchanged. */
-export function forMembership(e: Expr): Expr {
+ *  certificate, becomes lazy if it has many keys; any other set is unchanged. `hasManyKeys` says so of any S. */
+export function forMembership(e: Expr, hasManyKeys = false): Expr {
   if (e.kind !== "builtin" || e.operator !== "UNION") return e;
   const [sets] = e.arguments;
   if (sets.kind !== "map" || sets.bindings.length > 1) return e;
@@ -25,6 +25,6 @@ export function forMembership(e: Expr): Expr {
     return e;
   const [[domain, range], [keys]] = [body.arguments, set.arguments];
   const isPartial = domain.kind === "local" && domain.id === variable.id && !freeLocals(range).has(variable.id);
-  const hasManyKeys = keys.kind === "set" && keys.elements.length > maxListedKeys;
-  return isPartial && variable.tuple === null && hasManyKeys ? { ...e, isLazy: true } : e;
+  const isLarge = hasManyKeys || (keys.kind === "set" && keys.elements.length > maxListedKeys);
+  return isPartial && variable.tuple === null && isLarge ? { ...e, isLazy: true } : e;
 }

@@ -1,5 +1,6 @@
 // Cross-checks a first-order proof. Its queries are posed again, with all their axioms, for concrete states that the
 // explicit evaluator has confirmed. A query that the solver still refutes has excluded a real state or step.
+import { remember } from "../../base/remember.ts";
 import { noSpan as span } from "../../base/span.ts";
 import { call, junction, literal, select } from "../../core/ir/build.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
@@ -10,7 +11,7 @@ import { EvaluationError } from "../../semantics/evaluator/index.ts";
 import { NotLifted } from "../../../encodings/first-order/lifted.ts";
 import type { SizeQuestions } from "../../../encodings/first-order/size-questions.ts";
 import { type Budget, tuning, workwatch } from "../../runtime/index.ts";
-import { Disagreement, pathsIn, Probe, type Sample } from "../../engines/shared/cross-check/index.ts";
+import { Disagreement, pathsIn, Probe, type Sample, smallChoices } from "../../engines/shared/cross-check/index.ts";
 import type { Goal, Hypothesis, ObligationGroup } from "./first-order-obligations.ts";
 
 type State = readonly Value[];
@@ -80,6 +81,8 @@ class ConcreteStates {
   /** States that take each variable from another one. Most are unreachable, and many violate a lemma. */
   readonly #mixed: State[];
 
+  readonly #takeable = remember((action: Expr) => smallChoices(this.#proof.problem.program, action));
+
   constructor(proof: FirstOrderProof) {
     const { problem, sample, models } = proof;
     this.#proof = proof;
@@ -141,7 +144,7 @@ class ConcreteStates {
   }
 
   #successor({ name, expr }: NamedExpr, state: State): State | null {
-    const found = this.#probe.successor(expr, 1, state);
+    const found = this.#probe.successor(this.#takeable(expr), 1, state);
     if (found instanceof EvaluationError) throw disagreement(this.#proof, `in ${name}, ${found.message}`, [state]);
     return found?.values ?? null;
   }

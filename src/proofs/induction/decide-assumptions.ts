@@ -72,7 +72,7 @@ async function cachedTruthOf(
 async function truthOf(formula: NamedExpr, problem: Problem, budget: Budget): Promise<boolean | null> {
   const solver = await quantifiedSolver(budget.signal);
   const { evaluator } = createLevelled(problem.program);
-  const queries = new SizeQuestions(problem, "arithmetic", evaluator, solver.refutes, () => budget.spent() !== null);
+  const queries = new SizeQuestions(problem, [], evaluator, solver.refutes, () => budget.spent() !== null);
   try {
     if (await queries.holds(formula)) return true;
     return (await queries.holds({ ...formula, expr: call("~", formula.expr) })) ? false : null;

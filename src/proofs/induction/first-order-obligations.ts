@@ -40,6 +40,8 @@ export interface Goal {
   readonly action: NamedExpr | null;
   /** Whether the goal follows from the hypothesis. Throws `NotLifted` if it cannot be encoded. */
   proves(queries: SizeQuestions, assumed: Assumed): Promise<boolean>;
+  /** Of a consecution: returns the goal for a predicate that the conjunct implies. */
+  forPart?(part: Expr): Goal;
 }
 
 /** The hypothesis of one query. */
@@ -47,6 +49,10 @@ export interface Assumed extends Hypothesis {
   /** The name of a Boolean selector for each lemma, from which an unsat core is read; null if no core is wanted. */
   readonly selectors: readonly string[] | null;
 }
+
+/** Returns all goals of a group. Those of an action count only together with the first, that it can be evaluated. */
+export const goalsOf = ({ evaluable, goals }: ObligationGroup): readonly Goal[] =>
+  evaluable === null ? goals : [evaluable, ...goals];
 
 /** Goals that one query can prove together. */
 export interface ObligationGroup {
@@ -77,15 +83,23 @@ function premisesOf({ types, lemmas, selectors }: Assumed, more: readonly Expr[]
   return { kind: "selected", always: and([...types, ...more]), selected };
 }
 
-/**
- * Lists the obligations without running a query. The preconditions are those of `holdForAll`, except that constraints
- * are allowed: a CONSTRAINT is assumed before a step, and an ACTION_CONSTRAINT only has to be evaluable.
- */
+/** Lists the obligations without running a query. */
 export function firstOrderObligations(
   problem: Problem,
   options: InductOptions,
   evaluator: Evaluator,
 ): FirstOrderObligations {
+  let encodable: Promise<Hypothesis> | undefined;
+  const hypothesis = (): Promise<Hypothesis> => (encodable ??= hypothesisOf(problem, options, evaluator));
+  return { groups: firstOrderGroups(problem, options), hypothesis };
+}
+
+/** Returns the goals of an induction. The preconditions are those of `SizeObligations`. A CONSTRAINT is assumed before a
+ *  step, and an ACTION_CONSTRAINT only has to be evaluable. */
+export function firstOrderGroups(
+  problem: Problem,
+  options: Pick<InductOptions, "candidate" | "safety" | "complete" | "triesAll">,
+): readonly ObligationGroup[] {
   const { program, next } = problem;
   const { candidate, safety, complete } = options;
   invariant(next !== null, "there is a next-state relation");
@@ -104,7 +118,7 @@ export function firstOrderObligations(
   ];
   const successor = [{ ...candidate, name: noDeadlock, expr: { kind: "enabled", body: next, span } } as const];
   const stateClaims = [...safety.map((p) => splitConjuncts(program, p)), ...evaluable(constraints, []).map((c) => [c])];
-  const groups = [
+  return [
     stateGroup("initiation", conjuncts, (queries, _, claim) => queries.holdsAtFirst(claim)),
     ...(complete && problem.checkDeadlock
       ? [stateGroup("deadlock", successor, (queries, assumed) => queries.hasSuccessor(premisesOf(assumed, within)))]
@@ -116,9 +130,6 @@ export function firstOrderObligations(
       actionGroup(program, action, conjuncts, stepChecks, within),
     ),
   ];
-  let encodable: Promise<Hypothesis> | undefined;
-  const hypothesis = (): Promise<Hypothesis> => (encodable ??= hypothesisOf(problem, options, evaluator));
-  return { groups, hypothesis };
 }
 
 /** Returns for each constraint the claim `c => TRUE`, which holds exactly where `c` can be evaluated. It applies only
@@ -131,7 +142,7 @@ const evaluable = (constraints: readonly NamedExpr[], guards: readonly Expr[]): 
   }));
 
 /** Returns the goals for claims about a single state. */
-function stateGroup(
+export function stateGroup(
   section: ObligationGroup["section"],
   claims: readonly NamedExpr[],
   proves: (queries: SizeQuestions, assumed: Assumed, claim: NamedExpr) => Promise<boolean>,
@@ -165,12 +176,14 @@ function actionGroup(
     (claimsToProve: readonly Claimed[], orFails: boolean): Goal["proves"] =>
     (queries, assumed) =>
       queries.holdsAfter(premisesOf(assumed, within), action.expr, claimsToProve, orFails);
-  const goals = claims.map((claim): Goal => {
+  const goalFor = (claim: Claimed): Goal => {
     const { name, expr, span: at, primed } = claim;
     const conjunct = { name, expr, span: at };
     const question = { kind: primed ? "consecution" : "safety", conjunct, action: action.name, steps: 0 } as const;
-    return { question, claim: expr, action, proves: proves([claim], false) };
-  });
+    const forPart = (part: Expr): Goal => goalFor({ ...claim, expr: part, ...frameOf(program, part) });
+    return { question, claim: expr, action, proves: proves([claim], false), ...(primed && { forPart }) };
+  };
+  const goals = claims.map(goalFor);
   const question = { kind: "safety", conjunct: { ...action, name: nextIsEvaluable }, action: null, steps: 0 } as const;
   const evaluated = { question, claim: null, action, proves: proves([], true) };
   return { section: "steps", evaluable: evaluated, goals, together: proves(claims, true) };
@@ -186,7 +199,7 @@ async function hypothesisOf(problem: Problem, options: InductOptions, evaluator:
   const { program } = problem;
   const assumed = assumedBy(options);
   const { assignments, tests } = assignmentsAndTests(program, assumed);
-  const dryRun = new SizeQuestions(problem, "arithmetic", evaluator, () => Promise.resolve(true));
+  const dryRun = new SizeQuestions(problem, [], evaluator, () => Promise.resolve(true));
   const types: Expr[] = [];
   const isEncodable = async (e: Expr): Promise<boolean> => {
     try {

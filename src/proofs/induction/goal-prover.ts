@@ -1,14 +1,21 @@
 import type { Argument, Problem, Program, VariableId } from "../../core/ir/ir.ts";
 import { evaluatedParts, reachable } from "../../core/ir/reachable.ts";
 import type { Evaluator } from "../../semantics/evaluator/index.ts";
-import { NotLifted } from "../../../encodings/first-order/lifted.ts";
+import { NotLifted, tooLarge } from "../../../encodings/first-order/lifted.ts";
 import { SizeQuestions } from "../../../encodings/first-order/size-questions.ts";
 import { every, stopwatch, tuning } from "../../runtime/index.ts";
 import type { QuantifiedPool, QuantifiedSolver } from "../../solver/index.ts";
 import { assumedBy } from "./candidate-states.ts";
 import type { InductOptions } from "./check-inductive.ts";
 import { crossCheckFirstOrder, type Path, type QueryGroup } from "./cross-check-first-order.ts";
-import type { FirstOrderObligations, Goal, Hypothesis, Lemma, ObligationGroup } from "./first-order-obligations.ts";
+import {
+  type FirstOrderObligations,
+  type Goal,
+  goalsOf,
+  type Hypothesis,
+  type Lemma,
+  type ObligationGroup,
+} from "./first-order-obligations.ts";
 import type { FirstOrderResults } from "./join-proofs.ts";
 import type { Subject } from "./proof-cache.ts";
 import {
@@ -17,6 +24,7 @@ import {
   jointSupport,
   type Obligation,
   type Question,
+  type Refusal,
   supportOf,
   undecided,
 } from "./obligation.ts";
@@ -75,6 +83,24 @@ export class GoalProver {
     for (const goal of context.groups.flatMap(goalsOf)) {
       const support = goal.question.kind === "initiation" ? null : context.options.cache?.lookUp(subjectOf(goal));
       if (support != null) this.#outcomes.set(goal, fromCache(support));
+    }
+  }
+
+  /** Encodes the open groups without a solver, and returns why the first that has no encoding is rejected; else null. */
+  async refusal(): Promise<Refusal | null> {
+    const { groups, proof, options } = this.#cx;
+    const queries = this.#queries(async () => true);
+    try {
+      for (const group of groups.filter((one) => !goalsOf(one).every((goal) => this.#isProved(goal)))) {
+        const { types } = group.section === "initiation" ? noHypothesis : await proof.hypothesis();
+        await group.together(queries, { types, lemmas: [], selectors: null });
+      }
+      return null;
+    } catch (error) {
+      if (!(error instanceof NotLifted)) throw error;
+      // the goals of a group may be small enough one by one
+      if (error.message === tooLarge || options.budget.spent() !== null) return null;
+      return { reason: error.message, ...(error.span && { span: error.span }) };
     }
   }
 
@@ -224,19 +250,22 @@ export class GoalProver {
 
   #queries(refutes: (lines: readonly string[]) => Promise<boolean>): SizeQuestions {
     const { problem, evaluator, options } = this.#cx;
-    return new SizeQuestions(problem, "arithmetic", evaluator, refutes, () => options.budget.spent() !== null);
+    return new SizeQuestions(problem, [], evaluator, refutes, () => options.budget.spent() !== null);
   }
 }
-
-const goalsOf = ({ evaluable, goals }: ObligationGroup): readonly Goal[] =>
-  evaluable === null ? goals : [evaluable, ...goals];
 
 function subjectOf({ question, claim, action }: Goal): Subject {
   const reads = [claim, action?.expr].filter((e) => e != null);
   return { method: "first-order", question: { ...question, action: action?.name ?? null }, reads, size: null };
 }
 
-function lemmasFor(program: Program, goal: Goal, { lemmas }: Hypothesis, attempt: Attempt): readonly Lemma[] {
+/** Returns the lemmas that an attempt assumes. */
+export function lemmasFor(
+  program: Program,
+  goal: Goal,
+  { lemmas }: Hypothesis,
+  attempt: Pick<Attempt, "lemmas">,
+): readonly Lemma[] {
   if (attempt.lemmas === "all") return lemmas;
   if (attempt.lemmas === "own") return lemmas.filter(({ name }) => name === goal.question.conjunct.name);
   const read = new Set([goal.claim, goal.action?.expr].flatMap((e) => (e == null ? [] : readVariables(program, e))));

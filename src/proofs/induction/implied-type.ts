@@ -1,8 +1,9 @@
 // Derives the type of a variable from the conjuncts of a candidate invariant, called facts, if none of them has the
 // plain form `x \in S`.
+import type { Span } from "../../base/span.ts";
 import { bind, call, field, literal, local, select } from "../../core/ir/build.ts";
 import { freeLocals } from "../../core/ir/free-locals.ts";
-import type { Expr, LocalId, Program } from "../../core/ir/ir.ts";
+import type { Binding, Expr, LocalId, Program } from "../../core/ir/ir.ts";
 import { sameExpression } from "../../core/ir/same-expression.ts";
 import { localLimit } from "../../core/ir/shift-locals.ts";
 import { makeSet } from "../../core/value/index.ts";
@@ -69,10 +70,13 @@ function partialType(program: Program, subject: Expr, facts: readonly Expr[]): E
   const isBag = facts.some((fact) => isSame(program, call("IsABag", subject), fact));
   const positive = call("\\", call("Nat"), literal(makeSet([0])));
   const range = typeOfAll(program, domains, facts, (key) => select(subject, key)) ?? (isBag ? positive : null);
-  if (range === null) return null;
-  const variable = { id: localLimit(program, [range]) as LocalId, name: "d", tuple: null }; // an unused id
+  return range && partialFunctions(program, keys, range, subject.span);
+}
+
+function partialFunctions(program: Program, keys: Expr, range: Expr, span: Span): Expr {
+  const variable = { id: localLimit(program, [keys, range]) as LocalId, name: "d", tuple: null }; // an unused id
   const sets = bind("map", [{ variable, set: call("SUBSET", keys) }], call("->", local(variable), range));
-  return { kind: "builtin", operator: "UNION", arguments: [sets], isLazy: true, span: subject.span };
+  return { kind: "builtin", operator: "UNION", arguments: [sets], isLazy: true, span };
 }
 
 /** Returns the set of constants that `subject` equals in the branches of a disjunction among the facts, or null. */
@@ -116,7 +120,32 @@ function typeOfAll(
   const aboutKey = quantified.flatMap(({ variable, body }) =>
     body.map((fact) => substitute(fact, new Map([[variable.id, key]]))),
   );
-  return impliedType(program, part(key), aboutKey);
+  const [dependent] = rightSides(program, "\\in", part(key), aboutKey);
+  const binding = { variable: quantified[0].variable, set: sets[0] };
+  return impliedType(program, part(key), aboutKey) ?? (dependent ? widened(program, dependent, binding) : null);
+}
+
+/** Returns a closed superset of a type that depends on the key of a binding; null if it depends on other locals. Rows
+ *  `[Node \ {n} -> Nat]` become the partial functions from Node. */
+function widened(program: Program, written: Expr, key: Binding): Expr | null {
+  if (isClosed(written)) return written;
+  const type = expanded(program, written);
+  if (type !== written) return widened(program, type, key);
+  if (type.kind === "filter") return widened(program, type.binding.set, key);
+  const parts =
+    type.kind === "builtin" ? type.arguments.map((x) => (x.kind === "lambda" ? null : widened(program, x, key))) : [];
+  const [first = null, second = null] = parts;
+  if (type.kind === "builtin" && first !== null) {
+    if (type.operator === "\\" || type.operator === "\\intersect") return first;
+    if (type.operator === "SUBSET" || type.operator === "Seq") return { ...type, arguments: [first] };
+    if (type.operator === "\\union" && second !== null) return { ...type, arguments: [first, second] };
+    if (type.operator === "->" && second !== null)
+      return type.arguments[0] === first
+        ? { ...type, arguments: [first, second] }
+        : partialFunctions(program, first, second, type.span);
+  }
+  const all = { ...call("UNION", bind("map", [key], type)), span: type.span };
+  return isClosed(all) && levelOf(program, all) === 0 ? all : null;
 }
 
 /** Returns each `e` for which `left operator e` is a fact. For `=`, it looks at both sides. */

@@ -88,7 +88,11 @@ async function proveOrRefute(
   search: SizeSearch,
   { length, onDecided, triesAll }: InductOptions,
 ): Promise<readonly Obligation[]> {
-  const joined = (): readonly Obligation[] => search.withFailures(joinProofs(search.parts, prover.results(), length));
+  const refusal = triesAll === true ? await prover.refusal() : null;
+  const joined = (): readonly Obligation[] => {
+    const all = search.withFailures(joinProofs(search.parts, prover.results(), length));
+    return refusal === null ? all : all.map((o) => (isOpen(o) ? { ...o, refusal } : o));
+  };
   if (triesAll === true) {
     const onProgress = (): void => onDecided?.(joined());
     await prover.round("short", onProgress);
@@ -97,8 +101,8 @@ async function proveOrRefute(
     if (isUndecided()) await search.withSmallIntegers(earlySearch, earlyConflicts, provedSteps(joined()));
     if (isUndecided()) await search.enlarge(earlySearch, provedSteps(joined()));
     if (search.isRefuted()) return joined();
-    await prover.round("usual", onProgress);
-    await prover.round("long", onProgress);
+    // after a refusal, only a counterexample can decide the induction
+    for (const round of refusal === null ? (["usual", "long"] as const) : []) await prover.round(round, onProgress);
   } else if (!(await prover.untilFailure())) {
     await search.enlarge();
     return joined();

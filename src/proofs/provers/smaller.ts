@@ -9,7 +9,7 @@ import { checksOf } from "../../core/ir/checks-of.ts";
 import { recheckInModel } from "../certificate/validate/recheck-in-model.ts";
 import { largeConstants } from "../../../encodings/first-order/resize/large-constants.ts";
 import { smallerProblem, type Smaller } from "../../../encodings/first-order/resize/smaller-problem.ts";
-import { sizesOf, withSize } from "../generalization/generalize.ts";
+import { sizesOf, withSize } from "../sizes/generalize.ts";
 import { invariant } from "../../base/invariant.ts";
 import { noSpan as span } from "../../base/span.ts";
 import { printValue, type Value } from "../../core/value/index.ts";
@@ -18,6 +18,8 @@ import { parseConfig } from "../../frontend/config/parse-config.ts";
 import type { Model } from "../../frontend/model/index.ts";
 import { withValues } from "../../../encodings/first-order/resize/with-values.ts";
 import type { Certified } from "../../semantics/verdict/coverage.ts";
+import type { AnySize } from "../../semantics/verdict/verdict.ts";
+import type { FreeSet } from "../../../encodings/first-order/free-sets.ts";
 import { proofIn } from "../../semantics/verdict/evidence.ts";
 
 /** The set sizes to try, in this order. */
@@ -50,13 +52,23 @@ export async function proveSmaller<T extends ProofTask>(
     smallerReport = await proveInstance({ ...task, ...instance, listeners: {}, steps: undefined }, { isForAll: true });
     const proof = proofIn(smallerReport);
     if (proof === undefined) return null;
-    // the instance has the definitions of the model, whose larger sets meet every condition of the claim
     const { anySize } = proof;
-    const open = claimedSets(smaller.problem.program, anySize?.claim).map(({ definition }) => definition);
-    if (anySize !== undefined && large.every(({ definition }) => open.includes(definition)))
+    if (anySize !== undefined && coversModel(anySize, smaller.problem, large))
       return transferred(problem, smallerReport, { anySize, restsOn: "first-order-encoding" });
   }
   return smallerReport === null ? null : validateAtConfiguredSize(task, smallerReport);
+}
+
+/** Whether the claim of the smaller instance, which has the definitions of the model, covers the model's `large` sets. A
+ *  claim about integers is not transferred: the instance makes none. */
+function coversModel({ claim, integers }: AnySize, { program }: Problem, large: readonly FreeSet[]): boolean {
+  const open = claimedSets(program, claim);
+  const isCovered = ({ definition, elements }: FreeSet): boolean => {
+    const set = open.find((claimed) => claimed.definition === definition);
+    const names = elements.map(printValue);
+    return set !== undefined && set.minSize <= elements.length && set.contains.every((name) => names.includes(name));
+  };
+  return integers === undefined && large.every(isCovered);
 }
 
 /** Returns the smaller instance's proof if its certificate is also valid for the configured model; otherwise null. */
@@ -72,10 +84,13 @@ async function validateAtConfiguredSize(task: ProofTask, smallerReport: ProofRes
     const search = { ...limits, view: null, seed: options.seed ?? 1, solver: "auto", encoding: "auto" };
     if ((await settledAtFirst(problem, search, silentReporter)) !== null) return null;
   }
-  const report = transferred(problem, smallerReport, { anySize: { sets: [], quorums: [] } });
+  const obstacles = proofIn(smallerReport)?.anySize?.obstacles;
+  const report = transferred(problem, smallerReport, {
+    anySize: { sets: [], quorums: [], ...(obstacles && { obstacles }) },
+  });
   // other sets were generalized with the large ones fixed at the smaller size
   const wasGeneral = proofIn(smallerReport)?.anySize?.claim !== undefined;
-  const sizes = wasGeneral ? await sizesOf(task, report) : null;
+  const sizes = wasGeneral ? await sizesOf(task, report, { isOnlySets: true }) : null;
   return sizes === null ? report : withSize(problem, report, sizes);
 }
 

@@ -144,8 +144,41 @@ export interface AnySize {
   readonly sets: readonly string[];
   /** Quorums: any subsets of these that have members in common as those of the configuration do. */
   readonly quorums: readonly string[];
-  /** The whole claim, with its conditions. Absent if the proof is for the configured sizes only. */
+  /** The claim about sets of model values or strings, with its conditions. Absent if each keeps its configured size. */
   readonly claim?: SizeClaim;
+  /** The integers, and the sets of them, that may change too, together with the sets of `claim`. */
+  readonly integers?: IntegerClaim;
+  /** Why the other constants that give a size must keep their values. */
+  readonly obstacles?: readonly SizeObstacle[];
+}
+
+/** The other integers for which the safety properties of a proof, and all assumptions about them, hold. */
+export interface IntegerClaim {
+  /** Each of these constants may be any integer from `min` on. */
+  readonly values: readonly { readonly name: string; readonly min: number }[];
+  /** Each of these may be any finite set of at least `minSize` integers from `min` on that `contains` these. */
+  readonly sets: readonly {
+    readonly name: string;
+    readonly min: number;
+    readonly minSize: number;
+    readonly contains: readonly number[];
+  }[];
+  /** The constants that keep their values. */
+  readonly fixed: readonly string[];
+}
+
+/** The reason why a proof makes no claim about other sizes of some constants. */
+export interface SizeObstacle {
+  /** Empty if it concerns the whole proof. */
+  readonly constants: readonly string[];
+  /** "open": Z3 did not prove an obligation. "tied": the constant cannot change by itself. "limit": the attempt ran out of
+   *  time or work, or was interrupted. */
+  readonly kind: "not-inductive" | "unsupported" | "open" | "assumption" | "tied" | "limit" | "no-size" | "not-tried";
+  readonly reason: string;
+  /** The expression that is unsupported, or the assumption. */
+  readonly span?: Span;
+  /** Of "not-inductive": the value of the integer, or the number of elements of the set. */
+  readonly size?: number;
 }
 
 /** The other constants for which the safety properties of a proof, and all assumptions about the sets, hold. */

@@ -24,9 +24,7 @@ function follows(type: string, claim: string): Promise<boolean> {
   ];
   const { problem } = pose(modelOfLines(lines, "INIT Init NEXT Next INVARIANT Inv CONSTANT None = None"));
   if (problem === null) throw new Error("the row is a spec");
-  return new SizeQuestions(problem, "arithmetic", createEvaluator(problem.program), refutes).holdsAtFirst(
-    problem.checks[0],
-  );
+  return new SizeQuestions(problem, [], createEvaluator(problem.program), refutes).holdsAtFirst(problem.checks[0]);
 }
 
 // Columns: the type of x, a claim that holds, and a similar one that is false or cannot be evaluated for some x.
@@ -157,7 +155,7 @@ function followsFrom(next: string, type: string, claim: string): Promise<boolean
   const { problem } = pose(modelOfLines(lines, "INIT Init NEXT Next INVARIANTS Type Inv"));
   if (problem === null) throw new Error("the row is a spec");
   const [known, goal] = problem.checks;
-  const queries = new SizeQuestions(problem, "arithmetic", createEvaluator(problem.program), refutes);
+  const queries = new SizeQuestions(problem, [], createEvaluator(problem.program), refutes);
   return queries.follows(known.expr, goal);
 }
 
@@ -212,7 +210,7 @@ test.each([
     const config = `INIT Init NEXT Next INVARIANTS Type Inv CONSTANT S <- ${set}`;
     const { problem } = pose(modelOfLines([...lines, ...checks], config, { "Inner.tla": inner.join("\n") }));
     if (problem === null) throw new Error("the lines are a spec");
-    const queries = new SizeQuestions(problem, "arithmetic", createEvaluator(problem.program), refutes);
+    const queries = new SizeQuestions(problem, [], createEvaluator(problem.program), refutes);
     expect(await queries.follows(problem.checks[0].expr, problem.checks[1])).toBe(isFinite);
   },
 );

@@ -1,7 +1,7 @@
 // Parameterized verification: invariants that are inductive for sets of any size.
 import { afterAll, expect, test } from "vitest";
 import { freeSets } from "../../../encodings/first-order/free-sets.ts";
-import { holdForAll } from "../../../encodings/first-order/hold-for-all.ts";
+import { holdForAll } from "../../../src/proofs/sizes/hold-for-all.ts";
 import { createEvaluator } from "../../../src/semantics/evaluator/index.ts";
 import { checksOf } from "../../../src/core/ir/checks-of.ts";
 import { quantifiedSolver } from "../../../src/solver/index.ts";
@@ -33,6 +33,8 @@ Three == {Q \\in SUBSET Node : Cardinality(Q) = 3}
 Init == in = {} /\\ map = [n \\in Node |-> None] /\\ sent = {}
 Join == \\E n \\in Node : in' = in \\union {n} /\\ UNCHANGED <<map, sent>>
 Set == \\E n \\in Node, v \\in Value : map' = [map EXCEPT ![n] = v] /\\ sent' = sent \\union {[by |-> n, is |-> v]} /\\ UNCHANGED in
+Idle == in = {}
+Fails == Cardinality(in) > 3 => map[None] = None
 Next == ${next}
 Inv == /\\ in \\in SUBSET Node /\\ map \\in [Node -> Value \\union {None}] /\\ sent \\in SUBSET [by : Node, is : Value]
        /\\ ${clause}
@@ -41,7 +43,9 @@ Inv == /\\ in \\in SUBSET Node /\\ map \\in [Node -> Value \\union {None}] /\\ s
   const free = freeSets(problem.program);
   const [candidate] = checksOf(problem, "required", "state");
   const found = await holdForAll(problem, candidate, free, createEvaluator(problem.program), solver.refutes);
-  return found.kind === "holds" ? ["holds", ...found.quorums].join(" ") : found.reason;
+  return found.kind === "holds"
+    ? ["holds", ...new Set(found.premises.flatMap(({ quorums }) => quorums))].join(" ")
+    : found.reason;
 }
 
 const noDeadlockCheck = "CHECK_DEADLOCK FALSE";
@@ -49,14 +53,14 @@ const noDeadlockCheck = "CHECK_DEADLOCK FALSE";
 test.each([
   ["Set", "\\A m \\in sent : map[m.by] # None", noDeadlockCheck, "holds"],
   ["Set", "\\A n \\in Node : map[n] = None \\/ [is |-> map[n], by |-> n] \\in sent", noDeadlockCheck, "holds"],
-  ["Set", "\\A m \\in sent : map[m.by] = m.is", noDeadlockCheck, "Set => Inv.4 was not proved"],
-  ["Join", "Cardinality(in) <= 3", noDeadlockCheck, "Join => Inv.4 was not proved"],
+  ["Set", "\\A m \\in sent : map[m.by] = m.is", noDeadlockCheck, "Z3 did not prove that Set preserves Inv.4"],
+  ["Join", "Cardinality(in) <= 3", noDeadlockCheck, "Z3 did not prove that Join preserves Inv.4"],
   ["Join", "First \\in Node", noDeadlockCheck, "holds"],
-  ["Join", "\\A n \\in in : n # First", noDeadlockCheck, "Join => Inv.4 was not proved"],
+  ["Join", "\\A n \\in in : n # First", noDeadlockCheck, "Z3 did not prove that Join preserves Inv.4"],
   // quorums that are listed, defined by size, too small, or missing for some sizes
   ["Join", "\\A P, Q \\in Quorum : P \\intersect Q # {}", noDeadlockCheck, "holds Quorum"],
   ["Join", "\\A P, Q \\in Majority : \\E n \\in P : n \\in Q", noDeadlockCheck, "holds"],
-  ["Join", "\\A P, Q \\in Half : P \\intersect Q # {}", noDeadlockCheck, "Init => Inv was not proved"],
+  ["Join", "\\A P, Q \\in Half : P \\intersect Q # {}", noDeadlockCheck, "Z3 did not prove that Inv.4 holds initially"],
   [
     "Join",
     "\\E Q \\in Three : TRUE",
@@ -71,25 +75,29 @@ test.each([
     "holds",
   ],
   ["Join", "Cardinality(Node) >= 2 * Cardinality(in) \\/ in # {}", noDeadlockCheck, "holds"],
-  ["Join", "Cardinality(in) * 2 <= Cardinality(Node)", noDeadlockCheck, "Join => Inv.4 was not proved"],
+  ["Join", "Cardinality(in) * 2 <= Cardinality(Node)", noDeadlockCheck, "Z3 did not prove that Join preserves Inv.4"],
   // an application outside the domain, and deadlocks
-  ["Join /\\ map[None] = None", "TRUE", noDeadlockCheck, "Next => Inv.1 was not proved"],
+  ["Join /\\ map[None] = None", "TRUE", noDeadlockCheck, "Z3 did not prove that Next can be evaluated"],
   [
     "\\E n \\in Node : n \\notin in /\\ in' = in \\union {n} /\\ UNCHANGED <<map, sent>>",
     "TRUE",
     "",
-    "that there is a successor was not proved",
+    "Z3 did not prove that there is no deadlock",
   ],
   ["\\E S \\in SUBSET Node : S # in /\\ in' = S /\\ UNCHANGED <<map, sent>>", "TRUE", "", "holds"],
-  // not expressible in first-order logic
-  ["Join", "(CHOOSE n \\in Node : TRUE) \\notin in", noDeadlockCheck, "choose depends on the number of elements"],
+  // CHOOSE and counts
+  ["Join", "LET c == CHOOSE n \\in Node : TRUE IN c = CHOOSE m \\in Node : m = m", noDeadlockCheck, "holds"],
+  ["Join", "(CHOOSE n \\in Node : TRUE) \\notin in", noDeadlockCheck, "Z3 did not prove that Join preserves Inv.4"],
   [
     "Join",
     "Cardinality(in) + Cardinality(sent) < Cardinality(Node)",
     noDeadlockCheck,
-    "Cardinality depends on the number of elements",
+    "Z3 did not prove that Join preserves Inv.4",
   ],
-  ["Join", "TRUE", `${noDeadlockCheck}\nCONSTRAINT Inv`, "the search is restricted"],
+  // a constraint is not assumed
+  ["Join", "TRUE", `${noDeadlockCheck}\nCONSTRAINT Idle`, "holds"],
+  ["Join", "Cardinality(in) <= 1", `${noDeadlockCheck}\nCONSTRAINT Idle`, "Z3 did not prove that Join preserves Inv.4"],
+  ["Join", "TRUE", `${noDeadlockCheck}\nCONSTRAINT Fails`, "Z3 did not prove that Fails can be evaluated"],
 ])("%s preserves %s (%s): %s", async (next, clause, extraConfig, expected) => {
   expect(await proveForAnySize(next, clause, extraConfig)).toBe(expected);
 });

@@ -1,7 +1,7 @@
 // Parameterized verification does not generalize claims that depend on the size or the elements of a set.
 import { afterAll, expect, test } from "vitest";
 import { freeSets } from "../../../encodings/first-order/free-sets.ts";
-import { holdForAll } from "../../../encodings/first-order/hold-for-all.ts";
+import { holdForAll } from "../../../src/proofs/sizes/hold-for-all.ts";
 import { createEvaluator } from "../../../src/semantics/evaluator/index.ts";
 import { checksOf } from "../../../src/core/ir/checks-of.ts";
 import { quantifiedSolver } from "../../../src/solver/index.ts";
@@ -40,7 +40,7 @@ test.each([
     "a property of initial states",
     "Next == \\E n \\in Node : in' = in \\ {n} /\\ k' = k\nStart == in = Node /\\ k = 0\nInv == Types\nFirst == Cardinality(in) <= 3",
     `${nodes}CONSTANT Other = 0\nCONSTANT Init <- Start\nPROPERTY First`,
-    "Node: Init => First was not proved",
+    "Node: Z3 did not prove that First holds initially",
   ],
   [
     "a set that another one contains",
@@ -95,12 +95,12 @@ test.each([
   [
     "an update that uses the one before",
     "in' = in /\\ k' = [[i \\in {1} |-> k] EXCEPT ![1] = 4, ![1] = IF <<0, 0, 0, 0>>[@ + 1] = 0 THEN 0 ELSE 0][1]",
-    "Next => Types.1 was not proved",
+    "Z3 did not prove that Next can be evaluated",
   ],
   [
     "a sum with something else than a number",
     "k' = k /\\ in' = in /\\ (IF k = 0 THEN \"none\" ELSE 1) + Cardinality(IF k = 0 THEN {} ELSE {1}) = 1",
-    "Next => Types.1 was not proved",
+    "Z3 did not prove that Next can be evaluated",
   ],
   [
     "a set of values that cannot be compared",

@@ -4,9 +4,10 @@ import { createEvaluator } from "../../../src/semantics/evaluator/index.ts";
 import { commonOffset, freeVariables, withCanonicalNames } from "../../../encodings/first-order/bound-variables.ts";
 import { hasFiniteStates, mapsSubsets } from "../../../encodings/first-order/finite-states.ts";
 import { choosesQuorums, freeSets, listedQuorums } from "../../../encodings/first-order/free-sets.ts";
-import { askableSets, holdForAll } from "../../../encodings/first-order/hold-for-all.ts";
+import { holdForAll, SizeObligations } from "../../../src/proofs/sizes/hold-for-all.ts";
+import { SizeProof } from "../../../src/proofs/sizes/size-proof.ts";
 import { NotLifted } from "../../../encodings/first-order/lifted.ts";
-import { partForAll } from "../../../encodings/first-order/part-for-all.ts";
+import { partForAll } from "../../../src/proofs/sizes/part-for-all.ts";
 import { SizeQuestions } from "../../../encodings/first-order/size-questions.ts";
 import { mentionsWideSet } from "../../../encodings/first-order/unenumerated.ts";
 import { pose } from "../../../src/frontend/model/index.ts";
@@ -112,12 +113,18 @@ test("listed quorums and filtered subsets are choices of quorums", () => {
 test.each([
   ["TRUE", ["Node", "Key"]],
   [r`{T \in SUBSET Key : Cardinality(T) % 2 = 0} # {}`, ["Node"]],
-  [r`(CHOOSE v \in Node : TRUE) \in Node`, []],
+  [r`\A S \in SUBSET Node : S \subseteq Node`, ["Key"]],
 ])("%s can be encoded for any size of %j", async (text, expected) => {
   const { problem, formulas, free, evaluator } = read([r`x \subseteq Node /\ ${text}`]);
-  const askable = async (sets: typeof free) =>
-    names(await askableSets(problem, formulas[0], sets, evaluator, () => false));
-  expect([await askable(free), await askable(free.slice(0, 1))]).toEqual([expected, expected.slice(0, 1)]);
+  const askable = async (sets: typeof free) => {
+    const proof = new SizeProof(sets, () => false);
+    await proof.encode(new SizeObligations(problem, formulas[0], evaluator, solver.refutes));
+    return names(proof.open);
+  };
+  expect([await askable(free), await askable(free.slice(0, 1))]).toEqual([
+    expected,
+    expected.filter((name) => name === "Node"),
+  ]);
 });
 
 test.each([
@@ -171,13 +178,14 @@ test.each([
   [r`x = Node => |Node| <= |x| /\ x \in ${majority} /\ x \union Key \notin ${majority}`, true],
   [r`\A S \in Meeting : S = x => x \in Meeting`, true],
   [r`\A S \in Meeting : S \subseteq x => x \in Meeting`, false],
-  [r`2 * |x \union Key| > |Node|`, "unsupported"],
+  [r`2 * |x \union Key| > |Node|`, false],
   [r`|x| + |Node \ x| >= |Node|`, "unsupported"],
-  ["3 * |x| > |Node| + |Key|", "unsupported"],
+  ["3 * |x| > |Node| + |Key|", false],
   [r`\A S \in Meeting : \A T \in ${majority} : S \intersect T # {}`, false],
-  ["LET RECURSIVE F(_) F(v) == IF TRUE THEN v ELSE F(v) IN F(x) = x", "unsupported"],
-  ["Loop(IF x = x THEN 0 ELSE 1) = {}", "unsupported"],
-  ["|x| = |Node|", "unsupported"],
+  ["LET RECURSIVE F(_) F(v) == IF TRUE THEN v ELSE F(v) IN F(x) = x", true],
+  ["Loop(IF x = x THEN 0 ELSE 1) = {}", true],
+  ["|x| = |Node|", false],
+  ["|x| = |Node| <=> x = Node", true],
 ])("%s is proved for any size: %s", async (claim, expected) => {
   expect(await holdsForAnySize(claim)).toBe(expected);
 });

@@ -10,6 +10,7 @@ import { isNew } from "../out-file.ts";
 import { headline } from "../../answer/headline.ts";
 import { layoutValue } from "../../../core/trace/index.ts";
 import { inLanguageOf } from "../../../core/trace/quint-notation.ts";
+import { lacksTheorem, noTheoremLine } from "../qualifications.ts";
 import { recordOf } from "../record.ts";
 import { comparisonText } from "./comparison-text.ts";
 import { coverText } from "./cover-text.ts";
@@ -142,7 +143,9 @@ function mainSections(answer: Checked, options: TextOptions): readonly Section[]
   const { command, details, model, problem, verdict } = answer;
   const { sweep, induction, exported, explanation } = details;
   if (sweep !== undefined) return sweptSections(answer, sweep, options);
-  if (induction !== undefined && explanation === undefined) return inductionSections(answer, induction, options);
+  const theorem = options.files === true && lacksTheorem(answer) ? [plain(noTheoremLine)] : [];
+  if (induction !== undefined && explanation === undefined)
+    return [...inductionSections(answer, induction, options), ...theorem];
   if (exported !== undefined) return [plain(exportText(answer, exported, options))];
   if (details.horn !== undefined)
     return [plain(options.files === true ? `Horn clauses over ${details.horn.cells} cells.\n` : details.horn.text)];
@@ -154,7 +157,7 @@ function mainSections(answer: Checked, options: TextOptions): readonly Section[]
     return "refused" in explanation
       ? [...main, plain(`\nNot explained: ${explanation.refused}.\n`)]
       : [...main, ...explanationSections(explanation, options, model.sources)];
-  return problem?.init === null ? main : [...main, plain(searchSummary(answer, options))];
+  return problem?.init === null ? main : [...main, plain(searchSummary(answer, options)), ...theorem];
 }
 
 /** Returns a line for each combination of constants, followed by the counterexample if there is one. */

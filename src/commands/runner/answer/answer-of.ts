@@ -1,3 +1,4 @@
+import type { AnySize } from "../../../semantics/verdict/verdict.ts";
 import type { Checked } from "../../answer/index.ts";
 import { scopeOf, withScopedGoals } from "../../answer/scope.ts";
 import { coveredByAll } from "../../../semantics/verdict/covered-by-all.ts";
@@ -54,7 +55,8 @@ function withSharedBasis(shown: Checked, all: readonly Checked[], joint: Coverag
     return joint.basis.kind !== "search" || isSearched ? joint : { ...joint, basis: { kind: "fixpoint" } };
   }
   const { anySize, ...certificate } = proof;
-  const isShared = all.every((answer) => JSON.stringify(proofIn(answer)?.anySize) === JSON.stringify(anySize));
+  const claimText = (sizes: AnySize | undefined): string => JSON.stringify([sizes?.claim, sizes?.integers]);
+  const isShared = all.every((answer) => claimText(proofIn(answer)?.anySize) === claimText(anySize));
   const restsOn = joint.basis.kind === "certificate" ? joint.basis.restsOn : undefined;
   return { ...joint, basis: { ...(isShared ? proof : certificate), ...(restsOn && { restsOn }) } };
 }

@@ -1,9 +1,11 @@
-import { type ClaimedSet, claimedSets } from "../../../../encodings/first-order/claimed-sets.ts";
+import { type ClaimedSet, claimedIntegers, claimedSets } from "../../../../encodings/first-order/claimed-sets.ts";
 import { listedQuorums } from "../../../../encodings/first-order/free-sets.ts";
-import { sampleBehaviours, sampleOf, testAssumptions, testClaim } from "./index.ts";
+import { sampleBehaviours, sampleOf, testAssumptions, testClaim, withSmallChoices } from "./index.ts";
 import { errorIn, type Evidence, proofIn } from "../../../semantics/verdict/evidence.ts";
 import type { DefId, Problem, Program } from "../../../core/ir/ir.ts";
-import { makeSet, modelValue, printValue, type Value } from "../../../core/value/index.ts";
+import { makeSet, printValue, type Value } from "../../../core/value/index.ts";
+import type { IntegerConstant } from "../../../../encodings/first-order/open-constants.ts";
+import { anotherElement } from "../../../../encodings/first-order/resize/resized-by.ts";
 import { withValues } from "../../../../encodings/first-order/resize/with-values.ts";
 import { decides, obligationsIn, strongest } from "../../../semantics/verdict/coverage.ts";
 import { evaluation } from "../../../semantics/verdict/obligation.ts";
@@ -22,22 +24,32 @@ export function crossChecked<R extends Evidence>(
   const proof = strongest(report.covered, evaluation);
   if (proof?.extent !== "all" || !decides(proof, evaluation) || !run.crossCheck) return report;
   const sample = sampleOf(problem);
-  const crossCheckedStates = testClaim(claimed, sample, {
+  const states = testClaim(claimed, sample, {
     temporal: obligationsIn(report.covered).flatMap(({ kind, name }) => (kind === "temporal" ? [name] : [])),
     untaken: report.details.untaken,
   });
-  const sets = claimedSets(claimed.program, proofIn(report)?.anySize?.claim);
-  for (const resize of sets.length === 0 ? [] : [smallest, enlarged]) {
-    const resized = { ...claimed, program: resize(claimed.program, sets) };
+  const narrowed = states > 0 ? claimed : withSmallChoices(claimed);
+  const crossCheckedStates = narrowed === claimed ? states : testClaim(narrowed, sampleBehaviours(narrowed), {});
+  const anySize = proofIn(report)?.anySize;
+  const sets = claimedSets(claimed.program, anySize?.claim);
+  const integers = claimedIntegers(claimed.program, anySize?.integers);
+  for (const resize of sets.length + integers.length === 0 ? [] : [smallest, enlarged]) {
+    const resized = withSmallChoices({ ...claimed, program: resize(claimed.program, sets, integers) });
     testAssumptions(resized);
     testClaim(resized, sampleBehaviours(resized), {});
   }
   return errorIn(report) === undefined ? { ...report, stats: { ...report.stats, crossCheckedStates } } : report;
 }
 
-/** Returns the program in which each of these sets has its least claimed size, and is its own only listed quorum. */
-function smallest(program: Program, sets: readonly ClaimedSet[]): Program {
+/** Returns the program in which each of these constants has its least claimed size. A set is its own only listed quorum. */
+function smallest(program: Program, sets: readonly ClaimedSet[], integers: readonly IntegerConstant[]): Program {
   const values = new Map<DefId, Value>();
+  for (const c of integers) {
+    // the greatest elements stay, so that the set does not start where the configured one does
+    const kept =
+      c.kind === "integer" ? [] : [...new Set([...c.contains, ...c.elements.toReversed()])].slice(0, c.minSize);
+    values.set(c.definition, c.kind === "integer" ? c.min : makeSet(kept));
+  }
   for (const set of sets) {
     const named = set.elements.filter((v) => set.contains.includes(printValue(v)));
     const kept = makeSet([...new Set([...named, ...set.elements])].slice(0, set.minSize));
@@ -47,12 +59,15 @@ function smallest(program: Program, sets: readonly ClaimedSet[]): Program {
   return withValues(program, values);
 }
 
-/** Returns the program with one more element in each of these sets. */
-function enlarged(program: Program, sets: readonly ClaimedSet[]): Program {
-  const values = sets.map(({ name, definition, elements }) => {
-    const added = `another ${name}`; // not an identifier, so no configuration has it
-    const element = typeof elements[0] === "string" ? added : modelValue(added);
-    return [definition, makeSet([...elements, element])] as const;
-  });
-  return withValues(program, new Map(values));
+/** Returns the program in which each of these constants is larger by one. A set of integers gets a gap. */
+function enlarged(program: Program, sets: readonly ClaimedSet[], integers: readonly IntegerConstant[]): Program {
+  const values = new Map<DefId, Value>(
+    sets.map((set) => [set.definition, makeSet([...set.elements, anotherElement(set)])]),
+  );
+  for (const c of integers)
+    values.set(
+      c.definition,
+      c.kind === "integer" ? c.value + 1 : makeSet([...c.elements, Math.max(...c.elements) + 2]),
+    );
+  return withValues(program, values);
 }

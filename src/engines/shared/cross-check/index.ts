@@ -10,6 +10,7 @@ export { coveringPaths, type Encoding, lostPath, type Observation, pathsIn } fro
 export { Probe } from "./probe.ts";
 export { type Sample, sampleBehaviours, sampleFor, sampleOf, sampleWith, seededSampleOf } from "./sample.ts";
 export { isSampleWithin } from "./sample-within.ts";
+export { smallChoices, withSmallChoices } from "./small-choices.ts";
 export { testAssumptions, testClaim, testInvariant } from "./test-claim.ts";
 export { decodability, testFormulas } from "./test-formulas.ts";
 export { Walker } from "./walker.ts";

@@ -1,15 +1,10 @@
 import type { Evaluator } from "../../../semantics/evaluator/index.ts";
-import type { DefId, Definition, Expr } from "../../../core/ir/ir.ts";
+import type { Argument, DefId, Definition, Expr } from "../../../core/ir/ir.ts";
 import { isElement, makeSet, type ModelValue, modelValue, printValue } from "../../../core/value/index.ts";
 import { chosenFrom } from "../../../../encodings/first-order/chosen-subsets.ts";
-import {
-  areSubsets,
-  type FreeSet,
-  haveCommonMembers,
-  mentions,
-  resizedWith,
-} from "../../../../encodings/first-order/free-sets.ts";
+import { areSubsets, type FreeSet, haveCommonMembers, mentions } from "../../../../encodings/first-order/free-sets.ts";
 import type { ClaimedSet } from "../../../../encodings/first-order/claimed-sets.ts";
+import { changedWith, type IntegerConstant } from "../../../../encodings/first-order/open-constants.ts";
 import type { NameSupply } from "../../../frontend/print/name-supply.ts";
 import { definitionsIn, partsOf } from "./behaviour.ts";
 
@@ -25,6 +20,9 @@ export interface ConstantFacts {
   readonly opaque: ReadonlySet<DefId>;
 }
 
+/** The constants that a theorem leaves open, with their conditions. */
+export type Claimed = readonly (ClaimedSet | IntegerConstant)[];
+
 /** The entries of a configuration. */
 export interface Configured {
   /** The names that have an entry. */
@@ -34,25 +32,27 @@ export interface Configured {
 }
 
 /**
- * Returns the assumptions for a proof about the formula `whole`, in which the `sets` have any size from their least one
- * on. Quorums become arbitrary subsets that intersect wherever the configured ones do, and every other constant keeps
+ * Returns the assumptions for a proof about the formula `whole`, in which the `open` constants only meet their
+ * conditions. Quorums become arbitrary subsets that intersect wherever the configured ones do, and every other constant keeps
  * its value.
  */
 export function constantFacts(
   whole: Expr,
   { given, replaced }: Configured,
-  sets: readonly ClaimedSet[],
+  open: Claimed,
   evaluator: Evaluator,
   supply: NameSupply,
 ): ConstantFacts {
   const { program } = evaluator;
-  const resized = resizedWith(program, sets);
+  const resized = changedWith(program, open);
   const parts = partsOf(program, whole, resized);
   // TLAPS knows no configuration, so after `Node <- MCNode` the facts must be about Node
   const constantsFor = (id: DefId): readonly string[] =>
     replaced.filter(({ definition }) => definition.id === id).map(({ name }) => name);
-  const free = sets.map((set) => ({ ...set, name: constantsFor(set.definition)[0] ?? set.name }));
-  const facts = free.map((set) => sizeFact(set, supply));
+  const renamed = open.map((c) => ({ ...c, name: constantsFor(c.definition)[0] ?? c.name }));
+  const free = renamed.filter((c) => c.kind === "set");
+  const isCounted = parts.some(counts);
+  const facts = renamed.flatMap((c) => conditionsOf(c, isCounted, supply));
   const opaque = new Set(resized);
   const named = new Map<ModelValue, string>();
   const quorums: FreeSet[] = [];
@@ -61,14 +61,14 @@ export function constantFacts(
     const isUsedByName = !resized.has(id) || parts.some((e) => e.kind === "apply" && e.definition === id && !e.anew);
     const [name = definition.name, ...aliases] = [...constantsFor(id), ...(isUsedByName ? [definition.name] : [])];
     facts.push(...aliases.map((alias) => equation(name, alias, boundNames(parameters.length, supply))));
-    if (free.some((set) => set.definition === id) || parameters.length > 0) continue;
+    if (open.some((c) => c.definition === id) || parameters.length > 0) continue;
     const isGiven = given.has(definition.name);
     // a constant that the spec defines matters only if it may be a set of quorums
     if (!isGiven && !resized.has(id) && (level !== 0 || chosenFrom(body) === null)) continue;
     const value = evaluator.constant(body);
     const superset = free.find((set) => areSubsets(value, set));
     if (superset !== undefined && typeof value === "object" && value.kind === "set" && value.elements.length > 0) {
-      quorums.push({ definition: id, name, elements: value.elements });
+      quorums.push({ kind: "set", definition: id, name, elements: value.elements });
       facts.push(`${name} \\subseteq SUBSET ${superset.name}`, `${name} # {}`);
     } else if (!isGiven) continue;
     else if (typeof value === "object" && value.kind === "model") {
@@ -100,8 +100,23 @@ export function boundNames(count: number, supply: NameSupply): readonly string[]
   return names;
 }
 
+/** Whether the expression is defined for finite sets only. */
+export const counts = (e: Argument): boolean =>
+  e.kind === "builtin" && (e.operator === "Cardinality" || e.operator === "IsFiniteSet");
+
+/** States the conditions of an open constant. A set must be finite if the spec counts. */
+function conditionsOf(c: Claimed[number], isCounted: boolean, supply: NameSupply): readonly string[] {
+  const { name } = c;
+  if (c.kind === "integer") return [`${name} \\in Nat`, `${name} >= ${c.min}`];
+  const ofSet = [sizeFact(c, supply), ...(isCounted || c.kind === "integers" ? [`IsFiniteSet(${name})`] : [])];
+  if (c.kind === "set") return ofSet;
+  const [x] = boundNames(1, supply);
+  const members = c.contains.map((n) => `${n} \\in ${name}`);
+  return [...ofSet, `\\A ${x} \\in ${name} : ${x} \\in Int /\\ ${x} >= ${c.min}`, ...members];
+}
+
 /** States the least size of a set. */
-function sizeFact({ name, minSize }: ClaimedSet, supply: NameSupply): string {
+function sizeFact({ name, minSize }: Pick<ClaimedSet, "name" | "minSize">, supply: NameSupply): string {
   if (minSize === 1) return `${name} # {}`;
   const elements = boundNames(minSize, supply);
   const distinct = elements.flatMap((a, i) => elements.slice(i + 1).map((b) => `${a} # ${b}`));

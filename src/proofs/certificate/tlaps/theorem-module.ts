@@ -1,12 +1,11 @@
 import type { Evaluator } from "../../../semantics/evaluator/index.ts";
-import type { Definition, Expr, Program } from "../../../core/ir/ir.ts";
+import type { Argument, Definition, Expr, Program } from "../../../core/ir/ir.ts";
 import type { Model } from "../../../frontend/model/index.ts";
-import type { ClaimedSet } from "../../../../encodings/first-order/claimed-sets.ts";
 import { moduleText } from "../invariant/module-text.ts";
 import { NameSupply } from "../../../frontend/print/name-supply.ts";
 import { actionCases } from "./action-cases.ts";
 import { behaviourOf, definitionsIn, partsOf } from "./behaviour.ts";
-import { boundNames, constantFacts } from "./constant-facts.ts";
+import { boundNames, type Claimed, constantFacts, counts } from "./constant-facts.ts";
 import { proofLines } from "./proof-lines.ts";
 
 /** A TLA+ module with a proof for TLAPS. */
@@ -23,12 +22,11 @@ export interface Claim {
   readonly invariant: string;
   /** Names of the invariants that it implies. */
   readonly implied: readonly string[];
-  /** The sets whose size is left open. */
-  readonly sets: readonly ClaimedSet[];
+  readonly open: Claimed;
 }
 
 /** Returns a module that extends the spec, with a TLAPS proof that the invariant is inductive, action by action, and
- *  implies the others. Null if the proof would need a definition that such a module cannot name. Talus does not run
+ *  implies the others. Null if the proof would need a definition that such a module cannot name, or TLC's order of values. Talus does not run
  *  TLAPS, and some steps may have to be split for its provers. */
 export function theoremModule(model: Model, claim: Claim, evaluator: Evaluator): TheoremModule | null {
   const { lowered, config } = model;
@@ -50,18 +48,23 @@ export function theoremModule(model: Model, claim: Claim, evaluator: Evaluator):
   const impliedBodies = others.flatMap((d) => d?.body ?? []);
   const whole: Expr = { kind: "and", items: [init, next, inductive.body, ...impliedBodies], span: next.span };
   const supply = new NameSupply(new Set([...scope, ...program.variables.map((v) => v.name)]));
-  const constants = constantFacts(whole, { given: configured, replaced }, claim.sets, evaluator, supply);
+  const constants = constantFacts(whole, { given: configured, replaced }, claim.open, evaluator, supply);
   const needed = partsOf(program, whole, constants.opaque);
   const isExpanded = (d: Definition): boolean => !constants.opaque.has(d.id) && !d.span.file.startsWith("<");
   // a LOCAL definition, one inside an INSTANCE with parameters, or one that the configuration overrides
   const isUnnameable = (d: Definition): boolean =>
     !program.namespace.definitions.has(d.id) || d.captured > 0 || configured.has(d.name);
   if (definitionsIn(program, needed).some((d) => isExpanded(d) && isUnnameable(d))) return null;
+  if (needsTlc(needed)) return null;
   const namesIn = (...exprs: readonly Expr[]): readonly string[] =>
     exprs
       .flatMap((e) => definitionsIn(program, partsOf(program, e, constants.opaque)).filter(isExpanded))
       .map((d) => d.name);
   const usesCardinality = needed.some((e) => e.kind === "builtin" && e.operator === "Cardinality");
+  const hasIntegers = claim.open.some(({ kind }) => kind !== "set");
+  const isFinite = constants.facts.some((fact) => fact.startsWith("IsFiniteSet("));
+  const ofSets = usesCardinality ? ["FiniteSetTheorems"] : isFinite ? ["FiniteSets"] : [];
+  const libraries = [...(hasIntegers ? ["Integers"] : []), ...ofSets];
 
   // Name the parts of the module, and print it. An optional part is a list of at most one name.
   const module = supply.global(`${program.name.replace(/_proof$/, "")}_theorem`);
@@ -71,7 +74,7 @@ export function theoremModule(model: Model, claim: Claim, evaluator: Evaluator):
   const goals = implied.length === 0 ? [claim.invariant] : implied;
   const lines = [
     ...headerComment(module, goals),
-    `EXTENDS ${[program.name, "TLAPS", ...(usesCardinality ? ["FiniteSetTheorems"] : [])].join(", ")}`,
+    `EXTENDS ${[program.name, "TLAPS", ...libraries].join(", ")}`,
     "",
     ...(constants.declared.length === 0 ? [] : [`CONSTANTS ${constants.declared.join(", ")}`, ""]),
     `ASSUME ${facts} ==`,
@@ -101,6 +104,18 @@ export function theoremModule(model: Model, claim: Claim, evaluator: Evaluator):
     }),
   ];
   return { module, text: moduleText(module, lines) };
+}
+
+/** Whether the proof may rest on facts that TLAPS lacks: that CHOOSE and folds take TLC's order of values, or that a set
+ *  of unbounded values in a state is finite. */
+function needsTlc(parts: readonly Argument[]): boolean {
+  const isBuiltin =
+    (...names: readonly string[]) =>
+    (e: Argument) =>
+      e.kind === "builtin" && names.includes(e.operator);
+  const isOrdered = (e: Argument): boolean => e.kind === "choose" || isBuiltin("FoldElements")(e);
+  const countsUnbounded = parts.some(counts) && parts.some(isBuiltin("Nat", "Int", "Seq"));
+  return countsUnbounded || parts.some(isOrdered);
 }
 
 function headerComment(module: string, goals: readonly string[]): readonly string[] {

@@ -1,13 +1,21 @@
 import type { Certificate } from "../invariant/certificate-module.ts";
 import { type TheoremModule, theoremModule } from "./theorem-module.ts";
-import { type ClaimedSet, claimedSets } from "../../../../encodings/first-order/claimed-sets.ts";
+import { claimedIntegers, claimedSets } from "../../../../encodings/first-order/claimed-sets.ts";
 import { counterpartIn } from "../../../../encodings/first-order/free-sets.ts";
 import { type Evidence, proofIn } from "../../../semantics/verdict/evidence.ts";
 import { createEvaluator } from "../../../semantics/evaluator/index.ts";
 import { checksOf } from "../../../core/ir/checks-of.ts";
 import type { NamedExpr, Problem } from "../../../core/ir/ir.ts";
 import type { Model } from "../../../frontend/model/index.ts";
+import type { AnySize } from "../../../semantics/verdict/verdict.ts";
+import type { Claimed } from "./constant-facts.ts";
 import { certificateText } from "../validate/certificate-text.ts";
+
+/** Returns the constants of a claim about this problem. */
+export const claimedIn = ({ program }: Problem, anySize: AnySize | undefined): Claimed => [
+  ...claimedSets(program, anySize?.claim),
+  ...claimedIntegers(program, anySize?.integers),
+];
 
 /**
  * Returns a TLAPS proof that `invariant` is inductive and implies the invariants in `implied`. Returns null if that is
@@ -18,11 +26,11 @@ export function theoremOf(
   { program, init, next }: Problem,
   invariant: string,
   implied: readonly NamedExpr[],
-  sets: readonly ClaimedSet[],
+  open: Claimed,
 ): TheoremModule | null {
-  if (init === null || next === null || sets.length === 0) return null;
+  if (init === null || next === null || open.length === 0) return null;
   const names = implied.flatMap(({ name }) => (name === invariant ? [] : [name]));
-  return theoremModule(model, { init, next, invariant, implied: names, sets }, createEvaluator(program));
+  return theoremModule(model, { init, next, invariant, implied: names, open }, createEvaluator(program));
 }
 
 /** Returns the TLAPS proof, as `theoremOf` does, for the invariant of a certificate that `prove` found. */
@@ -32,20 +40,17 @@ export async function theoremOfCertificate(
   model: Model,
   report: Evidence,
 ): Promise<TheoremModule | null> {
-  const sets = claimedSets(problem.program, proofIn(report)?.anySize?.claim);
-  if (sets.length === 0) return null;
+  const anySize = proofIn(report)?.anySize;
+  if (claimedIn(problem, anySize).length === 0) return null;
   const { readCertificate } = await import("../validate/read-certificate.ts"); // loads the parser
   const read = readCertificate(certificateText(certificate, problem, model), model.host);
   if (read.kind === "rejected") return null;
   const { again: parsedProblem, model: parsedModel } = read;
-  return theoremOf(
-    parsedModel,
-    parsedProblem,
-    certificate.invariant,
-    checksOf(parsedProblem, "required", "state"),
-    sets.flatMap((set) => {
+  return theoremOf(parsedModel, parsedProblem, certificate.invariant, checksOf(parsedProblem, "required", "state"), [
+    ...claimedSets(problem.program, anySize?.claim).flatMap((set) => {
       const parsed = counterpartIn(parsedProblem.program, set);
       return parsed === undefined ? [] : [{ ...set, ...parsed }];
     }),
-  );
+    ...claimedIntegers(parsedProblem.program, anySize?.integers),
+  ]);
 }

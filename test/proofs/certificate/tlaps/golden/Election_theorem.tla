@@ -3,10 +3,11 @@
      tlapm Election_theorem.tla
    Talus has not run TLAPS. If a backend prover fails on a step, split that step.
 *)
-EXTENDS Election, TLAPS
+EXTENDS Election, TLAPS, FiniteSets
 
 ASSUME Constants ==
   /\ Node # {}
+  /\ IsFiniteSet(Node)
   /\ Majority \subseteq SUBSET Node
   /\ Majority # {}
   /\ \A q \in Majority, r \in Majority : \E x \in q : x \in r

@@ -2,19 +2,19 @@ import type { Argument, DefId, Expr, NamedExpr, Problem, Program } from "../../c
 import { evaluatedParts, reachable } from "../../core/ir/reachable.ts";
 import { reaches } from "../../core/ir/reaches.ts";
 import { printValue } from "../../core/value/index.ts";
-import { type FreeSet, resizedWith } from "../../../encodings/first-order/free-sets.ts";
+import { changedWith, type OpenConstant } from "../../../encodings/first-order/open-constants.ts";
 import type { Lowered } from "../../frontend/lower/lowered.ts";
 import { assumptionProblem, assumptionsAbout } from "./size-assumptions.ts";
 
 /**
- * Returns the names of the constants that a proof depends on, and that keep their values while the `open` sets change.
+ * Returns the names of the constants that a proof depends on, and that keep their values while the `open` ones change.
  * It leaves out model values that stand for themselves, as in `None = None`.
  */
 export function fixedConstants(
   lowered: Lowered,
   problem: Problem,
   candidate: NamedExpr,
-  open: readonly FreeSet[],
+  open: readonly OpenConstant[],
 ): readonly string[] {
   const { program, init, next, checks } = problem;
   const formulas = [init, next, ...[candidate, ...checks].map(({ expr }) => expr)].filter((e) => e !== null);
@@ -33,9 +33,9 @@ function fixedIn(
   program: Program,
   formulas: readonly Expr[],
   constants: ReadonlyMap<DefId, string>,
-  open: readonly FreeSet[],
+  open: readonly OpenConstant[],
 ): readonly string[] {
-  const resized = resizedWith(program, open);
+  const resized = changedWith(program, open);
   const isResized = (e: Argument): boolean => e.kind === "apply" && resized.has(e.definition);
   const changes = reaches((e) => isResized(e) || e.kind === "variable");
   const partsOf = (e: Argument): readonly Argument[] => (isResized(e) ? [] : evaluatedParts(e, program));

@@ -1,5 +1,5 @@
-import { counterpartIn, type FreeSet } from "../../../encodings/first-order/free-sets.ts";
-import { partForAll } from "../../../encodings/first-order/part-for-all.ts";
+import type { OpenConstant } from "../../../encodings/first-order/open-constants.ts";
+import { partForAll } from "./part-for-all.ts";
 import { inductivePart } from "../houdini/inductive-part.ts";
 import { withOnly } from "../certificate/invariant/certificate-conjuncts.ts";
 import type { Certificate } from "../certificate/invariant/certificate-module.ts";
@@ -10,11 +10,11 @@ import { createEvaluator } from "../../semantics/evaluator/index.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import type { Model } from "../../frontend/model/index.ts";
 import { quantifiedSolver } from "../../solver/index.ts";
-import { certificateText } from "../certificate/validate/certificate-text.ts";
+import { readBack } from "./read-back.ts";
 import type { ProofRun } from "../task.ts";
-import { shareOfRun } from "./proved-sizes.ts";
+import { sameIn, shareOfRun } from "./proved-sizes.ts";
 
-/** Generalizes a certificate for the configured sizes to any size of these sets. The certificate may name the members
+/** Generalizes a certificate for the configured sizes to any size of these constants. The certificate may name the members
  *  of a quorum, whereas the spec's own predicates and the guards of its actions refer to the quorum as a whole. So all
  *  of them become candidates, and those that hold for all sizes are kept. Returns null if these do not suffice, or if
  *  `maxSeconds` run out. */
@@ -22,20 +22,19 @@ export async function generalCertificate(
   model: Model,
   problem: Problem,
   certificate: Certificate,
-  sets: readonly FreeSet[],
+  sets: readonly OpenConstant[],
   maxSeconds: number,
   run: Pick<ProofRun, "budget">,
 ): Promise<Certificate | null> {
   if (certificate.property !== null) return null;
-  const { readCertificate } = await import("../certificate/validate/read-certificate.ts"); // loads the parser
-  const read = readCertificate(certificateText(certificate, problem, model), model.host);
-  if (read.kind === "rejected" || read.model.lowered === null || read.again.next === null) return null;
-  const { again: parsed, candidate } = read; // the problem and the invariant, as read back from the certificate
+  const read = await readBack(model, problem, certificate);
+  if (read === null || read.problem.next === null) return null;
+  const { problem: parsed, candidate } = read;
   // the candidates: the certificate's conjuncts, the spec's own predicates, and "an effect implies its guard"
   const claims = [
     ...read.claims,
-    ...statedPredicates(read.model.lowered, parsed).filter(({ span }) => span.file !== candidate.span.file),
-    ...effectLemmas(parsed.program, read.again.next).map((expr) => ({ ...candidate, expr })),
+    ...statedPredicates(read.lowered, parsed).filter(({ span }) => span.file !== candidate.span.file),
+    ...effectLemmas(parsed.program, read.problem.next).map((expr) => ({ ...candidate, expr })),
   ];
   const budget = shareOfRun(run.budget, maxSeconds);
   const isOver = (): boolean => budget.spent() !== null;
@@ -46,7 +45,7 @@ export async function generalCertificate(
   const inductiveClaims = claims.filter((claim) =>
     splitConjuncts(parsed.program, claim).every(({ expr }) => inductiveExprs.has(expr)),
   );
-  const resizable = sets.flatMap((set) => counterpartIn(parsed.program, set) ?? []);
+  const resizable = sets.flatMap((set) => sameIn(parsed.program, set) ?? []);
   const solver = await quantifiedSolver(budget.signal);
   try {
     const general = await partForAll(

@@ -1,12 +1,11 @@
 // Selects, from candidate lemmas, those that form an inductive invariant for all sizes of the parameter sets.
-import type { Evaluator } from "../../src/semantics/evaluator/index.ts";
-import type { Expr, NamedExpr, Problem } from "../../src/core/ir/ir.ts";
-import { splitNext } from "../../src/core/ir/split-next.ts";
-import type { FreeSet } from "./free-sets.ts";
-import { holdForAll } from "./hold-for-all.ts";
-import { NotLifted } from "./lifted.ts";
-import { SizeQuestions } from "./size-questions.ts";
-import type { Refuted } from "./sorts.ts";
+import type { Evaluator } from "../../semantics/evaluator/index.ts";
+import type { Expr, NamedExpr, Problem } from "../../core/ir/ir.ts";
+import { splitNext } from "../../core/ir/split-next.ts";
+import type { OpenConstant } from "../../../encodings/first-order/open-constants.ts";
+import { holdForAll, type Refutes } from "./hold-for-all.ts";
+import { NotLifted } from "../../../encodings/first-order/lifted.ts";
+import { SizeQuestions } from "../../../encodings/first-order/size-questions.ts";
 
 /** Returns a subset of the claims that is inductive for any size of these sets, and implies the problem's checks.
  *  Houdini drops the claims that are not proved until all are; then the redundant ones are dropped, the last first.
@@ -14,9 +13,9 @@ import type { Refuted } from "./sorts.ts";
 export async function partForAll(
   problem: Problem,
   claims: readonly NamedExpr[],
-  open: readonly FreeSet[],
+  open: readonly OpenConstant[],
   evaluator: Evaluator,
-  refuted: Refuted,
+  refuted: Refutes,
   isOver: () => boolean,
 ): Promise<readonly NamedExpr[] | null> {
   const { next, program } = problem;
@@ -94,7 +93,7 @@ async function provedBy(
 }
 
 /** A rejection handler that turns NotLifted into "not proved". */
-export function notLifted(error: unknown): false {
+function notLifted(error: unknown): false {
   if (error instanceof NotLifted) return false;
   throw error;
 }

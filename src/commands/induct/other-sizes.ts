@@ -1,0 +1,31 @@
+import type { Model } from "../../frontend/model/index.ts";
+import { withNeighbouringSizes } from "../../proofs/sizes/neighbouring-sizes.ts";
+import { notTried } from "../../proofs/sizes/obstacles.ts";
+import { type ProvedSizes, provedSizes } from "../../proofs/sizes/proved-sizes.ts";
+import type { ProofRun } from "../../proofs/task.ts";
+import type { Induction } from "../answer/index.ts";
+import type { InductionTask } from "./pose-induction.ts";
+
+/** Returns the other sizes for which a proved induction holds, and why it covers no more. The task's problem has only the
+ *  checks that the induction has proved. */
+export async function otherSizes(
+  { lowered }: Model,
+  task: InductionTask,
+  induction: Induction,
+  run: ProofRun,
+): Promise<ProvedSizes | undefined> {
+  const { problem, candidate } = task;
+  if (lowered === null) return undefined;
+  const reason = whyNotTried(task, induction);
+  if (reason !== null) return { anySize: notTried(reason), possible: [], isOpen: false };
+  const sizes = await provedSizes(lowered, problem, candidate, run, { proved: induction.obligations });
+  return { ...sizes, anySize: await withNeighbouringSizes(sizes.anySize, lowered, problem, candidate, run) };
+}
+
+function whyNotTried({ constantInit, isEquivalent }: InductionTask, induction: Induction): string | null {
+  const [unchecked] = induction.uncheckedAssumptions ?? [];
+  if (constantInit !== null) return `the proof covers the constants that ${constantInit.name} allows`;
+  if (induction.length > 1) return "that needs an invariant that is inductive in one step";
+  if (!isEquivalent) return "the candidate needs a conjunct x \\in S for each variable, in place of @type or Gen";
+  return unchecked === undefined ? null : `${unchecked} could not be checked`;
+}

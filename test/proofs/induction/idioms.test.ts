@@ -1,0 +1,118 @@
+// `induct` on common idioms with unbounded types, and what it says where the first-order encoder or a type is of no use.
+import { expect, test } from "vitest";
+import type { Checked } from "../../../src/commands/answer/index.ts";
+import { toJson, toText } from "../../../src/commands/report/index.ts";
+import { placeOf } from "../../../src/commands/report/place-of.ts";
+import { readModel } from "../../../src/frontend/model/read-model.ts";
+import { induct, memoryHost } from "../../../src/index.ts";
+
+const r = String.raw;
+
+function inductionOf(text: string, options = {}): Promise<Checked> {
+  const host = memoryHost({
+    "Spec.tla": `---- MODULE Spec ----\nEXTENDS Integers, Sequences, TLC\nCONSTANTS Node, None\n${text}\n====`,
+    "Spec.cfg": "INIT Init NEXT Next CONSTANTS Node = {a, b} None = None",
+  });
+  return induct(readModel({ spec: "Spec.tla" }, host), { candidate: ["Inv"], workers: 1, ...options });
+}
+
+const textOf = (answer: Checked): string => toText(answer, { color: false, width: 120 });
+
+/** The guard may meet None only if the log has eight items, which no search for counterexamples tries. */
+const guarded = (guard: string, lemma: string): string => r`VARIABLES on, log
+Init == on = None /\ log = <<>>
+Next == \/ on' = TRUE /\ log' = Append(log, 1)
+        \/ Len(log) > 7 /\ (${guard}) /\ UNCHANGED <<on, log>>
+Inv == on \in BOOLEAN \union {None} /\ log \in Seq(Nat) /\ (${lemma})`;
+
+test.each([
+  "on",
+  "~on",
+  r`TRUE /\ on`,
+  r`(FALSE \/ on) = TRUE`,
+  r`(on /\ TRUE) \in BOOLEAN`,
+  "on => TRUE",
+  "TRUE => on",
+  "on <=> TRUE",
+  "IF on THEN TRUE ELSE TRUE",
+  "(IF on THEN 1 ELSE 1) = 1",
+  "(CASE on -> 1 [] OTHER -> 1) = 1",
+  r`\A n \in Node : on`,
+  r`(\E n \in Node : on) \in BOOLEAN`,
+  r`{n \in Node : on} \subseteq Node`,
+  r`LET f == <<on>> IN f[1]`,
+])("the guard %s needs a lemma that its Boolean is set", async (guard) => {
+  const verdictWith = async (lemma: string) =>
+    (await inductionOf(guarded(guard, lemma), { maxSize: 1, advice: "none" })).verdict.kind;
+  expect(await verdictWith("log # <<>> => on = TRUE")).toBe("proved");
+  expect(await verdictWith("TRUE")).not.toBe("proved");
+});
+
+const requests = (tag: string): string => r`VARIABLES sent, next
+Change == [${tag} : {"members"}, to : SUBSET Node] \union [${tag} : {"limit"}, to : Nat]
+Init == sent = <<>> /\ next = 0
+Send(c) == sent' = Append(sent, c) /\ next' = next + 1 /\ (Len(sent) > 7 => sent[1] # c)
+Next == Send([${tag} |-> "members", to |-> Node]) \/ Send([${tag} |-> "limit", to |-> next])
+Inv == sent \in Seq(Change) /\ next \in Nat`;
+
+test("variants may share a field if their tags are compared first", async () => {
+  expect((await inductionOf(requests("kind"))).verdict.kind).toBe("proved");
+  expect((await inductionOf(requests("variant"))).verdict.kind).not.toBe("proved");
+});
+
+test.each([r`Node \ {n}`, "Peers(n)", "Others[n]"])("a row over %s gives its type", async (domain) => {
+  const answer = await inductionOf(r`VARIABLES heard, clock
+Peers(n) == {p \in Node : p # n}
+Others == [n \in Node |-> Node \ {n}]
+Init == heard = [n \in Node |-> [p \in ${domain} |-> 0]] /\ clock = 0
+Next == \E n \in Node : \E p \in ${domain} : heard' = [heard EXCEPT ![n][p] = 1] /\ clock' = clock + 1
+Inv == clock \in Nat /\ DOMAIN heard = Node /\ \A n \in Node : heard[n] \in [${domain} -> 0..1]`);
+  expect([answer.verdict.kind, answer.details.induction?.missing]).toEqual(["proved", []]);
+});
+
+test("an inferred type keeps tagged variants apart", async () => {
+  const answer = await inductionOf(r`VARIABLES queue, limit
+Init == queue = <<>> /\ limit = 1
+Ask(c) == queue' = Append(queue, c) /\ UNCHANGED limit
+Apply == queue # <<>> /\ queue' = Tail(queue) /\ limit' = IF queue[1].kind = "limit" THEN queue[1].to ELSE limit
+Next == Apply \/ Ask([kind |-> "limit", to |-> limit + 1]) \/ \E S \in SUBSET Node : Ask([kind |-> "members", to |-> S])
+Inv == limit \in Nat`);
+  expect(answer.details.induction?.missing.join()).toContain('[kind : {"limit"}, to : Nat]');
+  expect(answer.verdict.kind).toBe("proved");
+});
+
+test("an inferred type that cannot be evaluated is not used", async () => {
+  const answer = await inductionOf(r`VARIABLES full, slot
+Init == full = FALSE /\ slot = -1
+Next == full' = ~full /\ slot' = IF full THEN -1 ELSE [id |-> 0]
+Inv == full \in BOOLEAN /\ (full => slot.id = 0)`);
+  expect(answer.warnings.map(({ code }) => code)).toContain("W789");
+  expect(textOf(answer)).toContain("Inv does not constrain slot");
+});
+
+test("a refusal has its place, and is announced before the search for counterexamples", async () => {
+  const notes: string[] = [];
+  const interrupt = new AbortController();
+  const onNote = (note: string): void => {
+    notes.push(note);
+    interrupt.abort();
+  };
+  const text = r`VARIABLE jobs
+Init == jobs = <<>>
+Next == jobs' = SortSeq(jobs, <) \/ jobs' = Append(jobs, 1)
+Inv == jobs \in Seq(1..3)`;
+  const answer = await inductionOf(text, { onNote, onDraft: () => {}, signal: interrupt.signal });
+  const refusal = "SortSeq is not supported for operands of unbounded size, in Spec.tla:6 (SortSeq(jobs, <))";
+  expect(notes).toEqual([expect.stringContaining(refusal)]);
+  expect(textOf(answer)).toContain(refusal);
+  expect(JSON.stringify(toJson(answer))).toMatch(/"refusal":\{"reason":"SortSeq[^}]*Spec.tla:6/);
+});
+
+test("a place in an inferred type is called so", async () => {
+  const answer = await inductionOf(
+    r`VARIABLES x, y Init == x = 0 /\ y = 0 Next == x' = x + 1 /\ y' = y + 1 Inv == x \in Nat`,
+  );
+  const text = answer.model.sources.get("--inv") ?? "";
+  const start = text.indexOf("Nat");
+  expect(placeOf({ file: "--inv", start, end: start + 3 }, answer)).toBe("an inferred type");
+});
