@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
-import { workwatch } from "../../../src/runtime/index.ts";
+import { Budget, workwatch } from "../../../src/runtime/index.ts";
 import { bounded, explore } from "../../commands/portfolio/alone.ts";
 import { withTuning } from "../../override-tuning.ts";
 
@@ -179,4 +179,20 @@ Inv == f[7] # 11`,
   const small = await withTuning({ "bounded.expansions.choice": 0.005 }, () => search(model, 13));
   const large = await withTuning({ "bounded.expansions.choice": 1000 }, () => search(model, 13));
   expect(small).toMatchObject({ summary: "violated 13", terms: large.terms });
+});
+
+test.each([
+  String.raw`\E a \in 1..1000, b \in 0..1000 : x' = x + a + b`,
+  String.raw`\E a \in 1..1000 : \E b \in 1..a : x' = x + a + b`,
+  String.raw`x' > x /\ (x' = 1 \/ \E a, b \in Prices : x' = x + a + b)`,
+])("a test with many combinations is not enumerated: %s", async (condition) => {
+  const model = modelOf(
+    "x, y",
+    String.raw`Prices == 1..500
+Init == x = 0 /\ y = 0
+Next == x' \in Nat /\ (${condition}) /\ y' = y + 1
+Inv == y <= x`,
+  );
+  const { signal } = new Budget().child({ workSeconds: 3 });
+  expect(summaryOf(await bounded(model, { length: 2, findVacuous: false, signal }))).toBe("holds");
 });
