@@ -40,3 +40,41 @@ test.each([
   const answer = await check(model, { engines: ["bounded"], length: 0, workers: 1 });
   expect([exitCodeOf(answer), ...model.diagnostics.map(({ code }) => code)].join(" ")).toBe(outcome);
 });
+
+const setFold = String.raw`RECURSIVE ApaFoldSet(_, _, _)
+ApaFoldSet(G(_, _), z, T) == IF T = {} THEN z ELSE LET w == CHOOSE e \in T : TRUE IN LET U == T \ {w} IN ApaFoldSet(G, G(z, w), U)`;
+const seqFold = `RECURSIVE ApaFoldSeqLeft(_, _, _)
+ApaFoldSeqLeft(G(_, _), z, q) == IF q = <<>> THEN z ELSE LET h == Head(q) IN ApaFoldSeqLeft(G, G(z, h), Tail(q))`;
+const repeat = `EXTENDS Integers
+RECURSIVE Repeat(_, _, _)
+Repeat(G(_, _), k, z) == IF k <= 0 THEN z ELSE G(Repeat(G, k - 1, z), k)`;
+const mapFold = String.raw`MapThenFoldSet(G(_, _), z, M(_), C(_), T) ==
+  LET go[U \in SUBSET T] == IF U = {} THEN z ELSE LET w == C(U) IN G(M(w), go[U \ {w}]) IN go[T]`;
+const ofSet = "ApaFoldSet(Digits, 0, {1, 2, 3})";
+const ofSequence = "ApaFoldSeqLeft(Digits, 0, <<1, 2, 3>>)";
+const ofMap = String.raw`MapThenFoldSet(Digits, 0, LAMBDA e : e + 1, LAMBDA S : CHOOSE e \in S : TRUE, {1, 2})`;
+const ownHead = "S == INSTANCE Sequences\nHead(q) == 7\nTail(q) == S!Tail(q)";
+
+/** The value is that of the copy's definition, whether it is replaced (N214) or not. */
+test.each([
+  ["Apalache", setFold, ofSet, 123, "N214"],
+  ["Apalache", `LOCAL INSTANCE Sequences\n${seqFold}`, ofSequence, 123, "N214"],
+  ["Apalache", repeat, "Repeat(Digits, 3, 0)", 123, "N214"],
+  ["Folds", mapFold, ofMap, 50, "N214"],
+  ["Apalache", setFold.replace("G(z, w)", "G(w, z)"), ofSet, 60, "N261"],
+  ["Apalache", setFold.replace(": TRUE", String.raw`: e = 3 \/ 3 \notin T`), ofSet, 312, "N261"],
+  ["Apalache", setFold.replace("T = {}", "T = {3}"), ofSet, 12, "N261"],
+  ["Apalache", `${ownHead}\n${seqFold}`, ofSequence, 777, "N261"],
+  ["Apalache", repeat.replace("k <= 0", "k <= 1"), "Repeat(Digits, 3, 0)", 23, "N261"],
+  ["Folds", mapFold.replace("M(w)", "M(C(T))"), ofMap, 40, "N261"],
+])("a fold in a copy of %s keeps its meaning: %s", async (name, copy, call, value, code) => {
+  const lines = ["VARIABLE x", "Digits(a, d) == 10 * a + d", `Init == x = ${call}`, "Next == x' = x"];
+  const host = memoryHost({
+    [`${name}.tla`]: module(name, copy),
+    "M.tla": module("M", `EXTENDS Integers, ${name}`, ...lines, `Inv == x = ${value}`),
+    "M.cfg": "INIT Init NEXT Next INVARIANT Inv",
+  });
+  const model = readModel({ spec: "M.tla" }, host);
+  const answer = await check(model, { engines: ["bounded"], length: 0, workers: 1 });
+  expect([exitCodeOf(answer), ...model.diagnostics.map((one) => one.code)]).toEqual([0, code]);
+});

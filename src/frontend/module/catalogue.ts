@@ -71,6 +71,11 @@ export const moduleCatalogue = {
       `the built-in ${p.names.join(", ")} replace${p.names.length === 1 ? "s" : ""} the definition${p.names.length === 1 ? "" : "s"} in '${p.path}', which TLC or Apalache override too`,
     hint: "to use a definition of your own, replace the operator in the configuration: Op <- MyOp",
   },
+  N261: {
+    text: (p: { name: string; path: string }) =>
+      `${p.name} in '${p.path}' differs from the built-in fold, so it is evaluated as written, which can slow down the symbolic engines`,
+    hint: "if it is meant to be the usual fold, delete this copy of the module: Talus has the module built in",
+  },
   W215: {
     text: (p: { source: string }) =>
       `Talus does not run the Java overrides that ${p.source} may provide; the TLA+ definitions are used`,
