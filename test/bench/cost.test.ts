@@ -24,12 +24,12 @@ test("no rewrite changes a verdict, or the work severalfold", async () => {
 }, 3_600_000);
 
 const lamps = String.raw`---- MODULE Lamps ----
-EXTENDS Integers
+EXTENDS Integers, TLC
 CONSTANT N
 VARIABLES on, last
-Other(i, j) == i # j /\ last # i
-Init == on = {} /\ last = 0
-Next == \E i \in 1..N : \E j \in 1..N : Other(i, j) /\ on' = on \union {i} /\ last' = j
+Other(i, j) == i # j /\ last[1] # i
+Init == on = {} /\ last = <<0>>
+Next == \E i \in 1..N : \E j \in 1..N : Other(i, j) /\ on' = on \union {i} /\ last' = [last EXCEPT ![1] = j]
 Inv == \A i, j \in on : i + j <= 2 * N
 ====`;
 

@@ -1,12 +1,13 @@
 // Rewrites of a spec that keep its meaning. Most change one definition in the IR, and print it back into the module's text.
 import type { Expr, LocalId, Program } from "../../../src/core/ir/ir.ts";
 import { asLet } from "../../../src/core/ir/as-let.ts";
-import { local } from "../../../src/core/ir/build.ts";
+import { bind, call, conditional, junction, literal, local } from "../../../src/core/ir/build.ts";
 import { freeLocals } from "../../../src/core/ir/free-locals.ts";
 import { mapParts } from "../../../src/core/ir/map-parts.ts";
 import { mentionsPrime } from "../../../src/core/ir/mentions-prime.ts";
 import { evaluatedParts, reachable } from "../../../src/core/ir/reachable.ts";
 import { localLimit } from "../../../src/core/ir/shift-locals.ts";
+import { throughNames } from "../../../src/core/ir/through-names.ts";
 import { formulasOf } from "../../../src/frontend/config/assemble.ts";
 import { type Model, pose } from "../../../src/frontend/model/index.ts";
 import { printExpression } from "../../../src/frontend/print/index.ts";
@@ -69,6 +70,40 @@ const inDefinitions: Readonly<Record<string, Variants>> = {
       [...freeLocals(set).keys()].every((id) => freeLocals(e).has(id)),
     );
     return isIndependent ? [{ ...e, bindings: [...e.bindings, ...e.body.bindings], body: e.body.body }] : [];
+  },
+  "choose, then test": (e, program) => {
+    if (e.kind !== "builtin" || e.operator !== "=") return [];
+    const [target, value] = e.arguments;
+    if (target.kind !== "prime" || target.body.kind !== "variable" || value.kind === "lambda") return [];
+    const isSum = value.kind === "builtin" && ["+", "-"].includes(value.operator);
+    const around = call("..", call("-", value, literal(20)), call("+", value, literal(20)));
+    const set: Expr = isSum ? around : { kind: "set", elements: [value], span: e.span };
+    return mentionsPrime(program, value) ? [] : [junction("and", [call("\\in", target, set), e])];
+  },
+  "update by :> and @@": (e) => {
+    if (e.kind !== "except" || e.updates.length > 1) return [];
+    const [{ path, at, value }] = e.updates;
+    if (path.length > 1) return [];
+    const old: Expr = { kind: "select", function: e.base, argument: path[0], span: e.span };
+    const withoutAt = (part: Expr): Expr => (part.kind === "local" && part.id === at ? old : mapParts(part, withoutAt));
+    const updated = call("@@", call(":>", path[0], withoutAt(value)), e.base);
+    return [conditional(call("\\in", path[0], call("DOMAIN", e.base)), updated, e.base)];
+  },
+  "widen a range": (e, program) => {
+    if (e.kind !== "exists" || e.bindings.length > 1 || !mentionsPrime(program, e)) return [];
+    const [{ variable, set }] = e.bindings;
+    const range = throughNames(program, set);
+    if (range.kind !== "builtin" || range.operator !== "..") return [];
+    const [low, high] = range.arguments;
+    if (low.kind === "lambda" || high.kind === "lambda") return [];
+    const wider = call("..", low, call("+", high, literal(20)));
+    return [
+      bind(
+        "exists",
+        [{ variable, set: wider }],
+        junction("and", [call("<", local(variable), call("+", high, literal(1))), e.body]),
+      ),
+    ];
   },
 };
 
