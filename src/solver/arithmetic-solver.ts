@@ -11,6 +11,8 @@ import { z3Solver } from "./threads/threads.node.ts";
 export interface ArithmeticOptions extends Pick<SatOptions, "isProving"> {
   /** The limit of Z3's memory. */
   readonly megabytes?: number;
+  /** Z3 gets the first turn, also for narrow integers. */
+  readonly prefersZ3?: boolean | undefined;
 }
 
 /** Decides terms with integers by several solvers that take turns, starting with the last winner.
@@ -33,7 +35,7 @@ export class ArithmeticSolver implements Solver {
     this.#exactBits = blastingSolver(table, "exact", options.isProving);
     this.#z3 = lazyZ3(table, options);
     this.#approximations = [blastingSolver(table, "skeleton", options.isProving), blastingSolver(table, "small")];
-    this.#leader = this.#isWide ? this.#z3 : this.#exactBits;
+    this.#leader = this.#isWide || options.prefersZ3 === true ? this.#z3 : this.#exactBits;
   }
 
   get name(): string {

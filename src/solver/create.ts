@@ -1,5 +1,6 @@
 import type { TermTable } from "./term/term-table.ts";
 import { absurd } from "../base/invariant.ts";
+import type { ArithmeticOptions } from "./arithmetic-solver.ts";
 import { autoSolver } from "./auto-solver.ts";
 import { type SatOptions, satSolver } from "./sat-solver.ts";
 import { selfChecking } from "./self-checking.ts";
@@ -9,7 +10,7 @@ import type { Solver } from "./solver.ts";
 import type { SolverName } from "./names.ts";
 import { dimacsSolver, smtLibSolver, z3Solver } from "./threads/threads.node.ts";
 
-export interface SolverOptions extends SatOptions {
+export interface SolverOptions extends SatOptions, Pick<ArithmeticOptions, "prefersZ3"> {
   /** Memory limit of embedded Z3. Default 1800; its WebAssembly has 2048. */
   readonly megabytes?: number;
   /** Check every model and every core. Default true. */

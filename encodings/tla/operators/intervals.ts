@@ -10,7 +10,8 @@ import { type Context, defaultLimits } from "../context.ts";
 import { arithmetic, lessOrEqual, sortedIntegers } from "./integers.ts";
 import type { LazySet } from "../values/lazy-set.ts";
 import { merge, scalarsOf } from "../values/merge.ts";
-import { partsOf } from "../values/parts.ts";
+import { cellsOfSet } from "../values/cells.ts";
+import { isSet, partsOf } from "../values/parts.ts";
 import type { Sym } from "../values/sym.ts";
 import type { SymTable } from "../values/sym-table.ts";
 import { cardinality } from "./cardinality.ts";
@@ -36,6 +37,16 @@ export function rangeOf(m: SymTable, sym: Sym): Range | undefined {
     value.kind === "integer" ? [m.integers.range(value.integer)] : sortedIntegers(scalarsOf(m, value)).map(point),
   );
   return ranges.length === 0 ? undefined : ranges.reduce(hull);
+}
+
+/** Returns the bounds of a constant set of at least three consecutive integers; null for any other value. */
+export function asRange(m: SymTable, sym: Sym): Range | null {
+  if (sym.kind !== "ground" || !isSet(sym)) return null;
+  const cells = cellsOfSet(m, sym);
+  const integers = sortedIntegers(cells.flatMap(({ value }) => (value.kind === "ground" ? scalarsOf(m, value) : [])));
+  if (cells.length < 3 || integers.length < cells.length) return null;
+  const [low, high] = [integers[0], integers[integers.length - 1]];
+  return intervalSize(low, high) === integers.length ? { low, high } : null;
 }
 
 /** Returns the number of integers that the interval may contain in some state, possibly `Infinity`. */

@@ -49,11 +49,12 @@ export async function proveInductive(task: ProofTask): Promise<ProofResult | nul
   const conjuncts = [...types, ...module.invariants.map(({ expr }) => expr)];
   const budget = options.budget.child({ timeoutSeconds: null }); // the scheduler enforces the time limit
   await checkpoint(budget.signal);
-  if (!(await mayBeInductive(module, conjuncts, isWide, budget))) return null;
+  const plan = await planValidation(module, conjuncts, isWide, budget);
+  if (plan === null) return null;
   const certificate = module.certificate(conjuncts);
   const checked = await options.recheck(certificate, {
-    budget: budget.child({ workSeconds: tuning.asWritten.validation }),
-    encoding: isWide ? "auto" : "bits",
+    budget: budget.child({ workSeconds: plan.workSeconds }),
+    encoding: plan.encoding,
   });
   return checked.proved ? { ...reportOf(problem, certificate, checked, seconds()), engine: "induction" } : null;
 }
@@ -89,15 +90,16 @@ function missingTypes({ model, glossary }: ProofModule, posed: Problem, isWide: 
 }
 
 /**
- * Runs one SAT query for a counterexample to induction, or for an error in a state that satisfies the conjuncts. Wide
- * integers are cut to a few bits, so for them the result is true unless the query finds a counterexample.
+ * Runs one SAT query for a counterexample to induction, or for an error in a state that satisfies the conjuncts.
+ * Returns the encoding and the work for their validation, or null if that is not worth a try. Wide integers are cut to
+ * a few bits, and sums stall the query (NOTE(integer terms)), so with those only a counterexample gives null.
  */
-async function mayBeInductive(
+async function planValidation(
   module: ProofModule,
   conjuncts: readonly Expr[],
   isWide: boolean,
   budget: Budget,
-): Promise<boolean> {
+): Promise<{ readonly encoding: "auto" | "bits"; readonly workSeconds: number } | null> {
   const machine = createMachine(module.problem.program, isWide ? "integers" : "bits");
   const { terms } = machine.m;
   const solver = blastingSolver(terms, isWide ? "small" : "exact");
@@ -108,14 +110,18 @@ async function mayBeInductive(
       typedSystem(module, conjuncts, machine, tuning.integerProofs.searchSize),
     );
     // the validation of a truncated set or sequence needs Z3
-    if (result === undefined || (!isWide && result.isTruncated)) return false;
+    if (result === undefined || (!isWide && result.isTruncated)) return null;
     const { system, type } = result;
     const violations = (["initial", "next"] as const).map((at) => terms.and(system[at].when, not(type[at])));
     const limits = { budget, workSeconds: tuning.asWritten.query };
     const { kind } = await solver.check([terms.any([...violations, system.badInitially, system.bad])], limits);
-    return isWide ? kind !== "sat" : kind === "unsat";
+    const { validation } = tuning.asWritten;
+    if (!isWide && kind === "unsat") return { encoding: "bits", workSeconds: validation };
+    if (kind === "sat") return null;
+    if (machine.m.hasSumOfCases) return { encoding: "auto", workSeconds: 2 * validation }; // two encodings share it
+    return isWide ? { encoding: "auto", workSeconds: validation } : null;
   } catch (error) {
-    if (isUnsupported(error)) return false;
+    if (isUnsupported(error)) return null;
     throw error;
   } finally {
     solver.dispose();

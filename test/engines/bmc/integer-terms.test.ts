@@ -1,0 +1,60 @@
+// NOTE(integer terms): sums of small ranges are decided, and the rival encoding changes no verdict.
+import { expect, test } from "vitest";
+import { induct } from "../../../src/commands/api/library.ts";
+import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
+import { readModel } from "../../../src/frontend/model/read-model.ts";
+import { Budget } from "../../../src/runtime/index.ts";
+import { bounded, prove } from "../../commands/portfolio/alone.ts";
+import { withTuning } from "../../override-tuning.ts";
+
+/** Six accounts, behind an INSTANCE. */
+function bankOf(transfer: string, invariant = "Total = 120") {
+  const inner = String.raw`EXTENDS Integers, TLC, Apalache
+VARIABLE b
+P == {"a", "b", "c", "d", "e", "f"}
+Total == ApaFoldSet(LAMBDA sum, p : sum + b[p], 0, P)
+Init == b = [p \in P |-> 20]
+Next == \E p, q \in P, n \in 1..15 : p # q /\ b[p] >= n /\ b' = ${transfer}
+Inv == ${invariant}
+Ind == b \in [P -> 0..120] /\ Inv`;
+  const files = {
+    "Inner.tla": `---- MODULE Inner ----\n${inner}\n====`,
+    "Spec.tla": "---- MODULE Spec ----\nVARIABLE b\nINSTANCE Inner\n====",
+    "Spec.cfg": "INIT Init NEXT Next INVARIANT Inv CHECK_DEADLOCK FALSE",
+  };
+  return readModel({ spec: "Spec.tla" }, memoryHost(files));
+}
+
+const within = (workSeconds: number) => ({ signal: new Budget().child({ workSeconds }).signal, findVacuous: false });
+const byExcept = "[b EXCEPT ![p] = @ - n, ![q] = @ + n]";
+const byUpdates = "(p :> b[p] - n) @@ (q :> b[q] + n) @@ b";
+
+test("the bounded search shows that transfers keep the total", async () => {
+  const { verdict } = await bounded(bankOf(byUpdates), { length: 5, ...within(8) });
+  expect(verdict).toMatchObject({ kind: "holds", depth: 5 });
+});
+
+test("an induction shows it too", async () => {
+  const { verdict } = await induct(bankOf(byExcept), { candidate: ["Ind"], workers: 1, advice: "none", ...within(8) });
+  expect(verdict.kind).toBe("proved");
+});
+
+test("and so does prove, with a validated certificate", async () => {
+  const model = bankOf(byExcept, String.raw`b \in [P -> 0..120] /\ Total = 120`);
+  const { verdict } = await prove(model, { workers: 1, besideOthers: true, ...within(20) });
+  expect(verdict.kind).toBe("proved");
+});
+
+test("a rival that starts at once finds a shortest loss", async () => {
+  const leaky = "[b EXCEPT ![p] = @ - n, ![q] = IF @ + n > 55 THEN 55 ELSE @ + n]";
+  const search = () => bounded(bankOf(leaky), { length: 5, ...within(8) });
+  const { verdict, solver } = await withTuning({ "rival.delay": 0 }, search);
+  expect([verdict.kind, "trace" in verdict && verdict.trace.states.length - 1]).toEqual(["violated", 3]);
+  expect(solver).toBe("z3-wasm");
+});
+
+test("an amount that is stored by :> gets no branch of its own", async () => {
+  const termsOf = async (transfer: string) =>
+    (await bounded(bankOf(transfer, String.raw`\A p \in P : b[p] >= 0`), { length: 1, ...within(8) })).stats.terms;
+  expect(await termsOf(byUpdates)).toBeLessThan(1.2 * (await termsOf(byExcept)));
+});
