@@ -6,7 +6,8 @@ import { parseArgs } from "node:util";
 import { type Ran, runCase } from "../../compatibility/corpus/run-case.ts";
 import { readTable } from "../../read-table.ts";
 
-const usage = `usage: npm run bench -- consensus --checkouts DIR [--held-out] [--only REGEX] [--timeout 120] [--talus FILE]
+const usage = `usage: npm run bench -- consensus --checkouts DIR [--held-out | --unseen] [--only REGEX] [--timeout 120]
+    [--strategy NAME] [--talus FILE]
   Repositories are cloned as OWNER+NAME; bench/proofs/consensus lists their revisions.`;
 
 /** The keys of the command's JSON that are read here. */
@@ -15,20 +16,22 @@ interface Answer {
   readonly engine: string | null;
   readonly reason: string | null;
   readonly stats: Readonly<Record<string, number>>;
+  readonly invariant: string | null;
 }
 
 /** The command line. Returns the exit code: 0, or 1 if a run ends without an answer; 64 for wrong usage. */
 export async function main(args: readonly string[], root: string): Promise<number> {
   const text = { type: "string" } as const;
-  const options = { checkouts: text, only: text, timeout: text, talus: text, "held-out": { type: "boolean" } } as const;
-  const { values } = parseArgs({ args: [...args], options });
+  const flag = { type: "boolean" } as const;
+  const options = { checkouts: text, only: text, timeout: text, talus: text, strategy: text };
+  const { values } = parseArgs({ args: [...args], options: { ...options, "held-out": flag, unseen: flag } });
   const { checkouts = "", only = "", timeout = "120", talus = join(root, "bin/talus.js") } = values;
-  const models = readTable(
-    join(root, "bench/proofs/consensus", values["held-out"] === true ? "held-out.tsv" : "models.tsv"),
-  )
+  const table = values.unseen === true ? "unseen" : values["held-out"] === true ? "held-out" : "models";
+  const alone = values.strategy === undefined ? [] : ["--strategy", values.strategy];
+  const models = readTable(join(root, "bench/proofs/consensus", `${table}.tsv`))
     .filter(({ name }) => new RegExp(only).test(name))
     .map(({ name, repository, folder, arguments: line }) => {
-      const [spec, ...options] = line.split(" ");
+      const [spec, ...options] = [...line.split(" "), ...alone];
       return { name, directory: resolve(checkouts, repository.replace("/", "+"), folder), spec, options };
     });
   const missing = models.map(({ directory, spec }) => join(directory, spec)).find((path) => !existsSync(path));
@@ -39,8 +42,10 @@ export async function main(args: readonly string[], root: string): Promise<numbe
   const directory = join(root, "bench/results/consensus");
   mkdirSync(directory, { recursive: true });
   const limits = { directory, talus: resolve(talus), seconds: Number(timeout), megabytes: 8000 };
-  console.log("| model | verdict | engine | state bits | clauses | seconds | processor seconds | MB | why |");
-  console.log("|---|---|---|---:|---:|---:|---:|---:|---|");
+  console.log(
+    "| model | verdict | engine | state bits | clauses | characters | seconds | processor seconds | MB | why |",
+  );
+  console.log("|---|---|---|---:|---:|---:|---:|---:|---:|---|");
   let exitCode = 0;
   for (const { name, ...model } of models) {
     const ran = await runCase({ command: "prove", ...model }, limits);
@@ -51,10 +56,11 @@ export async function main(args: readonly string[], root: string): Promise<numbe
 }
 
 function rowOf(name: string, ran: Ran): string {
-  const { verdict, engine, stats, reason } = answerOf(ran) ?? { verdict: "no answer", reason: ran.killed };
+  const { verdict, engine, stats, reason, invariant } = answerOf(ran) ?? { verdict: "no answer", reason: ran.killed };
   const costs = [ran.seconds.toFixed(1), ran.processorSeconds.toFixed(1), ran.megabytes];
   const why = reason?.replaceAll("|", "/");
-  return `| ${[name, verdict, engine, stats?.stateBits, stats?.clauses, ...costs, why].join(" | ")} |`;
+  const sizes = [stats?.stateBits, stats?.clauses, invariant?.length];
+  return `| ${[name, verdict, engine, ...sizes, ...costs, why].join(" | ")} |`;
 }
 
 function answerOf({ stdout }: Ran): Partial<Answer> | null {

@@ -84,7 +84,7 @@ function noted(times: Times, text: string, seconds: number): Times {
   return Object.assign(times, Object.fromEntries(seen.map(([name]) => [name, seconds])));
 }
 
-/** Defines `Inv` with so many conjuncts, and deletes the other lemmas, which the miner would suggest. */
+/** Defines `Inv` with so many conjuncts, and deletes the other lemmas, which `induct` would suggest. */
 function withLemmas(module: string, size: number): string {
   const unused = new RegExp(`^(?:${[...lemmas.slice(size - 2), "Inv"].join("|")}) ==.*\\n(?:  .*\\n)*`, "gm");
   const conjuncts = ["TypeOK", "Agreement", ...lemmas.slice(0, size - 2)];
