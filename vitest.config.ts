@@ -35,7 +35,7 @@ const integration = [
   "test/analysis/{export/other-checkers,mutation/mutate}.test.ts",
   "test/proofs/{induction,liveness-to-safety}/*.test.ts",
   "test/engines/bmc/{cliffs,rich-records,unbounded-data}.test.ts",
-  "test/proofs/lemmas/suggest-lemmas.test.ts",
+  "test/proofs/inference/suggest-lemmas.test.ts",
   "test/core/trace/{pack-trace,itf-readers}.test.ts",
   "test/engines/{bfs/learned/learned-steps,diagrams/search-diagrams,simulation/several-errors}.test.ts",
   "test/encodings/first-order/preconditions.test.ts",

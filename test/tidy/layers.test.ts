@@ -66,7 +66,6 @@ const layers: readonly (string | readonly string[])[] = [
   "src/analysis/mutation",
   "src/proofs/predicates",
   "src/proofs/integers",
-  "src/proofs/lemmas",
   "src/proofs/liveness-to-safety",
   "src/proofs/symmetry",
   "src/proofs/induction", // below the proof engines, since Houdini and certificate validation both use it

@@ -6,7 +6,7 @@ import { splitConjuncts } from "../../../src/semantics/problem/split-conjuncts.t
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
 import { posedInduction } from "../../../src/commands/induct/pose-induction.ts";
-import { spread } from "../../../src/proofs/lemmas/vocabulary.ts";
+import { spread } from "../../../src/base/spread.ts";
 import { runProcess } from "../../run-process.ts";
 import { prepare } from "./prepare.ts";
 import { groups, type Row } from "./rows.ts";
@@ -17,6 +17,7 @@ const rows = groups.protocols.filter(
 );
 const maxConjuncts = 10;
 const maxConjectures = 3;
+const maxAdvised = 5;
 const maxCpuSeconds = 30;
 
 interface Settings {
@@ -56,10 +57,13 @@ export async function dropConjuncts(settings: Settings): Promise<number> {
   }
   const [proved, refuted] = ["proved", "violated"].map((kind) => runs.filter(({ verdict }) => verdict === kind));
   console.log(`\n${runs.length} runs: ${proved.length} proved, ${refuted.length} refuted within ${maxCpuSeconds} s.`);
-  let restored = 0;
-  for (const run of refuted.sort((a, b) => a.cpuSeconds - b.cpuSeconds))
-    restored += Number(await isRestored(settings, run.row, run.out, run));
-  console.log(`One of the first ${maxConjectures} conjectures restores the proof in ${restored} of the refuted runs.`);
+  let [byOne, byAll] = [0, 0];
+  for (const run of refuted.sort((a, b) => a.cpuSeconds - b.cpuSeconds)) {
+    byOne += Number(await isRestoredByOne(settings, run));
+    byAll += Number(await isRestoredByAll(settings, run));
+  }
+  console.log(`One of the first ${maxConjectures} conjectures restores the proof in ${byOne} of the refuted runs.`);
+  console.log(`The first ${maxAdvised} together restore it in ${byAll}.`);
   return runs.some(({ verdict = "error" }) => verdict === "error") ? 1 : 0;
 }
 
@@ -125,13 +129,20 @@ function conjunctsOf({ module, options }: Row, folder: string): readonly NamedEx
 }
 
 /** Whether the invariant is proved with one of the first conjectures. One that admits a counterexample needs no run. */
-async function isRestored(settings: Settings, row: Row, out: string, run: Measured): Promise<boolean> {
+async function isRestoredByOne(settings: Settings, { row, out, ...run }: Weakened & Measured): Promise<boolean> {
   const failed = run.obligations?.filter(({ status }) => status === "failed").length;
   for (const [i, { text, excludes }] of (run.suggestions?.lemmas ?? []).slice(0, maxConjectures).entries()) {
     if (excludes.length !== failed) continue;
     if ((await measure(settings, row, out, `conjecture-${i + 1}`, ["--inv", text])).verdict === "proved") return true;
   }
   return false;
+}
+
+async function isRestoredByAll(settings: Settings, { row, out, suggestions }: Weakened & Measured): Promise<boolean> {
+  const advised = (suggestions?.lemmas ?? []).slice(0, maxAdvised).flatMap(({ text }) => ["--inv", text]);
+  // a single conjecture has had its run
+  const name = suggestions?.lemmas.length === 1 ? "conjecture-1" : "conjectures";
+  return advised.length > 0 && (await measure(settings, row, out, name, advised)).verdict === "proved";
 }
 
 async function measure(

@@ -4,6 +4,7 @@ import type { Model } from "../../frontend/model/index.ts";
 import { evaluable, type Obligation } from "../../proofs/induction/obligation.ts";
 import type { ResultCache } from "../../proofs/induction/result-cache.ts";
 import type { StepStore } from "../../proofs/induction/step-store.ts";
+import type { Row } from "../../proofs/integers/scopes.ts";
 import type { AdviceLevel } from "../../proofs/task.ts";
 import type { Budget } from "../../runtime/index.ts";
 import type { Induction, LemmaTest } from "../answer/index.ts";
@@ -84,8 +85,8 @@ export async function explainFailure(
   if (bench.advice === "none") return sofar();
   publish({ ...sofar(), awaits: "conjectures" });
 
-  const { suggest, tests = early } =
-    (await guard.run("conjectures", () => conjectures(bench, repairable(), early))) ?? {};
+  const sample = (): readonly Row[] => reachableSample(problem, cache, early)();
+  const suggest = await guard.run("conjectures", () => suggestLemmas(bench, repairable(), sample));
   const suggestions = (): Promise<Findings["suggestions"]> =>
     guard.run("conjectures", async () => suggest?.(repairable()));
   findings = { ...findings, suggestions: await suggestions() };
@@ -95,32 +96,14 @@ export async function explainFailure(
   await minimize((o) => bench.showsAll || isQuoted(o));
   rowsNow(); // the next run compares its rows with the final ones
   const testAll = async (): Promise<readonly LemmaTest[]> => {
-    const all = await testFailingLemmas(problem, safety, decision.obligations, tester, cache, tests);
+    const all = await testFailingLemmas(problem, safety, decision.obligations, tester, cache, early);
     keepRefutations(all, cache);
     return all;
   };
-  const lemmaTests = (await guard.run("lemma tests", testAll)) ?? tests;
+  const lemmaTests = (await guard.run("lemma tests", testAll)) ?? early;
   findings = { first, lemmaTests, suggestions: await suggestions() };
   publish({ ...sofar(), awaits: "supports" });
 
   await guard.run("supports", () => decision.findSupport());
   return sofar();
-}
-
-/** Returns the conjectures, and the tests so far. A property that the candidate does not imply is a likely conjecture, so
- *  it is tested before it is suggested. */
-async function conjectures(
-  bench: Workbench,
-  weak: readonly Obligation[],
-  known: readonly LemmaTest[],
-): Promise<{ readonly suggest: Awaited<ReturnType<typeof suggestLemmas>>; readonly tests: readonly LemmaTest[] }> {
-  const { task, cache, tester } = bench;
-  const suggestAfter = (tests: readonly LemmaTest[]): ReturnType<typeof suggestLemmas> =>
-    suggestLemmas(bench, weak, reachableSample(task.problem, cache, tests));
-  const suggest = await suggestAfter(known);
-  const texts = suggest?.([]).lemmas.map(({ text }) => text) ?? [];
-  const suggested = weak.filter(({ conjunct }) => texts.includes(conjunct.name));
-  const found = await testFailingLemmas(task.problem, task.safety, suggested, tester, cache);
-  const tests = [...known, ...found];
-  return { suggest: falseLemmas(found).length === 0 ? suggest : await suggestAfter(tests), tests };
 }

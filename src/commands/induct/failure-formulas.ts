@@ -1,7 +1,14 @@
 import { remember } from "../../base/remember.ts";
 import type { Expr } from "../../core/ir/ir.ts";
 import { decodability } from "../../engines/shared/cross-check/index.ts";
-import { type Machine, restrictions, sideMachine, type StateSym, stepFails } from "../../../encodings/tla/index.ts";
+import {
+  type Machine,
+  restrictions,
+  sideMachine,
+  type StateSym,
+  type Step,
+  stepFails,
+} from "../../../encodings/tla/index.ts";
 import { holdsIn } from "../../../encodings/unrolling/holds-in.ts";
 import { isInfinite } from "../../proofs/induction/candidate-states.ts";
 import type { EncodedStep } from "../../proofs/induction/encoded-step.ts";
@@ -11,7 +18,7 @@ import { stepRequest } from "../../proofs/induction/step-request.ts";
 import { tuning } from "../../runtime/index.ts";
 import { FALSE, not, type Term } from "../../solver/term/term-table.ts";
 import type { Workbench } from "./explain-failure.ts";
-import { unlessUnsupported } from "./work-share.ts";
+import { unlessUnsupported } from "../../proofs/candidates/unless-unsupported.ts";
 
 /** The step of an induction, as the search for lemmas needs it. The functions throw `Unsupported`. */
 export interface FailureFormulas {
@@ -19,10 +26,12 @@ export interface FailureFormulas {
   /** An arbitrary state, and the condition that it satisfies the candidate. */
   readonly state: StateSym;
   readonly hypothesis: Term;
-  /** Returns the condition that a predicate holds in that state. */
+  /** The step from it, and the condition that it is taken within the constraints. */
+  readonly step: Step;
+  readonly isTaken: Term;
+  /** Return the condition that a predicate holds in that state, and in the next. */
   readonly before: (e: Expr) => Term;
-  /** Returns conditions that together say that a step leads to a state in which it does not. */
-  readonly breaks: (e: Expr) => readonly Term[];
+  readonly after: (e: Expr) => Term;
   /** Returns the condition that an obligation fails from that state. */
   readonly fails: (question: Question) => Term;
   /** Whether a query without integers covers all states and steps. */
@@ -78,9 +87,9 @@ function formulasOf(
     return terms.all([isExpanded, step.taken, isWithin, isOwn, not(after(conjunct.expr))]);
   };
   return {
-    ...{ machine, state, before, fails },
+    ...{ machine, state, step, before, after, fails },
     hypothesis: terms.all([...typed.inputs, typed.taken, ...holds]),
-    breaks: (e) => [isTaken, isWithin, not(after(e))],
+    isTaken: terms.and(isTaken, isWithin),
     isExact: () =>
       encoded.machine.omissions.length + machine.omissions.length + terms.integers.variables === 0 &&
       encoded.machine.strings?.chosenAt == null &&

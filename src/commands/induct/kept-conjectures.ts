@@ -1,4 +1,4 @@
-// Caches the lemmas that `induct` suggests, so that the next run on an edited spec need not mine them again.
+// Caches the lemmas that `induct` suggests, so that the next run on an edited spec need not derive them again.
 import { keyOf, type Obligation } from "../../proofs/induction/obligation.ts";
 import type { ResultCache } from "../../proofs/induction/result-cache.ts";
 import type { Expr, Program } from "../../core/ir/ir.ts";
@@ -7,21 +7,22 @@ import { reachable } from "../../core/ir/reachable.ts";
 import { exactText } from "../../core/value/print.ts";
 import type { Row } from "../../proofs/integers/scopes.ts";
 
-/** A failed obligation, with the first state of its counterexample. */
+/** A failed obligation, with the states of its counterexample. */
 export interface Failed {
   readonly obligation: Obligation;
   readonly state: Row;
+  readonly successor: Row | undefined;
 }
 
-/** The result of mining. */
-export interface Conjectures extends Ranking {
-  /** The miner ran out of work. */
-  readonly isCutShort: boolean;
-}
-
-/** Conjectures, the best first. */
-export interface Ranking {
+/** The result of a search for lemmas. */
+export interface Conjectures {
   readonly found: readonly Expr[];
+  /** For each, the action from whose precondition it was derived; null if it has another source. */
+  readonly actions: readonly (string | null)[];
+  /** The states in which they were tested. */
+  readonly sampledStates: number;
+  /** The search ran out of work. */
+  readonly isCutShort: boolean;
   /** The solver has found that so many of the first suffice together; 0 if it has not. */
   readonly sufficient: number;
   /** That holds only for states with small integers, sets and sequences. */
@@ -33,6 +34,8 @@ export interface Ranking {
 /** The result of a search that was not made. */
 export const noConjectures: Conjectures = {
   found: [],
+  actions: [],
+  sampledStates: 0,
   sufficient: 0,
   isForSmallStates: false,
   isUnranked: false,
@@ -51,11 +54,11 @@ interface CachedConjectures extends Omit<Conjectures, "found"> {
 }
 
 /**
- * Returns the cached conjectures of an earlier run if they still apply, and otherwise those of `mine`, which returns null
+ * Returns the cached conjectures of an earlier run if they still apply, and otherwise those of `derive`, which returns null
  * if it was interrupted.
  *
  * They apply if Init, Next, the hypothesis and the counterexample are unchanged, and each conjecture reaches the same
- * definitions and still `isPlausible`. Mining again might prefer a predicate that the spec has gained since.
+ * definitions and still `isPlausible`. Deriving them again might prefer a predicate that the spec has gained since.
  */
 export async function keptConjectures(
   program: Program,
@@ -63,7 +66,7 @@ export async function keptConjectures(
   hypothesis: Expr,
   { obligation, state }: Failed,
   isPlausible: (conjecture: Expr) => boolean,
-  mine: () => Promise<Conjectures | null>,
+  derive: () => Promise<Conjectures | null>,
 ): Promise<Conjectures> {
   const data = ["conjectures", keyOf(obligation), state.map(exactText)];
   const entry = cache.reachableEntry<CachedConjectures>(data, [hypothesis, obligation.conjunct.expr]);
@@ -72,10 +75,10 @@ export async function keptConjectures(
     const found = cached.found.flatMap((portable) => fromPortable(program, portable, cache) ?? []);
     if (found.length === cached.found.length && found.every(isPlausible)) return { ...cached, found };
   }
-  const mined = await mine();
-  if (mined === null) return noConjectures;
-  entry.set({ ...mined, found: mined.found.map((e) => toPortable(program, e, cache)) });
-  return mined;
+  const derived = await derive();
+  if (derived === null) return noConjectures;
+  entry.set({ ...derived, found: derived.found.map((e) => toPortable(program, e, cache)) });
+  return derived;
 }
 
 function toPortable({ definitions }: Program, expr: Expr, cache: ResultCache): PortableExpr {

@@ -48,7 +48,7 @@ const int: Type = { kind: "name", name: "Int" };
 /** Thrown at an expression without a counterpart in Quint, and always caught in this file. */
 class Unprintable extends Error {}
 
-/** Returns a printer for the formulas that the miner builds. */
+/** Returns a printer for the formulas of conjectures. */
 export function quintPrinter(model: Model, quint: QuintSpec, { program }: Problem): SpecPrinter {
   const words = new Set(
     [...model.sources].flatMap(([file, text]) => (file.endsWith(".qnt") && text.match(/\w+/g)) || []),

@@ -13,7 +13,7 @@ import { isSubset, typeOf } from "../../proofs/integers/type-of.ts";
 import { sampledTypes, specPrinter } from "../../proofs/candidates/lemma-module.ts";
 import { proofModule } from "../../proofs/candidates/proof-module.ts";
 import { splitVariants } from "./split-variants.ts";
-import { unlessUnsupported } from "./work-share.ts";
+import { unlessUnsupported } from "../../proofs/candidates/unless-unsupported.ts";
 import { Probe } from "../../engines/shared/cross-check/index.ts";
 import { tuning } from "../../runtime/index.ts";
 

@@ -1,4 +1,4 @@
-import { isUnsupported } from "../../../encodings/tla/index.ts";
+import { unlessUnsupported } from "../../proofs/candidates/unless-unsupported.ts";
 import { abandonAfter, type Budget, workwatch } from "../../runtime/index.ts";
 
 /** So many work seconds from now on, for computations that cannot poll a budget. */
@@ -32,16 +32,5 @@ export class WorkShare {
     const result = mayRun ? abandonAfter(seconds, () => [unlessUnsupported(compute)]) : undefined;
     this.isSpent = result === undefined;
     return result?.[0];
-  }
-}
-
-/** Returns undefined if `run` throws `Unsupported`. That can happen because a bound variable is named after the text of
- *  its set, which may be unprintable. */
-export function unlessUnsupported<T>(run: () => T): T | undefined {
-  try {
-    return run();
-  } catch (error) {
-    if (isUnsupported(error)) return undefined;
-    throw error;
   }
 }

@@ -16,6 +16,7 @@ import { heapForHelper } from "../../runtime/memory.node.ts";
 import type { Request } from "./executors.ts";
 import { type Options, plainOptions } from "../task/options.ts";
 import { proverRequest, runProofPortfolio } from "./proof-portfolio.ts";
+import { shorterProof } from "./shorter-proof.ts";
 import { strategyOf } from "./strategies/prover.ts";
 import { type Row, strategies } from "./strategies.ts";
 import type { Subject } from "./strategy.ts";
@@ -35,11 +36,8 @@ export async function proveModel(
   const early = looksForErrors ? await errorFirst(task) : "none";
   if (early !== null && early !== "none") return early;
   const planned = await requestsOf(task, isForAll);
-  const report = await runProofPortfolio(
-    task,
-    early === null ? [...planned, errorsRequest(options)] : planned,
-    onKnown,
-  );
+  const first = await runProofPortfolio(task, early === null ? [...planned, errorsRequest(options)] : planned, onKnown);
+  const report = besideOthers === true ? first : await shorterProof(task, first, planned);
   if (options.besideOthers === true) return report; // `check` does not wait for other sizes
   if (task.run.advice === "none" && !isForAll) return report;
   const general = await mostGeneral(task, report, planned, isForAll);

@@ -44,8 +44,9 @@ export interface Row extends Pick<Allotment, "yieldsTo" | "isRelative"> {
   /** "infers": it finds the finite domains of the variables. "needs": it is useless if those are not found. */
   readonly domains?: "infers" | "needs";
   /** The source of its candidates: the model's invariants, all predicates that the spec states, templates that hold in
-   *  sampled states, or clauses over the state bits, which hardly ever hold for other sizes. */
-  readonly candidates?: "invariants" | "stated" | "mined" | "bits";
+   *  sampled states, lemmas that are derived from failures, or clauses over the state bits, which hardly ever hold for
+   *  other sizes. */
+  readonly candidates?: "invariants" | "stated" | "mined" | "derived" | "bits";
   /** It may replace a proof by one for any size. */
   readonly generalizes?: true;
   /** It shares nothing with the other provers, so it can take a further thread. */
@@ -144,12 +145,13 @@ export const strategies: Readonly<Table> = {
     wideIf: "isWide",
     candidates: "invariants",
   },
-  /** Quantified lemmas that exclude one counterexample to induction after another. It starts once the others have found
-   *  nearly all of their proofs. */
+  /** Quantified lemmas from the preconditions of counterexamples to induction. It starts once the others have found
+   *  their easy proofs. */
   lemmas: {
     load: prover(async (task) => (await import("../../proofs/provers/lemmas.ts")).proveByLemmas(task)),
     isRelative: true,
     wideIf: "hasWideQuorums",
+    candidates: "derived",
   },
   /** Clauses over the state bits that hold in sampled states. It starts once IC3 has found the easy proofs. */
   samples: {

@@ -3,8 +3,6 @@ import { checksOf } from "../../core/ir/checks-of.ts";
 import type { Expr, Problem } from "../../core/ir/ir.ts";
 import { portableText } from "../../core/ir/portable-text.ts";
 import { fromValueJson, toValueJson } from "../../core/value/value-json.ts";
-import { KeptTables, type TableSource } from "../lemmas/kept-tables.ts";
-import { tuning } from "../../runtime/index.ts";
 import type { StepStore } from "./step-store.ts";
 import { readsOnlyState } from "../../core/ir/effects.ts";
 
@@ -16,7 +14,7 @@ export interface KeptResults {
   readonly digest: (text: string) => string;
   readonly onResult: (key: string, text: string) => void;
   /** @internal An object, empty at first, in which a process that serves one run after another keeps more. */
-  readonly memory?: { steps?: StepStore; tables?: KeptTables };
+  readonly memory?: { steps?: StepStore };
 }
 
 /** The cache entry of one result, which is plain data and may contain TLA+ values. */
@@ -97,16 +95,6 @@ export class ResultCache {
   reachableEntry<T>(data: readonly unknown[], reads: readonly Expr[] = []): Entry<T> {
     const { init, next } = this.#problem;
     return init === null || next === null ? noEntry : this.entry(data, [init, next, ...reads]);
-  }
-
-  /** Returns the truth tables for a new miner; undefined if this process keeps none. */
-  tableSource(): TableSource | undefined {
-    const { program, init, next } = this.#problem;
-    const { memory, digest } = this.#kept ?? {};
-    if (memory === undefined || digest === undefined || tuning.lemmas.suggest.keepsTables !== 1) return undefined;
-    const states =
-      init === null || next === null || this.#context === null ? null : this.#keyOf([this.#context], [init, next]);
-    return states === null ? undefined : (memory.tables ??= new KeptTables()).sourceFor(program, states, digest);
   }
 
   #keyOf(data: readonly unknown[], reads: readonly Expr[]): string | null {

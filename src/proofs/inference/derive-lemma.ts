@@ -49,12 +49,8 @@ export async function deriveLemma(
   for await (const { literals: found, cost } of separator.separations(budget)) {
     if (++tried > maxSeparations) break;
     for (const literals of new Set([strongest(cube, found, isUnreached), found])) {
-      const lemma = bench.derived(separator.close(literals).formula, {
-        cost,
-        reach,
-        source: "precondition",
-        ...(action && { action }),
-      });
+      const about = { cost, reach, source: "precondition", ...(action && { action }) } as const;
+      const lemma = bench.derived(separator.forMostKinds(literals), about);
       if (lemma === null || !pool.isNew(lemma.key) || !holds(lemma.bad, at)) continue;
       const weaker = literals.map((dropped) => separator.close(literals.filter((other) => other !== dropped)).formula);
       const refuter = searchNear(sample, lemma.bad, weaker, reach);

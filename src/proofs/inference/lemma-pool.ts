@@ -14,8 +14,9 @@ export interface Lemma {
   readonly cost: number;
   /** The states in which it has to hold. */
   readonly reach: Reach;
-  /** "required": the proof must have it. "stated": the spec or the user has written it. */
-  readonly source: "required" | "stated" | "precondition" | "quorum";
+  /** "required": the proof must have it. "stated": the spec or the user has written it. "template": a linear
+   *  inequality, which may compare unrelated numbers. */
+  readonly source: "required" | "stated" | "template" | "precondition" | "quorum";
   /** The action from whose precondition it was derived. */
   readonly action?: string;
   readonly rule?: Rule;
@@ -41,9 +42,9 @@ export class LemmaPool {
     return lemma.source === "required" || this.#alive.get(lemma.key) === lemma;
   }
 
-  /** Whether a lemma with this key would be a new one. */
+  /** Whether a lemma with this key would be a new one. A template does not count, since it is the last resort. */
   isNew(key: string): boolean {
-    return !this.#alive.has(key) && !this.#rejected.has(key);
+    return (this.#alive.get(key)?.source ?? "template") === "template" && !this.#rejected.has(key);
   }
 
   /** Adds a lemma that holds in the sample. */
@@ -53,7 +54,7 @@ export class LemmaPool {
 
   /** Adds a lemma that is tested when it is first needed. */
   propose(lemma: Lemma): void {
-    if (!this.isNew(lemma.key)) return;
+    if (this.#alive.has(lemma.key)) return;
     this.add(lemma);
     this.#untested.add(lemma);
   }
@@ -82,8 +83,8 @@ export class LemmaPool {
   }
 
   /** Yields the lemmas that are false in a state, the cheapest first. */
-  *against(at: Frame): Generator<Lemma, void, void> {
-    for (const lemma of byCost([...this.#alive.values()].filter(({ bad }) => holds(bad, at))))
+  *against(at: Frame, isWanted: (lemma: Lemma) => boolean = () => true): Generator<Lemma, void, void> {
+    for (const lemma of byCost([...this.#alive.values()].filter((lemma) => isWanted(lemma) && holds(lemma.bad, at))))
       if (this.#isPlausible(lemma)) yield lemma;
   }
 

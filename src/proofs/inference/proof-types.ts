@@ -15,7 +15,7 @@ import type { Glossary } from "../integers/glossary.ts";
 import type { Row } from "../integers/scopes.ts";
 import { typeInvariant } from "../integers/type-invariant.ts";
 import { isOfVariant } from "../integers/type-of.ts";
-import type { Sort } from "../lemmas/sorts.ts";
+import type { Sort } from "../predicates/sorts.ts";
 import { cutSet } from "./sample/cut-integers.ts";
 import { Place } from "./sample/place.ts";
 import type { Workbench } from "./workbench.ts";
@@ -38,11 +38,16 @@ const isUnbounded = reaches((e) => e.kind === "builtin" && ["Nat", "Int", "Seq",
 export function statedTypes({ problem, stated, invariants }: ProofModule, bench: Workbench): ProofTypes | null {
   const { program } = problem;
   const conjuncts = distinctConjuncts(program, [...invariants, ...stated()]);
-  const proved = typesAmong(
-    program,
-    conjuncts.filter(plausibleIn(bench.sample.configured.problem)).map(({ expr }) => expr),
-    tuning.lemmas.maxLength,
-  );
+  const isRefuted = (type: Expr): boolean => {
+    const state = bench.sample.findCommon(bench.stated(type, "stated").bad, "configured");
+    return state !== undefined && bench.sample.configured.refutes(state.values, type);
+  };
+  const typesWithin = (exprs: readonly Expr[]): readonly Expr[] => {
+    const types = typesAmong(program, exprs, tuning.lemmas.maxLength);
+    const refuted = types.filter(isRefuted);
+    return refuted.length === 0 ? types : typesWithin(exprs.filter((e) => !refuted.includes(e)));
+  };
+  const proved = typesWithin(conjuncts.filter(plausibleIn(bench.sample.configured.problem)).map(({ expr }) => expr));
   if (untypedVariables(program, conjunction(proved)).length > 0) return null;
   const isFinite = !proved.some((type) => isUnbounded(program, type));
   return { proved, searched: cutAll(bench, proved), isFinite, isInferred: false };

@@ -148,10 +148,13 @@ export class Strengthening {
       if (await this.#isAdmitted(lemma)) found.push(lemma);
       else bench.pool.reject(lemma);
     };
-    for (const lemma of bench.pool.against(failure.at)) {
-      if (!offered.includes(lemma)) await accept(lemma);
-      if (found.length === offeredAtOnce) break;
-    }
+    const acceptKnown = async (areTemplates: boolean): Promise<void> => {
+      for (const lemma of bench.pool.against(failure.at, ({ source }) => (source === "template") === areTemplates)) {
+        if (!offered.includes(lemma)) await accept(lemma);
+        if (found.length === offeredAtOnce) break;
+      }
+    };
+    await acceptKnown(false);
     // a required goal gets lemmas for its own size if there are no others
     const mayNarrow = (goal === null || goal.source === "required") && bench.hasLargerInstance;
     for (const reach of new Set([goal?.reach ?? "all", ...(mayNarrow ? (["configured"] as const) : [])])) {
@@ -161,6 +164,7 @@ export class Strengthening {
         await accept(lemma);
       }
     }
+    if (found.length === 0) await acceptKnown(true);
     return found;
   }
 

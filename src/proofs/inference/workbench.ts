@@ -13,6 +13,8 @@ import { sampleOf } from "../../engines/shared/cross-check/index.ts";
 import { isWithin } from "../../engines/shared/cross-check/probe-walk.ts";
 import { Probe } from "../../engines/shared/cross-check/probe.ts";
 import { abandonAfter, tuning, workwatch } from "../../runtime/index.ts";
+import { unlessUnsupported } from "../candidates/unless-unsupported.ts";
+import type { ProofModule } from "../candidates/proof-module.ts";
 import type { Row } from "../integers/scopes.ts";
 import { type Lemma, LemmaPool } from "./lemma-pool.ts";
 import { canonicalKey } from "./logic/canonical-key.ts";
@@ -28,6 +30,7 @@ import { Survey } from "./sample/survey.ts";
 import { costs } from "./sources/cost.ts";
 import { type RecordRelation, recordRelations } from "./sources/predicate-instances.ts";
 import { quorumRules, violationOf } from "./sources/quorum-lemmas.ts";
+import { writtenCandidates } from "./sources/written-candidates.ts";
 import { guarded } from "./text/guards.ts";
 import { isWritable, Writer } from "./text/to-ir.ts";
 
@@ -43,6 +46,7 @@ export interface WorkbenchSettings {
 
 /** What the sources of lemmas share in one run: one growing sample, what it says about the spec, and one pool. */
 export class Workbench {
+  readonly module: ProofModule;
   readonly problem: Problem;
   readonly sample: Sample;
   readonly pool: LemmaPool;
@@ -59,10 +63,12 @@ export class Workbench {
   #required: readonly Lemma[] = [];
   #violation: { readonly lemma: Lemma; readonly state: State } | null = null;
 
-  constructor(problem: Problem, { samplingSeconds, seeds = [], allowsInfinite, canPrint }: WorkbenchSettings) {
+  constructor(module: ProofModule, { samplingSeconds, seeds = [], allowsInfinite, canPrint }: WorkbenchSettings) {
+    const { problem } = module;
     const { maxInteger } = tuning.inference;
     const configured = new Instance(problem, maxInteger);
     const larger = largerProblem(problem);
+    this.module = module;
     this.problem = problem;
     this.#canPrint = canPrint;
     this.sample = new Sample(configured);
@@ -107,10 +113,10 @@ export class Workbench {
     return abandonAfter(tuning.inference.translation, () => this.#translator.formula(e)) ?? null;
   }
 
-  /** Returns a predicate of the spec as a lemma. One that cannot be translated excludes no state that we know of. */
-  stated(expr: Expr, source: "required" | "stated", reach: Reach = "all", cost: number = costs.stated): Lemma {
+  /** Returns a predicate as a lemma. One that cannot be translated excludes no state that we know of. */
+  stated(expr: Expr, source: Lemma["source"], reach: Reach = "all", cost = 0): Lemma {
     const bad = not(this.formulaOf(expr) ?? constant(true));
-    return { bad, expr, key: canonicalKey(bad), cost: source === "required" ? 0 : cost, reach, source };
+    return { bad, expr, key: canonicalKey(bad), cost, reach, source };
   }
 
   /** Returns the lemma that excludes these states; null if it cannot be written. */
@@ -121,10 +127,15 @@ export class Workbench {
     return this.#canPrint(expr) ? { ...about, bad, expr, key: canonicalKey(bad) } : null;
   }
 
-  /** Proposes these predicates, and the lemmas of the forward source. */
-  propose(predicates: readonly { readonly expr: Expr; readonly cost?: number }[]): void {
-    for (const { expr, cost } of predicates)
-      if (!hasEffect(this.problem.program, expr)) this.pool.propose(this.stated(expr, "stated", "configured", cost));
+  /** Fills the pool from the sources that need no counterexample. `goals` are the predicates to be proved. */
+  propose(goals: readonly Expr[]): void {
+    const states = this.configuredStates(this.sample.spread);
+    const written = abandonAfter(tuning.inference.quorums, () =>
+      unlessUnsupported(() => writtenCandidates(this.module, goals, states, this.survey.namedSets())),
+    );
+    for (const { expr, cost, source } of written ?? [])
+      if (!hasEffect(this.problem.program, expr) && this.#canPrint(expr))
+        this.pool.propose(this.stated(expr, source, "configured", cost));
     const rules = abandonAfter(tuning.inference.quorums, () => quorumRules(this.next, this.sample, this.survey));
     for (const rule of rules ?? []) {
       const lemma = this.derived(violationOf(rule), { cost: costs.quorum, reach: "all", source: "quorum", rule });
@@ -165,6 +176,12 @@ export class Workbench {
     this.pool.refuteBy(added.filter(({ constants }) => this.#explorers.some(({ instance }) => instance === constants)));
   }
 
+  /** Adds reachable states that another search has found. */
+  admitRows(rows: readonly Row[]): void {
+    for (const values of rows) this.sample.add(stateOf(values, this.sample.configured, null));
+    this.admit();
+  }
+
   get hasLargerInstance(): boolean {
     return this.#explorers.length > 1;
   }
@@ -183,7 +200,8 @@ export class Workbench {
       if (sample.indexIn(states, lemma.bad, reach) < 0) continue;
       const state = states[sample.indexIn(states, lemma.bad, "configured")];
       if (state === undefined) this.dropLargerInstance();
-      else this.#violation ??= { lemma, state };
+      // the translation of a type may be stricter than the type
+      else if (sample.configured.refutes(state.values, lemma.expr)) this.#violation ??= { lemma, state };
     }
   }
 }

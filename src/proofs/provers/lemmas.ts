@@ -25,7 +25,6 @@ import { Strengthening, type Turn } from "../inference/strengthening.ts";
 import { conjunctsFor } from "../inference/text/conjuncts.ts";
 import { Workbench } from "../inference/workbench.ts";
 import type { Row } from "../integers/scopes.ts";
-import { statedCandidates } from "../integers/stated-candidates.ts";
 import { settledAtFirst } from "../settled-at-first.ts";
 import { engineOptions, type ProofResult, type ProofTask, type ProveOptions, silenced } from "../task.ts";
 
@@ -80,7 +79,7 @@ class LemmaProof {
     this.#steps = steps;
     const workSeconds = tuning.lemmas.seconds[hasQuorums(module) ? "withQuorums" : "without"];
     this.#budget = options.budget.child({ workSeconds, timeoutSeconds: null });
-    this.#bench = new Workbench(problem, {
+    this.#bench = new Workbench(module, {
       samplingSeconds: tuning.inference.sample.first,
       allowsInfinite: hasWideIntegers(problem),
       canPrint: (e) => isPrintable(problem.program, e),
@@ -88,10 +87,10 @@ class LemmaProof {
   }
 
   async run(): Promise<ProofResult | null> {
-    const [module, bench] = [this.#module, this.#bench];
+    const bench = this.#bench;
     if (bench.configuredStates().length === 0) return null;
     await checkpoint(this.#budget.signal);
-    bench.propose(statedCandidates(module.problem, module.stated()).map((expr) => ({ expr })));
+    bench.propose(checksOf(bench.problem, "required", "state").map(({ expr }) => expr));
     let reason = "no type invariant was found";
     for (const typesFor of this.#typeSources()) {
       const outliers: Row[] = [];
@@ -184,7 +183,9 @@ class LemmaProof {
   async #systemFor({ searched }: ProofTypes): Promise<TypedSystem | Ending | null> {
     const { problem } = this.#bench.sample.configured;
     const subject = { problem, constantInit: this.#module.constantInit };
-    const settings = { encoding: "bits", size: tuning.lemmas.maxLength, maxWork: tuning.lemmas.encoding } as const;
+    // without wide integers the encodings agree, and "mixed" shares the step of Houdini
+    const encoding = this.#bench.survey.allowsInfinite ? "bits" : "mixed";
+    const settings = { encoding, size: tuning.lemmas.maxLength, maxWork: tuning.lemmas.encoding } as const;
     try {
       return await this.#steps.systemFor(subject, searched, settings, this.#budget);
     } catch (error) {
@@ -201,7 +202,8 @@ class LemmaProof {
       conjunctsFor(module, this.#bench, [...proved, ...invariants], search.lemmas()),
     );
     const budget = this.#options.budget.child({ workSeconds: tuning.integerProofs.validation, timeoutSeconds: null });
-    const checked = await this.#options.recheck(certificate, { budget, encoding: isFinite ? "bits" : "integers" });
+    const method = isFinite ? { encoding: "bits" } : { triesAll: true };
+    const checked = await this.#options.recheck(certificate, { budget, ...method });
     if (!checked.proved) return { kind: "failed", reason: "the lemmas were proved only for small values" };
     return { ...reportOf(module.problem, certificate, checked, this.#seconds()), engine: "lemmas" };
   }

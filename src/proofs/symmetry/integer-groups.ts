@@ -4,7 +4,7 @@ import { groupBy } from "../../base/group-by.ts";
 import type { Expr, NamedExpr, Problem } from "../../core/ir/ir.ts";
 import { domainList, makeFunction, makeSet, rangeList, type Value } from "../../core/value/index.ts";
 import type { StateBit } from "../../../encodings/finite-domains/transition-system.ts";
-import { type Sort, Sorts } from "../lemmas/sorts.ts";
+import { type Sort, Sorts } from "../predicates/sorts.ts";
 import { withValues } from "../../../encodings/first-order/resize/with-values.ts";
 import { constantSets } from "../../engines/shared/symmetry/constant-sets.ts";
 import { type Image, keyOf } from "./rename.ts";

@@ -160,7 +160,7 @@ describe("the provers of a thread share a step", () => {
     };
     const model = modelOf(booking(), "INVARIANT Safe");
     const answer = await withTuning(tuned, () => prove(model, { strategies: ["houdini", "lemmas"], workers: 1 }));
-    expect(answer.details.certificate?.text).toContain("offered \\subseteq Slot");
+    expect(answer.details.certificate?.text).toContain("/\\ TypeOK");
     const [shared, ...validations] = stores();
     expect([answer.engine, shared.length > 1, new Set(shared).size]).toEqual(["lemmas", true, 1]);
     expect(validations.flat()).not.toContain(shared[0]);
@@ -299,7 +299,8 @@ describe("an unfinished run reports what it has proved", () => {
   });
 
   test("without an invariant, each strategy names its obstacle", async () => {
-    const next = "Next == (\\A a, b, c \\in s : a + b + c >= 0) /\\ \\E n \\in 0..20 : s' = s \\union {n}";
+    const next =
+      "Next == (\\A a, b, c, d, e \\in s : a + b + c + d >= e - 20) /\\ \\E n \\in 0..20 : s' = s \\union {n}";
     const lines = ["VARIABLE s", "Init == s = {}", next, "Inv == -1 \\notin s"];
     const answer = await withTuning({ "lemmas.encoding": 0.001 }, () =>
       prove(modelOf(lines, "INVARIANT Inv"), { strategies: ["houdini", "lemmas"], workers: 1 }),

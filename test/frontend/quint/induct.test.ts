@@ -12,20 +12,21 @@ const source = readFileSync(new URL("induct.qnt", import.meta.url), "utf8");
 async function run(main: string, candidate: readonly string[], text = source) {
   const spec = join(temporaryFolder({ "induct.qnt": text }), "induct.qnt");
   const answer = await induct(await readModel({ spec, main, invariants: candidate }), { candidate, workers: 1 });
-  const conjecture = answer.details.induction?.suggestions?.lemmas.at(0)?.text ?? "";
-  return { verdict: answer.verdict.kind, text: toText(answer, { color: false, width: 200 }), conjecture };
+  const conjectures = answer.details.induction?.suggestions?.lemmas ?? [];
+  return { verdict: answer.verdict.kind, text: toText(answer, { color: false, width: 200 }), conjectures };
 }
 
 describe.runIf(hasQuint)("induct on Quint", () => {
   test.each([
     ["gate", "alone", 'each str is in Set("blue", "red")'],
     ["desks", "distinct", 'desk.keys() == Set("a", "b")'],
-  ])("%s needs no types, and its first conjecture completes the proof", async (main, invariant, fact) => {
+  ])("%s needs no types, and its conjectures complete the proof", async (main, invariant, fact) => {
     const weak = await run(main, [invariant]);
     expect([weak.verdict, weak.text]).toEqual(["violated", expect.stringContaining(`\n  ${fact}\n`)]);
-    expect(weak.text).toContain(`\nval Lemma1 = ${weak.conjecture}\n`);
-    const pasted = source.replace(`val ${invariant} `, `val Lemma1 = ${weak.conjecture}\n  $&`);
-    expect((await run(main, [invariant, "Lemma1"], pasted)).verdict).toBe("proved");
+    const definitions = weak.text.match(/^val Lemma.*/gm) ?? [];
+    expect(definitions[0]).toContain(`val Lemma1 = ${weak.conjectures[0].text}`);
+    const pasted = source.replace(`val ${invariant} `, `${definitions.join("\n")}\n  $&`);
+    expect((await run(main, [invariant, ...weak.conjectures.map(({ name }) => name)], pasted)).verdict).toBe("proved");
   });
 
   test("a string that is also the name of a field gets a fact of its own", async () => {

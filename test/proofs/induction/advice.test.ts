@@ -88,7 +88,7 @@ test("a refuted encoding withdraws the obligations that hold, and no counterexam
 });
 
 test.each<[Partial<InductOptions>, titles: readonly string[]]>([
-  [{}, ["Early"]],
+  [{}, ["Early", "Inv /\\ Up => NotThree'"]],
   [{ focus: "NotThree" }, ["Inv /\\ Up => NotThree'"]],
   [{ focus: "NotThree", focusAction: "Down" }, ["Inv /\\ Down => NotThree'"]],
   [{ focusAction: "Down" }, ["Inv /\\ Down => NotThree'"]],

@@ -242,10 +242,10 @@ const gossip = [
 
 test("one conjecture covers all kinds of message", async () => {
   const { lemmas } = await inductOn(gossip, `CONSTANT ${nodes(2)}`);
-  expect(lemmas[0]).toBe("\\A m \\in msgs : epoch[m.from] >= m.e");
+  expect(lemmas[0]).toBe("\\A m \\in msgs : m.e <= epoch[m.from]");
 });
 
-test("the miner says that it has run out of work", async () => {
+test("the search for conjectures says that it has run out of work", async () => {
   const { text } = await withTuning({ "lemmas.suggest.seconds": 0.001 }, () =>
     inductOn(gossip, `CONSTANT ${nodes(2)}`),
   );

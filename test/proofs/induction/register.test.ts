@@ -71,16 +71,17 @@ Fresh == \A c \in Client : \E Q \in Majority : \A r \in Q :
 Kept == \E Q \in Majority : \A r \in Q : stored[r] >= finished
 `;
 
-test("the conjectures relate messages to the state of their client", async () => {
+test("each conjecture closes its failure, also behind a quorum and a maximum", async () => {
   const model = modelOfLines([register], "INIT Init NEXT Next CONSTANTS Replica = {r1} Client = {c1, c2}");
   const candidate = ["Types", "NeverStale", "Fresh", "Kept"];
-  const lemmasWith = async (more: readonly string[]): Promise<readonly string[] | undefined> => {
+  const roundWith = async (more: readonly string[]) => {
     const { details } = await induct(model, { candidate: [...candidate, ...more], workers: 1, maxSize: 1 });
-    return details.induction?.suggestions?.lemmas.map(({ text }) => text);
+    return details.induction?.suggestions?.lemmas ?? [];
   };
-  const first = "\\A m \\in msgs : op[m.client] >= m.op";
-  expect(await lemmasWith([])).toContain(first);
-  expect(await lemmasWith([first])).toContain(
-    '\\A m \\in msgs : m.type = "ack" /\\ op[m.client] = m.op => stored[m.replica] >= version[m.client]',
-  );
+  const first = await roundWith([]);
+  expect(first).toMatchObject([{ action: "Begin", suffices: "alone" }]);
+  const second = await roundWith(["\\A m \\in msgs : m.op <= op[m.client]"]);
+  expect(second).toMatchObject([
+    { action: "Finish", suffices: "alone", text: expect.stringContaining("\\in Majority") },
+  ]);
 });

@@ -1,5 +1,6 @@
 import { obligationsIn } from "../../../semantics/verdict/coverage.ts";
 import { unanswered } from "../../../semantics/verdict/evidence.ts";
+import { infinityAsLimit } from "../../../semantics/verdict/limit-verdict.ts";
 import type { StepProgress } from "../../../semantics/verdict/report.ts";
 import type { Templates } from "../../../proofs/candidates/invariant-search.ts";
 import { hasWideIntegers } from "../../../proofs/has-wide-integers.ts";
@@ -37,6 +38,8 @@ export function strategyOf(prover: Prover, pipeline = new Pipeline()): Strategy 
       },
     };
     const result = await prover({ model, problem, options, run, listeners, pipeline, steps: pipeline.steps });
+    // an invariant over Nat ends most provers in the initial state, but must not end the others
+    if (result !== null && result.depth <= 0) return infinityAsLimit(result);
     const limit = run.budget.spent();
     return result ?? (limit === null ? failure : unanswered(limit, "the proof was not finished"));
   };

@@ -42,10 +42,10 @@ export function conjectureLines({ suggestions, obligations, first }: Induction, 
     : "The solver has found none of them sufficient.";
   return [
     "",
-    `Conjectures, true in ${states} but not proved. Add one to the spec, and its name to --inv:`,
+    `Conjectures, true in ${states} but not proved. ${together > 0 ? "Add them to the spec, and their names" : "Add one to the spec, and its name"} to --inv:`,
     ...lemmas.flatMap((lemma, i) => [
       ...(comments[i] === comments[i - 1] ? [] : ["", `${syntax.comment} ${comments[i]}`]),
-      textOf(lemma, syntax),
+      `${textOf(lemma, syntax)}${lemma.action === undefined || together === 0 ? "" : `  ${syntax.comment} from ${lemma.action}`}`,
     ]),
     ...(hasSufficient ? [] : ["", ranking]),
     ...(isCutShort ? ["The search for further conjectures ran out of work."] : []),

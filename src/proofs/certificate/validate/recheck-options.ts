@@ -10,6 +10,8 @@ export interface RecheckOptions extends Pick<CheckOptions, "crossCheck"> {
   readonly isLemma?: boolean;
   /** With `isLemma`: the names of the checks that it must imply nevertheless. */
   readonly implies?: readonly string[];
+  /** Give each first-order obligation the attempts of `induct`, which quorum arguments need. Absent: a few short ones. */
+  readonly triesAll?: boolean;
   /** Receives the obligations that are decided so far. */
   readonly onDecided?: (obligations: readonly Obligation[]) => void;
   readonly budget: Budget;

@@ -74,6 +74,8 @@ function byComponents(built: Node, other: Node): Node | null {
   }
   if (built.op === "append" || built.op === "slice") return equalSequences(built, other);
   const isEmptySet = fewElements(built)?.length === 0;
+  // `votes[n] = {m}` reads better than its two inclusions
+  if (built.op === "set" && !setConstructors.has(other.op) && other.op !== "constant") return null;
   return setConstructors.has(built.op) || isEmptySet ? and(subset(built, other), subset(other, built)) : null;
 }
 

@@ -8,6 +8,7 @@ import type { Argument, Binding, BoundVariable, Definition, Expr, LocalId, Progr
 import { mentionsPrime } from "../../../core/ir/mentions-prime.ts";
 import { reaches } from "../../../core/ir/reaches.ts";
 import { levelOf } from "../../../frontend/lower/levels.ts";
+import { spend, ticks } from "../../../runtime/index.ts";
 import { builtinNode } from "./builtins.ts";
 import { and, asFormula, cases, conditional, not, or } from "./connectives.ts";
 import { isSet } from "./evaluate.ts";
@@ -72,10 +73,20 @@ export class Translator {
   });
 
   #read(e: Expr, scope: Scope): Node {
-    const found = this.constant(e) ?? orNull(() => this.#structure(e, scope)) ?? this.#opaque(e, scope);
+    const found = this.#readIn(scope)(e);
     if (found === null) throw new Untranslatable();
     return found;
   }
+
+  /** An expression without a node of its own reads its parts again, so each result is kept. */
+  readonly #readIn = remember(
+    (scope: Scope) =>
+      remember((e: Expr): Node | null => {
+        spend(ticks.symbolicExpr);
+        return this.constant(e) ?? orNull(() => this.#structure(e, scope)) ?? orNull(() => this.#opaque(e, scope));
+      }),
+    new WeakMap<Scope, (e: Expr) => Node | null>(),
+  );
 
   #opaque(e: Expr, scope: Scope, guard: Node = constant(true)): Node | null {
     const found = abstracted(this.#program, e);
@@ -186,8 +197,15 @@ export class Translator {
         return e.self === null && e.bindings.length === 1
           ? nested(e.bindings, e.body, scope, (x, set, body) => binder("function", x, set, body))
           : null;
-      case "choose":
-        return e.set && this.#opaque(e, scope, nested([{ variable: e.variable, set: e.set }], e.body, scope, exists));
+      case "choose": {
+        if (e.set === null) return null;
+        const set = this.#read(e.set, scope);
+        if (set.op !== "set" || set.parts.length !== 2)
+          return this.#opaque(e, scope, nested([{ variable: e.variable, set: e.set }], e.body, scope, exists));
+        // as in `Max({a, b})`, where the choice is unique
+        const [a, b] = set.parts;
+        return conditional(asFormula(this.#read(e.body, this.#bind(e.variable, a, scope))), a, b);
+      }
       default:
         return null;
     }
@@ -227,7 +245,7 @@ export class Translator {
       return build({ op: "call", predicate, isNegated: false }, values);
     const body = this.#operator(definition, new Map())(args);
     // `Max(S)` and `Quorums(S)` read better than their bodies, and are as opaque
-    const keepsName = definition.level === 0 && !isFormula(body) && this.#hasOwnOpaque(definition);
+    const keepsName = definition.level === 0 && !isFormula(body) && hasOpaque(body) && this.#hasOwnOpaque(definition);
     return keepsName ? this.#opaque(e, scope, body.op === "opaque" ? body.parts.at(-1) : undefined) : body;
   }
 
@@ -247,9 +265,11 @@ export class Translator {
 
   #hasOwnOpaque(definition: Definition): boolean {
     const template = this.#template(definition);
-    return template === null || contains(template.body, ({ op }) => op === "opaque");
+    return template === null || hasOpaque(template.body);
   }
 }
+
+const hasOpaque = (n: Node): boolean => contains(n, ({ op }) => op === "opaque");
 
 function orNull(translate: () => Node | null): Node | null {
   try {

@@ -7,7 +7,8 @@ import { makeSet } from "../../../core/value/index.ts";
 import { and, not, or } from "./connectives.ts";
 import { elementsOf } from "./evaluate.ts";
 import { all, atMost, member } from "./formulas.ts";
-import { constant, literalOf, type Node, plain, use, Variable } from "./node.ts";
+import { boundBy, constant, constantOf, literalOf, type Node, plain, use, Variable } from "./node.ts";
+import { substitute } from "./rewrite.ts";
 import { apply, domain } from "./terms.ts";
 
 const typeOperators: readonly string[] = ["Nat", "Int", "Seq", "SUBSET", "->"];
@@ -46,9 +47,15 @@ function inType(program: Program, term: Node, written: Expr, read: Read): Node {
     const fields = constant(makeSet(type.fields.map(({ name }) => name)));
     return and(...(hasTag || term.op === "record" ? [] : [plain("=", plain("domain", term), fields)]), ...tests);
   }
-  if (type.kind === "filter") return within(term, type.binding.set);
-  // the image of a type has no formula of this kind, so a step that leaves it goes unexplained
-  if (type.kind !== "builtin") return type.kind === "map" ? constant(true) : member(term, read(written));
+  if (type.kind === "filter" || type.kind === "map") {
+    const set = read(written);
+    if (constantOf(set) !== undefined) return member(term, set);
+    // the image of a large type has no formula of this kind, so a step that leaves it goes unexplained
+    if (type.kind === "map") return constant(true);
+    const x = boundBy(set);
+    return and(within(term, type.binding.set), x === undefined ? constant(true) : substitute(set.parts[1], x, term));
+  }
+  if (type.kind !== "builtin") return member(term, read(written));
   const [a, b] = exprsAmong(type.arguments);
   switch (type.operator) {
     case "Nat":

@@ -11,7 +11,7 @@ import { spend, ticks, tuning } from "../../../runtime/index.ts";
 import { EvaluationError, type Successor } from "../../../semantics/evaluator/index.ts";
 import type { Constants, Opaque } from "../logic/node.ts";
 import { maxParameters } from "../logic/opaque.ts";
-import { cutProblem, cutSet } from "./cut-integers.ts";
+import { cutChoices, cutProblem, cutSet } from "./cut-integers.ts";
 
 type Row = readonly Value[];
 
@@ -69,6 +69,12 @@ export class Instance implements Constants {
     const { next } = this.problem;
     const found = next && this.#steps.attempt(next, () => this.#steps.levelled.evaluator.successors(next, state));
     return found == null || found instanceof EvaluationError ? [] : found;
+  }
+
+  /** Whether the explicit evaluator finds a predicate false or undefined in the state. */
+  refutes(state: Row, predicate: Expr): boolean {
+    const expr = cutChoices(this.problem.program, predicate, this.maxInteger);
+    return (this.#steps.truth({ name: "a predicate", expr, span: expr.span }, 1, state) ?? true) !== true;
   }
 
   named(expr: Expr): Value | undefined {

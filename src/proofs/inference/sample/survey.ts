@@ -1,9 +1,9 @@
 import { remember } from "../../../base/remember.ts";
 import { call, literal, variable } from "../../../core/ir/build.ts";
-import type { Problem } from "../../../core/ir/ir.ts";
+import type { Expr, Problem } from "../../../core/ir/ir.ts";
 import { isElement, makeSet, type Value } from "../../../core/value/index.ts";
 import { tuning } from "../../../runtime/index.ts";
-import { type Sort, Sorts } from "../../lemmas/sorts.ts";
+import { type Sort, Sorts } from "../../predicates/sorts.ts";
 import { elementsOf, isScalar, isSet } from "../logic/evaluate.ts";
 import {
   boundBy,
@@ -124,6 +124,12 @@ export class Survey {
     const [min, max] = [Math.min(...numbers), Math.max(...numbers)];
     if (this.allowsInfinite || values.length < 2 || max - min > tuning.inference.maxRange) return null;
     return numbers.length === 0 ? constant(makeSet([...values, value])) : interval(min, max);
+  }
+
+  /** Returns the finite constant sets of scalars that have a name. */
+  namedSets(): readonly Expr[] {
+    const finite = this.#sets.filter((set) => !this.#isInfinite(set));
+    return finite.flatMap(({ head }) => (head.op === "named" && head.expr.kind === "apply" ? [head.expr] : []));
   }
 
   /** Whether the spec uses the elements of a set of integers with several sorts, such as terms and indices. */

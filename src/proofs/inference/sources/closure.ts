@@ -1,7 +1,19 @@
 import { and } from "../logic/connectives.ts";
 import { isSet, lookUp } from "../logic/evaluate.ts";
 import { atMost, equal } from "../logic/formulas.ts";
-import { binder, constant, isBinder, type Node, same, use, type Variable, variableOf, walk } from "../logic/node.ts";
+import {
+  binder,
+  constant,
+  constantOf,
+  isBinder,
+  type Node,
+  plain,
+  same,
+  use,
+  type Variable,
+  variableOf,
+  walk,
+} from "../logic/node.ts";
 import { apply, domain, length } from "../logic/terms.ts";
 import type { Cube } from "./cube.ts";
 
@@ -29,16 +41,26 @@ export function closureOf(cube: Cube, tags: ReadonlyMap<Variable, Node>, literal
     const range = cube.variables.get(x);
     if (range === undefined || sets.has(x)) return;
     const sequence = range.isIndex ? indexedBy(x, literals) : undefined;
-    const set = sequence === undefined ? range.set : domain(sequence);
+    const set = sequence === undefined ? (narrowedBy(x, range.set, literals) ?? range.set) : domain(sequence);
     sets.set(x, set);
     set.free.forEach(need);
   };
   for (const literal of literals) literal.free.forEach(need);
   const variables = [...sets.keys()].sort((a, b) => a.id - b.id);
   // the tag and the range of a variable say these anyway
-  const bounds = [...sets].flatMap(([x, { op, parts }]) => (op === "domain" ? [atMost(use(x), length(parts[0]))] : []));
+  const bounds = [...sets].map(([x, set]) =>
+    set.op === "domain" ? atMost(use(x), length(set.parts[0])) : plain("in", use(x), set),
+  );
   const needed = literals.filter((literal) => ![...tags.values(), ...bounds].some((said) => same(said, literal)));
   return { formula: nested(variables, needed, sets, tags), variables };
+}
+
+/** `\E n \in Node : n \in leaders /\ P` is `\E n \in leaders : P`. */
+function narrowedBy(x: Variable, range: Node, literals: readonly Node[]): Node | undefined {
+  const membership = literals.find(
+    ({ op, parts }) => op === "in" && variableOf(parts[0]) === x && parts[1].op === "state",
+  );
+  return constantOf(range) === undefined ? undefined : membership?.parts[1];
 }
 
 /** Returns the first sequence that the variable indexes unconditionally. */

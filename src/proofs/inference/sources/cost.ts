@@ -12,11 +12,18 @@ export const costs = {
   guess: 1,
   /** The surcharge for an \A over messages that mentions a quorum. */
   mixedQuantifier: 3,
+  /** The surcharge for a fact about the member that completes a quorum. Such a lemma counts members, so it holds only
+   *  for quorums of one size. */
+  lastMember: 1.5,
   /** Each variable of a lemma, and the existence of a message of some kind. */
   variable: 0.45,
   tag: 0.5,
-  /** A predicate that the spec's author wrote, and a lemma of the forward source. */
+  /** Whole lemmas: a predicate that the spec's author wrote, the same for all its arguments, a counter that tracks a
+   *  quantity, a linear inequality, and a lemma of the forward source. */
   stated: 0.5,
+  statedForAll: 0.9,
+  tracking: 1.2,
+  template: 2.6,
   quorum: 2.8,
   max: 18,
 } as const;

@@ -7,7 +7,7 @@
 import { conjunctsOf, or } from "../logic/connectives.ts";
 import { holds, isIn, isScalar } from "../logic/evaluate.ts";
 import { all } from "../logic/formulas.ts";
-import { boundBy, type Frame, type Node, node, use, variableOf } from "../logic/node.ts";
+import { boundBy, type Frame, type Node, node, use, type Variable, variableOf } from "../logic/node.ts";
 import { primed, unprimed } from "../logic/primed.ts";
 import { expanded, substitute, withParts } from "../logic/rewrite.ts";
 import type { Survey } from "../sample/survey.ts";
@@ -57,10 +57,15 @@ export function preconditionOf(
   addComparisons(cube);
   addRelations(cube, relations);
   if (completed.length === 0) return cube;
-  for (const universal of completed) accelerate(cube, cube.updated(universal));
+  const members = completed.flatMap((universal) => accelerate(cube, cube.updated(universal)));
   const { size } = cube.variables;
   flatten(cube);
   if (cube.variables.size > size) addComparisons(cube);
+  for (const { formula, cost, origin } of cube.literals) {
+    if (!formula.free.some((x) => members.includes(x))) continue;
+    cube.remove(formula);
+    cube.add(formula, cost + costs.lastMember, origin);
+  }
   return cube;
 }
 
@@ -99,11 +104,12 @@ const maxFactCost = 2.5;
 /**
  * If the step makes `\A q \in Q : P(q)` true by making P true of n, further steps may do so for other members. So each
  * fact G(n) gives the literal `\A q \in Q : P(q) \/ G(q)`. From "a quorum has voted", this makes "a quorum has voted or
- * can still vote", and the search need not unroll the quorum member by member.
+ * can still vote", and the search need not unroll the quorum member by member. Returns each such n, if Q is a
+ * variable of the cube.
  */
-function accelerate(cube: Cube, universal: Node): void {
+function accelerate(cube: Cube, universal: Node): readonly Variable[] {
   const q = universal.op === "all" ? boundBy(universal) : undefined;
-  if (q === undefined) return;
+  if (q === undefined) return [];
   const [set, body] = universal.parts;
   const exceptions = [...cube.variables.keys()].filter(
     (n) => isScalar(n.value) && isIn(n.value, cube.valueOf(set)) && !holds(substitute(body, q, use(n)), cube.at),
@@ -118,4 +124,5 @@ function accelerate(cube: Cube, universal: Node): void {
       if (weaker.op === "all") cube.add(weaker, costs.universal + surchargeOf(universal) + factCost / 2, "guess");
     }
   }
+  return variableOf(set) === undefined ? [] : exceptions;
 }

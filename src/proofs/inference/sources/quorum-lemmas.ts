@@ -112,7 +112,10 @@ function effectsIn(cube: Cube, { subject, value: written }: Effect, after: Frame
     case "union":
       return value.parts
         .flatMap(({ op, parts }) => (op === "set" ? parts.map((part) => cube.resolved(part)) : []))
-        .map((added) => ({ subject: cube.declare("m", subject, cube.valueOf(added) ?? 0), value: added }));
+        .map((added) => ({
+          subject: cube.declare(added.op === "record" ? "m" : "x", subject, cube.valueOf(added) ?? 0),
+          value: added,
+        }));
     default:
       return isScalar(stored) || value.op === "record" ? [{ subject, value }] : [];
   }

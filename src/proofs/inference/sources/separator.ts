@@ -1,6 +1,7 @@
 import { type Budget, checkpoint, every, spend, ticks, tuning } from "../../../runtime/index.ts";
-import { elementsOf, holds, valueOf } from "../logic/evaluate.ts";
-import { type Node, same, type Variable } from "../logic/node.ts";
+import { elementsOf, holds, lookUp, valueOf } from "../logic/evaluate.ts";
+import { constantOf, contains, type Node, same, use, type Variable, variableOf } from "../logic/node.ts";
+import { withoutCalls } from "../logic/rewrite.ts";
 import type { Reach, Sample, State } from "../sample/sample.ts";
 import { type Closure, closureOf, tagsOf } from "./closure.ts";
 import { costs } from "./cost.ts";
@@ -57,6 +58,24 @@ export class Separator {
   /** Returns the formula that some values of the variables satisfy these literals. */
   close(literals: readonly Node[]): Closure {
     return closureOf(this.#cube, this.#tags, literals);
+  }
+
+  /** Like `close`, but without the tag of each message whose kind does not matter in the sample, and whose other kinds
+   *  have the fields that the literals read. */
+  forMostKinds(literals: readonly Node[]): Node {
+    const tags = new Map(this.#tags);
+    for (const [x, tag] of this.#tags) {
+      const place = this.#cube.placeOf(use(x));
+      const isMissing = ({ op, parts: [record, key] }: Node): boolean =>
+        op === "apply" &&
+        variableOf(record) === x &&
+        place?.values.some((value) => lookUp(value, constantOf(key)) === undefined) === true;
+      const isNeeded = literals.some((literal) => same(literal, tag) || contains(withoutCalls(literal), isMissing));
+      tags.delete(x);
+      if (isNeeded || this.#sample.find(closureOf(this.#cube, tags, literals).formula, this.#reach) !== undefined)
+        tags.set(x, tag);
+    }
+    return closureOf(this.#cube, tags, literals).formula;
   }
 
   /** Yields separations in about the order of their cost. */

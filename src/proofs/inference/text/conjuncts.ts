@@ -15,7 +15,7 @@ export function conjunctsFor(
 ): readonly Expr[] {
   const partsOf = (expr: Expr): readonly Expr[] =>
     distinctConjuncts(problem.program, [{ name: "", expr, span: expr.span }]).map((part) => part.expr);
-  const isWritten = ({ source }: Lemma): boolean => source === "required" || source === "stated";
+  const isWritten = ({ source }: Lemma): boolean => source !== "precondition" && source !== "quorum";
   const parts = new Set([...given, ...lemmas.filter(isWritten).map(({ expr }) => expr)].flatMap(partsOf));
   const names = [...invariants, ...stated()]
     .map(({ expr }) => ({ expr, own: partsOf(expr) }))

@@ -68,10 +68,10 @@ const seats = [
 
 test.each([
   // Columns: the missing lemma, the spec, and the form of the first suggestion.
-  ["a bound on the elements of a set", finiteTickets, /\\A \w \\in sent : issued >= \w/],
+  ["a bound on the elements of a set", finiteTickets, /== \\A n \\in sent : n <= issued$/],
   ["a counter for a bounded quantity", seats, /Cardinality\(.*\) (=|<=|\\leq) taken/],
-  ["a quorum", election, /\\E \w \\in Majority : \\A/],
-  ["a message that must have been sent", echo, /\\E \w \\in msgs : .*"ask"/],
+  ["a quorum", election, /\\E Q \\in Majority : \\A m \\in Q : vote\[m\] = \{x\}$/],
+  ["a message that must have been sent", echo, /\\E m2 \\in msgs : m2.type = "ask"/],
   ["the spec's own predicate", [...finiteTickets, "Sent == \\A n \\in sent : n <= issued"], /== Sent$/],
 ])("pasting the first suggestion finishes a proof that lacks %s", async (_, lines, form) => {
   const [lemma] = lemmasOf(await runInduct(lines, ["TypeOK", "Safe"]));
@@ -91,31 +91,41 @@ const ballots = [
   "Safe == learned \\subseteq proposed",
 ];
 
-test("a suggestion about the variables that the counterexample reads comes first", async () => {
-  // because of Late, every counterexample violates Started too
+test("the suggestions for a failure with several cases finish the proof together", async () => {
   const lines = [
-    ...ballots,
-    "Started == accepted # {} => last # 0",
-    "Late == last # 0 => accepted \\subseteq proposed",
+    "VARIABLES pc, free",
+    'Init == pc = [p \\in Node |-> "idle"] /\\ free = TRUE',
+    'Take(p) == pc[p] = "idle" /\\ free /\\ free\' = FALSE /\\ pc\' = [pc EXCEPT ![p] = "ready"]',
+    'Enter(p) == pc[p] = "ready" /\\ pc\' = [pc EXCEPT ![p] = "inside"] /\\ UNCHANGED free',
+    'Leave(p) == pc[p] = "inside" /\\ free\' = TRUE /\\ pc\' = [pc EXCEPT ![p] = "idle"]',
+    "Next == \\E p \\in Node : Take(p) \\/ Enter(p) \\/ Leave(p)",
+    'TypeOK == pc \\in [Node -> {"idle", "ready", "inside"}] /\\ free \\in BOOLEAN',
+    'Safe == \\A p, q \\in Node : pc[p] = "inside" /\\ pc[q] = "inside" => p = q',
   ];
-  const [first] = lemmasOf(await runInduct(lines, ["TypeOK", "Safe", "Late"]));
-  expect(first).toMatch(/^Lemma1 == \\A \w \\in accepted : \w \\in proposed$/);
+  const answer = await runInduct(lines, ["TypeOK", "Safe"]);
+  const { lemmas = [] } = answer.details.induction?.suggestions ?? {};
+  expect(lemmas.length).toBeGreaterThan(1);
+  expect([lemmas[0].action, new Set(lemmas.map(({ suffices }) => suffices))]).toEqual(["Enter", new Set(["together"])]);
+  const candidate = ["TypeOK", "Safe", ...lemmas.map(({ name }) => name)];
+  expect((await runInduct([...lines, ...lemmasOf(answer)], candidate)).verdict.kind).toBe("proved");
+  // none repeats another
+  for (const { name } of lemmas) {
+    const others = candidate.filter((other) => other !== name);
+    expect((await runInduct([...lines, ...lemmasOf(answer)], others)).verdict.kind).toBe("violated");
+  }
 });
 
-test("a predicate that excludes the counterexamples of all failures is suggested, even without a ranking", async () => {
+test("a predicate of the spec is suggested for all its arguments, even without a ranking", async () => {
   const lines = [
-    "VARIABLES a, b, x, y",
-    "Init == a \\in [Node -> {0, 2}] /\\ b \\in [Node -> {0, 2}] /\\ x = FALSE /\\ y = FALSE",
-    "SetX == \\E p \\in Node : a[p] = 1 /\\ x' = TRUE /\\ UNCHANGED <<a, b, y>>",
-    "SetY == \\E p \\in Node : b[p] = 1 /\\ (\\A q \\in Node : a[q] = 0) /\\ y' = TRUE /\\ UNCHANGED <<a, b, x>>",
-    "Next == SetX \\/ SetY",
-    "TypeOK == a \\in [Node -> 0..2] /\\ b \\in [Node -> 0..2] /\\ x \\in BOOLEAN /\\ y \\in BOOLEAN",
-    "Even(p) == a[p] % 2 = 0 /\\ b[p] % 2 = 0",
-    "Safe == ~x /\\ ~y",
+    "VARIABLES a, x",
+    "Init == a \\in [Node -> {0, 2}] /\\ x = FALSE",
+    "Next == \\E p \\in Node : a[p] = 1 /\\ x' = TRUE /\\ UNCHANGED a",
+    "TypeOK == a \\in [Node -> 0..2] /\\ x \\in BOOLEAN",
+    "Even(p) == a[p] % 2 = 0",
+    "Safe == ~x",
   ];
-  const unranked = { "lemmas.suggest.sufficient": 0, "lemmas.suggest.count": 1 };
-  const answer = await withTuning(unranked, () => runInduct(lines, ["TypeOK", "Safe"]));
-  expect(lemmasOf(answer)).toEqual(["Lemma1 == \\A n \\in Node : Even(n)", "Lemma2 == \\A n \\in Node : a[n] # 1"]);
+  const answer = await withTuning({ "lemmas.suggest.sufficient": 0 }, () => runInduct(lines, ["TypeOK", "Safe"]));
+  expect(lemmasOf(answer)).toEqual(["Lemma1 == \\A n \\in Node : Even(n)"]);
 });
 
 test("a special case of a suggestion is not suggested too", async () => {
@@ -191,15 +201,12 @@ test("a kept suggestion follows the edits of the spec", async () => {
   expect((await run([...finiteTickets, taken, renamed], ["TypeOK", "Safe", "Lemma1"])).verdict.kind).toBe("proved");
 });
 
-test("a lemma that has been refuted is not suggested, in that run or a later one", async () => {
+test("a conjecture that holds in the sample, but that a search refutes, is not suggested", async () => {
   const run = session();
-  const offersRare = async (safety: readonly string[]): Promise<boolean> => {
-    const answer = await run(lottery, ["TypeOK", "Unpaid"], safety);
-    return lemmasOf(answer).some((lemma) => /== (Rare|~won)$/.test(lemma));
-  };
-  expect(await offersRare([])).toBe(true);
-  expect(await offersRare(["Rare"])).toBe(false); // this run tests Rare, and refutes it
-  expect(await offersRare([])).toBe(false);
+  for (const safety of [[], ["Rare"], []]) {
+    const lemmas = lemmasOf(await run(lottery, ["TypeOK", "Unpaid"], safety));
+    expect(lemmas).toEqual([expect.stringMatching(/^Lemma1 == .*won.*ticket|ticket.*won/)]);
+  }
 });
 
 test("a predicate with an effect is not a candidate", async () => {

@@ -1,7 +1,7 @@
-import { call } from "../../core/ir/build.ts";
-import { freeLocals } from "../../core/ir/free-locals.ts";
-import type { Expr, Program } from "../../core/ir/ir.ts";
-import { mentionedVariables } from "../../core/ir/mentioned-variables.ts";
+import { call } from "../../../core/ir/build.ts";
+import { freeLocals } from "../../../core/ir/free-locals.ts";
+import type { Expr, Program } from "../../../core/ir/ir.ts";
+import { mentionedVariables } from "../../../core/ir/mentioned-variables.ts";
 
 const orders: readonly string[] = ["<", ">", "\\leq", "\\geq"];
 const maxQuantities = 8;

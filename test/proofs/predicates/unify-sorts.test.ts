@@ -1,6 +1,6 @@
-// Sort inference of the lemma miner.
+// Sort inference.
 import { expect, test } from "vitest";
-import { Sort } from "../../../src/proofs/lemmas/sorts.ts";
+import { Sort } from "../../../src/proofs/predicates/sorts.ts";
 
 test("a sort that contains itself can be unified with a new one", () => {
   const cyclic = new Sort();

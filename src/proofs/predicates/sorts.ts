@@ -1,4 +1,4 @@
-// Sort inference for the lemma miner. Election terms and log indices are both integers, but a spec never compares one
+// Sort inference for lemmas. Election terms and log indices are both integers, but a spec never compares one
 // with the other, so lemmas should not either. Values get the same sort if the spec relates them.
 import { children } from "../../core/ir/children.ts";
 import { freeLocals } from "../../core/ir/free-locals.ts";

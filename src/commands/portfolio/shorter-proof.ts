@@ -1,0 +1,39 @@
+// A proof by clauses over the state bits explains nothing, and holds for one size. Lemmas may replace it.
+import { proofIn } from "../../semantics/verdict/evidence.ts";
+import { isCounterexample } from "../../semantics/verdict/verdict.ts";
+import type { ProofResult } from "../../proofs/task.ts";
+import { tuning } from "../../runtime/index.ts";
+import type { Request } from "./executors.ts";
+import { runProofPortfolio } from "./proof-portfolio.ts";
+import type { Subject } from "./strategy.ts";
+
+/**
+ * If the proof has a long certificate, gives the prover of lemmas a bounded turn, and returns its proof if that is
+ * shorter. Otherwise it returns the report. Precondition: the caller has announced the verdict.
+ */
+export async function shorterProof(
+  task: Subject,
+  report: ProofResult,
+  planned: readonly Request[],
+): Promise<ProofResult> {
+  const { run } = task;
+  const { characters, seconds } = tuning.prove.shortening;
+  const length = lengthOf(report);
+  const requests = planned.filter(({ candidates }) => candidates === "derived");
+  // a certificate that is the user's own invariant, or holds for any size, is worth its length
+  const isKept = report.engine === "lemmas" || report.engine === "induction" || proofIn(report)?.anySize !== undefined;
+  const isWanted = (run.advice ?? "full") === "full" && run.budget.spent() === null;
+  if (length === null || length <= characters || isKept || !isWanted || requests.length === 0) return report;
+  run.reporter.note("Proved. Looking for an invariant that is easier to read.");
+  const budget = run.budget.child({ workSeconds: seconds });
+  const alone = requests.map((request) => ({ ...request, delay: 0 }));
+  const found = await runProofPortfolio({ ...task, run: { ...run, budget } }, alone);
+  // a replayed counterexample contradicts the proof, and must not be lost
+  if (found.findings.some(isCounterexample)) return found;
+  if ((lengthOf(found) ?? Infinity) >= length) return report;
+  return { ...found, warnings: report.warnings, details: { ...found.details, untaken: report.details.untaken } };
+}
+
+/** Returns the characters of the certificate; null unless the report is a proof. */
+const lengthOf = (report: ProofResult): number | null =>
+  proofIn(report) === undefined ? null : (report.details.certificate?.text.length ?? null);

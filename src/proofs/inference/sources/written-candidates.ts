@@ -1,0 +1,67 @@
+// The sources that need no counterexample: the spec's own predicates, and templates for integers.
+import { spread } from "../../../base/spread.ts";
+import { noSpan as span } from "../../../base/span.ts";
+import { bind, local } from "../../../core/ir/build.ts";
+import type { BoundVariable, Definition, Expr } from "../../../core/ir/ir.ts";
+import { nonBooleanKind } from "../../../frontend/config/non-boolean.ts";
+import { sampledTypes } from "../../candidates/lemma-module.ts";
+import type { ProofModule } from "../../candidates/proof-module.ts";
+import { factsIn } from "../../induction/implied-type.ts";
+import { mineCandidates } from "../../integers/mine-candidates.ts";
+import { isNumeric, type Row } from "../../integers/scopes.ts";
+import { statedCandidates } from "../../integers/stated-candidates.ts";
+import type { Lemma } from "../lemma-pool.ts";
+import { boundedQuantities } from "./bounded-quantities.ts";
+import { costs } from "./cost.ts";
+
+export type WrittenCandidate = Pick<Lemma, "expr" | "cost" | "source">;
+
+/** The states from which templates are filled, and the most candidates of each kind. */
+const minedStates = 120;
+const maxTemplates = 200;
+const maxQuantified = 60;
+
+/** Returns candidates for the invariant that consists of `goals`. `sets` are the named constant sets. */
+export function writtenCandidates(
+  module: ProofModule,
+  goals: readonly Expr[],
+  states: readonly Row[],
+  sets: readonly Expr[],
+): readonly WrittenCandidate[] {
+  const { problem, glossary } = module;
+  const { program } = problem;
+  const some = spread(states, minedStates);
+  const types = sampledTypes(glossary, some);
+  const counters = glossary.variables.filter((_, v) => isNumeric(types[v]));
+  const facts = goals.flatMap((goal) => factsIn(program, goal));
+  const priced = (
+    exprs: readonly Expr[],
+    cost: number,
+    source: Lemma["source"] = "stated",
+  ): readonly WrittenCandidate[] => exprs.map((expr) => ({ expr, cost, source }));
+  return [
+    ...priced(statedCandidates(problem, module.stated()), costs.stated),
+    ...priced(
+      program.definitions.flatMap((d) => forAllArguments(module, d, sets)).slice(0, maxQuantified),
+      costs.statedForAll,
+    ),
+    ...priced(boundedQuantities(program, facts, counters), costs.tracking),
+    ...priced(mineCandidates(types, some, [], glossary, 0).slice(0, maxTemplates), costs.template, "template"),
+  ];
+}
+
+/** Returns `\A x \in S : P(x)` for a state predicate P with one parameter, and each set S. */
+function forAllArguments(
+  { problem: { program }, glossary }: ProofModule,
+  definition: Definition,
+  sets: readonly Expr[],
+): readonly Expr[] {
+  const { id, level, parameters, body, recursive } = definition;
+  const isPredicate =
+    level === 1 && !recursive && program.namespace.definitions.has(id) && nonBooleanKind(program, body) === null;
+  if (!isPredicate || parameters.length !== 1 || parameters[0].arity > 0) return [];
+  return sets.map((set) => {
+    const variable: BoundVariable = glossary.bound(set, []);
+    return bind("forall", [{ variable, set }], { kind: "apply", definition: id, arguments: [local(variable)], span });
+  });
+}

@@ -1,0 +1,86 @@
+// The strategy `lemmas` on small specs, each with one thing that its search must cope with.
+import { beforeEach, expect, test } from "vitest";
+import { type Checked, type ProveOptions, prove } from "../../../src/index.ts";
+import { tuning } from "../../../src/runtime/index.ts";
+import { modelOfLines, nodes } from "../../soundness/model-of-lines.ts";
+import { withoutGeneralizing } from "../without-generalizing.ts";
+
+beforeEach(withoutGeneralizing);
+
+const config = `INIT Init NEXT Next INVARIANT Safe CHECK_DEADLOCK FALSE CONSTANT ${nodes(3)}`;
+const proofOf = (lines: readonly string[], options: ProveOptions = { strategies: ["lemmas"] }): Promise<Checked> =>
+  prove(modelOfLines(["CONSTANT Node", ...lines], config), { workers: 1, ...options });
+
+/** A node takes the lock if `isFree`, and enters one step later. */
+const lock = (isFree: string): readonly string[] => [
+  "VARIABLE pc",
+  'Init == pc = [n \\in Node |-> "idle"]',
+  "Go(n, from, to) == pc[n] = from /\\ pc' = [pc EXCEPT ![n] = to]",
+  `Take(n) == Go(n, "idle", "ready") /\\ ${isFree}`,
+  'Next == \\E n \\in Node : Take(n) \\/ Go(n, "ready", "inside") \\/ Go(n, "inside", "idle")',
+  'Safe == \\A n, m \\in Node : pc[n] = "inside" /\\ pc[m] = "inside" => n = m',
+];
+
+test("a recursive operator in a guard is an opaque term", async () => {
+  const busy = [
+    "RECURSIVE Busy(_, _)",
+    'Busy(f, S) == IF S = {} THEN 0 ELSE LET n == CHOOSE n \\in S : TRUE IN Busy(f, S \\ {n}) + (IF f[n] = "idle" THEN 0 ELSE 1)',
+  ];
+  const { verdict, details } = await proofOf([...busy, ...lock("Busy(pc, Node) = 0")]);
+  expect(verdict.kind).toBe("proved");
+  expect(details.certificate?.text).toContain('pc[n] # "idle" /\\ n2 # n => pc[n2] = "idle"');
+});
+
+test("a protocol that is right only for three nodes is proved for three", async () => {
+  const { verdict } = await proofOf(lock('Cardinality({m \\in Node : pc[m] = "idle"}) >= 3'));
+  expect(verdict.kind).toBe("proved");
+});
+
+test("a protocol that is wrong for three nodes is refuted with them", async () => {
+  const { verdict } = await proofOf(lock('Cardinality({m \\in Node : pc[m] = "idle"}) >= 2'));
+  expect(verdict.kind).toBe("violated");
+  expect("trace" in verdict && JSON.stringify(verdict.trace.states)).not.toContain("n4");
+});
+
+test("a guard that a set of voters is a quorum yields its lemma", async () => {
+  const { verdict, details } = await proofOf([
+    "VARIABLES votes, elected",
+    "Majority == {Q \\in SUBSET Node : 2 * Cardinality(Q) > Cardinality(Node)}",
+    "Init == votes = {} /\\ elected = {}",
+    "Vote(n, c) == (\\A v \\in votes : v.by # n) /\\ votes' = votes \\cup {[by |-> n, for |-> c]} /\\ UNCHANGED elected",
+    "Win(c) == {v.by : v \\in {v \\in votes : v.for = c}} \\in Majority /\\ elected' = elected \\cup {c} /\\ UNCHANGED votes",
+    "Next == \\E c \\in Node : Win(c) \\/ \\E n \\in Node : Vote(n, c)",
+    "Safe == \\A a, b \\in elected : a = b",
+  ]);
+  expect(verdict.kind).toBe("proved");
+  expect(details.certificate?.text).toContain("Majority");
+});
+
+test.each([{ strategies: ["lemmas"] } as const, {}])("a property may quantify over Nat: %j", async (options) => {
+  const { verdict } = await proofOf(
+    [
+      "VARIABLES issued, last",
+      "Init == issued = {} /\\ last = 0",
+      "Next == \\E n \\in Node, t \\in Nat : t > last /\\ last' = t /\\ issued' = issued \\cup {[to |-> n, ticket |-> t]}",
+      "Holds(n, t) == [to |-> n, ticket |-> t] \\in issued",
+      "Safe == \\A t \\in Nat : \\A n, m \\in Node : Holds(n, t) /\\ Holds(m, t) => n = m",
+    ],
+    options,
+  );
+  expect(verdict.kind).toBe("proved");
+});
+
+test.each([
+  ["full", "lemmas"],
+  ["basic", "ic3"],
+] as const)("with the advice %s, a long certificate is that of %s", async (advice, engine) => {
+  const { shortening } = tuning.prove;
+  const { characters } = shortening;
+  Object.assign(shortening, { characters: 0 });
+  try {
+    const answer = await proofOf(lock('\\A m \\in Node : pc[m] = "idle"'), { strategies: ["ic3", "lemmas"], advice });
+    expect([answer.verdict.kind, answer.engine]).toEqual(["proved", engine]);
+  } finally {
+    Object.assign(shortening, { characters });
+  }
+});
