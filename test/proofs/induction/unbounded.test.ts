@@ -205,8 +205,8 @@ test("the search for larger counterexamples skips the steps that are proved", as
   // only Z3 finds a counterexample with such a large integer
   const answer = await check(lines, { onProgress: ({ phase, solver }) => solver === "z3-wasm" && phases.push(phase) });
   expect(statuses(answer)).toMatchObject({ "Inv /\\ Push => Inv.3'": "proved", "Inv /\\ Reset => Inv.3'": "failed" });
-  // it is queried at the smallest size only
-  expect(phases.filter((phase) => phase === "Inv /\\ Push => Inv.3'")).toHaveLength(1);
+  // it is queried at the smallest size only; a phase begins with the count of decided obligations
+  expect(phases.filter((phase) => phase?.endsWith("Inv /\\ Push => Inv.3'"))).toHaveLength(1);
 });
 
 test("a search for further counterexamples that runs out of work leaves no undecided obligation", async () => {
