@@ -143,7 +143,9 @@ function checkpointsIn({ model, problem, request, folder, disk }: Search, manife
   };
   const discard: Checkpoints["discard"] = (fingerprints) => {
     outgrown = undefined;
-    if (fingerprints === undefined || latest?.fingerprints === fingerprints) disk.discardCheckpoint();
+    if (fingerprints !== undefined && latest?.fingerprints !== fingerprints) return;
+    latest = null;
+    disk.discardCheckpoint();
   };
   const save = (write: () => Checkpoint): void => {
     const written = write();

@@ -86,6 +86,7 @@ async function searchWithSymmetry(
       { symmetry: problem.symmetry.name, construct: constructIn(problem, error) },
       error.span,
     );
+    options.checkpoints?.discard();
     options.disk?.clear();
     const checkpoints = options.checkpoints && { ...options.checkpoints, saved: null };
     return searchStates(problem, "without symmetry", { ...options, checkpoints }, reporter, [warning]);

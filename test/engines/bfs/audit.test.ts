@@ -133,6 +133,17 @@ describe.each(["never", "always"] as const)("with compile: %s", (compile) => {
   });
 });
 
+test("a disk that fails while the checkpoint is discarded does not hide the disagreement", async () => {
+  const checkpointFolder = scratchFolder();
+  await run(tree(), { checkpointFolder, depth: 1 });
+  loseBatch();
+  vi.spyOn(fs, "fsyncSync").mockImplementation(() => {
+    throw Object.assign(new Error("EIO: i/o error"), { code: "EIO", syscall: "fsync" });
+  });
+  await expect(run(tree(), { checkpointFolder })).rejects.toThrow("refutes the explicit search");
+  expect(fs.readdirSync(checkpointFolder)).toEqual([]);
+});
+
 /** The interpreter counts a batch as expanded, without its successors. */
 function skipBatch(): void {
   const { expandRound } = SearchThreads.prototype;

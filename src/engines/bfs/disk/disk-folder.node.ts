@@ -113,11 +113,17 @@ export class DiskFolder implements Disk {
     for (const name of [...this.#released, draft.name]) this.remove({ name });
   }
 
-  /** Removes the checkpoint for good, but not the files that a search still needs. */
+  /** Removes the checkpoint for good, but not the files that a search still needs. It throws no `DiskFailure`, which would
+   *  hide the caller's reason. */
   discardCheckpoint(): void {
     this.remove({ name: manifestName });
     this.#checkpointFiles = new Set();
-    withDiskErrors(this.#folder, () => syncFolder(this.#folder));
+    try {
+      syncFolder(this.#folder);
+    } catch (error) {
+      // a manifest that comes back after a crash is of no use without its files
+      if (systemCode(error) === null) throw error;
+    }
     for (const name of [...this.#released]) this.remove({ name });
   }
 

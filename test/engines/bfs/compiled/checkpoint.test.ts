@@ -352,6 +352,24 @@ test("a search that starts again keeps the old files until it has passed them, a
   expect(fs.readdirSync(checkpointFolder)).toEqual([]);
 });
 
+test("a search that starts again without its SYMMETRY keeps nothing of the old checkpoint", async () => {
+  const model = modelOfLines(
+    [
+      "CONSTANT Node",
+      "VARIABLES path, n, owners",
+      String.raw`Init == path = "" /\ n = 0 /\ owners = {}`,
+      String.raw`Elect == owners' = IF n = 3 THEN {CHOOSE one \in Node : TRUE} ELSE owners`,
+      String.raw`Next == n < 7 /\ n' = n + 1 /\ Elect /\ \E side \in {"l", "r"} : path' = path \o side`,
+      "Symmetry == Permutations(Node)",
+    ],
+    `CONSTANT ${nodes(2)} INIT Init NEXT Next SYMMETRY Symmetry CHECK_DEADLOCK FALSE`,
+  );
+  const checkpointFolder = await savedAt(model, 3, fewLabels);
+  const resumed = await run(model, { checkpointFolder, checkpointSeconds: 0, compile: "always" }, fewLabels);
+  expect(resultOf(resumed)).toEqual(await uninterrupted(model));
+  expect(fs.readdirSync(checkpointFolder)).toEqual([]);
+});
+
 test("values that only the walks meet do not restart a resumed search", async () => {
   const model = modelOfLines(
     [
