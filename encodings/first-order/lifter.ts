@@ -5,7 +5,6 @@ import type { Evaluator } from "../../src/semantics/evaluator/index.ts";
 import { EvaluationError } from "../../src/semantics/evaluator/index.ts";
 import { freeLocals } from "../../src/core/ir/free-locals.ts";
 import type { Argument, Binding, DefId, Expr, LocalId, Parameter, VariableId } from "../../src/core/ir/ir.ts";
-import { mentionedVariables } from "../../src/core/ir/mentioned-variables.ts";
 import { reaches } from "../../src/core/ir/reaches.ts";
 import { domainList, exactText, rangeList, type Value } from "../../src/core/value/index.ts";
 import { all, any, type Formula, no, not, yes } from "./formula.ts";
@@ -68,6 +67,8 @@ type Bound =
       readonly locals: ReadonlyMap<LocalId, Bound>;
       readonly recursiveName?: string;
     };
+
+const mentionsVariable = reaches((e) => e.kind === "variable");
 
 const noLocals: FirstOrderScope["locals"] = new Map();
 
@@ -295,7 +296,7 @@ export class Lifter {
   }
 
   readonly #isConstant = (e: Expr): boolean =>
-    freeLocals(e).size === 0 && mentionedVariables(this.evaluator.program, e).size === 0 && !this.#hasTooManySubsets(e);
+    freeLocals(e).size === 0 && !mentionsVariable(this.evaluator.program, e) && !this.#hasTooManySubsets(e);
 
   /** Whether the expression filters too many subsets to enumerate, as `{s \in SUBSET (Node \X Node \X Node) : P}`
    *  does. */

@@ -12,7 +12,7 @@ import { ground, same } from "./lifted.ts";
 import { Lifter, type FirstOrderScope } from "./lifter.ts";
 import { integersAmong, type OpenConstant, setsAmong, withOpenIntegers } from "./open-constants.ts";
 import type { Refuted } from "./quorum-axioms.ts";
-import { Vocabulary } from "./sorts.ts";
+import { Vocabulary, type Z3Settings } from "./sorts.ts";
 import { type States, take } from "./take.ts";
 
 const emptyScope: FirstOrderScope = { locals: new Map(), now: [], next: [], primed: false };
@@ -22,7 +22,7 @@ export interface Claimed extends NamedExpr {
   readonly primed: boolean;
   /** Set only if the claim holds before the step: the variables that it reads. A step that changes none preserves
    *  it. */
-  readonly frame?: readonly VariableId[];
+  readonly frame?: readonly VariableId[] | null;
 }
 
 /** A hypothesis. Each predicate of `selected` is assumed only where its formula is true, which yields unsat cores. */
@@ -47,6 +47,7 @@ export class SizeQuestions {
   /** The evaluator without the values of the open integers. */
   readonly #opened: Evaluator;
   readonly #refuted: Refuted;
+  readonly #settings: Z3Settings | undefined;
   readonly #isOver: () => boolean;
   readonly #hasFiniteStates: boolean;
   readonly #isTextRefuted: (text: string) => Promise<boolean>;
@@ -63,7 +64,9 @@ export class SizeQuestions {
     evaluator: Evaluator,
     refuted: Refuted,
     isOver: () => boolean = () => false,
+    settings?: Z3Settings,
   ) {
+    this.#settings = settings;
     this.#isOver = isOver;
     this.#problem = problem;
     this.#open = open;
@@ -162,7 +165,7 @@ export class SizeQuestions {
   /** Encodes the formula with a fresh vocabulary, and returns whether the solver proves it unsatisfiable. */
   async #isRefuted(formula: (lifter: Lifter) => Formula): Promise<boolean> {
     if (this.#isOver()) return false;
-    const vocabulary = new Vocabulary();
+    const vocabulary = new Vocabulary(this.#settings);
     const text = formula(new Lifter(this.#opened, this.#open, vocabulary, this.#isOver, this.#hasFiniteStates));
     const { open } = vocabulary;
     open.listed.forEach((name) => this.#quorums.add(name));

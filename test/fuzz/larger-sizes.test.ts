@@ -11,6 +11,9 @@ import { checksOf } from "../../src/core/ir/checks-of.ts";
 import { createEvaluator } from "../../src/semantics/evaluator/index.ts";
 import { quantifiedSolver } from "../../src/solver/index.ts";
 import { freeSets } from "../../encodings/first-order/free-sets.ts";
+import { readModel } from "../../src/frontend/model/read-model.ts";
+import { induct, memoryHost } from "../../src/index.ts";
+import type { AnySize } from "../../src/semantics/verdict/verdict.ts";
 import { problemOf } from "./problem-of.ts";
 import { isLong } from "../long-checks.ts";
 
@@ -289,3 +292,110 @@ test("an election that is proved for all sizes is inductive at small sizes", asy
   );
   expect(proofs).toBeGreaterThan(runs / 10);
 }, 3_600_000);
+
+/** A spec with counters, a log, and sets of nodes in messages. `facts` are further guards and clauses. */
+const mixedSpec = (nodes: string, facts: readonly string[]): fc.Arbitrary<string> => {
+  const fact = pick(
+    ...facts,
+    "x \\in a",
+    "t[x] <= top",
+    "(x \\in a => t[x] > 0)",
+    "Cardinality(a) <= 2",
+    "Cardinality(a) <= top",
+    "(2 * Cardinality(a) > Cardinality(Node) => top > 0)",
+    "(Cardinality(a) = Cardinality(Node) => x \\in a)",
+    "(\\A P, Q \\in Majority : P \\intersect Q # {})",
+    "(\\A Q \\in Majority : Q # {x})",
+    "(\\A Q \\in Majority : x \\in Q \\/ \\E y \\in Q : y # x)",
+    "(CHOOSE y \\in Node : TRUE) \\notin a",
+    "(a # {} => (CHOOSE y \\in a : TRUE) \\in a)",
+    "(\\A i \\in 1..Len(log) : log[i] \\in a)",
+    "(\\A v \\in views : v.by \\in v.members /\\ v.members \\subseteq a)",
+    "(\\A v \\in views : Cardinality(v.members) < 3)",
+    "(\\E y, z \\in Node : y # z)",
+  );
+  const step = fc
+    .tuple(
+      mostly("TRUE", "x \\notin a", "Cardinality(a) < 2", ...facts),
+      pick("a", "a \\union {x}", "a \\union {x}", "a \\ {x}"),
+      pick("t' = t /\\ top' = top", "t' = [t EXCEPT ![x] = top + 1] /\\ top' = top + 1"),
+      pick("log", "log", "Append(log, x)"),
+      pick("views", "views", "views \\union {[by |-> x, members |-> a']}"),
+    )
+    .map(([guard, a, t, log, views]) => `(${guard} /\\ a' = ${a} /\\ ${t} /\\ log' = ${log} /\\ views' = ${views})`);
+  return fc.tuple(fc.array(step, { minLength: 1, maxLength: 2 }), fc.array(fact, { minLength: 1, maxLength: 2 })).map(
+    ([steps, clauses]) => `---- MODULE Spec ----
+EXTENDS Integers, FiniteSets, Sequences
+${nodes}
+VARIABLES a, t, top, log, views
+Majority == {Q \\in SUBSET Node : 2 * Cardinality(Q) > Cardinality(Node)}
+Init == a = {} /\\ t = [x \\in Node |-> 0] /\\ top = 0 /\\ log = <<>> /\\ views = {}
+Next == \\E x \\in Node : ${steps.join(" \\/ ")}
+Inv == /\\ a \\subseteq Node /\\ t \\in [Node -> Nat] /\\ top \\in Nat /\\ log \\in Seq(Node)
+       /\\ views \\subseteq [by : Node, members : SUBSET Node]
+${clauses.map((c) => `       /\\ \\A x \\in Node : ${c}`).join("\n")}
+====
+`,
+  );
+};
+
+const ofIntegers = [
+  "x <= 3",
+  "x > 0",
+  "x < 4",
+  "1 \\in Node",
+  "(x > 1 => x - 1 \\in Node)",
+  "(\\E y \\in Node : y <= x)",
+];
+const ofN = [...ofIntegers, "x <= N", "x < N", "2 * Cardinality(a) <= N", "(Cardinality(a) = N => x \\in a)", "N # 4"];
+const setsOf = (lists: readonly string[]): readonly string[] => lists.map((list) => `Node = {${list}}`);
+const sizes = [1, 2, 3, 4, 5].map((n) => `N = ${n}`);
+
+/** Whether the claim covers the configuration, which is `N = n` or `Node = {...}`. */
+function covers({ claim, integers }: AnySize, constants: string): boolean {
+  const words: readonly string[] = constants.split("=")[1].match(/\w+/g) ?? [];
+  const hasSize = ({ minSize }: { readonly minSize: number }): boolean => words.length >= minSize;
+  const isAbove = ({ min }: { readonly min: number }): boolean => words.every((word) => Number(word) >= min);
+  return (
+    (claim?.sets.some(hasSize) ?? false) ||
+    (integers?.values.some(isAbove) ?? false) ||
+    (integers?.sets.some((set) => hasSize(set) && isAbove(set) && set.contains.every((n) => words.includes(`${n}`))) ??
+      false)
+  );
+}
+
+// Columns: the nodes, further facts, the configured constant, and its other values.
+test.each([
+  ["CONSTANT Node", [], "Node = {a1, a2, a3}", setsOf(["a1", "a1, a2", "a1, a2, a3, a4"])],
+  ["CONSTANT Node", [], 'Node = {"a", "b", "c"}', setsOf(['"a"', '"a", "b"', '"a", "b", "c", "d"'])],
+  [
+    "CONSTANT Node",
+    ofIntegers,
+    "Node = {1, 2, 3}",
+    setsOf(["0", "7", "1, 3", "2, 3, 9", "0, 1, 2, 3", "1, 2, 3, 100"]),
+  ],
+  ["CONSTANT N Node == 1..N", ofN, "N = 3", sizes],
+  ["CONSTANT N Node == 0..(N - 1)", ofN, "N = 3", sizes],
+])(
+  "with %s, a claim about counters, logs and messages holds wherever it says (%#)",
+  async (nodes, facts, own, others) => {
+    const inductionAt = (text: string, constants: string, advice: "none" | "basic") => {
+      const host = memoryHost({ "Spec.tla": text, "Spec.cfg": `INIT Init NEXT Next CONSTANT ${constants}` });
+      return induct(readModel({ spec: "Spec.tla" }, host), { candidate: ["Inv"], workers: 1, maxSize: 1, advice });
+    };
+    await fc.assert(
+      fc.asyncProperty(mixedSpec(nodes, facts), async (text) => {
+        const { verdict } = await inductionAt(text, own, "basic");
+        expect(["proved", "violated", "evaluation-error", "unknown"]).toContain(verdict.kind);
+        const anySize = verdict.kind === "proved" ? verdict.anySize : undefined;
+        for (const constants of others.filter((one) => anySize !== undefined && covers(anySize, one)))
+          expect([constants, (await inductionAt(text, constants, "none")).verdict.kind]).toEqual([
+            constants,
+            expect.stringMatching(/proved|unknown/),
+          ]);
+      }),
+      { numRuns: isLong ? 60 : 3, endOnFailure: true },
+    );
+  },
+  3_600_000,
+);

@@ -70,7 +70,7 @@ test.each<[verdict: string, config: string, run: Run]>([
   const lines = toText(answer, { color: false, width: 200 }).trimEnd().split("\n");
   const [first] = lines;
   expect([json.verdict, first]).toEqual([verdict, expect.stringMatching(openings[verdict])]);
-  if (lines.length > 14) expect(lines.at(-1)).toBe(first);
+  if (lines.length > 14) expect(lines.findLast((line) => !line.startsWith("No claim for other sizes"))).toBe(first);
 
   if (/(any|every) reachable state/.test(first)) expect(json.complete).toBe(true);
   if (verdict === "holds" && !json.complete) expect(first).toContain(`up to ${json.depth} steps`);

@@ -32,6 +32,7 @@ const harmless: Readonly<Record<string, readonly string[]>> = {
     "engines/bfs/store/state-graph.ts: noSuccessors",
     "semantics/evaluator/compile/context.ts: emptyEnvironment",
     "encodings/first-order/lifter.ts: noLocals",
+    "proofs/induction/frames.ts: none",
   ],
   "a cache that saves no counted work": [
     "core/diagnostic/position.ts: known",

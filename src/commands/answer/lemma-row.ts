@@ -35,7 +35,8 @@ export function lemmaRows(obligations: readonly Obligation[]): readonly LemmaRow
       ...new Set(own.filter(test).map(placeOf)),
     ];
     const isLemma = own.some((o) => o.kind !== "safety" && !isOutside(o)) && !name.endsWith(evaluable(""));
-    const unreached = own.some(isStep) ? [...actions].filter((action) => !places(isStep).includes(action)) : ["Next"];
+    const reached = new Set(places(isStep));
+    const unreached = reached.size > 0 ? [...actions].filter((action) => !reached.has(action)) : ["Next"];
     const missing = [...(lacksInit ? ["Init"] : []), ...(mayLackSteps ? unreached : [])];
     const broken = places((o) => o.answer === "fails");
     const open = [...new Set([...places(isOpen), ...(isLemma ? missing : [])])].filter((one) => !broken.includes(one));

@@ -1,3 +1,4 @@
+import { groupBy } from "../../base/group-by.ts";
 import type { Induction } from "../answer/answer.ts";
 import { type Obligation, unfinished } from "../../proofs/induction/obligation.ts";
 
@@ -18,10 +19,9 @@ export function proofTable({ obligations }: Induction): ProofTable<Obligation> {
   const listed = obligations.filter(({ reason }) => reason !== unfinished);
   const inTable = listed.filter((obligation) => !isOutsideTable(obligation));
   const actions = [...new Set([null, ...inTable.map(actionOf)])];
-  const lemmas = [...new Set(inTable.map(({ conjunct }) => conjunct.name))];
-  const rows = lemmas.map((lemma) => {
-    const ofLemma = inTable.filter(({ conjunct }) => conjunct.name === lemma);
-    return { lemma, cells: actions.map((action) => ofLemma.filter((obligation) => actionOf(obligation) === action)) };
+  const rows = [...groupBy(inTable, ({ conjunct }) => conjunct.name)].map(([lemma, ofLemma]) => {
+    const cells = groupBy(ofLemma, actionOf);
+    return { lemma, cells: actions.map((action) => cells.get(action) ?? []) };
   });
   return { columns: actions.map((action) => action ?? "Init"), rows, others: listed.filter(isOutsideTable) };
 }

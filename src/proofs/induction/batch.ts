@@ -30,7 +30,20 @@ import { type Refutable, refute, type RefuteOptions } from "./refute.ts";
 export interface Asked extends Claim, Refutable, Query {
   /** The conjunct that `bad` violates. */
   readonly broken?: Broken;
+  /** It holds by the frame rule, and needs no query. */
+  readonly isFramed?: true;
 }
+
+/** The parts of an obligation that `isFramed`. */
+export const framed: Omit<Asked, "question" | "problem"> = {
+  isFramed: true,
+  bad: [FALSE],
+  splits: [],
+  doubts: [],
+  claimOf: () => ({ kind: "deadlock" }), // there is no model to ask about
+};
+
+const byFrameRule = { answer: "holds", seconds: 0, counterexamples: [], reason: null, support: [] } as const;
 
 /** The states that the obligations of a batch are about. */
 export interface Path {
@@ -80,7 +93,7 @@ export class Batch {
   async *results(asked: readonly Asked[], own: readonly Asked[], clauses?: ClauseProver): AsyncGenerator<Obligation> {
     const known = new Map<Asked, Obligation>();
     for (const one of own) {
-      const result = await this.#withoutSearch(one);
+      const result = one.isFramed ? { ...one.question, ...byFrameRule } : await this.#withoutSearch(one);
       if (result === null) continue;
       known.set(one, result);
       this.#early.set(one, result);

@@ -17,7 +17,7 @@ import { assignmentsAndTests, assumedBy, untypedVariables } from "./candidate-st
 import type { InductOptions } from "./check-inductive.ts";
 import { withGreatestWitness } from "./greatest-witness.ts";
 import { nextIsEvaluable, noDeadlock, type Question } from "./obligation.ts";
-import { readsOnlyState } from "../../core/ir/effects.ts";
+import { frameOf } from "./frames.ts";
 
 /** A conjunct of the candidate that a query may assume or omit. */
 export interface Lemma extends NamedExpr {
@@ -169,7 +169,7 @@ function actionGroup(
   within: readonly Expr[],
 ): ObligationGroup {
   const claims: readonly Claimed[] = [
-    ...conjuncts.map((c) => ({ ...c, primed: true, ...frameOf(program, c.expr) })),
+    ...conjuncts.map((c) => ({ ...c, primed: true, frame: frameOf(program, c.expr) })),
     ...stepChecks.map((c) => ({ ...c, primed: false })),
   ];
   const proves =
@@ -180,7 +180,7 @@ function actionGroup(
     const { name, expr, span: at, primed } = claim;
     const conjunct = { name, expr, span: at };
     const question = { kind: primed ? "consecution" : "safety", conjunct, action: action.name, steps: 0 } as const;
-    const forPart = (part: Expr): Goal => goalFor({ ...claim, expr: part, ...frameOf(program, part) });
+    const forPart = (part: Expr): Goal => goalFor({ ...claim, expr: part, frame: frameOf(program, part) });
     return { question, claim: expr, action, proves: proves([claim], false), ...(primed && { forPart }) };
   };
   const goals = claims.map(goalFor);
@@ -188,11 +188,6 @@ function actionGroup(
   const evaluated = { question, claim: null, action, proves: proves([], true) };
   return { section: "steps", evaluable: evaluated, goals, together: proves(claims, true) };
 }
-
-/** Returns the variables of a conjunct as its frame, if it reads nothing else. The conjunct holds before the step, so
- *  it still holds if they are unchanged. */
-const frameOf = (program: Program, e: Expr): Pick<Claimed, "frame"> =>
-  readsOnlyState(program, e) ? { frame: [...mentionedVariables(program, e)] } : {};
 
 /** Returns the conjuncts of the candidate that can be encoded. A dry run without a solver tests each of them. */
 async function hypothesisOf(problem: Problem, options: InductOptions, evaluator: Evaluator): Promise<Hypothesis> {

@@ -5,10 +5,11 @@ import { implication, junction, literal, prime } from "../../core/ir/build.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
 import type { Check, NamedExpr, Problem } from "../../core/ir/ir.ts";
 import { mentionedVariables } from "../../core/ir/mentioned-variables.ts";
+import { choosesQuorums } from "../../../encodings/first-order/free-sets.ts";
 import { NotLifted } from "../../../encodings/first-order/lifted.ts";
 import type { OpenConstant } from "../../../encodings/first-order/open-constants.ts";
 import { type SizePremises, SizeQuestions } from "../../../encodings/first-order/size-questions.ts";
-import { z3Settings } from "../../../encodings/first-order/sorts.ts";
+import type { Z3Settings } from "../../../encodings/first-order/sorts.ts";
 import { tuning } from "../../runtime/index.ts";
 import { splitConjuncts } from "../../semantics/problem/split-conjuncts.ts";
 import { assignmentsAndTests, untypedVariables } from "../induction/candidate-states.ts";
@@ -36,7 +37,7 @@ export type Effort = "usual" | "long";
 interface Attempt {
   readonly lemmas: readonly Lemma[];
   readonly seconds: number;
-  readonly settings: keyof typeof z3Settings;
+  readonly settings: Z3Settings;
 }
 
 const includes = (a: Attempt, b: Attempt): boolean =>
@@ -65,6 +66,7 @@ export class SizeObligations {
   readonly #isOver: () => boolean;
   /** The constants for which each goal was last proved. */
   readonly #provedFor = new Map<Goal, readonly OpenConstant[]>();
+  readonly #hasQuorums: boolean;
   readonly #supports: ReadonlyMap<string, readonly string[] | undefined>;
 
   /** The supports of the obligations that are `proved` for the configured constants are tried first. */
@@ -80,6 +82,7 @@ export class SizeObligations {
     this.#evaluator = evaluator;
     this.#refutes = refutes;
     this.#isOver = isOver;
+    this.#hasQuorums = problem.next !== null && choosesQuorums(problem.program, problem.next);
     this.#supports = new Map(proved.map((o) => [keyOf(o), o.support]));
     const safety = checksOf(this.#problem, "required", "state").filter(({ expr }) => expr !== candidate.expr);
     const initial = checksOf(problem, "required", "initial state");
@@ -90,10 +93,10 @@ export class SizeObligations {
     this.hypothesis = hypothesisOf(problem, candidate);
   }
 
-  /** Encodes every obligation without calling the solver. */
+  /** Encodes every obligation, with only the types as its hypothesis, and calls no solver. */
   async encode(open: readonly OpenConstant[]): Promise<void> {
     const queries = new SizeQuestions(this.#problem, open, this.#evaluator, async () => true, this.#isOver);
-    for (const group of this.groups) await group.together(queries, { ...this.hypothesis, selectors: null });
+    for (const group of this.groups) await group.together(queries, { ...this.hypothesis, lemmas: [], selectors: null });
   }
 
   /** Whether one short query proves all goals of the group. */
@@ -132,6 +135,7 @@ export class SizeObligations {
     const supporting = all.filter((lemma) => own.includes(lemma) || support.includes(lemma.name));
     const { shortQuery } = tuning.integerProofs;
     const { longQuery } = tuning.sizes;
+    const likely = supporting.length > own.length ? supporting : related;
     const usual = tuning.z3.quantifiedQuery;
     const attempt = (lemmas: readonly Lemma[], seconds: number, settings: Attempt["settings"] = "nested"): Attempt => ({
       lemmas,
@@ -144,6 +148,7 @@ export class SizeObligations {
         attempt(supporting, shortQuery),
         attempt(supporting, shortQuery, "pulled"),
         attempt(related, shortQuery),
+        ...(this.#hasQuorums ? [attempt(likely, usual, "guarded")] : []),
         attempt(all, usual / 2, "tactic"),
         attempt(all, usual / 2),
         attempt(all, usual / 2, "pulled"),
@@ -162,12 +167,8 @@ export class SizeObligations {
     open: readonly OpenConstant[],
     { lemmas, seconds, settings }: Attempt,
   ): Promise<boolean> {
-    const refutes: Refutes = (lines) =>
-      this.#refutes(
-        lines.map((line) => (line === z3Settings.pulled ? z3Settings[settings] : line)),
-        seconds,
-      );
-    const queries = new SizeQuestions(this.#problem, open, this.#evaluator, refutes, this.#isOver);
+    const refutes: Refutes = (lines) => this.#refutes(lines, seconds);
+    const queries = new SizeQuestions(this.#problem, open, this.#evaluator, refutes, this.#isOver, settings);
     const isProved = await proves(queries, { ...this.hypothesis, lemmas, selectors: null });
     if (isProved) this.premises.push(queries.premises);
     return isProved;

@@ -73,7 +73,7 @@ test("a proof is announced after its cross-check, and before its supports", asyn
   const { drafts, obligations } = await run([...gate, entered], "TypeOK,HasTicket,Entered");
   expect(drafts.map(({ verdict }) => verdict.kind)).toEqual(["proved"]);
   expect(drafts[0].stats.crossCheckedStates).toBeGreaterThan(0);
-  expect(drafts[0].details.induction?.obligations.some(({ support }) => support !== undefined)).toBe(false);
+  expect(drafts[0].details.induction?.obligations.flatMap(({ support }) => support ?? [])).toEqual([]);
   expect(obligations.some(({ support }) => support?.includes("Entered"))).toBe(true);
 });
 
