@@ -262,7 +262,7 @@ test("a long explanation keeps its verdict, its failure and its titles, and lose
   expect(text).toMatch(/^Verdict: violated\nInvariant BelowRim is violated after 45 steps\.\n\nChanges in each step\n/);
   expect(text).toMatch(/\n\nFailure in state 46\n {2}fails {2}waterLevel < 45 .*\n +waterLevel = 45\n\nData flow/);
   expect(text.match(/\n.*waterLevel.*\n\(\d+ lines omitted; see answer.txt\)\n +\d+ Pour/g)).toHaveLength(2);
-  const [, folder] = /^Wrote .*answer.txt to (\S+)$/m.exec(text) ?? [];
+  const [, folder] = /^Wrote .*answer.txt.* to (\S+)$/m.exec(text) ?? [];
   const whole = readFileSync(join(directory, folder, "answer.txt"), "utf8").split("\n");
   expect(text.split("\n").filter((line) => !whole.includes(line) && !/^(Verdict|Wrote|\()/.test(line))).toEqual([]);
 });
