@@ -1,9 +1,10 @@
 // The input and the result of all provers. The folders are:
 //   candidates      conjectures from the spec, the user and sampled states
+//   inference       lemmas from the preconditions of failures, for `prove` and for the advice of `induct`
 //   provers         each searches for an inductive invariant, and ends in `certify.ts`, so no search has to be trusted
 //   sizes           the same proof for other sizes of the constants
 //   liveness        temporal properties, as safety properties of a monitor
-//   workbench       checks the user's own invariant
+//   induction       checks a given invariant
 // `commands/portfolio/prove-model.ts` schedules the provers.
 import type { Problem, NamedExpr } from "../core/ir/ir.ts";
 import type { Profiler } from "../core/profile/index.ts";

@@ -7,7 +7,7 @@ import type { Row } from "../../proofs/integers/scopes.ts";
 import type { StateType } from "../../frontend/types/state-type.ts";
 import { typeSet } from "../../frontend/types/type-set.ts";
 import type { Glossary } from "../../proofs/integers/glossary.ts";
-import { withLengths } from "../../proofs/candidates/search-types.ts";
+import { withLengths } from "./with-lengths.ts";
 import { typeInvariant } from "../../proofs/integers/type-invariant.ts";
 import { isSubset, typeOf } from "../../proofs/integers/type-of.ts";
 import { sampledTypes, specPrinter } from "../../proofs/candidates/lemma-module.ts";

@@ -8,6 +8,7 @@ import { type Budget, checkpoint } from "../../runtime/index.ts";
 import type { Row } from "../integers/scopes.ts";
 import { deriveLemma, type Failure } from "./derive-lemma.ts";
 import { byCost, type Lemma } from "./lemma-pool.ts";
+import { contains, type Node } from "./logic/node.ts";
 import type { Obligation, StepQueries } from "./step-queries.ts";
 import type { Workbench } from "./workbench.ts";
 
@@ -155,6 +156,7 @@ export class Strengthening {
       }
     };
     await acceptKnown(false);
+    if (found.length > 0) return found;
     // a required goal gets lemmas for its own size if there are no others
     const mayNarrow = (goal === null || goal.source === "required") && bench.hasLargerInstance;
     for (const reach of new Set([goal?.reach ?? "all", ...(mayNarrow ? (["configured"] as const) : [])])) {
@@ -164,8 +166,10 @@ export class Strengthening {
         await accept(lemma);
       }
     }
-    if (found.length === 0) await acceptKnown(true);
-    return found;
+    const derived = found.splice(0);
+    // the preconditions of `low + high` grow with every step, whereas a bound on each may be inductive
+    if (derived.every(({ bad }) => contains(bad, isArithmetic))) await acceptKnown(true);
+    return found.length > 0 ? found : derived;
   }
 
   /** Removes from a support the lemmas that it can do without and that nothing needs yet: each would have to be proved. */
@@ -185,6 +189,9 @@ export class Strengthening {
     return support;
   }
 }
+
+const isArithmetic = ({ head }: Node): boolean =>
+  head.op === "opaque" && head.opaque.expr.kind === "builtin" && ["+", "-", "*"].includes(head.opaque.expr.operator);
 
 /** The lemmas against one counterexample that may fail initially, or be too costly to encode. */
 const maxRejected = 3;

@@ -66,10 +66,20 @@ const seats = [
   "Safe == LET present == {n \\in 1..5 : seated[n]} IN Cardinality(present) <= 3",
 ];
 
+const bisection = [
+  "VARIABLES low, high, probe",
+  "Init == low = 1 /\\ high = 9 /\\ probe = 1",
+  "Halve(mid) == probe' = mid /\\ ((low' = mid + 1 /\\ high' = high) \\/ (high' = mid - 1 /\\ low' = low))",
+  "Next == low <= high /\\ Halve((low + high) \\div 2)",
+  "TypeOK == low \\in 1..12 /\\ high \\in 0..12 /\\ probe \\in 1..12",
+  "Safe == probe <= 9",
+];
+
 test.each([
   // Columns: the missing lemma, the spec, and the form of the first suggestion.
   ["a bound on the elements of a set", finiteTickets, /== \\A n \\in sent : n <= issued$/],
   ["a counter for a bounded quantity", seats, /Cardinality\(.*\) (=|<=|\\leq) taken/],
+  ["a bound on an operand of a sum", bisection, /== high (<= 9|< 10)$/],
   ["a quorum", election, /\\E Q \\in Majority : \\A m \\in Q : vote\[m\] = \{x\}$/],
   ["a message that must have been sent", echo, /\\E m2 \\in msgs : m2.type = "ask"/],
   ["the spec's own predicate", [...finiteTickets, "Sent == \\A n \\in sent : n <= issued"], /== Sent$/],
