@@ -13,8 +13,9 @@ import { remember } from "../../../src/base/remember.ts";
 import { hasEffect } from "../../../src/core/ir/effects.ts";
 import { type Fields, fieldsRead } from "../../../src/core/ir/fields-read.ts";
 import { freeLocals } from "../../../src/core/ir/free-locals.ts";
-import type { Expr } from "../../../src/core/ir/ir.ts";
+import type { Expr, LocalId, Program } from "../../../src/core/ir/ir.ts";
 import { mentionsPrime } from "../../../src/core/ir/mentions-prime.ts";
+import { reaches } from "../../../src/core/ir/reaches.ts";
 import { applyFunction } from "../../../src/core/value/index.ts";
 import { spend, ticks, tuning } from "../../../src/runtime/index.ts";
 import { FALSE, not, type Term } from "../../../src/solver/term/term-table.ts";
@@ -30,7 +31,7 @@ import {
   type Known,
   under,
 } from "../context.ts";
-import { lookup } from "../environment.ts";
+import { type Binding, type Environment, lookup } from "../environment.ts";
 import { evaluateBool, truth } from "../evaluate.ts";
 import { used } from "../names.ts";
 import { emptyPath } from "../path.ts";
@@ -57,6 +58,8 @@ export function quantifyByFields(cx: Context, e: Quantifier, sets: readonly Sym[
   if (!isOrdered || machine.freeChoices !== null || program.skipsUndefined === true || hasEffect(program, e))
     return null;
   if (e.bindings.some(({ variable }) => variable.tuple !== null) || reachesRecursion(program, e)) return null;
+  const bound = e.bindings.map(({ variable }) => variable.id);
+  if (mayUseLazyFunction(program, e.body, cx.env, bound)) return null;
   const domains = e.bindings.map((binding, i) => {
     const fields = fieldsRead(program, e.body, binding.variable.id);
     const known = classesBySet(sets[i]);
@@ -68,7 +71,17 @@ export function quantifyByFields(cx: Context, e: Quantifier, sets: readonly Sym[
     const decided = decidedBy(inside, e, domains, domains.length - 1);
     return e.kind === "forall" ? not(decided) : decided;
   };
-  return shared(cx, e, sets, encode) ?? encode(cx);
+  // The path may exclude what cannot be encoded. So may an earlier cell, at which only the plain encoding stops.
+  return unlessUnsupported(() => shared(cx, e, sets, encode)) ?? unlessUnsupported(() => encode(cx));
+}
+
+function unlessUnsupported(encode: () => Term | null): Term | null {
+  try {
+    return encode();
+  } catch (error) {
+    if (isUnsupported(error)) return null;
+    throw error;
+  }
 }
 
 const isLarge = (set: Sym): boolean =>
@@ -83,6 +96,29 @@ const hasConstantCells = (set: Sym): boolean =>
   set.kind === "set"
     ? set.cells.at(-1)?.value.kind === "ground"
     : set.kind === "ground" && typeof set.value === "object" && set.value.kind === "set";
+
+const buildsFunction = reaches((e) => e.kind === "function");
+
+/** Whether a free local of `e` may stand for a function whose errors depend on its first use; see NOTE(applied). The
+ *  classes are not visited in the order of the cells that are present. */
+function mayUseLazyFunction(
+  program: Program,
+  e: Expr,
+  env: Environment | null,
+  bound: readonly LocalId[],
+  visited = new Set<Binding>(),
+): boolean {
+  return [...freeLocals(e)].some(([id, { name }]) => {
+    const binding = bound.includes(id) ? null : lookup(env, id, name);
+    if (binding === null || visited.has(binding)) return false;
+    if (binding.kind === "value") return binding.value.kind === "pointwise";
+    if (binding.kind === "lazy-function") return true;
+    visited.add(binding);
+    const [body, parameters] = binding.kind === "thunk" ? [binding.expr, []] : [binding.body, binding.parameters];
+    const own = parameters.map((parameter) => parameter.id);
+    return buildsFunction(program, body) || mayUseLazyFunction(program, body, binding.env, own, visited);
+  });
+}
 
 const classesBySet = remember(() => new Map<string, Classes>(), new WeakMap<Sym, Map<string, Classes>>());
 
@@ -163,15 +199,9 @@ function shared(cx: Context, e: Quantifier, sets: readonly Sym[], encode: (insid
   if (computed === undefined) {
     const inside = derive(cx, { path: emptyPath, caller: null, failures: [] });
     const { unmade } = cx.m;
-    try {
-      const value = cx.m.bool(encode(inside));
-      const failures = joinFailures(cx.m.terms, inside.failures);
-      computed = { value, failures, anywhere: cx.m.unmade === unmade, applied: false, unfoldings: cx.unfoldings };
-    } catch (error) {
-      // the path may exclude the part that cannot be encoded
-      if (isUnsupported(error)) return null;
-      throw error;
-    }
+    const value = cx.m.bool(encode(inside));
+    const failures = joinFailures(cx.m.terms, inside.failures);
+    computed = { value, failures, anywhere: cx.m.unmade === unmade, applied: false, unfoldings: cx.unfoldings };
     memo.set(key, computed);
   }
   return truth(cx, used(cx, computed), e.span);
