@@ -1,5 +1,9 @@
 // The strategy `lemmas` on small specs, each with one thing that its search must cope with.
-import { beforeEach, expect, test } from "vitest";
+import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
+import { InternalError } from "../../../src/base/invariant.ts";
+import { strategyOf } from "../../../src/commands/portfolio/strategies/prover.ts";
+import { strategies } from "../../../src/commands/portfolio/strategies.ts";
+import { refutationOf } from "../../../src/engines/shared/cross-check/disagreement.ts";
 import { type Checked, type ProveOptions, prove } from "../../../src/index.ts";
 import { tuning } from "../../../src/runtime/index.ts";
 import { modelOfLines, nodes } from "../../soundness/model-of-lines.ts";
@@ -71,16 +75,61 @@ test.each([{ strategies: ["lemmas"] } as const, {}])("a property may quantify ov
 });
 
 test.each([
+  ["initially", "x \\in {0, 5000}", "x' = 0", ""],
+  ["in an initial state outside the constraint", "x \\in {0, 5000}", "x' = 0", "CONSTRAINT Small"],
+  ["in a successor outside the constraint", "x = 0", "x' \\in {0, 5000}", "CONSTRAINT Small"],
+])("an invariant over Nat that is false for a large number %s is not proved", async (_, init, next, constraint) => {
+  const isProved = async (offset: number) => {
+    const safe = `Safe == \\A n \\in Nat : 2 * n + ${offset} # x`;
+    const lines = ["VARIABLE x", `Init == ${init}`, `Next == ${next}`, "Small == x < 10", safe];
+    const model = modelOfLines(lines, `INIT Init NEXT Next INVARIANT Safe ${constraint}`);
+    return (await prove(model, { workers: 1, strategies: ["lemmas"] })).verdict.kind === "proved";
+  };
+  expect([await isProved(1000), await isProved(1001)]).toEqual([false, true]);
+});
+
+/** Proves the lock by IC3, whose certificate counts as long. */
+function longProofOf(options: ProveOptions = {}, properties = ""): Promise<Checked> {
+  const { shortening } = tuning.prove;
+  const { characters } = shortening;
+  onTestFinished(() => void Object.assign(shortening, { characters }));
+  Object.assign(shortening, { characters: 0 });
+  const lines = ["CONSTANT Node", ...lock('\\A m \\in Node : pc[m] = "idle"'), "Recurs == []<>Safe"];
+  return prove(modelOfLines(lines, `${config} ${properties}`), {
+    workers: 1,
+    strategies: ["ic3", "lemmas"],
+    ...options,
+  });
+}
+
+function failLemmas(error: Error): void {
+  const spy = vi.spyOn(strategies.lemmas, "load").mockResolvedValue(strategyOf(() => Promise.reject(error)));
+  onTestFinished(() => spy.mockRestore());
+}
+
+test.each([
   ["full", "lemmas"],
   ["basic", "ic3"],
 ] as const)("with the advice %s, a long certificate is that of %s", async (advice, engine) => {
-  const { shortening } = tuning.prove;
-  const { characters } = shortening;
-  Object.assign(shortening, { characters: 0 });
-  try {
-    const answer = await proofOf(lock('\\A m \\in Node : pc[m] = "idle"'), { strategies: ["ic3", "lemmas"], advice });
-    expect([answer.verdict.kind, answer.engine]).toEqual(["proved", engine]);
-  } finally {
-    Object.assign(shortening, { characters });
-  }
+  const answer = await longProofOf({ advice });
+  expect([answer.verdict.kind, answer.engine]).toEqual(["proved", engine]);
+});
+
+test.each([
+  ["a bug", ["W712"], new Error("planted")],
+  ["a full stack", [], new RangeError("Maximum call stack size exceeded")],
+])("a proof survives %s in the search for a shorter one", async (_, warnings, error) => {
+  failLemmas(error);
+  const answer = await longProofOf();
+  expect([answer.verdict.kind, answer.warnings.map(({ code }) => code)]).toEqual(["proved", warnings]);
+});
+
+test("a proof does not survive a refutation by the cross-check in that search", async () => {
+  failLemmas(new InternalError(refutationOf("a symbolic result", "planted")));
+  await expect(longProofOf()).rejects.toThrow("planted");
+});
+
+test("temporal properties do not wait for a shorter proof of safety", async () => {
+  const { verdict, engine } = await longProofOf({}, "PROPERTY Recurs");
+  expect([verdict.kind, engine]).toEqual(["proved", "ic3"]);
 });
