@@ -101,6 +101,7 @@ export class Batch {
     const answers = await this.#answers(
       own.filter((one) => !known.has(one)),
       clauses,
+      asked.length,
     );
     for (const one of asked) {
       const found = answers.get(one);
@@ -116,15 +117,20 @@ export class Batch {
   }
 
   /** Once the candidate is refuted, the user will edit it. So a hard obligation is then put off. */
-  #answers(fresh: readonly Asked[], clauses: ClauseProver | undefined): Promise<ReadonlyMap<Asked, Decided>> {
+  #answers(
+    fresh: readonly Asked[],
+    clauses: ClauseProver | undefined,
+    total: number,
+  ): Promise<ReadonlyMap<Asked, Decided>> {
     const { machine, options, reporter, solver, elapsed, onSettled } = this.#cx;
     const { patience, query } = tuning.induction.afterFailure;
     const progress = { depth: this.#path.steps.length - 1, terms: machine.m.terms.size };
     const isReportDue = every(tuning.progress);
     const waiting = new Set<Asked>();
     let workedSinceFailure: (() => number) | undefined;
-    const { seconds: interval, perBatch } = tuning.induction.partialResults;
-    const isResultDue = every(interval);
+    const { seconds: interval, perBatch, manyObligations } = tuning.induction.partialResults;
+    const isLarge = total > manyObligations;
+    const isResultDue = every(isLarge ? (interval * total) / manyObligations : interval);
     let unreported = 0;
     const noteProof = (one: Asked, { answer, seconds }: Decided): void => {
       if (answer.kind !== "unsat") return;
@@ -134,7 +140,7 @@ export class Batch {
     const check = async (one: Asked, terms: readonly Term[], limits: CheckLimits): Promise<Answer> => {
       if (terms.includes(FALSE)) return excluded;
       // the process may be killed during any query
-      if (unreported > 0 && (isResultDue() || unreported * perBatch >= fresh.length)) {
+      if (unreported > 0 && (isResultDue() || (!isLarge && unreported * perBatch >= fresh.length))) {
         unreported = 0;
         onSettled();
       }
