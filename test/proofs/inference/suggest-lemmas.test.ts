@@ -125,17 +125,20 @@ test("the suggestions for a failure with several cases finish the proof together
   }
 });
 
-test("a predicate of the spec is suggested for all its arguments, even without a ranking", async () => {
+test.each([
+  ["Even(p) == a[p] % 2 = 0", /^Lemma1 == \\A n \\in Node : Even\(n\)$/],
+  ["Even(p, q) == (a[p] * (a[q] + 1)) % 2 = 0", /^Lemma1 == \\A n, (\w+) \\in Node : Even\(n, \1\)$/],
+])("%s is suggested for all its arguments, even without a ranking", async (predicate, lemma) => {
   const lines = [
     "VARIABLES a, x",
     "Init == a \\in [Node -> {0, 2}] /\\ x = FALSE",
     "Next == \\E p \\in Node : a[p] = 1 /\\ x' = TRUE /\\ UNCHANGED a",
     "TypeOK == a \\in [Node -> 0..2] /\\ x \\in BOOLEAN",
-    "Even(p) == a[p] % 2 = 0",
+    predicate,
     "Safe == ~x",
   ];
   const answer = await withTuning({ "lemmas.suggest.sufficient": 0 }, () => runInduct(lines, ["TypeOK", "Safe"]));
-  expect(lemmasOf(answer)).toEqual(["Lemma1 == \\A n \\in Node : Even(n)"]);
+  expect(lemmasOf(answer)).toEqual([expect.stringMatching(lemma)]);
 });
 
 test("a special case of a suggestion is not suggested too", async () => {

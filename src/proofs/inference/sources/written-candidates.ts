@@ -50,7 +50,7 @@ export function writtenCandidates(
   ];
 }
 
-/** Returns `\A x \in S : P(x)` for a state predicate P with one parameter, and each set S. */
+/** Returns `\A x \in S : P(x)` or `\A x, y \in S : P(x, y)` for a state predicate P, and each set S. */
 function forAllArguments(
   { problem: { program }, glossary }: ProofModule,
   definition: Definition,
@@ -59,9 +59,12 @@ function forAllArguments(
   const { id, level, parameters, body, recursive } = definition;
   const isPredicate =
     level === 1 && !recursive && program.namespace.definitions.has(id) && nonBooleanKind(program, body) === null;
-  if (!isPredicate || parameters.length !== 1 || parameters[0].arity > 0) return [];
+  if (!isPredicate || ![1, 2].includes(parameters.length) || parameters.some(({ arity }) => arity > 0)) return [];
   return sets.map((set) => {
-    const variable: BoundVariable = glossary.bound(set, []);
-    return bind("forall", [{ variable, set }], { kind: "apply", definition: id, arguments: [local(variable)], span });
+    const first = glossary.bound(set, []);
+    const variables: readonly BoundVariable[] =
+      parameters.length === 1 ? [first] : [first, glossary.bound(set, [first])];
+    const bindings = variables.map((variable) => ({ variable, set }));
+    return bind("forall", bindings, { kind: "apply", definition: id, arguments: variables.map(local), span });
   });
 }
