@@ -1,6 +1,6 @@
 // A test is not an action. Most formulas that mention a primed variable only compare it with the value that it already has,
 // and branching on their disjuncts and quantifiers would multiply the outcomes of everything after them.
-import type { Expr } from "../../../src/core/ir/ir.ts";
+import type { Expr, Program } from "../../../src/core/ir/ir.ts";
 import { mentionsPrime } from "../../../src/core/ir/mentions-prime.ts";
 import { tuning } from "../../../src/runtime/index.ts";
 import { type Context, derive, isUnsupported } from "../context.ts";
@@ -8,8 +8,9 @@ import { type Binding, bind } from "../environment.ts";
 import { evaluate } from "../evaluate.ts";
 import { hullSize } from "../operators/intervals.ts";
 import { leadsTo, seeThrough, unfold } from "../see-through.ts";
+import { reachesRecursion } from "../static.ts";
 import { mostElements } from "../values/most-elements.ts";
-import { type ActionContext, assigned, joins, mayAssign } from "./action.ts";
+import { type ActionContext, assigned, at, joins, mayAssign } from "./action.ts";
 import { functionBehind } from "./action-select.ts";
 import type { Outcome } from "./outcome.ts";
 
@@ -64,7 +65,7 @@ export function needsBranches(ax: ActionContext, e: Expr, start: Outcome): boole
         return part.kind === "unchanged" || part.kind === "box-action" || part.kind === "angle-action";
     }
   };
-  return search(ax.cx, e, 1);
+  return search(at(ax, start), e, 1);
 }
 
 /** Estimates the size of a set, at least 1. It is infinite for subsets, functions and records, whose number grows much
@@ -81,10 +82,14 @@ function sizeByForm(outer: Context, set: Expr, unknown: Binding, openSize: numbe
   if (expr.kind !== "builtin") return expr.kind === "record-set" ? Infinity : 1;
   if (expr.operator === "SUBSET" || expr.operator === "->") return Infinity;
   if (expr.operator === "..")
-    return leadsTo(cx, expr, mentionsPrime, (binding) => binding === unknown) ? openSize : intervalSize(cx, expr);
+    return leadsTo(cx, expr, needsGuards, (binding) => binding === unknown) ? openSize : intervalSize(cx, expr);
   if (expr.operator !== "\\union" && expr.operator !== "\\") return 1;
   return Math.max(...expr.arguments.map((operand) => (operand.kind === "lambda" ? 1 : size(operand))));
 }
+
+/** Whether an expression must not be evaluated ahead of the formulas before it: they may assign the primed variable, or
+ *  end the recursion. */
+const needsGuards = (program: Program, e: Expr): boolean => mentionsPrime(program, e) || reachesRecursion(program, e);
 
 /** The guards around the interval are not assumed, so its failures are ignored. */
 function intervalSize(cx: Context, interval: Expr): number {

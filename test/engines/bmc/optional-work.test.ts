@@ -196,3 +196,24 @@ Inv == y <= x`,
   const { signal } = new Budget().child({ workSeconds: 3 });
   expect(summaryOf(await bounded(model, { length: 2, findVacuous: false, signal }))).toBe("holds");
 });
+
+test("a test in Init may have a range that reads a variable", async () => {
+  const lines = String.raw`Init == x \in 1..3 /\ (x = 1 \/ \E a \in 1..x : x = a + 1) /\ y = 0
+Next == UNCHANGED <<x, y>>
+Inv == x < 4`;
+  expect((await search(modelOf("x, y", lines), 0)).summary).toBe("holds");
+});
+
+test.each([
+  [String.raw`\E s \in Seq({1}) : Len(s) <= i /\ x' = Len(s)`, 1],
+  ["x' = i", 0],
+])("a search says if it restarts without budgets: %s", async (action, restarts) => {
+  const lines = String.raw`Init == x = 0 /\ f = <<0, 0, 0>>
+Next == \E i \in 1..3 : f' = [f EXCEPT ![i] = 1] /\ ${action}
+Inv == x < 4`;
+  const notes: string[] = [];
+  const options = { length: 2, findVacuous: false, onNote: (text: string) => notes.push(text) };
+  const answer = await withTuning(noBudgets, () => bounded(modelOf("x, f", lines), options));
+  expect(summaryOf(answer)).toBe("holds");
+  expect(notes.filter((text) => /restarts with all choices enumerated, because \S/.test(text))).toHaveLength(restarts);
+});
