@@ -54,14 +54,15 @@ export class Rival<T> {
     return budget.child({ signal: linkedSignal(signal, signal, yielder) });
   }
 
-  /** Returns the result of `main`, unless the rival has won, or is ahead when the budget is spent. Rethrows the errors
-   *  of both. */
+  /** Returns the result of `main`, unless the rival has won, or is ahead when the budget has cut `main` short.
+   *  Rethrows the errors of both. */
   async race(main: () => Promise<T>): Promise<T> {
     let result: T;
     let isAhead = false;
     try {
       result = await main();
-      isAhead = this.#running !== null && this.#outer.spent() !== null && this.#task.lead() > 0;
+      const isCutShort = this.#outer.spent() !== null && !this.#task.isDecisive(result);
+      isAhead = this.#running !== null && isCutShort && this.#task.lead() > 0;
       // it must end by itself, to name the limit
       while (isAhead && this.#outcome === null) await this.#allow(Infinity);
     } finally {

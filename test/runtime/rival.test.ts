@@ -39,3 +39,18 @@ test("an error of the rival is rethrown", async () => {
   const { signal } = rival.withTurns(rival.budget, () => true);
   await expect(rival.race(() => checkpoint(signal))).rejects.toThrow("broken");
 });
+
+test.each([
+  [true, "main"],
+  [false, "rival"],
+])("at the limit, with a rival that is ahead and a main result that is decisive (%s): %s", async (isDone, winner) => {
+  const outer = new Budget().child({ workSeconds: 4 });
+  const compute = async (side: string, budget: Budget): Promise<string> => {
+    for (; budget.spent() === null; await checkpoint(budget.signal)) spendSeconds(0.125);
+    return side;
+  };
+  const isDecisive = (side: string): boolean => isDone && side === "main";
+  const rival = new Rival(outer, { run: (budget) => compute("rival", budget), isDecisive, lead: () => 1 });
+  const budget = rival.withTurns(rival.budget, () => true);
+  expect(await rival.race(() => compute("main", budget))).toBe(winner);
+});

@@ -12,7 +12,9 @@ export function withIntegerTerms(
   reporter: Reporter,
   induce: (options: InductOptions, reporter: Reporter) => Promise<InductReport>,
 ): Promise<InductReport> {
-  if (options.profiler !== undefined || !allowsIntegerTerms(options)) return induce(options, reporter);
+  // jobs divide the obligations by their positions, and another encoding may list other actions
+  if (options.share !== undefined || options.profiler !== undefined || !allowsIntegerTerms(options))
+    return induce(options, reporter);
   const { deferred, onDecided } = options;
   const own = { ...options, encoding: "integers", integerTerms: true, cache: undefined, onDecided: undefined };
   let withSupport = deferred?.withSupport;

@@ -1,9 +1,10 @@
 // NOTE(integer terms): sums of small ranges are decided, and the rival encoding changes no verdict.
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { induct } from "../../../src/commands/api/library.ts";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
 import { Budget } from "../../../src/runtime/index.ts";
+import { Rival } from "../../../src/runtime/rival.ts";
 import { bounded, prove } from "../../commands/portfolio/alone.ts";
 import { withTuning } from "../../override-tuning.ts";
 
@@ -57,4 +58,32 @@ test("an amount that is stored by :> gets no branch of its own", async () => {
   const termsOf = async (transfer: string) =>
     (await bounded(bankOf(transfer, String.raw`\A p \in P : b[p] >= 0`), { length: 1, ...within(8) })).stats.terms;
   expect(await termsOf(byUpdates)).toBeLessThan(1.2 * (await termsOf(byExcept)));
+});
+
+test("an induction that the rival wins has its supports", async () => {
+  const spec = String.raw`---- MODULE Spec ----
+EXTENDS Integers
+VARIABLES x, y
+Init == x = 4 /\ y = 4
+Next == \E n \in 1..4 : x >= n /\ x' = x - n /\ y' = y + n
+Total == x + y = 8
+Ind == x \in 0..8 /\ y \in 0..8 /\ Total
+====`;
+  const files = { "Spec.tla": spec, "Spec.cfg": "INIT Init NEXT Next INVARIANT Total" };
+  const run = () => induct(readModel({ spec: "Spec.tla" }, memoryHost(files)), { candidate: ["Ind"], workers: 1 });
+  const { verdict, solver, details } = await withTuning({ "rival.delay": 0 }, run);
+  expect([verdict.kind, solver]).toEqual(["proved", "z3-wasm"]);
+  const steps = details.induction?.obligations.filter(({ kind }) => kind === "consecution");
+  expect(steps?.map(({ support }) => support?.includes("Total"))).toEqual([false, true, false]);
+});
+
+test("jobs have no rival, since all must list the same obligations", async () => {
+  const options = { candidate: ["Ind"], workers: 1, share: { rest: 0, of: 2 }, ...within(1) };
+  const model = bankOf(byExcept, String.raw`b["a"] + b["b"] >= 0`);
+  const turns = vi.spyOn(Rival.prototype, "withTurns");
+  await induct(model, options);
+  expect(turns).not.toHaveBeenCalled();
+  await induct(model, { ...options, share: undefined });
+  expect(turns).toHaveBeenCalled();
+  turns.mockRestore();
 });
