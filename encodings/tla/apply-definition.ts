@@ -1,6 +1,7 @@
 // The symbolic evaluation of an application of a defined operator, with memoization.
 import type { Span } from "../../src/base/span.ts";
 import type { Argument, Definition, Expr } from "../../src/core/ir/ir.ts";
+import { foldInstead } from "./apply-fold.ts";
 import {
   type Computed,
   type Context,
@@ -33,7 +34,7 @@ export function applyDefinition(cx: Context, e: Extract<Expr, { kind: "apply" }>
   if (computed !== null) return used(cx, computed);
   const env = bindArguments(null, definition.parameters, e.arguments, cx.env, cx);
   const inside = enter(cx, definition, env, e.span);
-  return inside === null ? cx.m.noValue : evaluate(inside, definition.body);
+  return inside === null ? cx.m.noValue : (foldInstead(inside, definition, e) ?? evaluate(inside, definition.body));
 }
 
 /** Whether the definition meets the precondition of NOTE(shared). Level 0 is constant, and level 1 reads the state. */

@@ -18,6 +18,7 @@ import { memoryHost } from "./memory-host.ts";
 import { type ReadTranslation, readTranslation } from "./translation.ts";
 import { type ToolboxModel, toolboxModel } from "./toolbox-model.ts";
 import { skippedEffects } from "./skipped-effects.ts";
+import { changedFolds } from "./changed-folds.ts";
 import { annotatedTypes } from "./annotated-types.ts";
 import { recordValueOrder } from "./value-order.ts";
 import { modelDiagnostic } from "./catalogue.ts";
@@ -97,7 +98,7 @@ function readOneText(
   ];
   if (lowered !== null) {
     recordValueOrder(lowered);
-    diagnostics.push(...skippedEffects(lowered.program));
+    diagnostics.push(...skippedEffects(lowered.program), ...changedFolds(lowered.program));
   }
   const typed = lowered !== null && request.typedItf === true ? annotatedTypes(lowered, sources) : null;
   // the codes E3xx are errors of the configuration

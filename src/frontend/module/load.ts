@@ -11,7 +11,7 @@ import { javaOverrides } from "./java-overrides.ts";
 import { libraryModules } from "./library/index.ts";
 import { type FileHost, isThere, type LoadResult, type ParseFile } from "./loaded.ts";
 import { outsideOf } from "./outside-of.ts";
-import { changedFolds, overriddenOperators } from "./overridden-operators.ts";
+import { overriddenOperators } from "./overridden-operators.ts";
 import type { Divergence, TextChoice } from "./parse-file.ts";
 import { parseOrRecall } from "./parse-or-recall.ts";
 import { isAlwaysBuiltIn, standardModules } from "./standard-modules.ts";
@@ -20,7 +20,7 @@ import { isAlwaysBuiltIn, standardModules } from "./standard-modules.ts";
  *  those of the same file, the files beside the root, those of `libraryPaths` in order, the working directory, the
  *  standard modules, and the library texts.
  *  `loaded` is null when there is an error; all files are read nevertheless, so that their syntax errors
- *  come together. Raises E1xx and E201 to E205, E260, W213, N214, N261. */
+ *  come together. Raises E1xx and E201 to E205, E260, W213, N214. */
 export function load(
   rootPath: string,
   host: FileHost,
@@ -41,8 +41,6 @@ export function load(
   const { definitions, placeholders, diagnostics: overridden } = javaOverrides(modules.values(), host);
   const copies = [...modules.values()].filter((module) => module !== root);
   const replaced = new Map(copies.flatMap((copy) => loader.replaceOverridden(copy, definitions)));
-  for (const { name } of copies.flatMap(changedFolds))
-    diagnostics.push(moduleDiagnostic("N261", { name: name.text, path: name.span.file }, name.span));
   const partial =
     root === null
       ? null

@@ -1,6 +1,5 @@
 import type { ModuleNode, OperatorDefinition } from "../syntax/tree.ts";
 import { isPlaceholder } from "./java-overrides.ts";
-import { compareRecursion } from "./library-recursions.ts";
 
 const byModule = (table: Readonly<Record<string, string>>): ReadonlyMap<string, readonly string[]> =>
   new Map(Object.entries(table).map(([module, names]) => [module, names.split(" ")]));
@@ -39,24 +38,13 @@ const overriddenIfPlaceholder = byModule({
 
 /**
  * Projects often have their own copy of a library module such as Json, in which some bodies only stand in for code of
- * TLC or Apalache. Returns those definitions, and the folds that spell out the recursion of a built-in one. Any other
- * definition of the copy is trusted to agree with those tools.
+ * TLC or Apalache. Returns those definitions. Any other definition of the copy is trusted to agree with those tools.
  */
-export function overriddenOperators(module: ModuleNode): readonly OperatorDefinition[] {
-  const { name, span, units } = module;
+export function overriddenOperators({ name, span, units }: ModuleNode): readonly OperatorDefinition[] {
   if (span.file.startsWith("<")) return []; // our own built-in copy
   const always = alwaysOverridden.get(name.text) ?? [];
   const ifPlaceholder = overriddenIfPlaceholder.get(name.text) ?? [];
   const isOverridden = (operator: OperatorDefinition): boolean =>
-    always.includes(operator.name.text) ||
-    (ifPlaceholder.includes(operator.name.text) && isPlaceholder(operator)) ||
-    compareRecursion(module, operator) === "same";
+    always.includes(operator.name.text) || (ifPlaceholder.includes(operator.name.text) && isPlaceholder(operator));
   return units.filter((unit) => unit.kind === "operator").filter(isOverridden);
-}
-
-/** Returns the folds of a copy that stay as they are written, although a built-in one has their name. */
-export function changedFolds(module: ModuleNode): readonly OperatorDefinition[] {
-  if (module.span.file.startsWith("<")) return [];
-  const operators = module.units.filter((unit) => unit.kind === "operator");
-  return operators.filter((one) => compareRecursion(module, one) === "different" && !isPlaceholder(one));
 }
