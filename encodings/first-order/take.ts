@@ -200,7 +200,8 @@ function assigned(lifter: Lifter, written: Expr, scope: FirstOrderScope, state: 
   const argument = e.kind === "local" ? lifter.expansion(e.id, [], scope) : null;
   if (argument !== null) return assigned(lifter, argument.body, argument.scope, state);
   if (state === "next") return e.kind === "prime" ? assigned(lifter, e.body, scope, "now") : null;
-  return e.kind === "variable" ? e.variable : null;
+  // an open integer has the form of a variable, but `N = 3` only tests it
+  return e.kind === "variable" && lifter.openInteger(e.variable) === null ? e.variable : null;
 }
 
 /** Encodes `UNCHANGED e` as `e' = e`, after splitting tuples and unfolding names so that it assigns each variable. */
