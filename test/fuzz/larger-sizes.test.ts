@@ -379,13 +379,13 @@ test.each([
 ])(
   "with %s, a claim about counters, logs and messages holds wherever it says (%#)",
   async (nodes, facts, own, others) => {
-    const inductionAt = (text: string, constants: string, advice: "none" | "basic") => {
+    const inductionAt = (text: string, constants: string, advice: "none" | "full") => {
       const host = memoryHost({ "Spec.tla": text, "Spec.cfg": `INIT Init NEXT Next CONSTANT ${constants}` });
       return induct(readModel({ spec: "Spec.tla" }, host), { candidate: ["Inv"], workers: 1, maxSize: 1, advice });
     };
     await fc.assert(
       fc.asyncProperty(mixedSpec(nodes, facts), async (text) => {
-        const { verdict } = await inductionAt(text, own, "basic");
+        const { verdict } = await inductionAt(text, own, "full");
         expect(["proved", "violated", "evaluation-error", "unknown"]).toContain(verdict.kind);
         const anySize = verdict.kind === "proved" ? verdict.anySize : undefined;
         for (const constants of others.filter((one) => anySize !== undefined && covers(anySize, one)))

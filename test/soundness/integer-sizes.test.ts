@@ -11,12 +11,12 @@ import { Budget, spend, ticksPerSecond } from "../../src/runtime/index.ts";
 
 const r = String.raw;
 
-function modelOf(modules: Readonly<Record<string, string>>, config: string): Model {
+function modelOf(modules: Readonly<Record<string, string>>, config: string, deadlock = "FALSE"): Model {
   const files = Object.entries(modules).map(([name, text]) => [
     `${name}.tla`,
     `---- MODULE ${name} ----\nEXTENDS Integers, FiniteSets, Sequences\n${text}\n====`,
   ]);
-  const cfg = `INIT Init NEXT Next INVARIANT Inv CHECK_DEADLOCK FALSE CONSTANTS ${config}`;
+  const cfg = `INIT Init NEXT Next INVARIANT Inv CHECK_DEADLOCK ${deadlock} CONSTANTS ${config}`;
   return readModel({ spec: "Root.tla" }, memoryHost({ ...Object.fromEntries(files), "Root.cfg": cfg }));
 }
 
@@ -125,6 +125,13 @@ test.each([
   expect(linesOf(await inductionOf(`${text}\n${atMostThree}`, config, others)).slice(0, claim.length)).toBe(claim);
 });
 
+test.each(["N' = 3", r`N' \in 1..99`])("the guard %s tests the constant, and does not assign it", async (guard) => {
+  const Root = r`CONSTANT N VARIABLE x Init == x = 1 Next == ${guard} /\ x' = x Inv == x \in 1..N`;
+  expect(linesOf(await prove(modelOf({ Root }, "N = 3", "TRUE"), { workers: 1 }))).toMatch(
+    /^of N: .* (successor|deadlock)/,
+  );
+});
+
 const mixed = r`CONSTANTS Node, N VARIABLE slot
 Init == slot = [n \in Node |-> 1]
 Next == \E n \in Node, k \in 1..N : slot' = [slot EXCEPT ![n] = k]
@@ -221,9 +228,32 @@ test.each([
   [null, "interrupted"],
   [600, null],
 ])("with the time limit %s, an attempt that has worked for 40 seconds is: %s", (timeoutSeconds, spent) => {
-  const budget = sizeBudget(new Budget({ timeoutSeconds }), 30);
+  const budget = sizeBudget({ budget: new Budget({ timeoutSeconds }) }, 30);
   spend(40 * ticksPerSecond);
   expect(budget.spent()).toBe(spent);
+});
+
+test.each([
+  ["induct", "basic", "limit"],
+  ["prove", "basic", "limit"],
+  ["induct", "full", undefined],
+  ["prove", "full", undefined],
+] as const)("in %s with %s advice, an attempt of twenty seconds has the obstacle %s", async (command, advice, kind) => {
+  const onProgress = ({ phase }: { readonly phase?: string }): void => {
+    if (phase?.startsWith("other sizes, part 1 ") === true) spend(20 * ticksPerSecond);
+  };
+  const options = { candidate: ["Inv"], workers: 1, timeoutSeconds: 600, advice, onProgress };
+  const { verdict } = await { induct, prove }[command](modelOf({ Root: mixed }, "Node = {a, b} N = 2"), options);
+  expect(verdict.kind === "proved" ? verdict.anySize?.obstacles?.at(0)?.kind : verdict.kind).toBe(kind);
+});
+
+test("with basic advice, prove looks for no other invariant, and says how to get that search", async () => {
+  const notes: string[] = [];
+  const Root = `CONSTANT N Node == 1..N\n${joining("Cardinality(in) <= 3")}`;
+  const onNote = (note: string): void => void notes.push(note);
+  const answer = await prove(modelOf({ Root }, "N = 3"), { workers: 1, advice: "basic", onNote });
+  expect(notes.join()).not.toContain("Looking for an invariant");
+  expect(linesOf(answer)).toContain('; the advice "full" looks for another invariant.');
 });
 
 test("prove claims sets and integers", async () => {

@@ -53,9 +53,11 @@ async function mostGeneral(
 ): Promise<ProofResult> {
   const { problem, run } = task;
   const { all, allSmaller, attempt } = tuning.prove.generalizing;
-  const whole = isForAll ? run.budget.child({ workSeconds: allSmaller }) : sizeBudget(run.budget, all);
-  const limited = { ...task, run: { ...run, budget: whole } };
+  const whole = isForAll ? run.budget.child({ workSeconds: allSmaller }) : sizeBudget(run, all);
+  // the verdict for a larger model needs this claim, so it is not advice
+  const limited = { ...task, run: { ...run, budget: whole, ...(isForAll && { advice: "full" as const }) } };
   const best = await generalize(limited, report, isForAll);
+  if (limited.run.advice === "basic") return best;
   // If the invariants were inductive as written (the engine "induction"), an inferred invariant may hold for more
   // sizes, so the other provers get a turn.
   const requests = planned.filter(({ candidates }) => candidates !== "invariants" && candidates !== "bits");

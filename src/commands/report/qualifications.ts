@@ -58,7 +58,7 @@ function claimText({ claim, integers }: AnySize): string | null {
 }
 
 function obstacleLine({ constants, kind, reason, span }: SizeObstacle, answer: Checked): string {
-  const advice = kind === "limit" ? "; a longer --timeout gives it more work" : "";
+  const advice = kind === "limit" ? "; it gets more work with --advice full and a longer --timeout" : "";
   const subject = constants.length === 0 ? "" : ` of ${list(constants)}`;
   return `No claim for other sizes${subject}: ${withPlace(reason, span, answer)}${advice}.`;
 }

@@ -30,11 +30,12 @@ const clausesOf = ({ details }: ProofResult): number => details.certificate?.cla
 /**
  * Finds the other sizes of constants for which a proof holds. If Next chooses quorums, IC3 searches once more, with
  * guards and Houdini's lemmas. The proof itself stands whenever the budget ends. `isForAll`: only a proof for any size
- * is of use, so that search is not limited further.
+ * is of use, so that search is not limited further. With the advice "basic", no other invariant is tried.
  */
 export async function generalize(task: ProofTask, report: ProofResult, isForAll: boolean): Promise<ProofResult> {
   if (proofIn(report)?.anySize !== undefined) return isForAll ? report : withIntegers(task, report);
   const { run, options } = task;
+  if (run.advice === "basic") return generalizeFrom(task, report, async () => null, {});
   const { readableClauses, generalizing } = tuning.prove;
   const worked = workwatch();
   const searchWithGuards = async (): Promise<ProofResult | null> => {
@@ -92,8 +93,12 @@ export async function withObstacles(task: ProofTask, report: ProofResult): Promi
   if (read === null) return report;
   const { obstacles = [] } = await withNeighbouringSizes(anySize, read.lowered, read.problem, read.candidate, run);
   // the spec may be right at that size, with another invariant
-  const ofFound = (o: SizeObstacle): SizeObstacle =>
-    o.kind === "not-inductive" ? { ...o, reason: `the invariant that was found does not carry over: ${o.reason}` } : o;
+  const remedy = run.advice === "basic" ? '; the advice "full" looks for another invariant' : "";
+  const ofFound = (o: SizeObstacle): SizeObstacle => {
+    if (o.kind === "open") return { ...o, reason: o.reason + remedy };
+    if (o.kind !== "not-inductive") return o;
+    return { ...o, reason: `the invariant that was found does not carry over: ${o.reason}${remedy}` };
+  };
   return sized({ ...anySize, obstacles: obstacles.map(ofFound) });
 }
 
@@ -111,7 +116,7 @@ async function generalizeFrom(
   const sized = withSize(problem, report, sizes);
   const namedSets = sizes.isOpen ? setsNamedBy(report, problem) : [];
   const possible = [...namedSets, ...sizes.possible];
-  if (possible.length === countOpen(sizes.anySize)) return sized;
+  if (possible.length === countOpen(sizes.anySize) || run.advice === "basic") return sized;
   const names = possible.map(({ name }) => name);
   run.reporter.note(`Proved. Looking for an invariant for other sizes of ${names.join(" and ")}.`);
   const ifMoreGeneral = async (found: ProofResult | null): Promise<ProofResult | null> => {

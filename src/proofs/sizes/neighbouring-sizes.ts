@@ -24,7 +24,7 @@ export async function withNeighbouringSizes(
   lowered: Lowered,
   problem: Problem,
   candidate: NamedExpr,
-  run: Pick<ProofRun, "budget" | "reporter">,
+  run: Pick<ProofRun, "budget" | "reporter" | "advice">,
 ): Promise<AnySize> {
   const { program } = problem;
   const assumed = assumptionProblem(lowered, problem);
@@ -32,7 +32,8 @@ export async function withNeighbouringSizes(
   // the assumptions of an instance with parameters cannot be evaluated
   if (assumptions.some((e) => freeLocals(e).size > 0)) return anySize;
   const formulas = formulasOf(problem, candidate);
-  const budget = run.budget.child({ timeShare: 1 / 2, workSeconds: tuning.sizes.neighbours.all });
+  const workSeconds = run.advice === "basic" ? tuning.sizes.basic.neighbours : tuning.sizes.neighbours.all;
+  const budget = run.budget.child({ timeShare: 1 / 2, workSeconds });
   const elapsed = stopwatch();
   const constants = [...freeSets(program), ...integerConstants(program)];
   const refuted = async (constant: OpenConstant): Promise<SizeObstacle | null> => {

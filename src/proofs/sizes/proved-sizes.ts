@@ -50,7 +50,7 @@ export interface SizeOptions {
   readonly isOnlySets?: boolean;
 }
 
-type SizeRun = Pick<ProofRun, "budget" | "crossCheck"> & Partial<Pick<ProofRun, "reporter">>;
+type SizeRun = Pick<ProofRun, "budget" | "crossCheck"> & Partial<Pick<ProofRun, "reporter" | "advice">>;
 
 /** Finds the constants that can have any size while the invariant stays inductive and the ASSUMEs hold, by Z3 queries in
  *  first-order logic. Each other constant that gives a size gets an obstacle. */
@@ -63,9 +63,10 @@ export async function provedSizes(
 ): Promise<ProvedSizes> {
   const { posed = problem.program, types = candidate, named = [], proved } = options;
   const { program, next } = problem;
-  const { attempt, crossCheck } = tuning.sizes;
-  const budget = sizeBudget(run.budget, attempt + crossCheck);
-  const proving = budget.child({ timeShare: 0.9, workSeconds: workFor(run.budget, attempt + crossCheck) - crossCheck });
+  const usual = tuning.sizes.attempt + tuning.sizes.crossCheck;
+  const { crossCheck, query } = run.advice === "basic" ? tuning.sizes.basic : { ...tuning.sizes, query: Infinity };
+  const budget = sizeBudget(run, usual);
+  const proving = budget.child({ timeShare: 0.9, workSeconds: workFor(run, usual) - crossCheck });
   const isOver = (): boolean => proving.spent() !== null;
   const assumed = assumptionProblem(lowered, problem);
   const all = [
@@ -76,7 +77,8 @@ export async function provedSizes(
   const candidates = all.filter((c) => sameIn(posed, c) !== undefined && sameIn(assumed.program, c) !== undefined);
   const proof = new SizeProof(candidates, isOver);
   let solver: QuantifiedSolver | undefined;
-  const refutes: Refutes = async (...query) => (solver ??= await quantifiedSolver(budget.signal)).refutes(...query);
+  const refutes: Refutes = async (lines, seconds = tuning.z3.quantifiedQuery) =>
+    (solver ??= await quantifiedSolver(budget.signal)).refutes(lines, Math.min(seconds, query));
   const obligationsOf = (invariant: NamedExpr): SizeObligations =>
     new SizeObligations(problem, invariant, createEvaluator(program), refutes, isOver, proved);
   const sizesWith = (anySize: AnySize, possible: readonly OpenConstant[]): ProvedSizes => {
@@ -148,15 +150,18 @@ function progressOf({ reporter }: SizeRun): (done: number, total: number) => voi
     reporter?.step({ depth: 0, terms: 0, seconds: elapsed(), phase: `other sizes, part ${done + 1} of ${total}` });
 }
 
-/** Returns the budget of an attempt at other sizes: so many work seconds, or more under a long time limit. It leaves some
- *  of the time for what follows. Its signal is also aborted at the deadline, for solvers that watch only the signal. */
-export function sizeBudget(budget: Budget, workSeconds: number): Budget {
-  const share = budget.child({ timeShare: tuning.sizes.timeShare, workSeconds: workFor(budget, workSeconds) });
+/** Returns the budget of an attempt at other sizes: so many work seconds, more under a long time limit, or fewer
+ *  with the advice "basic". It leaves some of the time for what follows. Its signal is also aborted at the deadline, for
+ *  solvers that watch only the signal. */
+export function sizeBudget(run: Pick<ProofRun, "budget" | "advice">, workSeconds: number): Budget {
+  const share = run.budget.child({ timeShare: tuning.sizes.timeShare, workSeconds: workFor(run, workSeconds) });
   return share.child({ signal: timeoutSignal(share.deadline.left()) });
 }
 
-const workFor = ({ deadline }: Budget, workSeconds: number): number =>
-  Math.max(workSeconds, tuning.sizes.workPerSecond * (deadline.left() ?? 0));
+const workFor = ({ budget, advice }: Pick<ProofRun, "budget" | "advice">, workSeconds: number): number =>
+  advice === "basic"
+    ? tuning.sizes.basic.all
+    : Math.max(workSeconds, tuning.sizes.workPerSecond * (budget.deadline.left() ?? 0));
 
 /**
  * Returns the budget of an optional query: the work that an idle machine does in `maxSeconds`, and a quarter of the
