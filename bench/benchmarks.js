@@ -25,6 +25,7 @@ export const benchmarks = {
   prove: { subject: "proofs", about: "proofs of the TLA+ Examples" },
   protocols: { subject: "proofs", about: "proofs of the protocols of Endive or Recomp-Verify" },
   consensus: { subject: "proofs", about: "proofs of Raft and Paxos variants, and of held-out protocols" },
+  provers: { subject: "proofs", about: "each strategy of prove alone, recorded in counted work", library: true },
   shallow: { subject: "proofs", about: "the time of prove for a short counterexample, beside check" },
   "integer-proofs": { subject: "proofs", about: "proofs over unbounded integers" },
   invariants: { subject: "proofs", about: "induct on published inductive invariants, and on mutants" },
