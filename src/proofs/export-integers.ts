@@ -3,8 +3,8 @@ import type { Problem } from "../core/ir/ir.ts";
 import { isUnsupported } from "../../encodings/tla/index.ts";
 import type { Model } from "../frontend/model/index.ts";
 import { SolverUnavailable } from "../solver/index.ts";
-import { InvariantSearch } from "./candidates/invariant-search.ts";
-import { proofModule } from "./candidates/proof-module.ts";
+import { InvariantSearch } from "./inference/houdini/invariant-search.ts";
+import { proofModule } from "./inference/proof-module.ts";
 
 /**
  * Returns Horn clauses in SMT-LIB that are satisfiable exactly if the problem has no error. Their relation has one

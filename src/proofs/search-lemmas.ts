@@ -11,8 +11,8 @@ import type { Model } from "../frontend/model/index.ts";
 import { tuning } from "../runtime/index.ts";
 import type { ProofRun } from "./task.ts";
 import { hasWideIntegers } from "./has-wide-integers.ts";
-import { InvariantSearch, type Mined } from "./candidates/invariant-search.ts";
-import { proofModule } from "./candidates/proof-module.ts";
+import { InvariantSearch, type Mined } from "./inference/houdini/invariant-search.ts";
+import { proofModule } from "./inference/proof-module.ts";
 import { isRefutedBySample } from "./provers/mining.ts";
 
 /**

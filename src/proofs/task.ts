@@ -1,10 +1,11 @@
 // The input and the result of all provers. The folders are:
-//   candidates      conjectures from the spec, the user and sampled states
-//   inference       lemmas from the preconditions of failures, for `prove` and for the advice of `induct`
-//   provers         each searches for an inductive invariant, and ends in `certify.ts`, so no search has to be trusted
+//   induction       checks a given invariant
+//   inference       lemmas in the spec's own terms, for `prove` and for the advice of `induct`
+//   circuits        clauses over the state bits, by IC3 and from sampled states
+//   provers         each runs one of these searches, and ends in `certify.ts`, so no search has to be trusted
+//   certificate     prints an invariant, and validates that text
 //   sizes           the same proof for other sizes of the constants
 //   liveness        temporal properties, as safety properties of a monitor
-//   induction       checks a given invariant
 // `commands/portfolio/prove-model.ts` schedules the provers.
 import type { Problem, NamedExpr } from "../core/ir/ir.ts";
 import type { Profiler } from "../core/profile/index.ts";
@@ -15,12 +16,12 @@ import { type Budget, tuning } from "../runtime/index.ts";
 import { announced } from "./certify.ts";
 import type { PartialProof } from "./results.ts";
 import type { SystemLimits } from "../../encodings/finite-domains/build-system.ts";
-import type { SharedSteps } from "./houdini/shared-steps.ts";
+import type { SharedSteps } from "./inference/steps/shared-steps.ts";
 import type { InductReport } from "./induction/check-inductive.ts";
 import type { EngineDetails, Evidence } from "../semantics/verdict/evidence.ts";
 import type { Certificate, CertificateSubject } from "./certificate/invariant/certificate-module.ts";
 import type { RecheckOptions } from "./certificate/validate/recheck-options.ts";
-import type { Predicate } from "./predicates/with-predicates.ts";
+import type { Predicate } from "./circuits/with-predicates.ts";
 
 /** How much optional work follows the verdict of a proof. "basic" is for a caller that waits for the whole answer: it
  *  gets the short searches. A search that may take many seconds, for a certificate or for other sizes, needs "full". */

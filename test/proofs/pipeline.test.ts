@@ -5,7 +5,7 @@ import { silentReporter } from "../../src/semantics/verdict/report.ts";
 import { pose } from "../../src/frontend/model/index.ts";
 import { prove as proveCommand } from "../commands/portfolio/alone.ts";
 import { begin } from "../../src/commands/task/run.ts";
-import { givenLemmas } from "../../src/proofs/candidates/given-lemmas.ts";
+import { givenLemmas } from "../../src/proofs/inference/sources/stated/given-lemmas.ts";
 import { prove } from "../../src/proofs/provers/ic3/prove.ts";
 import { Pipeline } from "../../src/proofs/provers/pipeline.ts";
 import { type ProofResult, engineOptions, type ProofTask } from "../../src/proofs/task.ts";

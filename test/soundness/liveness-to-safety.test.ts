@@ -5,7 +5,7 @@ import { pose } from "../../src/frontend/model/index.ts";
 import { explore, prove } from "../commands/portfolio/alone.ts";
 import { begin } from "../../src/commands/task/run.ts";
 import { proveByProgress, proveLiveness } from "../../src/proofs/liveness/prove-liveness.ts";
-import { monitorsOf } from "../../src/proofs/liveness-to-safety/monitor.ts";
+import { monitorsOf } from "../../src/proofs/liveness/monitor/monitor.ts";
 import { modelOfLines } from "./model-of-lines.ts";
 import { type ModelTask, monitorPortfolio } from "../../src/commands/portfolio/prove-model.ts";
 import { verdictOf } from "../../src/semantics/verdict/conclude.ts";

@@ -2,7 +2,7 @@ import { dirname, posix } from "node:path";
 import { expect, test } from "vitest";
 import { codeOnly, sourceFiles } from "./sources.ts";
 
-const proofEngines = ["houdini", "ic3", "k-induction", "sample-guided", "spacer"];
+const proofEngines = ["circuits/ic3", "circuits/k-induction", "circuits/sample-guided", "inference/sources/spacer"];
 
 /** The folders of the pipeline from the bottom up. A file imports from its own layer and from those above it in this
  *  list. A single file that is listed is a layer of its own: data that lower folders share with the folder it lives
@@ -64,15 +64,14 @@ const layers: readonly (string | readonly string[])[] = [
   "src/analysis/growth",
   "src/analysis/test-generation",
   "src/analysis/mutation",
-  "src/proofs/predicates",
-  "src/proofs/integers",
-  "src/proofs/liveness-to-safety",
-  "src/proofs/symmetry",
+  "src/proofs/inference/types",
+  "src/proofs/liveness/monitor",
+  "src/proofs/circuits/symmetry",
   "src/proofs/induction", // below the proof engines, since Houdini and certificate validation both use it
   "src/proofs/certificate/invariant",
   "src/proofs/certificate/validate",
   "src/proofs/certificate/tlaps",
-  proofEngines.map((name) => `src/proofs/${name}`),
+  ["src/proofs/circuits", "src/proofs/inference/steps"],
   "src/proofs",
   "src/commands/answer", // above the analyses and the proofs, whose results an answer contains
   "src/commands/task",

@@ -42,8 +42,8 @@ export const areas: Readonly<Record<string, readonly string[]>> = {
     "semantics/lasso",
     "engines/bmc/bounded-liveness.ts",
     ...["fair-components", "find-lasso", "liveness-search"].map((name) => `engines/bfs/liveness/${name}.ts`),
-    "proofs/liveness-to-safety/monitor.ts",
-    "proofs/liveness-to-safety/monitor-formulas.ts",
+    "proofs/liveness/monitor/monitor.ts",
+    "proofs/liveness/monitor/monitor-formulas.ts",
   ],
   quint: ["frontend/quint"],
 };

@@ -4,7 +4,7 @@ import type { Model } from "../../frontend/model/index.ts";
 import { evaluable, type Obligation } from "../../proofs/induction/obligation.ts";
 import type { ResultCache } from "../../proofs/induction/result-cache.ts";
 import type { StepStore } from "../../proofs/induction/step-store.ts";
-import type { Row } from "../../proofs/integers/scopes.ts";
+import type { Row } from "../../proofs/inference/sources/templates/scopes.ts";
 import type { AdviceLevel } from "../../proofs/task.ts";
 import type { Budget } from "../../runtime/index.ts";
 import type { Induction, LemmaTest } from "../answer/index.ts";

@@ -18,7 +18,7 @@ import { stepRequest } from "../../proofs/induction/step-request.ts";
 import { tuning } from "../../runtime/index.ts";
 import { FALSE, not, type Term } from "../../solver/term/term-table.ts";
 import type { Workbench } from "./explain-failure.ts";
-import { unlessUnsupported } from "../../proofs/candidates/unless-unsupported.ts";
+import { unlessUnsupported } from "../../proofs/inference/unless-unsupported.ts";
 
 /** The step of an induction, as the search for lemmas needs it. The functions throw `Unsupported`. */
 export interface FailureFormulas {

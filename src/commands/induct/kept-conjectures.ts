@@ -5,7 +5,7 @@ import type { Expr, Program } from "../../core/ir/ir.ts";
 import { mapParts } from "../../core/ir/map-parts.ts";
 import { reachable } from "../../core/ir/reachable.ts";
 import { exactText } from "../../core/value/print.ts";
-import type { Row } from "../../proofs/integers/scopes.ts";
+import type { Row } from "../../proofs/inference/sources/templates/scopes.ts";
 
 /** A failed obligation, with the states of its counterexample. */
 export interface Failed {

@@ -5,7 +5,7 @@ import { type QuintSpec, quintValue } from "../../core/trace/quint-notation.ts";
 import type { Type } from "../../core/trace/type.ts";
 import { isInteger, type Value } from "../../core/value/index.ts";
 import type { Model } from "../../frontend/model/index.ts";
-import { namesFor, type SpecPrinter } from "../../proofs/candidates/lemma-module.ts";
+import { namesFor, type SpecPrinter } from "../../proofs/inference/lemma-module.ts";
 import { namedValues } from "../../proofs/certificate/invariant/named-values.ts";
 
 /** The text of an expression. A higher `precedence` binds more tightly. */

@@ -5,7 +5,7 @@ import type { Problem } from "../../core/ir/ir.ts";
 import { StateMap } from "../../core/value/state-map.ts";
 import { StateSample } from "../../engines/simulation/state-sample.ts";
 import { tuning } from "../../runtime/index.ts";
-import type { Row } from "../../proofs/integers/scopes.ts";
+import type { Row } from "../../proofs/inference/sources/templates/scopes.ts";
 import { keepRefutations } from "./refuting-behaviours.ts";
 
 /**

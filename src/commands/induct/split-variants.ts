@@ -1,7 +1,7 @@
 import { groupBy } from "../../base/group-by.ts";
 import { exactText, isFunction, rangeList, type SetValue, type Value } from "../../core/value/index.ts";
 import type { StateType, Variant } from "../../frontend/types/state-type.ts";
-import { isOfVariant, typeOf } from "../../proofs/integers/type-of.ts";
+import { isOfVariant, typeOf } from "../../proofs/inference/types/type-of.ts";
 
 /**
  * Splits each record type in which a field has values of different kinds by its tag: a field of strings, Booleans or model

@@ -5,7 +5,7 @@ import { mentionedVariables } from "../../core/ir/mentioned-variables.ts";
 import { assemble } from "../../frontend/config/assemble.ts";
 import { type Model, overridesOf } from "../../frontend/model/index.ts";
 import { givenFor, including } from "../../frontend/model/read-model.ts";
-import type { Row } from "../../proofs/integers/scopes.ts";
+import type { Row } from "../../proofs/inference/sources/templates/scopes.ts";
 import { isInfiniteValue } from "../../semantics/evaluator/evaluation-error.ts";
 import { createEvaluator, EvaluationError, isUnlistable } from "../../semantics/evaluator/index.ts";
 import { runDiagnostic } from "../task/catalogue.ts";

@@ -1,4 +1,4 @@
-import { unlessUnsupported } from "../../proofs/candidates/unless-unsupported.ts";
+import { unlessUnsupported } from "../../proofs/inference/unless-unsupported.ts";
 import { abandonAfter, type Budget, workwatch } from "../../runtime/index.ts";
 
 /** So many work seconds from now on, for computations that cannot poll a budget. */

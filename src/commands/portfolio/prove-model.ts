@@ -4,7 +4,7 @@ import { freeSets } from "../../../encodings/first-order/free-sets.ts";
 import { assumesInvariants } from "../../semantics/problem/assumes-invariants.ts";
 import { proofIn } from "../../semantics/verdict/evidence.ts";
 import { countOpenSets, isCounterexample } from "../../semantics/verdict/verdict.ts";
-import { proofModule } from "../../proofs/candidates/proof-module.ts";
+import { proofModule } from "../../proofs/inference/proof-module.ts";
 import { generalize, withObstacles } from "../../proofs/sizes/generalize.ts";
 import { hasWideIntegers, startsWide } from "../../proofs/has-wide-integers.ts";
 import type { LivenessTask } from "../../proofs/liveness/prove-liveness.ts";
@@ -92,7 +92,7 @@ async function requestsOf({ model, problem, options }: ModelTask, isForAll: bool
   const { strategies: named, workers = 1, lemmas = [] } = options;
   const isWide = hasWideIntegers(problem);
   const hasWideQuorums =
-    isWide && (await import("../../proofs/candidates/lemma-module.ts")).hasQuorums(proofModule(model, problem));
+    isWide && (await import("../../proofs/inference/lemma-module.ts")).hasQuorums(proofModule(model, problem));
   const traits = { isWide, startsWide: isWide && startsWide(problem), hasWideQuorums };
   const applies = (row: Row): boolean =>
     !(isForAll && row.candidates === "bits") && row.applies?.(problem, options) !== false;

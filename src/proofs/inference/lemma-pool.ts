@@ -2,7 +2,7 @@ import type { Expr } from "../../core/ir/ir.ts";
 import { holds } from "./logic/evaluate.ts";
 import type { Frame, Node } from "./logic/node.ts";
 import type { Reach, Sample, State } from "./sample/sample.ts";
-import type { Rule } from "./sources/instantiate.ts";
+import type { Rule } from "./sources/preconditions/instantiate.ts";
 
 /** A state predicate that may become a conjunct of an inductive invariant. */
 export interface Lemma {

@@ -14,8 +14,8 @@ import { groupBy } from "../../base/group-by.ts";
 import { autoSolver } from "../../solver/auto-solver.ts";
 import { isInfinite } from "../induction/candidate-states.ts";
 import { columnOf } from "../induction/induction.ts";
-import type { IntegerSystem } from "../integers/integer-system.ts";
-import type { Row } from "../integers/scopes.ts";
+import type { IntegerSystem } from "./steps/integer-system.ts";
+import type { Row } from "./sources/templates/scopes.ts";
 import type { Lemma } from "./lemma-pool.ts";
 import { cutChoices } from "./sample/cut-integers.ts";
 

@@ -5,8 +5,8 @@
 // rested on it are open again.
 import { remember } from "../../base/remember.ts";
 import { type Budget, checkpoint } from "../../runtime/index.ts";
-import type { Row } from "../integers/scopes.ts";
-import { deriveLemma, type Failure } from "./derive-lemma.ts";
+import type { Row } from "./sources/templates/scopes.ts";
+import { deriveLemma, type Failure } from "./sources/preconditions/derive-lemma.ts";
 import { byCost, type Lemma } from "./lemma-pool.ts";
 import { contains, type Node } from "./logic/node.ts";
 import type { Obligation, StepQueries } from "./step-queries.ts";

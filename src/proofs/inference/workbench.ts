@@ -5,7 +5,7 @@
 //   sample   reachable states of the configured instance and of a larger one, and what they say about the spec's terms
 //   sources  lemmas from the precondition of a failed obligation, and from the guards of quorums
 //   text     lemmas as IR and as readable implications
-// Start reading at `strengthening.ts`, then `sources/precondition.ts`.
+// Start reading at `strengthening.ts`, then `sources/preconditions/precondition.ts`.
 import { call, reference } from "../../core/ir/build.ts";
 import { hasEffect } from "../../core/ir/effects.ts";
 import type { Expr, Problem } from "../../core/ir/ir.ts";
@@ -13,9 +13,9 @@ import { sampleOf } from "../../engines/shared/cross-check/index.ts";
 import { isWithin } from "../../engines/shared/cross-check/probe-walk.ts";
 import { Probe } from "../../engines/shared/cross-check/probe.ts";
 import { abandonAfter, tuning, workwatch } from "../../runtime/index.ts";
-import { unlessUnsupported } from "../candidates/unless-unsupported.ts";
-import type { ProofModule } from "../candidates/proof-module.ts";
-import type { Row } from "../integers/scopes.ts";
+import { unlessUnsupported } from "./unless-unsupported.ts";
+import type { ProofModule } from "./proof-module.ts";
+import type { Row } from "./sources/templates/scopes.ts";
 import { type Lemma, LemmaPool } from "./lemma-pool.ts";
 import { canonicalKey } from "./logic/canonical-key.ts";
 import { not } from "./logic/connectives.ts";
@@ -28,7 +28,7 @@ import { sampleAround } from "./sample/local-search.ts";
 import { type Reach, Sample, type State, stateOf } from "./sample/sample.ts";
 import { Survey } from "./sample/survey.ts";
 import { costs } from "./sources/cost.ts";
-import { type RecordRelation, recordRelations } from "./sources/predicate-instances.ts";
+import { type RecordRelation, recordRelations } from "./sources/preconditions/predicate-instances.ts";
 import { quorumRules, violationOf } from "./sources/quorum-lemmas.ts";
 import { writtenCandidates } from "./sources/written-candidates.ts";
 import { guarded } from "./text/guards.ts";

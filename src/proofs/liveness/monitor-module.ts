@@ -8,7 +8,7 @@ import { checksOf } from "../../core/ir/checks-of.ts";
 import type { Expr, Problem } from "../../core/ir/ir.ts";
 import { type Model, takenNames, writtenExpressions } from "../../frontend/model/index.ts";
 import { printDefinitions } from "../../frontend/print/index.ts";
-import { NoMonitor } from "../liveness-to-safety/monitor.ts";
+import { NoMonitor } from "./monitor/monitor.ts";
 
 /** The part of a certificate that poses the problem of a monitor, in a module that extends the spec. */
 export interface MonitorModule {

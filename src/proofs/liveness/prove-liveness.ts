@@ -5,14 +5,14 @@ import type { LivenessCertificate } from "../results.ts";
 import { ReplayRefused } from "../../semantics/verdict/confirm.ts";
 import { confirmLasso } from "../../semantics/lasso/index.ts";
 import { NotCheckable } from "../../semantics/temporal/quantifier-scopes.ts";
-import { lassoOf } from "../liveness-to-safety/lasso-of.ts";
-import { type Monitor, monitorsOf, NoMonitor } from "../liveness-to-safety/monitor.ts";
-import { withProgress } from "../liveness-to-safety/with-progress.ts";
-import { finiteTypes } from "../predicates/finite-types.ts";
+import { lassoOf } from "./monitor/lasso-of.ts";
+import { type Monitor, monitorsOf, NoMonitor } from "./monitor/monitor.ts";
+import { withProgress } from "./monitor/with-progress.ts";
+import { finiteTypes } from "../inference/sources/stated/finite-types.ts";
 import type { ProveOptions as EngineOptions, ProofResult, ProofRun, ProofTask } from "../task.ts";
 import { prove } from "../provers/ic3/prove.ts";
 import { runHoudiniOn } from "../provers/houdini.ts";
-import { statedPredicates } from "../predicates/stated-predicates.ts";
+import { statedPredicates } from "../inference/sources/stated/stated-predicates.ts";
 import type { Reporter } from "../../semantics/verdict/report.ts";
 import {
   type Counterexample,

@@ -1,7 +1,7 @@
 // Houdini on the lemmas that the user has given and the state predicates of the spec.
 import { type Certificate, statedCertificate } from "../certificate/invariant/certificate-module.ts";
 import type { Expr, NamedExpr, Problem, Program } from "../../core/ir/ir.ts";
-import { type InductivePart, inductivePart, type PartOptions } from "../houdini/inductive-part.ts";
+import { type InductivePart, inductivePart, type PartOptions } from "../inference/houdini/inductive-part.ts";
 import { splitConjuncts } from "../../semantics/problem/split-conjuncts.ts";
 import { silentReporter } from "../../semantics/verdict/report.ts";
 import { isPrintable } from "../../frontend/print/index.ts";
@@ -9,10 +9,10 @@ import { stopwatch, tuning } from "../../runtime/index.ts";
 import { reportOf } from "../certify.ts";
 import { type ProofResult, type ProveOptions, engineOptions, type ProofTask, silenced } from "../task.ts";
 import { settledAtFirst } from "../settled-at-first.ts";
-import { givenLemmas, statedLemmas } from "../candidates/given-lemmas.ts";
-import { reportLearned } from "../candidates/learned.ts";
-import { plausibleIn } from "../houdini/stated-conjuncts.ts";
-import { proofModule } from "../candidates/proof-module.ts";
+import { givenLemmas, statedLemmas } from "../inference/sources/stated/given-lemmas.ts";
+import { reportLearned } from "../inference/partial-proofs/learned.ts";
+import { plausibleIn } from "../inference/sources/stated/stated-conjuncts.ts";
+import { proofModule } from "../inference/proof-module.ts";
 import { contentOf } from "./finite/proof-certificate.ts";
 
 /** A proof, or at least an invariant. */

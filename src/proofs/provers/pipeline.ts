@@ -1,6 +1,6 @@
 import type { NamedExpr } from "../../core/ir/ir.ts";
-import { guardPredicates } from "../predicates/guard-predicates.ts";
-import { SharedSteps } from "../houdini/shared-steps.ts";
+import { guardPredicates } from "../inference/sources/stated/guard-predicates.ts";
+import { SharedSteps } from "../inference/steps/shared-steps.ts";
 import { runHoudini } from "./houdini.ts";
 import { prove } from "./ic3/prove.ts";
 import { type ProofResult, type ProveOptions, engineOptions, type ProofTask, silenced } from "../task.ts";

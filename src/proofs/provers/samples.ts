@@ -1,7 +1,7 @@
 // The prover that learns clauses from sampled states.
 import { plural } from "../../base/format-count.ts";
-import { carryOver, type Knowledge } from "../sample-guided/carry-over.ts";
-import { SampleGuided } from "../sample-guided/sample-guided.ts";
+import { carryOver, type Knowledge } from "../circuits/sample-guided/carry-over.ts";
+import { SampleGuided } from "../circuits/sample-guided/sample-guided.ts";
 import { endless } from "../../../encodings/tla/index.ts";
 import { every, stopwatch, tuning } from "../../runtime/index.ts";
 import type { State } from "../../engines/shared/states/expander.ts";

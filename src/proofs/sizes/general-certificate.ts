@@ -1,10 +1,10 @@
 import type { OpenConstant } from "../../../encodings/first-order/open-constants.ts";
 import { partForAll } from "./part-for-all.ts";
-import { inductivePart } from "../houdini/inductive-part.ts";
+import { inductivePart } from "../inference/houdini/inductive-part.ts";
 import { withOnly } from "../certificate/invariant/certificate-conjuncts.ts";
 import type { Certificate } from "../certificate/invariant/certificate-module.ts";
-import { effectLemmas } from "../predicates/effect-lemmas.ts";
-import { statedPredicates } from "../predicates/stated-predicates.ts";
+import { effectLemmas } from "../inference/sources/stated/effect-lemmas.ts";
+import { statedPredicates } from "../inference/sources/stated/stated-predicates.ts";
 import { splitConjuncts } from "../../semantics/problem/split-conjuncts.ts";
 import { createEvaluator } from "../../semantics/evaluator/index.ts";
 import type { Problem } from "../../core/ir/ir.ts";

@@ -3,7 +3,7 @@ import { beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { type Checked, check, type Model, type ProveOptions, prove, toJson, toText } from "../../../src/index.ts";
 import { begin } from "../../../src/commands/task/run.ts";
 import { pose } from "../../../src/frontend/model/index.ts";
-import { proofModule } from "../../../src/proofs/candidates/proof-module.ts";
+import { proofModule } from "../../../src/proofs/inference/proof-module.ts";
 import { certifyChecks } from "../../../src/proofs/certify.ts";
 import { engineOptions } from "../../../src/proofs/task.ts";
 import { StepStore } from "../../../src/proofs/induction/step-store.ts";

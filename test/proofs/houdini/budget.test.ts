@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
-import { Houdini } from "../../../src/proofs/houdini/houdini.ts";
-import { typedSystem } from "../../../src/proofs/houdini/typed-system.ts";
+import { Houdini } from "../../../src/proofs/inference/houdini/houdini.ts";
+import { typedSystem } from "../../../src/proofs/inference/steps/typed-system.ts";
 import { createMachine } from "../../../encodings/unrolling/create-machine.ts";
 import { pose } from "../../../src/frontend/model/index.ts";
-import { givenLemmas } from "../../../src/proofs/candidates/given-lemmas.ts";
-import { proofModule } from "../../../src/proofs/candidates/proof-module.ts";
+import { givenLemmas } from "../../../src/proofs/inference/sources/stated/given-lemmas.ts";
+import { proofModule } from "../../../src/proofs/inference/proof-module.ts";
 import { Budget, workwatch } from "../../../src/runtime/index.ts";
 import { modelOfLines } from "../../soundness/model-of-lines.ts";
 

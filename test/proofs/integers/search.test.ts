@@ -2,15 +2,15 @@
 import { call, literal } from "../../../src/core/ir/build.ts";
 import { expect, test } from "vitest";
 import { sampleOf } from "../../../src/engines/shared/cross-check/index.ts";
-import { solutionConjuncts } from "../../../src/proofs/spacer/solution-conjuncts.ts";
+import { solutionConjuncts } from "../../../src/proofs/inference/sources/spacer/solution-conjuncts.ts";
 import { pose } from "../../../src/frontend/model/index.ts";
 import { hasWideIntegers } from "../../../src/proofs/has-wide-integers.ts";
-import { type ProofModule, proofModule } from "../../../src/proofs/candidates/proof-module.ts";
-import { cellsOf } from "../../../src/proofs/integers/cells.ts";
-import { mineCandidates } from "../../../src/proofs/integers/mine-candidates.ts";
-import { type Row, scopesOf } from "../../../src/proofs/integers/scopes.ts";
-import { typeOf } from "../../../src/proofs/integers/type-of.ts";
-import { typeInvariant } from "../../../src/proofs/integers/type-invariant.ts";
+import { type ProofModule, proofModule } from "../../../src/proofs/inference/proof-module.ts";
+import { cellsOf } from "../../../src/proofs/inference/sources/spacer/cells.ts";
+import { mineCandidates } from "../../../src/proofs/inference/sources/templates/mine-candidates.ts";
+import { type Row, scopesOf } from "../../../src/proofs/inference/sources/templates/scopes.ts";
+import { typeOf } from "../../../src/proofs/inference/types/type-of.ts";
+import { typeInvariant } from "../../../src/proofs/inference/types/type-invariant.ts";
 import { modelOfLines } from "../../soundness/model-of-lines.ts";
 
 /** Prepares the proof of a spec with the variables n, which starts at 0, and x, which starts at `first`. */

@@ -5,7 +5,7 @@ import { createEvaluator } from "../../../src/semantics/evaluator/index.ts";
 import { silentReporter } from "../../../src/semantics/verdict/report.ts";
 import { pose } from "../../../src/frontend/model/index.ts";
 import { check } from "../../../src/index.ts";
-import { monitorsOf } from "../../../src/proofs/liveness-to-safety/monitor.ts";
+import { monitorsOf } from "../../../src/proofs/liveness/monitor/monitor.ts";
 import { plainOptions } from "../../engines/bfs/plain-options.ts";
 import { modelOfLines } from "../../soundness/model-of-lines.ts";
 

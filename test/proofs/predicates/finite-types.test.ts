@@ -6,7 +6,7 @@ import { pose } from "../../../src/frontend/model/index.ts";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
 import { inlineText } from "../../../src/frontend/print/index.ts";
-import { finiteTypes } from "../../../src/proofs/predicates/finite-types.ts";
+import { finiteTypes } from "../../../src/proofs/inference/sources/stated/finite-types.ts";
 
 test.each([
   // Columns: the predicate, and the type of x; undefined if it gives no finite type.

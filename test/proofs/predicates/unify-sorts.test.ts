@@ -1,6 +1,6 @@
 // Sort inference.
 import { expect, test } from "vitest";
-import { Sort } from "../../../src/proofs/predicates/sorts.ts";
+import { Sort } from "../../../src/proofs/inference/types/sorts.ts";
 
 test("a sort that contains itself can be unified with a new one", () => {
   const cyclic = new Sort();

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { hittingSet } from "../../../src/proofs/sample-guided/hitting-set.ts";
+import { hittingSet } from "../../../src/proofs/circuits/sample-guided/hitting-set.ts";
 
 const elements = [0, 1, 2, 3, 4, 5, 6, 7, 8];
 const instances = fc.record({

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { StateTable } from "../../../src/proofs/sample-guided/state-table.ts";
+import { StateTable } from "../../../src/proofs/circuits/sample-guided/state-table.ts";
 import { randomFrom } from "../../../src/semantics/evaluator/runtime/random.ts";
 import { bitLiteral } from "../../../encodings/finite-domains/cube.ts";
 

@@ -1,12 +1,12 @@
 // IC3 exchanges the integers that only name processes.
 import { expect, test } from "vitest";
 import { Minimizer } from "../../../src/proofs/certificate/invariant/minimize.ts";
-import { Ic3 } from "../../../src/proofs/ic3/ic3.ts";
+import { Ic3 } from "../../../src/proofs/circuits/ic3/ic3.ts";
 import { createMachine } from "../../../encodings/tla/index.ts";
 import { buildSystem } from "../../../encodings/finite-domains/build-system.ts";
 import { exchangesOf } from "../../../src/engines/shared/symmetry/exchanges-of.ts";
-import { integerGroups } from "../../../src/proofs/symmetry/integer-groups.ts";
-import { noSymmetry, guessedSymmetries } from "../../../src/proofs/symmetry/symmetry-of.ts";
+import { integerGroups } from "../../../src/proofs/circuits/symmetry/integer-groups.ts";
+import { noSymmetry, guessedSymmetries } from "../../../src/proofs/circuits/symmetry/symmetry-of.ts";
 import { provingOf } from "../ic3/prove-text.ts";
 
 /** Nodes and rounds are both 1, 2 and 3, and occur in the same messages. */

@@ -12,7 +12,7 @@ import {
   withBehaviours,
   type WithBehaviours,
 } from "../../../proofs/liveness/temporal-properties.ts";
-import { lemmaErrors, refutedLemmas } from "../../../proofs/candidates/given-lemmas.ts";
+import { lemmaErrors, refutedLemmas } from "../../../proofs/inference/sources/stated/given-lemmas.ts";
 import { monitorPortfolio, proveModel } from "../prove-model.ts";
 import { workersFor } from "../../task/workers.ts";
 import { withVeto } from "../veto-proofs.ts";

@@ -2,7 +2,7 @@ import { obligationsIn } from "../../../semantics/verdict/coverage.ts";
 import { unanswered } from "../../../semantics/verdict/evidence.ts";
 import { infinityAsLimit } from "../../../semantics/verdict/limit-verdict.ts";
 import type { StepProgress } from "../../../semantics/verdict/report.ts";
-import type { Templates } from "../../../proofs/candidates/invariant-search.ts";
+import type { Templates } from "../../../proofs/inference/houdini/invariant-search.ts";
 import { hasWideIntegers } from "../../../proofs/has-wide-integers.ts";
 import { Pipeline } from "../../../proofs/provers/pipeline.ts";
 import type { ProofListeners, ProofResult, ProofTask } from "../../../proofs/task.ts";

@@ -14,7 +14,7 @@ import type { NameSupply } from "../../../frontend/print/name-supply.ts";
 import { guard, placeOf } from "../../../../encodings/finite-domains/place.ts";
 import { withLengths } from "./sequence-lengths.ts";
 import { Simplifier } from "./simplify.ts";
-import type { Symmetry } from "../../symmetry/symmetry-of.ts";
+import type { Symmetry } from "../../circuits/symmetry/symmetry-of.ts";
 import { boundAt, interval, valueExpr, type Vocabulary } from "../../../frontend/print/vocabulary.ts";
 import type { Shape } from "../../../../encodings/finite-domains/shape.ts";
 import type { Ground } from "../../../../encodings/tla/values/sym.ts";

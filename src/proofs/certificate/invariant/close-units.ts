@@ -1,5 +1,5 @@
 import type { Cube } from "../../../../encodings/finite-domains/cube.ts";
-import type { Symmetry } from "../../symmetry/symmetry-of.ts";
+import type { Symmetry } from "../../circuits/symmetry/symmetry-of.ts";
 
 /** Whole orbits of cubes, which are kept or dropped together. */
 export interface ClosedUnit {

@@ -10,8 +10,8 @@ import { clauseKey, clauseOf } from "./clause.ts";
 import { Cover } from "./cover.ts";
 import { type BitLiteral, type Cube, bitOf, isPositive, sortCube } from "../../../../encodings/finite-domains/cube.ts";
 import { placeKey } from "../../../../encodings/finite-domains/place.ts";
-import { Renamer } from "../../symmetry/rename.ts";
-import { assignments, everywhere } from "../../symmetry/symmetry-of.ts";
+import { Renamer } from "../../circuits/symmetry/rename.ts";
+import { assignments, everywhere } from "../../circuits/symmetry/symmetry-of.ts";
 import type { Names, Role, Vocabulary } from "../../../frontend/print/vocabulary.ts";
 
 /** Clauses that are written as one: a clause with variables for some of its values, or just one clause. */

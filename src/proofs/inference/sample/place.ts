@@ -1,7 +1,7 @@
 import { domainList, equalValues, hashValue, isFunction, rangeList, type Value } from "../../../core/value/index.ts";
 import { exactText } from "../../../core/value/print.ts";
 import { spend, ticks } from "../../../runtime/index.ts";
-import type { Sort } from "../../predicates/sorts.ts";
+import type { Sort } from "../types/sorts.ts";
 import { elementsOf, fieldsOf, isScalar, itemsOf, lookUp } from "../logic/evaluate.ts";
 
 /** Field names that mark the kind of a message, even if all kinds have the same fields. */

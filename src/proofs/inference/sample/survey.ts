@@ -3,7 +3,7 @@ import { call, literal, variable } from "../../../core/ir/build.ts";
 import type { Expr, Problem } from "../../../core/ir/ir.ts";
 import { isElement, makeSet, type Value } from "../../../core/value/index.ts";
 import { tuning } from "../../../runtime/index.ts";
-import { type Sort, Sorts } from "../../predicates/sorts.ts";
+import { type Sort, Sorts } from "../types/sorts.ts";
 import { elementsOf, isScalar, isSet } from "../logic/evaluate.ts";
 import {
   boundBy,

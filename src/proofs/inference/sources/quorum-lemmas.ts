@@ -27,10 +27,10 @@ import { apply, domain, length } from "../logic/terms.ts";
 import { newCells } from "../sample/changes.ts";
 import { type Sample, type State, successorsOf } from "../sample/sample.ts";
 import type { Survey } from "../sample/survey.ts";
-import { tagsOf } from "./closure.ts";
-import { Cube } from "./cube.ts";
-import { followStep } from "./follow-step.ts";
-import type { Rule } from "./instantiate.ts";
+import { tagsOf } from "./preconditions/closure.ts";
+import { Cube } from "./preconditions/cube.ts";
+import { followStep } from "./preconditions/follow-step.ts";
+import type { Rule } from "./preconditions/instantiate.ts";
 
 /** The sampled states whose steps are looked at, and the steps of each kind that are followed. */
 const maxStates = 400;

@@ -1,6 +1,6 @@
 import type { Expr } from "../../../core/ir/ir.ts";
-import type { ProofModule } from "../../candidates/proof-module.ts";
-import { distinctConjuncts } from "../../houdini/stated-conjuncts.ts";
+import type { ProofModule } from "../proof-module.ts";
+import { distinctConjuncts } from "../sources/stated/stated-conjuncts.ts";
 import type { Lemma } from "../lemma-pool.ts";
 import type { Workbench } from "../workbench.ts";
 import { asImplications } from "./clauses.ts";

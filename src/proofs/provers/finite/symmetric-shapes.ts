@@ -7,7 +7,7 @@ import type { SymTable } from "../../../../encodings/tla/values/sym-table.ts";
 import { tuning } from "../../../runtime/index.ts";
 import { grownVariables } from "../../../../encodings/finite-domains/growth-history.ts";
 import { type Shape, totalBits } from "../../../../encodings/finite-domains/shape.ts";
-import { rename } from "../../symmetry/rename.ts";
+import { rename } from "../../circuits/symmetry/rename.ts";
 import { interchangeable } from "../../../engines/shared/symmetry/interchangeable.ts";
 
 /** Closes the shapes under the guessed symmetries that preserve `initial`, the shapes of the initial states. A sample

@@ -1,5 +1,5 @@
 import type { Problem } from "../../../core/ir/ir.ts";
-import { Ic3 } from "../../ic3/ic3.ts";
+import { Ic3 } from "../../circuits/ic3/ic3.ts";
 import { endless } from "../../../../encodings/tla/index.ts";
 import type { Reporter } from "../../../semantics/verdict/report.ts";
 import { every, stopwatch, tuning } from "../../../runtime/index.ts";

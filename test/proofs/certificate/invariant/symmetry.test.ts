@@ -1,9 +1,9 @@
 // IC3 learns symmetric clauses, and the certificate states each orbit as one quantified formula.
 import { describe, expect, test } from "vitest";
 import { certificate } from "../../../../src/proofs/certificate/invariant/certificate.ts";
-import { Ic3 } from "../../../../src/proofs/ic3/ic3.ts";
+import { Ic3 } from "../../../../src/proofs/circuits/ic3/ic3.ts";
 import { Minimizer } from "../../../../src/proofs/certificate/invariant/minimize.ts";
-import { guessedSymmetries } from "../../../../src/proofs/symmetry/symmetry-of.ts";
+import { guessedSymmetries } from "../../../../src/proofs/circuits/symmetry/symmetry-of.ts";
 import { createMachine } from "../../../../encodings/tla/index.ts";
 import { buildSystem } from "../../../../encodings/finite-domains/build-system.ts";
 import { withTuning } from "../../../override-tuning.ts";
