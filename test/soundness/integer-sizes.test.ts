@@ -234,26 +234,43 @@ test.each([
 });
 
 test.each([
-  ["induct", "basic", "limit"],
-  ["prove", "basic", "limit"],
-  ["induct", "full", undefined],
-  ["prove", "full", undefined],
-] as const)("in %s with %s advice, an attempt of twenty seconds has the obstacle %s", async (command, advice, kind) => {
+  ["induct", "basic", "1..N", "N"],
+  ["prove", "basic", "1..N", "N"],
+  ["induct", "basic", "Nat", "Node,N"],
+  ["induct", "full", "Nat", ""],
+  ["prove", "full", "1..N", ""],
+] as const)("in %s with %s advice and the type %s, twenty seconds are too long for '%s'", async (...row) => {
+  const [command, advice, type, constants] = row;
   const onProgress = ({ phase }: { readonly phase?: string }): void => {
     if (phase?.startsWith("other sizes, part 1 ") === true) spend(20 * ticksPerSecond);
   };
   const options = { candidate: ["Inv"], workers: 1, timeoutSeconds: 600, advice, onProgress };
-  const { verdict } = await { induct, prove }[command](modelOf({ Root: mixed }, "Node = {a, b} N = 2"), options);
-  expect(verdict.kind === "proved" ? verdict.anySize?.obstacles?.at(0)?.kind : verdict.kind).toBe(kind);
+  const model = modelOf({ Root: mixed.replace("-> 1..N]", `-> ${type}]`) }, "Node = {a, b} N = 2");
+  const { verdict } = await { induct, prove }[command](model, options);
+  const obstacles = verdict.kind === "proved" ? verdict.anySize?.obstacles : undefined;
+  expect(obstacles?.flatMap((o) => (o.kind === "limit" ? o.constants : o.kind)).sort()).toEqual(
+    constants.split(",").filter(Boolean).sort(),
+  );
 });
 
-test("with basic advice, prove looks for no other invariant, and says how to get that search", async () => {
+test("with basic advice, prove looks for another invariant if a set has no claim", async () => {
+  const Root = r`CONSTANT Node VARIABLES voted, votes, leader
+Init == voted = {} /\ votes = [n \in Node |-> {}] /\ leader = {}
+Next == \E n, c \in Node :
+  \/ n \notin voted /\ voted' = voted \cup {n} /\ votes' = [votes EXCEPT ![c] = @ \cup {n}] /\ UNCHANGED leader
+  \/ Cardinality(votes[c]) * 2 > Cardinality(Node) /\ leader' = leader \cup {c} /\ UNCHANGED <<voted, votes>>
+Inv == \A a, b \in leader : a = b`;
+  const answer = await prove(modelOf({ Root }, "Node = {a, b, c}"), { workers: 1, advice: "basic" });
+  expect(linesOf(answer)).toBe("any number of elements in Node, as long as no set is empty.");
+});
+
+test("with basic advice, prove looks for no other invariant for an integer, and says how to get more", async () => {
   const notes: string[] = [];
   const Root = `CONSTANT N Node == 1..N\n${joining("Cardinality(in) <= 3")}`;
   const onNote = (note: string): void => void notes.push(note);
   const answer = await prove(modelOf({ Root }, "N = 3"), { workers: 1, advice: "basic", onNote });
   expect(notes.join()).not.toContain("Looking for an invariant");
-  expect(linesOf(answer)).toContain('; the advice "full" looks for another invariant.');
+  expect(linesOf(answer)).toContain('; the advice "full" searches longer.');
 });
 
 test("prove claims sets and integers", async () => {

@@ -57,7 +57,6 @@ async function mostGeneral(
   // the verdict for a larger model needs this claim, so it is not advice
   const limited = { ...task, run: { ...run, budget: whole, ...(isForAll && { advice: "full" as const }) } };
   const best = await generalize(limited, report, isForAll);
-  if (limited.run.advice === "basic") return best;
   // If the invariants were inductive as written (the engine "induction"), an inferred invariant may hold for more
   // sizes, so the other provers get a turn.
   const requests = planned.filter(({ candidates }) => candidates !== "invariants" && candidates !== "bits");

@@ -30,12 +30,11 @@ const clausesOf = ({ details }: ProofResult): number => details.certificate?.cla
 /**
  * Finds the other sizes of constants for which a proof holds. If Next chooses quorums, IC3 searches once more, with
  * guards and Houdini's lemmas. The proof itself stands whenever the budget ends. `isForAll`: only a proof for any size
- * is of use, so that search is not limited further. With the advice "basic", no other invariant is tried.
+ * is of use, so that search is not limited further. With the advice "basic", only sets get another invariant.
  */
 export async function generalize(task: ProofTask, report: ProofResult, isForAll: boolean): Promise<ProofResult> {
   if (proofIn(report)?.anySize !== undefined) return isForAll ? report : withIntegers(task, report);
   const { run, options } = task;
-  if (run.advice === "basic") return generalizeFrom(task, report, async () => null, {});
   const { readableClauses, generalizing } = tuning.prove;
   const worked = workwatch();
   const searchWithGuards = async (): Promise<ProofResult | null> => {
@@ -93,7 +92,7 @@ export async function withObstacles(task: ProofTask, report: ProofResult): Promi
   if (read === null) return report;
   const { obstacles = [] } = await withNeighbouringSizes(anySize, read.lowered, read.problem, read.candidate, run);
   // the spec may be right at that size, with another invariant
-  const remedy = run.advice === "basic" ? '; the advice "full" looks for another invariant' : "";
+  const remedy = run.advice === "basic" ? '; the advice "full" searches longer' : "";
   const ofFound = (o: SizeObstacle): SizeObstacle => {
     if (o.kind === "open") return { ...o, reason: o.reason + remedy };
     if (o.kind !== "not-inductive") return o;
@@ -115,8 +114,10 @@ async function generalizeFrom(
   if (sizes === null) return report;
   const sized = withSize(problem, report, sizes);
   const namedSets = sizes.isOpen ? setsNamedBy(report, problem) : [];
-  const possible = [...namedSets, ...sizes.possible];
-  if (possible.length === countOpen(sizes.anySize) || run.advice === "basic") return sized;
+  const isBasic = run.advice === "basic";
+  const possible = [...namedSets, ...(isBasic ? setsAmong(sizes.possible) : sizes.possible)];
+  if (isBasic ? possible.length <= countOpenSets(sizes.anySize) : possible.length === countOpen(sizes.anySize))
+    return sized;
   const names = possible.map(({ name }) => name);
   run.reporter.note(`Proved. Looking for an invariant for other sizes of ${names.join(" and ")}.`);
   const ifMoreGeneral = async (found: ProofResult | null): Promise<ProofResult | null> => {

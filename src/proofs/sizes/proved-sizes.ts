@@ -22,7 +22,7 @@ import { fixedConstants } from "./fixed-constants.ts";
 import { type Refutes, SizeObligations } from "./hold-for-all.ts";
 import { formulasOf, groupedObstacles, noSize, tiedConstants } from "./obstacles.ts";
 import { assumptionProblem, assumptionsAbout } from "./size-assumptions.ts";
-import { SizeProof } from "./size-proof.ts";
+import { SizeProof, spent } from "./size-proof.ts";
 
 /** The other sizes of constants for which a proof holds. */
 export interface ProvedSizes {
@@ -63,10 +63,15 @@ export async function provedSizes(
 ): Promise<ProvedSizes> {
   const { posed = problem.program, types = candidate, named = [], proved } = options;
   const { program, next } = problem;
-  const usual = tuning.sizes.attempt + tuning.sizes.crossCheck;
-  const { crossCheck, query } = run.advice === "basic" ? tuning.sizes.basic : { ...tuning.sizes, query: Infinity };
-  const budget = sizeBudget(run, usual);
-  const proving = budget.child({ timeShare: 0.9, workSeconds: workFor(run, usual) - crossCheck });
+  const { basic, attempt } = tuning.sizes;
+  const isBasic = run.advice === "basic";
+  // basic advice gives the usual work only to sets, and only if the types are finite
+  const isBrief = isBasic && (freeSets(program).length === 0 || mentionsInfiniteSet(program, types.expr));
+  const { all: work, crossCheck } = isBrief ? basic : { ...tuning.sizes, all: attempt + tuning.sizes.crossCheck };
+  const query = isBasic ? basic.query : Infinity;
+  const budget = sizeBudget(run, work);
+  const proving = budget.child({ timeShare: 0.9, workSeconds: workFor(run, work) - crossCheck });
+  const ofIntegers = isBasic ? budget.child({ workSeconds: basic.all - basic.crossCheck }) : proving;
   const isOver = (): boolean => proving.spent() !== null;
   const assumed = assumptionProblem(lowered, problem);
   const all = [
@@ -93,7 +98,7 @@ export async function provedSizes(
         ...anySize,
         obstacles: tried.length + obstacles.length === 0 ? [noSize] : groupedObstacles(obstacles),
       },
-      possible: possible.flatMap((c) => sameIn(posed, c) ?? []),
+      possible: isBrief ? [] : possible.flatMap((c) => sameIn(posed, c) ?? []),
       isOpen: next !== null && choosesQuorums(program, next),
     };
   };
@@ -107,7 +112,11 @@ export async function provedSizes(
     const possible = proof.claimed;
     proof.close((c) => c.kind === "set" && c.elements.some((v) => named.includes(printValue(v))), namesElements);
     if (types !== candidate) await proof.encode(obligations);
-    await proof.proveObligations(problem, obligations, progressOf(run));
+    const showProgress = progressOf(run);
+    await proof.proveObligations(problem, obligations, (done, total) => {
+      showProgress(done, total);
+      if (ofIntegers.spent() !== null) proof.close((c) => c.kind !== "set", spent);
+    });
     // a set that the spec merely defines is not worth a claim of its own
     const isFailed = proof.open.length === 0 && proof.failures.size > 0;
     const open = proof.claimed.filter((c) => !isFailed || standsForConstant(program, c.definition));
@@ -133,6 +142,8 @@ function isUsed(c: OpenConstant, problem: Problem, candidate: NamedExpr, assumed
   );
 }
 
+const mentionsInfiniteSet = reaches((e) => e.kind === "builtin" && ["Nat", "Int", "Seq"].includes(e.operator));
+
 const noClaim: AnySize = { sets: [], quorums: [] };
 
 const namesElements = { kind: "tied", reason: "the invariant that was found names some of its elements" } as const;
@@ -150,8 +161,8 @@ function progressOf({ reporter }: SizeRun): (done: number, total: number) => voi
     reporter?.step({ depth: 0, terms: 0, seconds: elapsed(), phase: `other sizes, part ${done + 1} of ${total}` });
 }
 
-/** Returns the budget of an attempt at other sizes: so many work seconds, more under a long time limit, or fewer
- *  with the advice "basic". It leaves some of the time for what follows. Its signal is also aborted at the deadline, for
+/** Returns the budget of an attempt at other sizes: so many work seconds, or more under a long time limit, unless
+ *  the advice is "basic". It leaves some of the time for what follows. Its signal is also aborted at the deadline, for
  *  solvers that watch only the signal. */
 export function sizeBudget(run: Pick<ProofRun, "budget" | "advice">, workSeconds: number): Budget {
   const share = run.budget.child({ timeShare: tuning.sizes.timeShare, workSeconds: workFor(run, workSeconds) });
@@ -159,9 +170,7 @@ export function sizeBudget(run: Pick<ProofRun, "budget" | "advice">, workSeconds
 }
 
 const workFor = ({ budget, advice }: Pick<ProofRun, "budget" | "advice">, workSeconds: number): number =>
-  advice === "basic"
-    ? tuning.sizes.basic.all
-    : Math.max(workSeconds, tuning.sizes.workPerSecond * (budget.deadline.left() ?? 0));
+  advice === "basic" ? workSeconds : Math.max(workSeconds, tuning.sizes.workPerSecond * (budget.deadline.left() ?? 0));
 
 /**
  * Returns the budget of an optional query: the work that an idle machine does in `maxSeconds`, and a quarter of the

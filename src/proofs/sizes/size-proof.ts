@@ -133,7 +133,7 @@ export class SizeProof {
   }
 }
 
-const spent: Failure = { kind: "limit", reason: "the attempt was cut short" };
+export const spent: Failure = { kind: "limit", reason: "the attempt was cut short" };
 
 /** A rejection handler that returns the failure for NotLifted. */
 function asFailure(error: unknown): Failure {
