@@ -64,13 +64,15 @@ test("an interrupted run keeps what it has decided", async () => {
   expect(textOf(answer)).toMatch(/\n {2}Inv\.8 .*unknown[^]*Decided [23]\d of 45 obligations\./);
 });
 
-test("a search for supports that does not finish says so", async () => {
+test("a search for supports that is cut short or skipped says so", async () => {
   const finished = await run({});
   expect(textOf(finished, true)).not.toContain("unknown");
   expect(toJson(finished)["unknownSupports"]).toBeUndefined();
-  for (const answer of [await withTuning({ "support.total": 0.001 }, () => run({})), await run({ advice: "none" })]) {
+  const [cut, skipped] = [await withTuning({ "support.total": 0.001 }, () => run({})), await run({ advice: "none" })];
+  expect(textOf(cut)).toMatch(/The search for unneeded lemmas is incomplete: the support of \d+ obligations is/);
+  expect(textOf(skipped)).toContain('The search for unneeded lemmas was skipped, since the advice is "none".');
+  for (const answer of [cut, skipped]) {
     expect(answer.verdict.kind).toBe("proved");
-    expect(textOf(answer)).toMatch(/The search for unneeded lemmas is incomplete: the support of \d+ obligations is/);
     expect(textOf(answer, true)).toContain("Inv /\\ Copy => Inv.8'  (support unknown)");
     expect(toJson(answer)["unknownSupports"]).toBeGreaterThan(0);
   }

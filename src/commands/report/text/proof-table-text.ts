@@ -53,15 +53,16 @@ export function proofLines(induction: Induction, style: Style): readonly string[
   return [...open, ...cut, `  ${countText(obligations, isOpen, cut.length > 0)}`, ...unneededLines];
 }
 
-/** Names the unneeded lemmas, and says if the search for them is incomplete. */
-function supportLines({ obligations, unneeded = [], length }: Induction): readonly string[] {
+/** Names the unneeded lemmas, and says if the search for them was skipped or is incomplete. */
+function supportLines({ obligations, unneeded = [], length, skipsSupports }: Induction): readonly string[] {
   const isProved = obligations.every(({ answer }) => answer === "holds");
   const unknown = isProved && length === 1 ? obligations.filter(lacksSupport).length : 0;
+  const gap = skipsSupports
+    ? 'was skipped, since the advice is "none"'
+    : `is incomplete: the support of ${plural(unknown, "obligation")} is unknown`;
   const lines = [
     ...(unneeded.length === 0 ? [] : [`The proof does not need ${unneeded.join(", ")}.`]),
-    ...(unknown === 0
-      ? []
-      : [`The search for unneeded lemmas is incomplete: the support of ${plural(unknown, "obligation")} is unknown.`]),
+    ...(unknown === 0 ? [] : [`The search for unneeded lemmas ${gap}.`]),
   ];
   return lines.length === 0 ? [] : ["", ...lines];
 }
