@@ -22,8 +22,8 @@ export interface Description {
 /** The maximum number of lines shown of a definition, and of characters of a value. */
 const limits = { lines: 12, characters: 500 };
 
-/** The budget for computing a value, in evaluated expressions. It amounts to a few milliseconds. */
-const maxEvaluations = 100_000;
+/** The budget for computing a value. */
+const maxWorkSeconds = 0.02;
 
 /** Describes a name. Returns null for a record field and for an undocumented built-in. `model` supplies levels and
  *  values if the spec has no errors. */
@@ -84,7 +84,7 @@ function factsOf({ file, start }: Span, model: Model | null): readonly string[] 
   const definition = lowered?.program.definitions.find(({ span }) => span.file === file && span.start === start);
   if (lowered === null || definition === undefined) return [];
   const { level } = definition;
-  const value = definitionValue(lowered.program, definition, maxEvaluations);
+  const value = definitionValue(lowered.program, definition, maxWorkSeconds);
   const text = value === null ? "" : printValue(value);
   return text === "" || text.length > limits.characters ? [levelName(level)] : [levelName(level), `value: ${text}`];
 }

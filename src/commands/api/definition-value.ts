@@ -7,8 +7,8 @@ import { constantValues } from "../../semantics/problem/constant-values.ts";
 export function definitionValue(
   program: Program,
   { level, parameters, body }: Definition,
-  maxEvaluations: number,
+  workSeconds: number,
 ): Value | null {
   const isConstant = level === 0 && parameters.length === 0;
-  return isConstant ? constantValues(program, maxEvaluations)(body) : null;
+  return isConstant ? constantValues(program, workSeconds)(body) : null;
 }

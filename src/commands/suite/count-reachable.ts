@@ -1,6 +1,5 @@
-import { Budget } from "../../runtime/index.ts";
+import { abandonAfter, Budget, LimitReached } from "../../runtime/index.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
-import { Budget as EvaluationCount, Spent } from "../../semantics/problem/constant-values.ts";
 import { explore } from "../../engines/bfs/explore.ts";
 import { silentReporter } from "../../semantics/verdict/report.ts";
 import { mayDraw } from "../../core/ir/effects.ts";
@@ -10,7 +9,7 @@ import type { Reachable } from "./found.ts";
 
 /** The count stops at whichever of these limits it reaches first. */
 const maxStates = 10_000;
-const maxEvaluations = 5_000_000;
+const maxWorkSeconds = 2;
 
 /** Measures the size of a model for `talus test`: counts its first reachable states breadth-first, ignoring invariants,
  *  VIEW and SYMMETRY. The limits are counts, not times, so the result is the same on every machine. A spec with random
@@ -25,26 +24,17 @@ export async function countReachable(
   const ignored = { view: null, symmetry: null, postcondition: null, checkDeadlock: false };
   const within: number[] = []; // the number of distinct states within 0, 1, 2... steps
   let states = 0;
-  try {
-    const result = await explore(
+  const onState = (_: unknown, steps: number): void => {
+    within[steps] = ++states;
+    if (states > maxStates) throw new LimitReached("interrupted");
+  };
+  const result = await abandonAfter({ taskSeconds: maxWorkSeconds }, () =>
+    explore(
       { ...problem, ...ignored, checks, program: { ...program, assumptions: [] } },
-      {
-        depth: null,
-        workers: 1,
-        seed: 1,
-        now: () => 0,
-        budget: new Budget(),
-        profiler: new EvaluationCount(maxEvaluations), // throws `Spent` at the limit
-        onState: (_, steps) => {
-          within[steps] = ++states;
-          if (states > maxStates) throw new Spent();
-        },
-      },
+      { depth: null, workers: 1, seed: 1, now: () => 0, budget: new Budget(), crossCheck: false, onState },
       silentReporter,
-    );
-    if (result.findings.length === 0) return { within, complete: true, warnings: result.warnings };
-  } catch (error) {
-    if (!(error instanceof Spent)) throw error;
-  }
+    ),
+  );
+  if (result?.findings.length === 0) return { within, complete: true, warnings: result.warnings };
   return { within: within.slice(0, -1), complete: false, warnings: [] }; // the last level may be incomplete
 }

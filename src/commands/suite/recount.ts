@@ -3,8 +3,7 @@
 import { explore } from "../../engines/bfs/explore.ts";
 import { silentReporter } from "../../semantics/verdict/report.ts";
 import { type Model, type ModelRequest, pose } from "../../frontend/model/index.ts";
-import { Spent } from "../../semantics/problem/constant-values.ts";
-import type { Budget } from "../../runtime/index.ts";
+import { type Budget, LimitReached } from "../../runtime/index.ts";
 import type { RecordedCount, Recount } from "./found.ts";
 import { errorIn } from "../../semantics/verdict/evidence.ts";
 
@@ -39,15 +38,11 @@ async function countStates(model: Model, comparesOrders: boolean, max: number, b
   let visits = 0;
   // A search that restarts without SYMMETRY visits its first states twice.
   const onState = (): void => {
-    if (++visits > 2 * max) throw new Spent();
+    if (++visits > 2 * max) throw new LimitReached("interrupted");
   };
-  try {
-    const options = { depth: null, workers: 1, seed: 1, now: () => 0, budget, comparesOrders, onState };
-    const result = await explore(problem, options, silentReporter);
-    if (result.findings.some((v) => v.kind === "unknown" && v.reason !== "incomplete")) return null;
-    return errorIn(result) === undefined ? result.details.search.distinct : 0;
-  } catch (error) {
-    if (!(error instanceof Spent)) throw error;
-    return Infinity;
-  }
+  const options = { depth: null, workers: 1, seed: 1, now: () => 0, budget, comparesOrders, onState };
+  const result = await explore(problem, options, silentReporter);
+  if (visits > 2 * max) return Infinity;
+  if (result.findings.some((v) => v.kind === "unknown" && v.reason !== "incomplete")) return null;
+  return errorIn(result) === undefined ? result.details.search.distinct : 0;
 }

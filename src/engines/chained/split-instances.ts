@@ -20,7 +20,7 @@ export interface Actions {
  *  equivalent to the action. Data stay symbolic: an instance for each amount would only repeat the formula. */
 export function splitInstances({ program, actions }: Actions): Actions {
   const definitions = [...program.definitions];
-  const valueOf = constantValues(program, tuning.chained.domainEvaluations);
+  const valueOf = constantValues(program, tuning.chained.domainSeconds);
   // Returns the elements to split the binding over, or none if it stays whole. `room` is the number of instances that
   // are still allowed, and `isFirst` says that no enclosing quantifier has been split.
   const processesOf = ({ variable, set }: Binding, body: Expr, room: number, isFirst: boolean): readonly Value[] => {

@@ -8,7 +8,7 @@ import { bounded } from "../../commands/portfolio/alone.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 
 const moduleOf = (definitions: readonly string[]): string =>
-  ["---- MODULE Spec ----", "EXTENDS Integers, TLC", "VARIABLE x", ...definitions, "====", ""].join("\n");
+  ["---- MODULE Spec ----", "EXTENDS Integers, Sequences, TLC", "VARIABLE x", ...definitions, "====", ""].join("\n");
 
 const many = "[1..8 -> 1..4]"; // 65,536 functions
 
@@ -24,13 +24,15 @@ test.each([
   ['TLCGet("level")', null],
   ["Int", null],
   ["\\A f \\in [1..20 -> 1..20] : f[1] > 0", null], // takes too long
+  ["LET RECURSIVE F(_) F(n) == IF n < 2 THEN n ELSE F(n - 1) + F(n - 2) IN F(90)", null],
+  ['LET RECURSIVE F(_) F(s) == IF s = "" THEN 0 ELSE F(s \\o s) IN F("a")', null],
 ])("the constant value of %s is %s", (text, expected) => {
   const { program } = problemOf(
     moduleOf([`E == ${text}`, "Init == x = 1", "Next == x' = 1"]),
     "INIT Init\nNEXT Next\n",
   );
   const definition = program.definitions.find((d) => d.name === "E") ?? expect.unreachable("E is defined");
-  const value = constantValues(program)(definition.body);
+  const value = constantValues(program, 0.2)(definition.body);
   expect(value === null ? null : printValue(value)).toBe(expected);
 });
 

@@ -16,15 +16,15 @@ export interface NamedValues {
 
 const largestSet = 64;
 
-/** Expressions that are evaluated for the names of sets that a condition chooses. */
-const mostEvaluations = 10_000;
+/** The work for the names of sets that a condition chooses. */
+const maxWorkSeconds = 0.005;
 
 /** Model values by the constants that are set to them, sets by the constants and the constant definitions that spell
  *  them out. Sets are named where that is not much longer. */
 export function namedValues(program: Program, supply: NameSupply): NamedValues {
   const models = new Map<Value, string>();
   const sets = new Map<string, string>();
-  const chosen = constantValues(program, mostEvaluations); // quorums, as in {Q \in SUBSET Node : ...}
+  const chosen = constantValues(program, maxWorkSeconds); // quorums, as in {Q \in SUBSET Node : ...}
   for (const { id, parameters, body } of program.definitions) {
     // after `Node <- MCNode`, only the name Node has a meaning at other sizes
     const path = (program.namespace.constants.get(id) ?? program.namespace.definitions.get(id))?.map(

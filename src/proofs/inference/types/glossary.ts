@@ -29,7 +29,7 @@ export interface Glossary extends TypeSetOptions {
 
 const maxSetSize = 12;
 const maxNumbers = 8;
-const maxEvaluations = 20_000;
+const maxWorkSeconds = 0.01;
 
 /** Collects the constants that Init, Next and the checks mention. */
 export function glossaryOf(
@@ -40,7 +40,7 @@ export function glossaryOf(
 ): Glossary {
   const roots = [...checks.map((c) => c.expr), next, init].filter((e) => e !== null);
   const parts = [...new Set(roots.flatMap((root) => [...reachable(root, (e) => evaluatedParts(e, program))]))];
-  const constant = constantValues(program, maxEvaluations);
+  const constant = constantValues(program, maxWorkSeconds);
   const isLarge = unenumerated(createEvaluator(program));
   const valueOf = (e: Expr): Value | null => (levelOf(program, e) > 0 || isLarge(e) ? null : constant(e));
   const { sets, numbers } = constantsIn(program, parts, valueOf);
