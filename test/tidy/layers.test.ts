@@ -62,6 +62,7 @@ const layers: readonly (string | readonly string[])[] = [
   "src/analysis/trace-validation",
   "src/analysis/goals",
   "src/analysis/growth",
+  "src/analysis/sanity",
   "src/analysis/test-generation",
   "src/analysis/mutation",
   "src/proofs/inference/types",

@@ -7,8 +7,9 @@ import { pose } from "../../../src/frontend/model/index.ts";
 import { outputOf, runProcess } from "../../run-process.ts";
 import { type PublicModel, publicModels, read, warningsOf } from "./models.ts";
 import { hashOf, plantTypo } from "./plant-typo.ts";
+import { printSanity } from "./sanity.ts";
 
-const usage = `usage: npm run bench -- warnings alarms|typos|cost --checkouts DIR [--count N]
+const usage = `usage: npm run bench -- warnings alarms|typos|cost|sanity --checkouts DIR [--count N]
 DIR holds each repository as OWNER+NAME. --count: the number of typos (27), or of timed models (10).`;
 
 /** The command line. Returns the exit code. */
@@ -21,9 +22,13 @@ export async function main(args: readonly string[], root: string): Promise<numbe
   });
   const [part, spec, config] = positionals;
   if (part === "cold") return printColdSeconds({ spec, config });
-  if (values.checkouts === undefined || !["alarms", "typos", "cost"].includes(part)) {
+  if (values.checkouts === undefined || !["alarms", "typos", "cost", "sanity"].includes(part)) {
     console.log(usage);
     return 64;
+  }
+  if (part === "sanity") {
+    printSanity(root, values.checkouts);
+    return 0;
   }
   const models = publicModels(root, values.checkouts);
   const shuffled = models

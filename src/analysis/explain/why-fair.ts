@@ -28,9 +28,10 @@ export interface IdleAction {
   /** `WF_vars(Receive(p1))`. */
   readonly condition: string;
   readonly action: string;
+  readonly isStrong?: true;
   /** "no change": the action is enabled, but none of its steps changes the subscript. */
   readonly because: "disabled" | "no change";
-  /** The index of a state of the loop in which that reason holds. For strong fairness it holds in all of them. */
+  /** The index of a state of the loop in which that reason holds. Under strong fairness, "disabled" holds in all. */
   readonly state: number;
   /** `SF_vars(Receive(p1))`, if that would exclude the loop because the action is enabled in another of its states. */
   readonly stronger: string | null;
@@ -179,7 +180,7 @@ function canChange(scene: Scene, next: Expr): boolean | null {
 }
 
 /** One conjunct `WF_subscript(action)` or `SF_subscript(action)`. */
-interface Condition {
+export interface Condition {
   readonly strong: boolean;
   readonly subscript: Part;
   readonly action: Part;
@@ -193,7 +194,7 @@ interface Condition {
 const maxInstances = 1000;
 
 /** Returns the WF and SF conjuncts of a formula, with null for each conjunct of another form. */
-function conditionsIn(scene: Scene, part: Part): readonly (Condition | null)[] {
+export function conditionsIn(scene: Scene, part: Part): readonly (Condition | null)[] {
   const { expr, frames } = part;
   if (expr.kind === "and") return expr.items.flatMap((item) => conditionsIn(scene, { expr: item, frames }));
   if (expr.kind === "forall") {
@@ -227,8 +228,12 @@ function idleAction(
   withParts: boolean,
 ): IdleAction | null {
   const { strong, subscript, action, possible } = condition;
-  const disabledAt = scenes.findIndex((scene) => evaluate(scene, possible) === false);
-  if (disabledAt < 0) return null;
+  const { expr, frames } = action;
+  const enabled: Part = { expr: { kind: "enabled", body: expr, span: expr.span }, frames };
+  const firstIdle = scenes.findIndex((scene) => evaluate(scene, possible) === false);
+  if (firstIdle < 0) return null;
+  const stuttersAt = strong ? scenes.findIndex((scene) => evaluate(scene, enabled) === true) : -1;
+  const disabledAt = stuttersAt < 0 ? firstIdle : stuttersAt;
   const scene = scenes[disabledAt];
   const text = sourceText(action, scene.sources);
   const written = (isStrong: boolean): string =>
@@ -236,11 +241,11 @@ function idleAction(
       ? sourceText(condition.step, scene.sources).replace("weakFair", isStrong ? "strongFair" : "weakFair")
       : `${isStrong ? "SF" : "WF"}_${sourceText(subscript, scene.sources)}(${text})`;
   const strongWouldForce = !strong && scenes.some((other) => evaluate(other, possible) === true);
-  const { expr, frames } = action;
-  const hasStep = evaluate(scene, { expr: { kind: "enabled", body: expr, span: expr.span }, frames }) === true;
+  const hasStep = evaluate(scene, enabled) === true;
   return {
     condition: written(strong),
     action: text,
+    ...(strong && { isStrong: true }),
     because: hasStep ? "no change" : "disabled",
     state: loop + disabledAt,
     stronger: strongWouldForce ? written(true) : null,

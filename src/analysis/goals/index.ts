@@ -6,5 +6,6 @@ export { type Goal, type GoalResult, predicateGoal, problemOfGoals, withinConstr
 export { GoalTable } from "./goal-table.ts";
 export { type Premise, premisesOf } from "./premises.ts";
 export { type GoalSearch, searchGoals } from "./search-goals.ts";
+export { switchedOff } from "./switched-off.ts";
 export { emptinessWarnings } from "./emptiness-warnings.ts";
 export { hidingConstraints } from "./hiding-constraints.ts";

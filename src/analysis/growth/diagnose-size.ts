@@ -1,4 +1,5 @@
 import type { Problem, Program } from "../../core/ir/ir.ts";
+import { mentionedVariables } from "../../core/ir/mentioned-variables.ts";
 import type { ActionLabel } from "../../core/trace/index.ts";
 import type { QuintSpec } from "../../core/trace/quint-notation.ts";
 import { createLevelled, type Levelled } from "../../semantics/evaluator/index.ts";
@@ -35,6 +36,8 @@ export interface Growth extends MeasureText {
   readonly action: Pick<ActionLabel, "name" | "span"> | null;
   /** A VIEW can omit the variable: no guard, check or constraint depends on it, and there is no temporal property. */
   readonly isUnread: boolean;
+  /** The VIEW omits the variable, but the temporal properties are checked without it. */
+  readonly isOutsideView?: true;
 }
 
 interface Context {
@@ -53,9 +56,9 @@ export function diagnoseSize(
   if (!canSample(problem)) return null;
   const { program, view } = problem;
   const behaviours = problemOfGoals(problem, []);
-  const variables: readonly number[] = view
-    ? listedIn(program, { expr: view.expr, frames: [] })
-    : program.variables.map(({ id }) => id);
+  const viewed = view && listedIn(program, { expr: view.expr, frames: [] });
+  const variables: readonly number[] =
+    viewed !== null && problem.liveness.length === 0 ? viewed : program.variables.map(({ id }) => id);
   const counter = new ValueCounter(variables);
   // a counter outside the VIEW may still limit the others
   const all = growingMeasures(behaviours, counter, budget);
@@ -72,7 +75,9 @@ export function diagnoseSize(
     const isUnread = cone?.has(location.variable) === false;
     const tla = measureText(program, measure);
     const text = quint === undefined ? tla : inQuint(quint, variable, measure, tla);
-    return { ...text, variable, kind, start, max, action, isUnread };
+    const isOutsideView =
+      view !== null && !mentionedVariables(program, view.expr).has(program.variables[location.variable].id);
+    return { ...text, variable, kind, start, max, action, isUnread, ...(isOutsideView && { isOutsideView }) };
   });
   return { growing, sample: counter.counts(program, false) };
 }

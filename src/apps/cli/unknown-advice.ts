@@ -2,6 +2,7 @@ import {
   type Checked,
   type CommandName,
   type EngineSummary,
+  isAboutVariableQuantifier,
   type Unknown,
   unmet,
 } from "../../commands/answer/index.ts";
@@ -58,6 +59,8 @@ export function longerTimeout({ stats }: Checked): string {
 /** Advice for a check that no engine supports, so that no amount of time or memory decides it. */
 function unsupportedAdvice({ verdict, others, obligations, details }: Checked): string | null {
   const verdicts = [verdict, ...others, ...(details.engines ?? []).map((engine) => engine.verdict)];
+  if (verdicts.some((other) => other?.kind === "unknown" && isAboutVariableQuantifier(other)))
+    return "To check it: quantify over a constant set, and test membership inside, as in \\A x \\in All : [](x \\in S => F)";
   if (verdicts.some((other) => other?.kind === "unknown" && other.cause === "formula"))
     return "No engine supports this temporal formula: rewrite it, or remove it from the model";
   return unmet(obligations).some(({ kind }) => kind === "periodic")

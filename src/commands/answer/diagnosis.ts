@@ -21,22 +21,20 @@ export function diagnosisLines({ growing, sample }: Diagnosis, sources: Sources)
   ];
 }
 
-/** Returns a diagnosis as the note of a run in progress, with the remedies for growth. */
-export function noteLines(diagnosis: Diagnosis, sources: Sources, mayFit: boolean): readonly string[] {
+/** Returns the remedies for growth, as the note of a run in progress; none if nothing grows. */
+export function remedyLines(diagnosis: Diagnosis, mayFit: boolean): readonly string[] {
   const growing = mainGrowths(diagnosis.growing);
-  const lines = diagnosisLines(diagnosis, sources);
-  if (growing.length === 0) return lines;
+  if (growing.length === 0) return [];
   const constraint = constraintOn(growing);
   const bound = constraint === null ? `a --constraint on ${growing[0].variable}` : `--constraint '${constraint}'`;
   return [
-    ...lines,
-    "The model may be infinite, so waiting may not help.",
-    `Press Ctrl-C, and add ${mayFit ? "--fit or " : ""}${bound}`,
+    "The model may be infinite, so this search may not end. A constraint can end it, but hides any error beyond it.",
+    `To try one, press Ctrl-C, and add ${mayFit ? "--fit or " : ""}${bound}`,
   ];
 }
 
 function growthLines(
-  { expression, variable, kind, max, action, isUnread }: Growth,
+  { expression, variable, kind, max, action, isUnread, isOutsideView }: Growth,
   sources: Sources,
 ): readonly string[] {
   const cause = action === null ? "a walk" : `${action.name} (${describePlace(action.span, sources)})`;
@@ -46,6 +44,7 @@ function growthLines(
       ? `${expression} keeps falling: ${cause} took it to -${amount}.`
       : `${expression} keeps growing: ${cause} took it to ${amount}.`,
     ...(isUnread ? [`No guard, check or constraint depends on ${variable}: a VIEW can omit it.`] : []),
+    ...(isOutsideView ? [`The VIEW omits ${variable}, but temporal properties are checked without the VIEW.`] : []),
   ];
 }
 

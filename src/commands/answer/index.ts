@@ -21,6 +21,7 @@ export {
 export { type NoError, noErrorIn, verdictsOf } from "../../semantics/verdict/conclude.ts";
 export { notChecked } from "../../semantics/verdict/omission.ts";
 export { isAboutUndefined } from "../../semantics/verdict/error-verdict.ts";
+export { isAboutVariableQuantifier } from "../../semantics/verdict/variable-quantifier.ts";
 export type { LemmaTest } from "./lemma-test.ts";
 export type { Witness } from "./witness.ts";
 export type { ListedGoal } from "./listed-goal.ts";

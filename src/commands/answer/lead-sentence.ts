@@ -48,12 +48,13 @@ function subject(group: readonly Obligation[], all: readonly Obligation[]): stri
   return names.length === 1 ? names[0] : `${names.slice(0, -1).join(", ")} and ${names.at(-1)}`;
 }
 
-function predicate({ kind, result }: Obligation, count: number): string {
+function predicate({ kind, result, isInitial }: Obligation, count: number): string {
   const verb = (singular: string, plural: string): string => (count === 1 ? singular : plural);
   if (!("within" in result))
     return result.status === "violated" ? `${verb("is", "are")} violated` : `${verb("is", "are")} undecided`;
   if (kind === "possible") return `${verb("is", "are")} reached`;
   const within = result.within.length === 0 ? "" : ` within ${result.within.join(" and ")}`;
+  if (isInitial === true) return `${verb("holds", "hold")} in the initial states${within}`;
   return result.status === "proved"
     ? `${verb("is", "are")} proved${within}`
     : `${verb("holds", "hold")} up to ${steps(result.depth)}${within}`;

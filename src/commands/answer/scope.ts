@@ -86,8 +86,8 @@ export function whyReachable({ omissions, hiddenInput }: QueryScope): string | n
   return hiddenInput === null ? null : `the spec depends on ${hiddenInput}`;
 }
 
-/** The warnings that an action is never taken, or that a premise is never true. */
-const unreachableCodes: readonly string[] = ["W603", "W612"];
+/** The warnings that an action or an arm is never taken, or that a premise is never true. */
+const unreachableCodes: readonly string[] = ["W603", "W612", "W622"];
 
 /** Engines report what is unreachable in the problem that they were given. This restates that for the spec: it names
  *  the constraints, and withdraws the claims if behaviours were left out. Applying it twice changes nothing. */

@@ -83,7 +83,7 @@ function worstOf(answers: readonly Swept[]): Swept {
 }
 
 /** The warnings about actions and premises, which other constants may exercise. */
-const unexercised: ReadonlySet<string> = new Set(["W603", "W608", "W612", "W613", "N614"]);
+const unexercised: ReadonlySet<string> = new Set(["W603", "W608", "W612", "W613", "N614", "N620", "W622"]);
 
 /** Returns the worst answer of a sweep, with all verdicts in `details.sweep`. */
 export function joinSweep(answers: readonly Swept[]): Checked {

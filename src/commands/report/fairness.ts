@@ -108,7 +108,9 @@ function missedGoalSentence({ trigger, goal, since, recurs }: Starvation): strin
 }
 
 /** Returns a sentence such as `WF_vars(Receive) allows this behaviour: Receive is disabled in state 3.` */
-function idleSentence({ condition, action, because, state, stronger }: IdleAction): string {
+function idleSentence({ condition, action, because, state, stronger, isStrong }: IdleAction): string {
+  if (isStrong === true)
+    return `${condition} allows this behaviour: ${action} ${because === "disabled" ? "is disabled in every state of" : "can only stutter in"} the loop.`;
   const reason = because === "disabled" ? "is disabled" : "only stutters";
   const remedy = stronger === null ? "" : ` ${stronger} would exclude it.`;
   return `${condition} allows this behaviour: ${action} ${reason} in state ${state + 1}.${remedy}`;

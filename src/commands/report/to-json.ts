@@ -141,7 +141,7 @@ function innerActionsField(trace: Trace, { problem, model }: Checked): Partial<R
 function checksField(obligations: Checked["obligations"]): Partial<Report> {
   return obligations === undefined
     ? {}
-    : { checks: obligations.map(({ result, ...item }) => ({ ...item, ...result })) };
+    : { checks: obligations.map(({ result, isInitial: _, ...item }) => ({ ...item, ...result })) };
 }
 
 function searchFields(answer: Checked): Partial<Report> {

@@ -10,6 +10,7 @@ import { foldOrders } from "../stages/fold-orders.ts";
 import { hintsFirst } from "../stages/hints-first.ts";
 import { history } from "../stages/history.ts";
 import { plusCalTexts } from "../stages/pluscal-texts.ts";
+import { sanityChecks } from "../stages/sanity-checks.ts";
 import { undefinedValues } from "../stages/undefined-values.ts";
 import { valueCounts } from "../stages/value-counts.ts";
 import { witnesses } from "../stages/witnesses.ts";
@@ -29,6 +30,7 @@ export const plans = {
     fit,
     valueCounts,
     diagnosis,
+    sanityChecks,
     coverage,
     badPrefixes,
     disputedValues,
@@ -43,6 +45,7 @@ export const plans = {
     fairnessAdvice,
     valueCounts,
     diagnosis,
+    sanityChecks,
     coverage,
     badPrefixes,
     disputedValues,
@@ -54,6 +57,7 @@ export const plans = {
     history,
     valueCounts,
     diagnosis,
+    sanityChecks,
     coverage,
     badPrefixes,
     disputedValues,
@@ -70,7 +74,7 @@ export const plans = {
   warnings: [badPrefixes, disputedValues],
   /** `talus test` tries engines for a model, and then completes the answer of the one that it has chosen. */
   testEngine: [plusCalTexts, witnesses, foldOrders],
-  testAnswer: [coverage, badPrefixes, disputedValues],
+  testAnswer: [sanityChecks, coverage, badPrefixes, disputedValues],
   /** Jobs, on a cluster or in a folder, are about one text. Their merged answer is about one set of constants. */
   jobs: [plusCalTexts],
   mergedAnswer: [witnesses],

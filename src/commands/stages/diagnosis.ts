@@ -1,10 +1,10 @@
 import type { Diagnosis } from "../../analysis/growth/index.ts";
-import { noteLines } from "../answer/diagnosis.ts";
+import { diagnosisLines, remedyLines } from "../answer/diagnosis.ts";
 import type { Checked } from "../answer/index.ts";
 import { isComplete, isError } from "../../semantics/verdict/verdict.ts";
 import { pose } from "../../frontend/model/index.ts";
 import { tuning, uncounted } from "../../runtime/index.ts";
-import { asksForAll } from "../task/options.ts";
+import { asksForAll, type Options } from "../task/options.ts";
 import { checkAbilities } from "../runner/answer/merge-attempts.ts";
 import { seeksGoals } from "./goals/seeks-goals.ts";
 import { advisory } from "../runner/advisory.ts";
@@ -29,12 +29,35 @@ export const diagnosis = advisory("diagnosis", (query, command) => {
         : diagnoseSize(problem, own, { ...options, quint: model.quint });
     });
   };
+  const note = (lines: readonly string[]): void => {
+    for (const line of lines) options.onNote?.(line);
+  };
+  // a compiled search may find in seconds an error that a constraint would hide, so the remedies wait for it
+  let remedies: readonly string[] = [];
+  /** The engines that may yet be compiled. The search of `explore` has no name, and may report late. */
+  const compiling = new Set<string | undefined>(
+    command.name === "explore" && options.compile !== "never" ? [undefined] : [],
+  );
+  const noteRemedies = (): void => {
+    if (compiling.size > 0 || isDecided) return;
+    note(remedies);
+    remedies = [];
+  };
+  const onProgress: Options["onProgress"] = (progress) => {
+    if (progress.mayBeCompiled === true && progress.ended !== true) compiling.add(progress.engine);
+    else compiling.delete(progress.engine);
+    options.onProgress?.(progress);
+    noteRemedies();
+  };
   return {
+    hints: { onProgress },
     during: async (turn) => {
       if (!isDecided) await diagnose(turn);
       if (!found || options.fit === true) return; // `fit` is the remedy, and its answer names the growth
       if (found.growing.length === 0 && options.notesSize !== true) return;
-      for (const line of noteLines(found, model.sources, command.name === "check")) options.onNote?.(line);
+      note(diagnosisLines(found, model.sources));
+      remedies = remedyLines(found, command.name === "check");
+      noteRemedies();
     },
     after: (main) => (found === undefined && isUnfinished(main) && !isOutOfTime(main) ? diagnose : null),
     advise: (main) => {

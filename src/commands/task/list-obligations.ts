@@ -1,7 +1,7 @@
 import type { CommandName } from "../answer/index.ts";
 import { distinctObligations, type Obligation, type ObligationKind } from "../../semantics/verdict/obligation.ts";
 import { checksOf, withoutNamed } from "../../core/ir/checks-of.ts";
-import type { Problem } from "../../core/ir/ir.ts";
+import type { Check, Problem } from "../../core/ir/ir.ts";
 import { type Model, type ModelRequest, pose } from "../../frontend/model/index.ts";
 
 /** The names that `induct` is given: its candidate, and the invariants that the candidate has to imply. */
@@ -58,8 +58,13 @@ export function listObligations(command: CommandName, model: Model, problem: Pro
   const missing = requested.filter((name) => ![...checks, ...liveness].some((check) => check.name === name));
   const skipsLiveness = command === "prove" && request.invariants !== undefined && request.properties === undefined;
   const temporal = liveness.map(({ name }) => required("temporal", name));
+  const isInitial = ({ name, about }: Check): boolean =>
+    about === "initial state" && !checks.some((other) => other.name === name && other.about === "step");
   return distinctObligations([
-    ...checks.map(({ name, about }) => required(about === "state" ? "invariant" : "property", name)),
+    ...checks.map((check) => ({
+      ...required(check.about === "state" ? "invariant" : "property", check.name),
+      ...(isInitial(check) && { isInitial: true as const }),
+    })),
     ...(skipsLiveness ? temporal.map((obligation) => notRequired(obligation, "only --inv was requested")) : temporal),
     ...missing.map((name) => required("temporal", name)),
     ...(checkDeadlock && next !== null ? [required("deadlock", "no deadlock")] : []),

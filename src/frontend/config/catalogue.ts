@@ -210,7 +210,7 @@ export const catalogue = {
   },
   N301: {
     text: (p: { section: string; name: string }) =>
-      `${p.section} '${p.name}' applies to the explicit search, as in TLC; the symbolic engines compare whole states`,
+      `${p.section} '${p.name}' applies to the explicit search, as in TLC; symbolic engines and liveness checks compare whole states`,
   },
   N302: {
     text: (p: { init: string; next: string }) => `no INIT and NEXT are given: using '${p.init}' and '${p.next}'`,

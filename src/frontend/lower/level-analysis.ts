@@ -12,7 +12,7 @@ import type {
   LocalDefinition,
   LocalId,
 } from "../../core/ir/ir.ts";
-import { levelDiagnostic, levelName } from "./level-catalogue.ts";
+import { levelDiagnostic, levelName, missingOperatorHints } from "./level-catalogue.ts";
 import {
   type ArgumentLevel,
   type ExprLevel,
@@ -258,10 +258,14 @@ export class LevelAnalysis {
     for (const argument of e.arguments) {
       const { level } = this.#level(argument);
       if (level !== 2) continue;
-      if (e.operator === "always" && argument.kind !== "box-action")
-        this.#report?.(levelDiagnostic("E405", undefined, e.span));
-      else if (e.operator === "eventually" && argument.kind !== "angle-action")
-        this.#report?.(levelDiagnostic("E406", undefined, e.span));
+      const isBracketed = argument.kind === "box-action" || argument.kind === "angle-action";
+      const reject = (code: "E405" | "E406"): void =>
+        this.#report?.({
+          ...levelDiagnostic(code, undefined, e.span),
+          ...(isBracketed && { hint: missingOperatorHints[code] }),
+        });
+      if (e.operator === "always" && argument.kind !== "box-action") reject("E405");
+      else if (e.operator === "eventually" && argument.kind !== "angle-action") reject("E406");
       else if (e.operator === "leads-to" || e.operator === "guarantees") {
         this.#report?.(levelDiagnostic("E407", { operator: e.operator === "leads-to" ? "~>" : "-+->" }, argument.span));
       }

@@ -59,4 +59,10 @@ export const levelCatalogue = {
   },
 } as const satisfies Catalogue;
 
+/** The hints of E405 for `[]<<A>>_v`, and of E406 for `<>[A]_v`: the brackets show which operator is missing. */
+export const missingOperatorHints = {
+  E405: 'for "infinitely often", write []<><<A>>_v; for "in every step that changes v", write [][A]_v',
+  E406: 'for "in every step from some point on", write <>[][A]_v; for "in some step", write <><<A>>_v',
+} as const;
+
 export const levelDiagnostic = diagnosticsOf(levelCatalogue);

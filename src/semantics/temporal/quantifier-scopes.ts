@@ -6,6 +6,7 @@ import { printValue } from "../../core/value/print.ts";
 import type { Value } from "../../core/value/value.ts";
 import { boundTo, close, type Frame } from "../../frontend/config/part.ts";
 import { levelOf } from "../../frontend/lower/levels.ts";
+import { variableQuantifier } from "../verdict/variable-quantifier.ts";
 import { EvaluationError, evaluationDiagnostic, type Evaluator } from "../evaluator/index.ts";
 
 /** A formula that cannot be checked: what it is, as the subject of "cannot be checked". */
@@ -38,7 +39,7 @@ export function quantifierScopes(
 function elementsOf(evaluator: Evaluator, binding: Binding, frames: readonly Frame[]): readonly Value[] {
   const set = close({ expr: binding.set, frames });
   if (levelOf(evaluator.program, set) > 0 || freeLocals(set).size > 0)
-    throw new NotCheckable("a temporal formula under a quantifier whose set depends on the state", binding.set.span);
+    throw new NotCheckable(variableQuantifier, binding.set.span);
   const value = evaluator.constant(set);
   if (typeof value === "object" && value.kind === "set") return value.elements;
   throw new EvaluationError(

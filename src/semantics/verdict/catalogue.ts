@@ -11,8 +11,8 @@ export const engineCatalogue = {
     hint: "states outside CONSTRAINT are checked, but not expanded",
   },
   W603: {
-    text: (p: { names: readonly string[]; steps: number | null }) =>
-      `${p.names.length === 1 ? "the action" : `${p.names.length} actions:`} ${p.names.join(", ")} cannot be taken ${p.steps === null ? "in any reachable state" : `within ${p.steps} ${p.steps === 1 ? "step" : "steps"}`}`,
+    text: (p: { names: readonly string[]; steps: number | null; isShort?: boolean }) =>
+      `${p.names.length === 1 ? "the action" : `${p.names.length} actions:`} ${p.names.join(", ")} cannot be taken ${p.steps === null ? "in any reachable state" : `within ${p.steps} ${p.steps === 1 ? "step" : "steps"}`}${p.isShort === true ? `, and a limited search has not reached ${p.names.length === 1 ? "it" : "them"} later` : ""}`,
     hint: "an action that is never taken is not checked; is a guard or a constraint too strong, or the bound too small?",
   },
   W608: {
@@ -41,7 +41,7 @@ export const engineCatalogue = {
   W607: {
     text: (p: { symmetry: string; construct: string }) =>
       `SYMMETRY ${p.symmetry} is not used: it permutes values that ${p.construct} distinguishes`,
-    hint: "symmetry reduction would be unsound here; without it, the search explores more states",
+    hint: "the reduction may be unsound here, so the search explores more states; if a CHOOSE may take any value, use \\E instead",
   },
   W609: {
     text: (p: { message: string }) => `the search went on past an undefined value: ${p.message}`,

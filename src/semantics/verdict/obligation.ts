@@ -8,6 +8,8 @@ export interface Obligation {
   /** False if the configuration has it but the command does not check it, such as deadlock in `induct`. */
   readonly required: boolean;
   readonly result: ObligationResult;
+  /** The property is only about the initial states, whatever depth its result has. */
+  readonly isInitial?: true;
 }
 
 /** A "property" is an action property, or a predicate on initial states. "inductive" is the candidate invariant of

@@ -37,12 +37,13 @@ export function untakenAmong(actions: readonly Action[], untakenLabels: readonly
 }
 
 /** Returns the warnings (W603): one for all actions that are never enabled, and one for each bound within which some
- *  are not. */
-export function untakenFindings(untaken: readonly Untaken[]): readonly Diagnostic[] {
+ *  are not. A warning says so if its bound is less than the `depth` of the answer. */
+export function untakenFindings(untaken: readonly Untaken[], depth = 0): readonly Diagnostic[] {
   const known = untaken.filter(({ steps }) => steps !== 0);
   return [...new Set(known.map(({ steps }) => steps))].map((steps) => {
     const group = known.filter((action) => action.steps === steps);
-    return engineDiagnostic("W603", { names: group.map(({ name }) => name), steps }, group[0].span);
+    const isShort = steps !== null && steps < depth;
+    return engineDiagnostic("W603", { names: group.map(({ name }) => name), steps, isShort }, group[0].span);
   });
 }
 

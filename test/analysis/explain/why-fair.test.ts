@@ -24,6 +24,7 @@ VastMoving == Vast(1)
 Idle == None /\\ WF_vars(Look)
 Weak == None /\\ \\A d \\in 1..2 : WF_vars(Open(d))
 Strong == None /\\ SF_vars(Close) /\\ SF_vars(Pass)
+Staring == None /\\ SF_vars(open = 1 /\\ Look)
 Taken == None /\\ WF_vars(Close)
 Other == None /\\ []<>(open = 0)
 Passed == <>(count = 1)
@@ -82,10 +83,19 @@ test.each<readonly [specification: string, open: readonly number[], loop: number
     ],
   ],
   [
+    "Staring",
+    [0, 1],
+    0,
+    [
+      unfair("SF", "Open(2)", 1),
+      "SF_vars(open = 1 /\\ Look) allows this behaviour: open = 1 /\\ Look can only stutter in the loop.",
+    ],
+  ],
+  [
     "Strong",
     [0, 1],
     0,
-    [unfair("SF", "Open(2)", 1), "SF_vars(Pass) allows this behaviour: Pass is disabled in state 1."],
+    [unfair("SF", "Open(2)", 1), "SF_vars(Pass) allows this behaviour: Pass is disabled in every state of the loop."],
   ],
   [
     "Taken",

@@ -101,3 +101,8 @@ test("names the action of an instance, and the assignment", async () => {
   const [{ action: outer }] = await growthOf("0", "y' = y /\\ x' = x + 1");
   expect(outer && outer.span.end - outer.span.start).toBe("x' = x + 1".length);
 });
+
+test("a temporal property is checked without the VIEW, so a variable outside it counts", async () => {
+  const growing = await growthOf("0", "x' = x + 1 /\\ y' = y", "VIEW Natural PROPERTY Settles");
+  expect(growing).toMatchObject([{ variable: "x", isOutsideView: true }]);
+});

@@ -24,7 +24,7 @@ test.each(names)("the help of %s lists exactly its options", (name) => {
 });
 
 test.each<[command: CommandName, helpLine: RegExp]>([
-  ["check", /--length K .*\(default 10\)$/m],
+  ["check", /--length K .*\(default: no bound, .*\)$/m],
   ["check", /--inv EXPR.*--invariant.*\n.*--temporal EXPR.*--property/],
   ["induct", /--length K .*k-induction.*\(default 1\)$/m],
   ["merge", /^Usage: talus merge DIR \[options\]$/m],

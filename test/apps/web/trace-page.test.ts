@@ -27,7 +27,7 @@ const addressOf = (path: string): string => pathToFileURL(path).href;
 
 test.runIf(hasBrowser)("the page of a counterexample shows the cause, and finds other behaviours to it", async () => {
   const path = await pageOf({ "ClusterMembership.tla": spec, "ClusterMembership.cfg": config });
-  expect(statSync(path).size).toBeLessThan(1_060_000);
+  expect(statSync(path).size).toBeLessThan(1_090_000);
   const { page, complaints } = await open(addressOf(path));
   expect(await page.innerText("h1")).toBe("Invariant NoSplitBrain is violated after 7 steps.");
   expect(await page.innerText(".why")).toContain("n1 = n2");
@@ -195,5 +195,22 @@ Still == tick = 0
     return pane.top <= cell.top && cell.bottom <= pane.bottom + 1;
   })()`;
     await expect.poll(() => page.evaluate(isInItsPane)).toBe(true);
+  },
+);
+
+test.runIf(hasBrowser)(
+  "the last state shows the values that violate the invariant, however they are folded",
+  async () => {
+    const text = `---- MODULE Shop ----
+EXTENDS Integers
+VARIABLES stock, codes, isOpen
+Init == stock = [i \\in 1..30 |-> [count |-> IF i = 17 THEN -4242 ELSE i]] /\\ codes = {777777} /\\ isOpen = FALSE
+Next == isOpen' = TRUE /\\ stock' = [stock EXCEPT ![1].count = 0] /\\ codes' = codes \\union {1}
+Inv == isOpen => stock[17].count >= 0 \\/ codes \\subseteq 0..9
+====`;
+    const path = await pageOf({ "Shop.tla": text, "Shop.cfg": "INIT Init NEXT Next INVARIANT Inv" });
+    const { page, complaints } = await open(addressOf(path));
+    const state = await page.innerText(".state");
+    expect([state.includes("-4242"), state.includes("777777"), complaints]).toEqual([true, true, []]);
   },
 );

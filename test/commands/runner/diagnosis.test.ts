@@ -3,6 +3,7 @@ import { explore } from "../../../src/commands/api/explore.ts";
 import { nextCommand } from "../../../src/apps/cli/next-command.ts";
 import { coverageMessages } from "../../../src/apps/tlc/count-messages.ts";
 import { toJson, toText } from "../../../src/commands/report/index.ts";
+import type { StepProgress } from "../../../src/semantics/verdict/report.ts";
 import { modelOf } from "../../frontend/model/project.ts";
 import { withTuning } from "../../override-tuning.ts";
 
@@ -27,7 +28,7 @@ async function interrupted(step: string) {
     stop.abort();
   };
   const answer = await withTuning({ "stages.during.delay": 0, "diagnosis.seconds": 0.05 }, async () =>
-    explore(await read(step), { workers: 1, signal: stop.signal, onNote, notesSize: true }),
+    explore(await read(step), { workers: 1, signal: stop.signal, onNote, notesSize: true, compile: "never" }),
   );
   expect(toText(answer, { color: false, width: 120, brief: true })).toContain(notes.slice(0, 2).join("\n"));
   return { notes, answer };
@@ -38,11 +39,27 @@ test("a long run names what grows, and so does its answer", async () => {
   expect(notes).toEqual([
     expect.stringMatching(/^n keeps growing: Next \(\S*M.tla:5:\d+\)/),
     expect.stringMatching(/^No guard.* depends on n/),
-    expect.stringContaining("may be infinite"),
-    "Press Ctrl-C, and add --constraint 'n <= 3'",
+    expect.stringMatching(/may be infinite.* hides any error beyond it/),
+    "To try one, press Ctrl-C, and add --constraint 'n <= 3'",
   ]);
   expect(toJson(answer)).toMatchObject({ diagnosis: { growing: [{ variable: "n", constraint: "n <= 3" }] } });
   expect(nextCommand(answer, { out: null, options: {} })).toMatch(/not tried.* --constraint .n <= 3.$/);
+});
+
+test("the advice to add a constraint waits until compiling has been tried", async () => {
+  const stop = new AbortController();
+  const events: string[] = [];
+  const onProgress = ({ mayBeCompiled }: StepProgress): void => void events.push(mayBeCompiled ? "untried" : "tried");
+  const onNote = (text: string): void => {
+    if (!text.includes("Ctrl-C")) return;
+    events.push("advice");
+    stop.abort();
+  };
+  const tuned = { "stages.during.delay": 0, "diagnosis.seconds": 0.05, "compiled.settledAfter": 0.01 };
+  await withTuning(tuned, async () =>
+    explore(await read("n + 1"), { workers: 1, signal: stop.signal, onNote, onProgress }),
+  );
+  expect([...new Set(events)]).toEqual(["untried", "tried", "advice"]);
 });
 
 test("otherwise it names what is large", async () => {

@@ -8,7 +8,7 @@ export interface OptionEntry {
   readonly value: string | null;
   readonly text: string;
   /** Shown in the help. The code that honours the option applies it. */
-  readonly default?: string;
+  readonly default?: string | undefined;
   /** May be given several times, and as a list with commas. */
   readonly repeatable?: boolean;
   /** The only values that it takes. */

@@ -23,13 +23,13 @@ export const resourceOptions = {
   },
   workers: {
     value: "N",
-    text: "number of threads (default: one per processor)",
+    text: "number of threads, or auto (default: one per processor)",
     commands: ["check", "mutate", "explain", "prove", "induct", "explore", "simulate", "test", "worker"],
     byCommand: {
-      test: { text: "number of models to check in parallel (default: one per processor)" },
-      worker: { text: "number of jobs to run in parallel (default: one per processor)" },
+      test: { text: "number of models to check in parallel, or auto (default: one per processor)" },
+      worker: { text: "number of jobs to run in parallel, or auto (default: one per processor)" },
     },
-    read: (value) => ({ options: { workers: value.count(1) } }),
+    read: (value) => (value.text === "auto" ? {} : { options: { workers: value.count(1) } }),
   },
   "eager-threads": {
     value: null,

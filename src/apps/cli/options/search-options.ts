@@ -12,6 +12,12 @@ const adviceLevels = ["none", "basic", "full"] as const;
 const undefinedModes = ["error", "skip"] as const;
 const encodings = ["auto", "mixed", "bits", "integers"];
 
+/** Without `--length`, the engines of `check` go on beyond their first bound. */
+const openLength = {
+  text: "check only behaviours of up to K steps (default: no bound, but 10 if the bounded search runs alone)",
+  default: undefined,
+} as const;
+
 /** Options that select and tune the engines. */
 export const searchOptions = {
   length: {
@@ -21,6 +27,8 @@ export const searchOptions = {
     alias: "k",
     commands: ["check", "induct", "compare", "explain", "simulate", "dfs", "split"],
     byCommand: {
+      check: openLength,
+      explain: openLength,
       induct: { text: "use k-induction: assume the invariant in K consecutive states", default: "1" },
       simulate: { text: "maximum length of a walk, in steps", default: "100" },
       dfs: { default: "100" },

@@ -62,6 +62,19 @@ export function shownOf(page: TracePage): Shown {
   };
 }
 
+/** Returns the keys below `key` of the parts of a variable that the violated check reads in the last state. */
+export function violatingParts(
+  { places, trace, why }: Shown,
+  state: number,
+  variable: number,
+  key: string | null,
+): readonly (readonly string[])[] {
+  // a refinement, a deadlock and a lasso depend on most of the state
+  if (why?.kind !== "property" || why.refinement !== undefined || state !== trace.states.length - 1) return [];
+  const read = (places[state] ?? []).filter((place) => contributesToFailure([place], variable, key));
+  return read.map(({ keys }) => (key === null ? keys : keys.slice(1)));
+}
+
 /** Whether the failure depends on a variable, or on its entry `key`. `places` are the causes in one state. */
 export function contributesToFailure(
   places: readonly PagePlace[] | undefined,

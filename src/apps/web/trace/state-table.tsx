@@ -4,7 +4,7 @@ import { partsOf, type Trace } from "../../../core/trace/index.ts";
 import { type Columns, pathOf, type VariableLayout } from "./columns.ts";
 import { type Filter, toggled } from "./filter.ts";
 import { isSame } from "./processes.ts";
-import { contributesToFailure, type Shown } from "./shown.ts";
+import { contributesToFailure, type Shown, violatingParts } from "./shown.ts";
 import { ValueCell } from "./value-cell.tsx";
 
 interface Props {
@@ -103,7 +103,13 @@ function VariableRow({ shown, at, filter, onFilter, variable, paths }: RowProps)
           title={isCause ? "Contributes to the error" : undefined}
           class={`${isCause ? "cause" : ""} ${isChanged ? "changed" : ""}`}
         >
-          <ValueCell value={value} before={before} room={room} others={others} />
+          <ValueCell
+            value={value}
+            before={before}
+            room={room}
+            others={others}
+            causes={violatingParts(shown, at, variable, key)}
+          />
         </td>
       ))}
     </tr>

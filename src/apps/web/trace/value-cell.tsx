@@ -2,7 +2,7 @@
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { type Change, changesOf, inReadingOrder, partsOf, placeText, shortenAmong } from "../../../core/trace/index.ts";
-import { printValue, type Value } from "../../../core/value/index.ts";
+import { printValue, type Value, valueAt } from "../../../core/value/index.ts";
 import { keepArrows } from "./keep-arrows.tsx";
 
 /** A part of a value with more characters than this is folded. */
@@ -13,6 +13,8 @@ const maxChanges = 6;
 const maxPairs = 5;
 /** An unfolded part is told apart from this many parts before it and after it. */
 const maxNeighbours = 8;
+/** A value that the violated check reads starts unfolded, unless it has more parts than this. */
+const maxUnfoldedParts = 40;
 
 interface Props {
   readonly value: Value | undefined;
@@ -21,11 +23,13 @@ interface Props {
   readonly room: number;
   /** The values in the same row, from which a shortened value must differ visibly. */
   readonly others: readonly Value[];
+  /** The printed keys of each part that the violated check reads. These parts are always in sight. */
+  readonly causes: readonly (readonly string[])[];
 }
 
 /** A value of a state. Where it differs from the one `before`, only the parts that changed are shown until it is
  *  unfolded. */
-export function ValueCell({ value, before, room, others }: Props) {
+export function ValueCell({ value, before, room, others, causes }: Props) {
   if (value === undefined) return <span class="absent">–</span>;
   const changes = before === undefined ? [] : changesOf(before, value);
   const [first] = changes;
@@ -39,7 +43,49 @@ export function ValueCell({ value, before, room, others }: Props) {
           changes.length > maxChanges && `and ${changes.length - maxChanges} more`,
         ];
   if (isWhole && fits(value, room)) return <span class="value">{summary}</span>;
-  return <Folded value={inReadingOrder(value)}>{summary}</Folded>;
+  const isCause = causes.some((keys) => keys.length === 0);
+  const replaced = changes
+    .slice(0, maxChanges)
+    .flatMap((change) => (change.kind === "becomes" && fits(change.after, room) ? [change.path.map(printValue)] : []));
+  const hidden = causes.filter((keys) => !replaced.some((path) => path.every((key, i) => key === keys[i])));
+  return (
+    <>
+      <Folded key={isCause} value={inReadingOrder(value)} startsOpen={isCause}>
+        {summary}
+      </Folded>
+      {!isCause && hidden.slice(0, maxChanges).map((keys) => <Cause key={keys.join()} whole={value} keys={keys} />)}
+    </>
+  );
+}
+
+/** Shows the part of a value at these printed keys. */
+function Cause({ whole, keys }: { readonly whole: Value; readonly keys: readonly string[] }) {
+  const path: Value[] = [];
+  for (const text of keys) {
+    const key = keysOf(valueAt(whole, path)).find((one) => printValue(one) === text);
+    if (key !== undefined) path.push(key);
+    else break;
+  }
+  const part = inReadingOrder(valueAt(whole, path) ?? whole);
+  const line = (
+    <span class="part">
+      <span class="path">{keepArrows(placeText("", path.map(inReadingOrder)))} </span>
+      {keepArrows(fitted(part, [], foldWidth))}
+    </span>
+  );
+  if (fits(part, foldWidth)) return <span class="value">{line}</span>;
+  return (
+    <Folded value={part} startsOpen>
+      {line}
+    </Folded>
+  );
+}
+
+function keysOf(value: Value | undefined): readonly Value[] {
+  if (typeof value !== "object") return [];
+  if (value.kind === "tuple") return value.elements.map((_, i) => i + 1);
+  if (value.kind === "record") return value.fields;
+  return value.kind === "function" ? value.keys : [];
 }
 
 function ChangedPart({ change, room }: { readonly change: Change; readonly room: number }) {
@@ -82,15 +128,16 @@ function ChangeText({ change, room }: { readonly change: Change; readonly room: 
 }
 
 /** A value folded under its summary. Each part gets a line, and long parts fold too. Only open parts are rendered. */
-function Folded({ value, children }: { readonly value: Value; readonly children: ComponentChildren }) {
-  const [isOpen, setOpen] = useState(false);
+function Folded(props: { readonly value: Value; readonly startsOpen?: boolean; readonly children: ComponentChildren }) {
+  const { value, startsOpen = false, children } = props;
   const { parts } = partsOf(value);
+  const [isOpen, setOpen] = useState(startsOpen && parts.length <= maxUnfoldedParts);
   if (parts.length === 0) return <span class="value">{children}</span>;
   const isSequence = typeof value === "object" && value.kind === "tuple";
   const neighbours = (i: number) =>
     parts.slice(Math.max(0, i - maxNeighbours), i + maxNeighbours + 1).map((part) => part.value);
   return (
-    <details class="value" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+    <details class="value" open={isOpen} onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
       <summary>{children}</summary>
       {isOpen && (
         <ul>

@@ -4,7 +4,7 @@ import type { EngineName } from "../../answer/engine-names.ts";
 import { steps } from "../../answer/headline.ts";
 import type { Style } from "./style.ts";
 import { formatCount, formatLargeCount, plural } from "../../../base/format-count.ts";
-import { isComplete } from "../../../semantics/verdict/verdict.ts";
+import { isComplete, isCounterexample } from "../../../semantics/verdict/verdict.ts";
 import type { WalkCoverage } from "../../../semantics/verdict/walk-coverage.ts";
 
 /** How an engine is presented. */
@@ -100,7 +100,7 @@ const failureTexts = { memory: "out of memory", nesting: "the spec is nested too
 
 /** Returns the lines below the verdict of `check`, one for each engine that has failed, or if `verbose` for each engine.
  *  A complete answer lists only the engine that gave it.
- *  For a counterexample, the text only says whether a shorter one may exist. */
+ *  For a counterexample, the text says whether a shorter one may exist, and if `verbose` which engine found it. */
 export function enginesText(
   all: readonly EngineSummary[],
   answer: Checked,
@@ -113,7 +113,9 @@ export function enginesText(
   const engines =
     isComplete(verdict) && winner !== undefined ? [winner] : all.filter((summary) => isShown(summary, all));
   const { faint } = paintFor(color);
-  if (isShortest === true) return "";
+  const finder = verbose && isCounterexample(verdict) ? finderOf(answer) : undefined;
+  const found = finder === undefined ? "" : `${faint(`Found by: ${wordings[finder].name} (--engine ${finder}).`)}\n`;
+  if (isShortest === true) return found;
   if (isShortest === false) {
     // the explicit search does not find lassos in order of length
     const isLasso = verdict.kind === "violated" && verdict.of === "liveness";
@@ -121,7 +123,7 @@ export function enginesText(
     const depth = Math.max(-1, ...searches.map((summary) => summary.depth));
     // after `--keep-going`, the depths are those of the checks that have not failed
     const known = depth < 0 || details.hasKeptGoing === true ? "" : `; there is none within ${steps(depth)}`;
-    return `${faint(`A shorter counterexample may exist${known}.`)}\n`;
+    return `${found}${faint(`A shorter counterexample may exist${known}.`)}\n`;
   }
   if (brief) return "";
   const width = Math.max(...engines.map(({ engine }) => wordings[engine].name.length));
@@ -130,10 +132,31 @@ export function enginesText(
     const failure = summary.failure === null ? "" : `; ${failureTexts[summary.failure]}`;
     return `${faint(`  ${name.padEnd(width)}  ${result(summary, answer)}${failure}`)}\n`;
   };
+  if (found !== "") return found;
   return engines
     .filter(({ failure }) => verbose || failure !== null)
     .map(lineOf)
     .join("");
+}
+
+/** The engine of each `Evidence.engine` that is no prover. The traces of earlier runs belong to none. */
+const enginesByMethod: ReadonlyMap<string | null, EngineName | null> = new Map([
+  ["bmc", "bounded"],
+  ["explicit", "explore"],
+  ["depth-first", "explore"],
+  ["random-walks", "walks"],
+  ["chained", "chained"],
+  ["diagrams", "diagrams"],
+  ["hints", null],
+  [null, null],
+]);
+
+/** Returns the engine whose counterexample the answer shows. A prover may have used the method of another engine. */
+function finderOf({ engine: method, details: { engines = [] } }: Checked): EngineName | undefined {
+  const engine = enginesByMethod.get(method);
+  if (engine === null) return undefined;
+  const finders = engines.flatMap((one) => (one.verdict !== null && isCounterexample(one.verdict) ? [one.engine] : []));
+  return engine === undefined || (finders.includes("proof") && !finders.includes(engine)) ? "proof" : engine;
 }
 
 const isShown = (summary: EngineSummary, all: readonly EngineSummary[]): boolean =>

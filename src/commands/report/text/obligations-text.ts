@@ -38,7 +38,8 @@ function listed(names: readonly string[]): string {
   return names.slice(0, maxNames).join(", ").replaceAll(/\s+/g, " ") + more;
 }
 
-function markOf({ required, result }: Obligation): Mark {
+function markOf({ required, result, isInitial }: Obligation): Mark {
+  if (isInitial === true && result.status === "holds") return "proved";
   if (result.status === "unchecked") return required ? "open" : "skipped";
   return ({ violated: "failed", holds: "bounded", proved: "proved" } as const)[result.status];
 }
@@ -81,8 +82,9 @@ function namesOf(group: readonly Obligation[], all: readonly Obligation[]): read
   return [...new Set(names)];
 }
 
-export function resultText({ kind, name, result }: Obligation): string {
+export function resultText({ kind, name, result, isInitial }: Obligation): string {
   const within = withinText(result);
+  if (isInitial === true && "within" in result) return `holds in the initial states${within}`;
   switch (result.status) {
     case "violated":
       return kind === "possible" ? "unreachable" : "violated";

@@ -13,6 +13,7 @@ import { inLanguageOf } from "../../../core/trace/quint-notation.ts";
 import { lacksTheorem, noTheoremLine } from "../qualifications.ts";
 import { recordOf } from "../record.ts";
 import { comparisonText } from "./comparison-text.ts";
+import { constraintSections } from "./constraint-text.ts";
 import { coverText } from "./cover-text.ts";
 import { walksText, enginesText } from "./engines-text.ts";
 import { explanationSections, pathText } from "./explain-text.ts";
@@ -188,7 +189,12 @@ function explainCommandSections(answer: Checked, explanation: Explanation, optio
     options.full === true
       ? traceText(explained.verdict.trace, options, model).trimEnd()
       : pathText(explained, options, model.sources);
-  return [opening(head, "\n\n"), titled(`${path}\n`), ...explanationSections(explanation, options, model.sources)];
+  return [
+    opening(head, "\n\n"),
+    titled(`${path}\n`),
+    ...constraintSections(verdict, answer),
+    ...explanationSections(explanation, options, model.sources),
+  ];
 }
 
 /** Returns the text below the verdict: the results of the engines, the counts of a search, or the proof. */

@@ -23,6 +23,7 @@ import { lastStateSections } from "./last-state-text.ts";
 import { layoutOf } from "./explain-layout.ts";
 import { disabledLines } from "./explain-text.ts";
 import { causeOf } from "./cause-text.ts";
+import { constraintSections } from "./constraint-text.ts";
 import { extentOf } from "./engines-text.ts";
 
 /** Formats the verdicts of an answer, each with its reason and counterexample. One sentence stands for an `unknown` and
@@ -96,6 +97,7 @@ function evidenceSections(
     ...(cause?.replacesLastState === false ? lastStateSections(answer, displayed, error, style) : []),
     plain(notes.length === 0 ? "" : `\n${paintFor(style.color).faint(notes.join(" "))}\n`),
     ...(isExplainedLater ? [] : (cause?.sections ?? [])),
+    ...constraintSections(verdict, answer),
   ];
 }
 

@@ -1,8 +1,11 @@
-import { actionGoal, type Goal, type GoalResult, type GoalTable } from "../../../analysis/goals/index.ts";
+import { actionGoal, type Goal, type GoalResult, type GoalTable, switchedOff } from "../../../analysis/goals/index.ts";
+import type { Diagnostic } from "../../../core/diagnostic/index.ts";
+import type { Problem } from "../../../core/ir/ir.ts";
 import type { Checked, ListedGoal } from "../../answer/index.ts";
 import { type Action, keyOf, labelActions, listActions, wrapperLabels } from "../../../semantics/actions/index.ts";
 import { type Untaken, untakenAmong, untakenByAll, untakenFindings } from "../../../semantics/verdict/untaken.ts";
 import { untakenBy } from "../../../engines/shared/states/vacuity-of.ts";
+import { premiseDiagnostic } from "./catalogue.ts";
 import type { GoalReport, GoalSubject } from "./goal-report.ts";
 
 type Named = Pick<Action, "name" | "span" | "key">;
@@ -41,7 +44,7 @@ export function actionReport({ answer, problem, depth, listsAll }: GoalSubject):
   };
   // a search for goals that has stopped short of the answer's depth is no reason for a warning
   const notable = (left: readonly Untaken[]): readonly Untaken[] =>
-    left.map((one) => ((one.steps ?? Infinity) < depth ? { ...one, steps: stepsByKey.get(keyOf(one)) ?? 0 } : one));
+    left.map((one) => ((one.steps ?? Infinity) < depth && !stepsByKey.get(keyOf(one)) ? { ...one, steps: 0 } : one));
   const addTo = (given: Checked, table: GoalTable): Checked => {
     const listed = (action: Named): ListedGoal => ({
       kind: "action",
@@ -56,7 +59,7 @@ export function actionReport({ answer, problem, depth, listsAll }: GoalSubject):
     // the warning about a label stands for the actions inside it
     const implied = new Set(untakenAmong(inner, notable(left)).flatMap((one) => (one.steps === 0 ? [] : keyOf(one))));
     const own = untakenIn(innerActions).filter((one) => !implied.has(keyOf(one)));
-    const findings = untakenFindings(notable([...left, ...own]));
+    const findings = findingsOf(problem, notable([...left, ...own]), depth);
     const all = shown.map((action) => listed(labels.find(({ key }) => key === action.key) ?? action));
     return {
       ...given,
@@ -65,6 +68,16 @@ export function actionReport({ answer, problem, depth, listsAll }: GoalSubject):
     };
   };
   return { goals: [...goals.values()], addTo };
+}
+
+/** Returns a note for the actions that constants switch off, and warnings for the others. */
+function findingsOf(problem: Problem, untaken: readonly Untaken[], depth: number): readonly Diagnostic[] {
+  const dead = untaken.filter(({ steps }) => steps !== 0);
+  const off = switchedOff(problem, dead);
+  const others = dead.filter((action) => !off.includes(action));
+  const names = off.map(({ name }) => name);
+  const notes = off.length === 0 ? [] : [premiseDiagnostic("N620", { names }, off[0].span)];
+  return [...untakenFindings(others, depth), ...notes];
 }
 
 /** Puts each of the labels that is a wrapper before the first action inside it. */

@@ -1,6 +1,6 @@
 import { type Catalogue, diagnosticsOf } from "../../../core/diagnostic/diagnostic.ts";
 
-/** The diagnostics about premises that a run has not made true, about witnesses, and about bad prefixes. */
+/** The diagnostics about premises that a run has not made true, witnesses, bad prefixes and sanity checks. */
 export const premiseCatalogue = {
   W612: {
     text: (p: { name: string; isSet: boolean; isAboutAllStates: boolean }) =>
@@ -27,6 +27,20 @@ export const premiseCatalogue = {
     text: (p: { names: readonly string[]; length: number }) =>
       `a limited search has not decided whether up to ${p.length} steps violate ${p.names.join(", ")} whatever follows them`,
     hint: "such steps are not a counterexample without a fair continuation; `talus check --engine bounded` searches for them longer",
+  },
+  N620: {
+    text: ({ names }: { names: readonly string[] }) =>
+      `the constants switch off the ${names.length === 1 ? "action" : "actions"} ${names.join(", ")}`,
+    hint: "this model says nothing about such an action; check it with other constants too",
+  },
+  W621: {
+    text: (p: { action: string; steps: number }) =>
+      `this fairness excludes behaviours instead of forcing a step: ${p.action} is enabled ${p.steps === 0 ? "in an initial state" : `after ${p.steps} ${p.steps === 1 ? "step" : "steps"}`}, but Next does not allow it there`,
+    hint: "a temporal property may hold only for that reason; add the action to Next, or give it the guards that it has in Next",
+  },
+  W622: {
+    text: () => "this arm of a CASE is never taken: whenever its guard is true, so is an earlier one",
+    hint: "as in TLC, only the first true arm is checked; write a choice with \\/ or \\E, or put the more specific guard first",
   },
 } as const satisfies Catalogue;
 
