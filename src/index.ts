@@ -45,6 +45,7 @@ export {
   replay,
   simulate,
   step,
+  symbolicPath,
   tests,
   toJson,
   toText,
@@ -54,6 +55,7 @@ export {
 export { type HintStore, hintsInFile, hintsInMemory } from "./commands/api/hint-stores.ts";
 export type { Obligation } from "./semantics/verdict/obligation.ts";
 export type { Diagnostic } from "./core/diagnostic/index.ts";
+export type { Json as LogValue } from "./core/log/index.ts";
 export type { Verdict } from "./semantics/verdict/verdict.ts";
 export { diskHost } from "./frontend/model/disk-host.ts";
 export type { Model, ModelRequest } from "./frontend/model/index.ts";
@@ -73,12 +75,15 @@ export type {
   Following,
   InductOptions,
   MutateOptions,
+  PathCheck,
   ProveOptions,
   ReplayOptions,
   RunOptions,
   Step,
   StepOptions,
   SimulateOptions,
+  SymbolicPath,
+  SymbolicPathOptions,
   TestsOptions,
   TraceOptions,
   TranslateOptions,

@@ -98,7 +98,7 @@ export async function supervise<Event, Result>(
 }
 
 /** Enough for V8's fatal error message with its native stack trace. */
-const maxErrorCharacters = 100_000;
+export const maxErrorCharacters = 100_000;
 
 /** The file descriptor of standard error. */
 const stderr = 2;
@@ -123,7 +123,7 @@ export function prestartChild(): void {
 }
 
 /** Returns the prestarted child if it is still alive, and otherwise starts one. */
-async function takeChild(): Promise<Child> {
+export async function takeChild(): Promise<Child> {
   const taken = spare;
   spare = null;
   const ready = await taken;
@@ -160,7 +160,7 @@ function namedDescriptors(): readonly number[] {
   });
 }
 
-function send(child: ChildProcess, message: ParentMessage): void {
+export function send(child: ChildProcess, message: ParentMessage): void {
   child.send(message, () => {}); // a child that cannot receive it has died, which "close" reports
 }
 
@@ -190,7 +190,7 @@ function enforceLimits(
 
 /** Classifies the end of a child that sent no result. The watchdog says so if it kills the child for its memory, and
  *  the kernel counts its own kills. */
-function causeOfDeath(
+export function causeOfDeath(
   { signalCode, exitCode }: ChildProcess,
   errors: string,
   earlierKills: number,

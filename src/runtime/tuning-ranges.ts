@@ -55,6 +55,7 @@ const rows: readonly (readonly [names: RegExp, range: (usual: number) => TuningR
   [/^compiled\.invariants\.(batch|max)Seconds$/, (usual) => real(0, headroom * usual)],
   // 0 turns an optimization off.
   [/^compiled\.digits\.restarts$|^bfs\.audit\.maxStates$/, (usual) => integer(0, headroom * usual)],
+  [/^paths\.enumeration\.maxSuccessors$|^logs\.maxUnbound$/, (usual) => integer(0, headroom * usual)],
   [/^scheduler\./, (usual) => real(usual / 10, 10 * usual)],
   // Work seconds, though their defaults may be whole numbers.
   [

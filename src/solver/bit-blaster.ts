@@ -30,8 +30,11 @@ export class BitBlaster {
   /** The translation of each source node. Node 0 is TRUE. */
   readonly #nodes = new Map<number, Term>([[0, TRUE]]);
   readonly #vectors = new Map<IntegerTerm, BitVector>();
+  readonly #tried: (range: Range) => Range;
 
-  constructor(source: TermTable, precision: Precision) {
+  /** `tried` returns the values of a variable that are translated. */
+  constructor(source: TermTable, precision: Precision, tried = precision === "small" ? nearZero : (all: Range) => all) {
+    this.#tried = tried;
     this.#precision = precision;
     this.#source = source;
   }
@@ -100,7 +103,7 @@ export class BitBlaster {
         return this.#bits.constant(node.value);
       case "variable": {
         const range = integers.range(term);
-        const { value, side } = this.#bits.fresh(node.name, this.#precision === "small" ? nearZero(range) : range);
+        const { value, side } = this.#bits.fresh(node.name, this.#tried(range));
         this.sides.push(side);
         return value;
       }

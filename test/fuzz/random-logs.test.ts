@@ -2,7 +2,7 @@
 // sometimes corrupted. `Follower` must reject the log at the same line as a naive search does.
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { Follower, followInterleaved } from "../../src/analysis/trace-validation/index.ts";
+import { Follower, followInterleaved, HybridFollower } from "../../src/analysis/trace-validation/index.ts";
 import { createEvaluator } from "../../src/semantics/evaluator/index.ts";
 import type { Problem } from "../../src/core/ir/ir.ts";
 import { jsonOf, LineReader, type LogLine } from "../../src/core/log/index.ts";
@@ -125,7 +125,7 @@ test("the first impossible line of a random log is found", async () => {
         // a follower that keeps only two states may give up, but must not accept an impossible log
         if (firstRejected(new Follower(problem, { unlogged: missing, width: 2 })) < 0) expect(found, text).toBe(-1);
         // split into two logs without clocks, it is accepted exactly if some interleaving is possible
-        const together = new Follower(problem, { unlogged: missing, kept: Infinity });
+        const together = new HybridFollower(problem, { unlogged: missing, kept: Infinity });
         const halves = halvesOf(log).map((half) => half.map((line) => ({ line, clock: null })).values());
         const { answer } = await followInterleaved(together, halves, async () => false, {
           breadthFirst: choices[1] % 2 === 0,

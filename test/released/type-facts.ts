@@ -57,7 +57,7 @@ function describe(scope: ExportedTypes, path: string, type: Type, depth: number)
   const { checker, names } = scope;
   const members = type.isUnionType() ? present(type.getTypes()) : [type];
   const kinds: Fact = [path, [...new Set(members.map((member) => kindOf(checker, member)))].sort().join(" | ")];
-  const name = names.get(present(checker.getNonNullableType(type)).id);
+  const name = names.get(present(checker.getNonNullableType(type)).id) ?? names.get(type.id);
   if (name !== undefined && name !== path) return [kinds, [path, name]];
   if (opaque.test(path) || repeated.test(path)) return [kinds];
   return [kinds, ...members.flatMap((member) => describeMember(scope, path, member, depth))];
@@ -68,7 +68,7 @@ const released =
   /^(Answer|Checked|Compared|Covered|Evaluated|Followed|Parsed|Replayed|Written|Report|OutFile|Diagnostic|Verdict|Model|ModelRequest|FileHost|Suite|Tested|Trace|TraceState|Value|Following|(browser:)?(Check|Compare|Configure|Dfs|Explain|Explore|Export|Induct|Prove|Replay|Run|Simulate|Tests?|Text|Trace|Translate)Options)$/;
 
 /** Exports that contain themselves without a field in between, so that no `maxDepth` ends their description. */
-const recursive = /^PlainValue$/;
+const recursive = /^(PlainValue|LogValue)$/;
 
 function kindOf(checker: Checker, type: Type): string {
   if (type.isLiteralType()) return typeof type.value;

@@ -58,6 +58,7 @@ const layers: readonly (string | readonly string[])[] = [
   "src/analysis/tlc",
   "src/analysis/compare",
   "src/analysis/explain",
+  "src/analysis/symbolic-path",
   "src/analysis/stepping",
   "src/analysis/trace-validation",
   "src/analysis/goals",

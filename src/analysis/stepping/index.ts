@@ -2,4 +2,4 @@
 // its `Choice`s, each with a text that selects it, and the failing guards of the other actions. Only the explicit
 // evaluator is used. Start reading at `list-choices.ts`.
 export { disabledByFormula, disabledByName, whollyDisabled } from "./disabled-steps.ts";
-export { type Choice, choicesNamed, distinctSteps, listChoices } from "./list-choices.ts";
+export { type Choice, choicesNamed, choicesOf, distinctSteps, listChoices, successorsWithin } from "./list-choices.ts";

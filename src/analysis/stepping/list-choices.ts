@@ -7,7 +7,15 @@ import { perProgram } from "../../core/ir/per-program.ts";
 import { type ActionLabel, actionText, readableAction, type Trace, type TraceState } from "../../core/trace/index.ts";
 import { compareValues, makeTuple } from "../../core/value/index.ts";
 import { StateMap } from "../../core/value/state-map.ts";
-import { createLevelled, truthOf } from "../../semantics/evaluator/index.ts";
+import { abandonAfter, giveUp, tuning } from "../../runtime/index.ts";
+import {
+  createLevelled,
+  EvaluationError,
+  isUnlistable,
+  type Levelled,
+  truthOf,
+} from "../../semantics/evaluator/index.ts";
+import type { Pins } from "../../semantics/evaluator/runtime/pins.ts";
 import { takenAction } from "../../semantics/actions/index.ts";
 import { nameSteps } from "../explain/index.ts";
 
@@ -26,13 +34,54 @@ const evaluatorOf = perProgram((program) => createLevelled(program));
 
 /** Returns the successors of the trace's last state, or the initial states if it has none. They are grouped by
  *  action, and sorted by their arguments. Throws `EvaluationError`. */
-export function listChoices(problem: Problem, { variables, states }: Trace): readonly Choice[] {
-  const { program, init, next } = problem;
+export function listChoices(problem: Problem, trace: Trace): readonly Choice[] {
+  return choicesOf(problem, trace, successorsOf(evaluatorOf(problem.program), problem, trace));
+}
+
+function successorsOf(
+  { evaluator, atLevel }: Levelled,
+  { init, next }: Problem,
+  { states }: Trace,
+): readonly TraceState[] {
   invariant(init !== null && next !== null, "a problem with steps has Init and Next");
-  const { evaluator, atLevel } = evaluatorOf(program);
   const last = states.at(-1);
   atLevel(states.length);
-  const found = last === undefined ? evaluator.initialStates(init) : evaluator.successors(next, last.values);
+  return last === undefined ? evaluator.initialStates(init) : evaluator.successors(next, last.values);
+}
+
+/** An evaluator that gives up after a number of states, which `left` counts down. */
+const limitedEvaluatorOf = perProgram((program) => {
+  const limit = { left: 0 };
+  return { limit, levelled: createLevelled(program, { onStored: () => (--limit.left < 0 ? giveUp() : undefined) }) };
+});
+
+/** Returns the states that `listChoices` would list; null if they are too many, or take more than `seconds` of work.
+ *  Throws `EvaluationError`. */
+export function successorsWithin(
+  problem: Problem,
+  trace: Trace,
+  seconds: number,
+  pins: Pins | null = null,
+): readonly TraceState[] | null {
+  const { limit, levelled } = limitedEvaluatorOf(problem.program);
+  const find = (): readonly TraceState[] => successorsOf(levelled, problem, trace);
+  limit.left = tuning.paths.enumeration.maxSuccessors;
+  try {
+    return abandonAfter(seconds, pins === null ? find : () => levelled.evaluator.pinned(pins, find)) ?? null;
+  } catch (error) {
+    if (error instanceof EvaluationError && isUnlistable(error.diagnostic)) return null;
+    throw error;
+  }
+}
+
+/** Like `listChoices`, for some of the successors. */
+export function choicesOf(
+  problem: Problem,
+  { variables, states }: Trace,
+  found: readonly TraceState[],
+): readonly Choice[] {
+  const { evaluator, atLevel } = evaluatorOf(problem.program);
+  const last = states.at(-1);
   const restrictions = checksOf(problem, "restriction");
   const outside = ({ values }: TraceState): readonly string[] =>
     restrictions.flatMap(({ name, about, expr }) => {
@@ -40,7 +89,7 @@ export function listChoices(problem: Problem, { variables, states }: Trace): rea
       if (about !== "step") return evaluator.state(expr, values) === true ? [] : [name];
       return last === undefined || evaluator.step(expr, last.values, values) === true ? [] : [name];
     });
-  const labelled = last === undefined ? found.map(({ values }) => ({ values, action: null })) : found;
+  const labelled = last === undefined ? found.map((state) => ({ ...state, action: null })) : found;
   const choices = distinctSteps(labelled).map((state) => {
     const action =
       last === undefined ? null : nameSteps(problem, { variables, states: [last, state] }).states[1].action;

@@ -42,7 +42,7 @@ export class Actors {
   choose(choice: ActorChoice, process: Json, action: ActionLabel, state: readonly Value[]): ActorChoice | null {
     if (process === null) return choice;
     const isActor = (path: string): boolean => isProcess(argumentAt(action, path), process);
-    const stated = this.#statedFor(action);
+    const stated = this.statedFor(action);
     if (stated !== undefined) return stated.length === 0 || stated.some(isActor) ? choice : null;
     const possible = this.#possibleActors(process, action, state);
     if (possible.length === 0) return choice;
@@ -58,7 +58,7 @@ export class Actors {
 
   /** Adds the action of a matched line to `unclear`, unless it has exactly one possible actor. */
   record(process: Json, action: ActionLabel, state: readonly Value[]): void {
-    if (process === null || this.unclear.has(action.name) || this.#statedFor(action) !== undefined) return;
+    if (process === null || this.unclear.has(action.name) || this.statedFor(action) !== undefined) return;
     const possible = this.#possibleActors(process, action, state);
     if (possible.length !== 1) this.unclear.set(action.name, possible);
   }
@@ -66,13 +66,14 @@ export class Actors {
   /** Whether the step needs a process, and the spec does not mention this one. */
   isUnknown(process: Json, action: ActionLabel, state: readonly Value[]): boolean {
     return (
-      this.#statedFor(action) === undefined &&
+      this.statedFor(action) === undefined &&
       this.#setsWith(process, state).length === 0 &&
       this.choose(noChoice, process, action, state) === null
     );
   }
 
-  #statedFor(action: ActionLabel): readonly string[] | undefined {
+  /** Returns the parameters or fields that the user has named as the actor. */
+  statedFor(action: Pick<ActionLabel, "name">): readonly string[] | undefined {
     return this.#userActors.find(([name]) => isNamed({ action: name }, action))?.[1];
   }
 

@@ -16,6 +16,8 @@ export interface Candidate {
   before: Candidate | null;
   /** The parameters that may still stand for the process in each action, given the lines on the path. */
   readonly actors: ActorChoice;
+  /** The values that a solver has chosen from large sets for its step. */
+  readonly witnesses?: readonly Value[] | undefined;
   /** The first invariant on the path that is false, or fails to evaluate with `error`. */
   readonly violation: { readonly name: string; readonly error: Diagnostic | null } | null;
 }

@@ -5,7 +5,7 @@ import type { ActionLabel } from "../../core/trace/index.ts";
 import { withRandomChoices } from "../../frontend/generate/random/index.ts";
 
 /** No variable of a spec can have this name. */
-const drawName = "random value";
+export const drawName = "random value";
 
 /** Returns the problem with choices for its draws; the same object if it has none. */
 export const withChosenDraws = (problem: Problem): Problem =>

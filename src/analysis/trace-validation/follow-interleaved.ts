@@ -5,7 +5,8 @@ import { type Clock, isBefore, type LogLine } from "../../core/log/index.ts";
 import { StateMap } from "../../core/value/state-map.ts";
 import { tuning } from "../../runtime/index.ts";
 import { addNew } from "./candidate.ts";
-import type { Follower, LineAnswer, Snapshot } from "./follower.ts";
+import type { LineAnswer } from "./follower.ts";
+import type { HybridFollower, Position } from "./hybrid-follower.ts";
 import { type LineStream, LogBuffer } from "./log-buffer.ts";
 
 /** The result of validating several logs. */
@@ -31,7 +32,7 @@ interface Attempt {
   /** The number of lines taken from each log. */
   readonly taken: readonly number[];
   readonly lines: number;
-  readonly snapshot: Snapshot;
+  readonly snapshot: Position;
   readonly log: number;
   readonly line: LogLine;
 }
@@ -39,14 +40,14 @@ interface Attempt {
 /** The longest matching prefix, and the lines that were rejected after it. */
 interface Furthest {
   readonly lines: number;
-  readonly snapshot: Snapshot;
+  readonly snapshot: Position;
   readonly refused: readonly LogLine[];
 }
 
 /** Searches for an interleaving of the logs that their clocks and the spec allow. It leaves the follower at the longest
  *  matching prefix. `pause` receives that prefix's length before each line, and returns whether to stop. */
 export async function followInterleaved(
-  follower: Follower,
+  follower: HybridFollower,
   logs: readonly LineStream[],
   pause: (lines: number) => Promise<boolean>,
   { breadthFirst = false, window = Infinity }: SearchOrder = {},
@@ -63,7 +64,7 @@ export async function followInterleaved(
     if (await pause(reached)) return { lines: reached, answer: null, isPartial };
     const { taken, lines, snapshot, log, line } = attempt;
     follower.restore(snapshot);
-    const answer = follower.consume(line);
+    const answer = await follower.solve(follower.consume(line));
     if (answer.kind === "accepted") {
       reached = Math.max(reached, lines + 1);
       const haveAllEnded = await frontier.expand(taken.with(log, taken[log] + 1), lines + 1);
@@ -76,12 +77,12 @@ export async function followInterleaved(
     else if (snapshot === furthest.snapshot) furthest = { ...furthest, refused: [...furthest.refused, line] };
   }
   follower.restore(furthest.snapshot);
-  return { lines: furthest.lines, answer: inconclusive ?? reasonOf(follower, furthest.refused), isPartial };
+  return { lines: furthest.lines, answer: inconclusive ?? (await reasonOf(follower, furthest.refused)), isPartial };
 }
 
 /** The open attempts, in ascending order of `lines`, and the visited states that they could still reach again. */
 class Frontier {
-  readonly #follower: Follower;
+  readonly #follower: HybridFollower;
   readonly #logs: readonly LogBuffer[];
   readonly #breadthFirst: boolean;
   readonly #open: Attempt[] = [];
@@ -90,7 +91,7 @@ class Frontier {
   /** The entries of `#seen` for up to this many lines have been deleted. */
   #freed = 0;
 
-  constructor(follower: Follower, logs: readonly LineStream[], breadthFirst: boolean) {
+  constructor(follower: HybridFollower, logs: readonly LineStream[], breadthFirst: boolean) {
     this.#logs = logs.map((log) => new LogBuffer(log));
     this.#follower = follower;
     this.#breadthFirst = breadthFirst;
@@ -154,8 +155,9 @@ class Frontier {
 
 /** Explains why none of the lines can come next. It prefers a line whose action is enabled, since a disabled one may
  *  only be waiting for another log. */
-function reasonOf(follower: Follower, lines: readonly LogLine[]): LineAnswer {
-  const answers = lines.map((line) => follower.accepts(line));
+async function reasonOf(follower: HybridFollower, lines: readonly LogLine[]): Promise<LineAnswer> {
+  const answers: LineAnswer[] = [];
+  for (const line of lines) answers.push(await follower.solve(follower.accepts(line)));
   const withReason = (kind: string): LineAnswer | undefined =>
     answers.find((a) => a.kind === "refused" && a.refusal.reason.kind === kind);
   return withReason("invariant") ?? withReason("values") ?? answers[0];

@@ -1,7 +1,15 @@
 // The core of trace validation. A log rarely determines the whole state, so the `Follower` tracks the set of all states
 // that match the lines so far, the "candidates", as a subset construction does. A line is rejected when that set would
 // become empty.
-import { createLevelled, EvaluationError, type Levelled, truthOf } from "../../semantics/evaluator/index.ts";
+import {
+  createLevelled,
+  EvaluationError,
+  type Levelled,
+  type Successor,
+  truthOf,
+} from "../../semantics/evaluator/index.ts";
+import type { Pins } from "../../semantics/evaluator/runtime/pins.ts";
+import { abandonAfter, giveUp, tuning } from "../../runtime/index.ts";
 import { StepPaths } from "../../semantics/actions/index.ts";
 import type { Diagnostic, Sources } from "../../core/diagnostic/index.ts";
 import type { Check, Expr, Problem, Program } from "../../core/ir/ir.ts";
@@ -15,7 +23,7 @@ import { TooManyDraws, withChosenDraws, withoutDraws } from "./draws.ts";
 import { fitsLabel, isProcess, misfitsOfState } from "./fits.ts";
 import { type LineSteps, lineSteps } from "./line-steps.ts";
 import { nearestStates } from "./nearest-states.ts";
-import { type Refusal, refusalOf } from "./refusal.ts";
+import { type FollowContext, type Refusal, refusalOf } from "./refusal.ts";
 import { append } from "../../base/group-by.ts";
 
 export interface FollowOptions {
@@ -99,6 +107,7 @@ export class Follower {
   #hasDrawn = false;
   /** The number of states that the running enumeration has found. */
   #stored = 0;
+  #maxStored = Infinity;
 
   /** Precondition: the problem has Init and Next. */
   constructor(given: Problem, options: FollowOptions = {}) {
@@ -120,8 +129,13 @@ export class Follower {
 
   /** Like `consume`, but explains a rejection. */
   accepts(line: LogLine): LineAnswer {
+    return this.explain(line, this.consume(line));
+  }
+
+  /** Explains what `consume` has just returned for a line. */
+  explain(line: LogLine, outcome: LineOutcome): LineAnswer {
     try {
-      return this.#explained(line, this.consume(line));
+      return this.#explained(line, outcome);
     } catch (thrown) {
       return this.#tooManyDraws(thrown);
     }
@@ -136,13 +150,32 @@ export class Follower {
     if (outcome.kind !== "refused") return outcome;
     const successors = (c: Candidate): readonly Candidate[] => this.#successors(c).map((step) => ({ ...step, line }));
     const named = (c: Candidate): readonly Candidate[] => this.#namedSteps(c, line).map((step) => ({ ...step, line }));
-    const context = {
-      problem: this.#problem,
-      sources: this.#options.sources,
-      level: this.#level,
-      actors: this.#actors,
-    };
-    return { kind: "refused", refusal: refusalOf(context, line, outcome.states, { all: successors, named }) };
+    return { kind: "refused", refusal: refusalOf(this.context, line, outcome.states, { all: successors, named }) };
+  }
+
+  get context(): FollowContext {
+    return { problem: this.#problem, sources: this.#options.sources, level: this.#level, actors: this.#actors };
+  }
+
+  /** Whether no matching step can have been missed so far. */
+  get isExact(): boolean {
+    return this.#doubt === null && !this.#hasDrawn;
+  }
+
+  /** Runs calls of this follower. Returns undefined, and consumes no line, if they take more than `seconds` of work or
+   *  meet a state with very many successors. */
+  within<T>(seconds: number, run: () => T): T | undefined {
+    this.#maxStored = tuning.paths.enumeration.maxSuccessors;
+    try {
+      return abandonAfter(seconds, run);
+    } finally {
+      this.#maxStored = Infinity;
+    }
+  }
+
+  /** Moves on by some lines, after which only this state matches. */
+  skipTo(candidate: Candidate, lines: number): void {
+    for (let line = 0; line < lines; line++) this.#advance([candidate]);
   }
 
   /** Consumes the next line. If it does not match, the follower's state is unchanged. */
@@ -221,7 +254,11 @@ export class Follower {
     states.reverse();
     return {
       variables: this.#problem.program.variables.map((v) => v.name),
-      states: states.map(({ values, action }) => ({ values, action: action && withoutDraws(action) })),
+      states: states.map(({ values, action, witnesses }) => ({
+        values,
+        action: action && withoutDraws(action),
+        ...(witnesses && { witnesses }),
+      })),
     };
   }
 
@@ -256,7 +293,7 @@ export class Follower {
     const enumerator = this.#enumeratorFor(line);
     const found: Candidate[] = [];
     if (enumerator.hidden !== undefined) this.#doubt ??= { name: enumerator.hidden.name, level: this.#level };
-    for (const step of this.#successors(before, enumerator)) {
+    for (const step of this.#successors(before, enumerator, enumerator.pinsFor(line.arguments))) {
       const { values } = step;
       if (misfitsOfState(this.#problem, values, line).length > 0) continue;
       const [count, failures] = [found.length, this.#paths.failures];
@@ -274,9 +311,9 @@ export class Follower {
   }
 
   /** Returns a step from a state for each call of the line's actions, whatever its arguments and values are. */
-  #namedSteps(before: Candidate, line: LogLine): readonly Candidate[] {
+  #namedSteps(before: Candidate, line: LogLine, pins: Pins | null = null): readonly Candidate[] {
     const enumerator = this.#enumeratorFor(line);
-    return this.#successors(before, enumerator).flatMap((step) =>
+    return this.#successors(before, enumerator, pins).flatMap((step) =>
       [...this.#callsOf(step, enumerator)].map((action) => ({ ...step, action })),
     );
   }
@@ -316,7 +353,8 @@ export class Follower {
   /** Whether the line's action is enabled in one of `states` and needs a process, but the spec lacks the line's one. */
   #hasUnknownProcess(line: LogLine, states: readonly Candidate[]): boolean {
     if (line.process === null) return false;
-    const steps = states.flatMap((state) => this.#namedSteps(state, line));
+    const pins = this.#enumeratorFor(line).pinsFor(line.arguments);
+    const steps = states.flatMap((state) => this.#namedSteps(state, line, pins));
     const named = steps.flatMap(({ values, action }) => (action === null ? [] : [{ values, action }]));
     const isArgument = named.some(({ action }) => action.arguments.some(({ value }) => isProcess(value, line.process)));
     return !isArgument && named.some(({ values, action }) => this.#actors.isUnknown(line.process, action, values));
@@ -341,10 +379,14 @@ export class Follower {
     });
   }
 
-  #successors(before: Candidate, { levelled, next }: Enumerator = this.#fullNext): readonly Candidate[] {
+  #successors(before: Candidate, { levelled, next } = this.#fullNext, pins: Pins | null = null): readonly Candidate[] {
     const { actors, violation } = before;
-    const steps = this.#catchingErrors(levelled, this.#level + 1, () =>
-      levelled.evaluator.successors(next, before.values),
+    const { evaluator } = levelled;
+    const find = (): readonly Successor[] => evaluator.successors(next, before.values);
+    const steps = this.#catchingErrors(
+      levelled,
+      this.#level + 1,
+      pins === null ? find : () => evaluator.pinned(pins, find),
     );
     return steps.map(({ values, action }) => ({ values, action, line: null, before, actors, violation }));
   }
@@ -367,7 +409,8 @@ export class Follower {
       this.#hasDrawn = true;
     };
     const onStored = (): void => {
-      if (this.#choosesDraws && ++this.#stored > this.#options.most) throw new TooManyDraws();
+      if (++this.#stored > this.#maxStored) giveUp();
+      if (this.#choosesDraws && this.#stored > this.#options.most) throw new TooManyDraws();
     };
     return createLevelled(program, { onDraw, onStored });
   }

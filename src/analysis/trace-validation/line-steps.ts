@@ -15,6 +15,8 @@ import {
   type Step,
   type StepPaths,
 } from "../../semantics/actions/index.ts";
+import type { Pins } from "../../semantics/evaluator/runtime/pins.ts";
+import { argumentPins } from "./bind-arguments.ts";
 import { isNamed } from "./fits.ts";
 
 /** The steps that a log line may name. */
@@ -28,6 +30,8 @@ export interface LineSteps {
   readonly lacksArguments: boolean;
   /** One of the actions, if a recursive operator or a function applies it. Those steps are missing. */
   readonly hidden: Definition | undefined;
+  /** Returns pins that spare the enumeration of the `logged` arguments, and keep all steps with them. */
+  readonly pinsFor: (logged: Json) => Pins | null;
 }
 
 /** Returns the steps that take one of the line's actions, at any depth. */
@@ -56,12 +60,17 @@ export function lineSteps(program: Program, next: Expr, paths: StepPaths, line: 
     if (!isFound && !isWhole)
       yield { name: calls[0].definition.name, span: calls[0].definition.body.span, arguments: [] };
   }
-  const lacksArguments = calls.some(
-    ({ definition, path }) =>
-      definition.recursive || path.some(({ expr }) => expr.kind === "builtin" && expr.operator === "\\cdot"),
-  );
-  return { restricted: isWhole ? null : restrictedTo(tree.root, calls), callsOf, lacksArguments, hidden };
+  const lacksArguments = calls.some(hidesArguments);
+  const restricted = isWhole ? null : restrictedTo(tree.root, calls);
+  const pins = isWhole || lacksArguments ? null : argumentPins(tree, calls, restricted ?? { program, next });
+  const pinsFor = (logged: Json): Pins | null =>
+    pins === null || logged === null ? null : pins((name, i) => integerIn(logged, name, i));
+  return { restricted, callsOf, lacksArguments, hidden, pinsFor };
 }
+
+/** Whether the arguments of a call cannot be read from its step. */
+export const hidesArguments = ({ definition, path }: Call): boolean =>
+  definition.recursive || path.some(({ expr }) => expr.kind === "builtin" && expr.operator === "\\cdot");
 
 /** Returns a logged argument, if it is an integer. */
 function integerIn(logged: Json, name: string, position: number): number | undefined {
@@ -71,7 +80,7 @@ function integerIn(logged: Json, name: string, position: number): number | undef
 }
 
 /** `Send` also stands for `M!Send`. If Next has a `Send` too, that holds only for the labels among them. */
-function callsNamed(calls: readonly Call[], name: string): readonly Call[] {
+export function callsNamed(calls: readonly Call[], name: string): readonly Call[] {
   const named = calls.filter((call) => isNamed({ action: name }, call.definition));
   const hasExact = named.some(({ definition }) => definition.name === name);
   return named.filter(({ definition, isOpen }) => !hasExact || isOpen || definition.name === name);

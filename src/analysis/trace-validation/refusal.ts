@@ -33,6 +33,8 @@ export interface Refusal {
     | { readonly kind: "disabled"; readonly action: DisabledAction }
     /** The step is possible, but every behaviour that fits the log up to here violates one of these invariants. */
     | { readonly kind: "invariant"; readonly names: readonly string[] }
+    /** No step matches the line, and there are too many to find the closest. */
+    | { readonly kind: "no match" }
     /** There is no step at all. */
     | { readonly kind: "no step" };
   /** Up to three other steps that would lead to the line's values. */

@@ -39,6 +39,12 @@ export interface ApalacheRequest {
   readonly runDir: string | undefined;
 }
 
+/** `talus apalache server`, with its options by name. */
+export interface ServerRequest {
+  readonly command: "server";
+  readonly given: ReadonlyMap<string, string>;
+}
+
 /** The part of a request that decides the outcome for a model. */
 export type SearchRequest = Pick<
   ApalacheRequest,
@@ -69,6 +75,15 @@ const supportedOptions = {
   "tuning-options-file": ["FILE", "the same, one on each line"],
 } as const;
 
+const serverOptions = {
+  "server-type": ["explorer", "serve the JSON-RPC explorer; gRPC is not served"],
+  port: ["N", "default 8822, or the variable PORT; 0 takes a free one"],
+  host: ["ADDRESS", "listen there instead of on loopback; an option of Talus, like the next ones"],
+  timeout: ["SECONDS", "limit of each call (default 600)"],
+  memory: ["MB", "limit of each loaded spec (default 2048)"],
+  "max-specs": ["N", "number of specs that may be loaded at once (default 16)"],
+} as const;
+
 const ignoredValues = ["algo", "smt-encoding", "smt-solver", "timeout-smt", "features", "nworkers"];
 const ignoredSwitches = ["discard-disabled", "smtprof", "profiling", "write-intermediate", "infer-poly", "debug"];
 /** The options that have no effect on the result. */
@@ -81,13 +96,15 @@ const switches = [
 
 /** Returns the help of `talus apalache`. */
 export function apalacheHelp(): string {
-  const optionLines = Object.entries(supportedOptions).map(([name, [placeholder, text]]) => {
+  const lineOf = ([name, [placeholder, text]]: [string, readonly [string, string]]): string => {
     const usage = placeholder === "" ? `--${name}` : `--${name}=${placeholder}`;
     return `  ${usage.padEnd(28)}${text}`;
-  });
+  };
   return [
-    `Usage: talus apalache ${commands.join("|")} [OPTIONS] SPEC.tla\n       talus apalache config --enable-stats=BOOL\n       talus apalache version\n`,
-    ...optionLines,
+    `Usage: talus apalache ${commands.join("|")} [OPTIONS] SPEC.tla\n       talus apalache server --server-type=explorer [OPTIONS]\n       talus apalache config --enable-stats=BOOL\n       talus apalache version\n`,
+    ...Object.entries(supportedOptions).map(lineOf),
+    "\nOptions of server:",
+    ...Object.entries(serverOptions).map(lineOf),
     `\nIgnored: --${ignoredValues.join(" --")}\n         --${ignoredSwitches.join(" --")}\n`,
   ].join("\n");
 }
@@ -97,12 +114,16 @@ export function apalacheHelp(): string {
 export function readApalacheArguments(
   args: readonly string[],
   env: NodeJS.ProcessEnv,
-): ApalacheRequest | "help" | "version" | "config" {
+): ApalacheRequest | ServerRequest | "help" | "version" | "config" {
   const { rest, libraries } = javaArguments(args, "at.forsyte.apalache.tla.Tool", env);
   const { words, given } = parse(rest);
   if (words[0] === "help" || given.has("help") || given.has("h")) return "help";
   if (words[0] === "version" || given.has("version")) return "version";
   if (words[0] === "config") return configCommand(words, given);
+  if (words[0] === "server") {
+    if (words.length > 1) throw new UsageError(`server takes no operand, but is given '${words[1]}'`);
+    return { command: "server", given };
+  }
   const { command, spec } = operands(words);
   const stored = readOptionsFile(given.get("config-file") ?? env.CONFIG_FILE);
   rejectUnknown(given, "");
@@ -151,7 +172,7 @@ function parse(args: readonly string[]): {
   // switches are parsed as strings, since yargs would read `--no-deadlock=yes` as false
   const withValues = args.map((word) => (switches.some((name) => word === `--${name}`) ? `${word}=true` : word));
   const { _: positional, ...options } = Parser(withValues, {
-    string: [...knownOptions],
+    string: [...knownOptions, ...Object.keys(serverOptions)],
     configuration: { "boolean-negation": false, "camel-case-expansion": false, "dot-notation": false },
   });
   for (const [name, value] of Object.entries<unknown>(options)) {
@@ -174,7 +195,7 @@ function operands([name, ...files]: readonly string[]): Pick<ApalacheRequest, "c
   const command = commands.find((candidate) => candidate === name);
   if (command === undefined) {
     const problem = name === undefined ? "no command is given" : `the command '${name}' is not supported`;
-    throw new UsageError(problem, `the commands are ${commands.join(", ")}, config and version`);
+    throw new UsageError(problem, `the commands are ${commands.join(", ")}, server, config and version`);
   }
   if (files.length !== 1) throw new UsageError(`${command} takes one spec, but is given ${files.length}`);
   if (/\.(json|qnt)$/.test(files[0]))

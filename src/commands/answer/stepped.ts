@@ -15,6 +15,8 @@ export interface Stepping {
   readonly trace: Trace;
   /** The steps from its last state, or the initial states if it has none. */
   readonly enabled: readonly Choice[];
+  /** The steps are too many to list. `enabled` and `disabled` are then empty, and mean nothing. */
+  readonly isUnlisted?: true;
   /** The actions without a step from its last state. */
   readonly disabled: readonly DisabledAction[];
   /** The invariants and action properties that it violates. It is rejected if it leaves the constraints. */
@@ -26,8 +28,8 @@ export interface Stepping {
 export type Stop =
   /** No enabled step fits. `guards` is empty if the formula is enabled, but Next does not allow it. */
   | { readonly kind: "disabled"; readonly step: string; readonly guards: readonly DisabledAction[] }
-  /** It fits several successors, or needs one of several initial states. */
-  | { readonly kind: "ambiguous"; readonly step: string; readonly fits: readonly Choice[] }
+  /** It fits several successors, or needs one of several initial states. `isPartial`: `fits` are only examples. */
+  | { readonly kind: "ambiguous"; readonly step: string; readonly fits: readonly Choice[]; readonly isPartial?: true }
   /** It names no action; the warnings say why. If it is a state function, it has this `value` in the last state. */
   | { readonly kind: "invalid"; readonly step: string; readonly value?: Value }
   /** The steps from the last state cannot be evaluated, or an assumption is false. The warnings say why, and a search

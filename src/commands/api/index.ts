@@ -18,5 +18,6 @@ export { replay, type ReplayOptions } from "./replay.ts";
 export { translate, type TranslateOptions } from "./translate.ts";
 export { simulate, type SimulateOptions } from "./simulate.ts";
 export { step, type StepOptions } from "./step.ts";
+export { type PathCheck, type SymbolicPath, symbolicPath, type SymbolicPathOptions } from "./symbolic-path.ts";
 export { tests, type TestsOptions } from "./tests.ts";
 export { trace, type TraceOptions } from "./trace.ts";

@@ -57,6 +57,9 @@ export const follow: typeof api.follow = (model, options) => {
   };
 };
 
+export const symbolicPath = (model: Model, options?: api.SymbolicPathOptions): Promise<api.SymbolicPath> =>
+  callOn(model, () => api.symbolicPath(model, options, (work) => callOn(model, work)));
+
 export const filesOf: typeof report.filesOf = inValueOrder(report.filesOf);
 export const pageFiles: typeof report.pageFiles = inValueOrder(report.pageFiles);
 export const toJson: typeof report.toJson = inValueOrder(report.toJson);

@@ -36,14 +36,23 @@ export function selectStep(position: Position, step: string): Selection {
     const isAutomatic = trace.states.length === 0 && enabled.length === 1; // it was never listed
     return isAutomatic ? { kind: "not initial" } : nthOf(enabled, Number(step), step, "enabled");
   }
+  const { text, number } = splitNumber(trace, step);
+  const named = choicesNamed(position.problem, trace, enabled, text);
+  const fits = named.length > 0 ? named : fitsOfUnlisted(position, text, step);
+  return "kind" in fits ? fits : amongFits(fits, number, step);
+}
+
+/** Splits the suffix `#N` from the text of a step. */
+export function splitNumber(trace: Trace, step: string): { readonly text: string; readonly number: number | null } {
   // `#` is also an operator of TLA+, so the suffix must directly follow a name that fits, or a parenthesis
   const [, stem = "", digits] = /^(.*\S)#(\d+)$/s.exec(step.trim()) ?? [];
   const hasSuffix = /^[\w!]+(\(.*\))?$/s.test(stem) && !trace.variables.includes(stem);
-  const text = hasSuffix ? stem : step.trim();
-  const named = choicesNamed(position.problem, trace, enabled, text);
-  const fits = named.length > 0 ? named : fitsOfUnlisted(position, text, step);
-  if ("kind" in fits) return fits;
-  if (hasSuffix) return nthOf(fits, Number(digits), step, "fitting");
+  return hasSuffix ? { text: stem, number: Number(digits) } : { text: step.trim(), number: null };
+}
+
+/** Selects among the steps, at least one, that fit a text. */
+export function amongFits(fits: readonly Choice[], number: number | null, step: string): Selection {
+  if (number !== null) return nthOf(fits, number, step, "fitting");
   const [first] = fits;
   const isOneState = fits.every(({ state }) => state.values.every((v, i) => equalValues(v, first.state.values[i])));
   return isOneState ? { kind: "chosen", choice: first } : { kind: "stop", stop: { kind: "ambiguous", step, fits } };
@@ -54,7 +63,7 @@ function nthOf(choices: readonly Choice[], number: number, step: string, kind: "
   return invalid(step, `has no valid number: the ${kind} steps are numbered from 1, and there are ${choices.length}`);
 }
 
-function invalid(step: string, problem: string, value?: Value): Selection {
+export function invalid(step: string, problem: string, value?: Value): Selection {
   const error = stepDiagnostic("E787", { step, problem }, noSpan);
   return { kind: "stop", stop: { kind: "invalid", step, value }, errors: [error] };
 }

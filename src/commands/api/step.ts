@@ -1,5 +1,7 @@
 import { withActions } from "../../analysis/explain/index.ts";
-import { listChoices, whollyDisabled } from "../../analysis/stepping/index.ts";
+import { choicesOf, listChoices, successorsWithin, whollyDisabled } from "../../analysis/stepping/index.ts";
+import { PathSolver, type Solving } from "../../analysis/symbolic-path/index.ts";
+import { type Budget, tuning } from "../../runtime/index.ts";
 import type { Checked, Replayed, Stepped } from "../answer/index.ts";
 import type { Stop } from "../answer/stepped.ts";
 import { noSpan } from "../../base/span.ts";
@@ -20,7 +22,8 @@ import { withRandomChoices } from "../../frontend/generate/random/index.ts";
 import { openAtState, type TraceSelection } from "./open-at-state.ts";
 import type { RunOptions } from "./options.ts";
 import { replayed } from "./replay.ts";
-import { type Position, selectStep } from "./select-step.ts";
+import { type Position, type Selection, selectStep } from "./select-step.ts";
+import { selectUnlisted } from "./select-unlisted.ts";
 import { stepDiagnostic } from "./step-catalogue.ts";
 
 export interface StepOptions extends RunOptions, TraceSelection {
@@ -49,8 +52,11 @@ export async function step(given: Model, options: StepOptions = {}): Promise<Ste
     return replayed("step", model, replay, { ...saved, trace: prefix }, diagnostics, run);
   // every value of a random operator is a choice
   const { problem } = withRandomChoices(saved.problem, "once") ?? saved;
-  const end = inLanguageOf(model, () => takeSteps(model, problem, withActions(problem, prefix), steps));
-  const { trace, enabled, stop } = end;
+  const start = inLanguageOf(model, () => withActions(problem, prefix));
+  const solver = new PathSolver();
+  const stepping = inLanguage(model, takeSteps(model, problem, start, steps, run.budget));
+  const end = await solver.run(stepping, run.budget).finally(() => solver.dispose());
+  const { trace, enabled, stop, isUnlisted } = end;
   const guards = (): Stepped["disabled"] => whollyDisabled(problem, model.sources, trace, enabled);
   return {
     kind: "stepped",
@@ -59,7 +65,8 @@ export async function step(given: Model, options: StepOptions = {}): Promise<Ste
     problem,
     trace,
     enabled,
-    disabled: stop === null ? inLanguageOf(model, guards) : [],
+    ...(isUnlisted && { isUnlisted }),
+    disabled: stop === null && isUnlisted === undefined ? inLanguageOf(model, guards) : [],
     replay: trace.states.length === 0 ? { kind: "accepted", violations: [] } : replayTrace(problem, trace),
     stop,
     warnings: [...diagnostics, ...end.errors],
@@ -76,13 +83,51 @@ function atStart(model: Model, state: number | undefined): Awaited<ReturnType<ty
   return { model, saved: problem && { problem, trace: { variables, states: [] } }, diagnostics };
 }
 
-interface End extends Position {
+/** Runs each synchronous part of a computation in the notation of the model's language. */
+function* inLanguage<T>(model: Model, solving: Solving<T>): Solving<T> {
+  let part = inLanguageOf(model, () => solving.next());
+  while (part.done !== true) {
+    const decision = yield part.value;
+    part = inLanguageOf(model, () => solving.next(decision));
+  }
+  return part.value;
+}
+
+/** The choices at the end of a behaviour, and the one that a text selects. */
+interface Visit extends Position {
+  readonly isUnlisted?: true;
+  readonly selection?: Selection;
+}
+
+/** Lists the choices and selects one. If they are too many, it selects without a list, as far as that is possible.
+ *  Throws `EvaluationError`. */
+function* visit(unlisted: Position, text: string | undefined, budget: Budget): Solving<Visit> {
+  const { problem, trace } = unlisted;
+  const { seconds, forOutput } = tuning.paths.enumeration;
+  const found = successorsWithin(problem, trace, text === undefined ? forOutput : seconds);
+  if (found === null && text === undefined) return { ...unlisted, isUnlisted: true };
+  const selection = found === null && text !== undefined ? yield* selectUnlisted(unlisted, text, budget) : null;
+  if (selection !== null) return { ...unlisted, isUnlisted: true, selection };
+  const position = {
+    ...unlisted,
+    enabled: found === null ? listChoices(problem, trace) : choicesOf(problem, trace, found),
+  };
+  return text === undefined ? position : { ...position, selection: selectStep(position, text) };
+}
+
+interface End extends Visit {
   readonly stop: Stop | null;
   readonly errors: readonly Diagnostic[];
 }
 
 /** Extends the behaviour until the steps are used up or one cannot be taken. A sole initial state needs no step. */
-function takeSteps(model: Model, problem: Problem, start: Trace, steps: readonly string[]): End {
+function* takeSteps(
+  model: Model,
+  problem: Problem,
+  start: Trace,
+  steps: readonly string[],
+  budget: Budget,
+): Solving<End> {
   const verdict = falseAssumption(problem);
   if (verdict !== null)
     return {
@@ -95,17 +140,16 @@ function takeSteps(model: Model, problem: Problem, start: Trace, steps: readonly
     };
   let trace = start;
   for (let taken = 0; ; ) {
-    let position: Position = { model, problem, trace, enabled: [] };
+    const text = steps.at(taken);
+    let position: Visit = { model, problem, trace, enabled: [] };
     try {
-      position = { ...position, enabled: listChoices(problem, trace) };
+      position = yield* visit(position, text, budget);
     } catch (error) {
       if (!(error instanceof EvaluationError)) throw error;
       const verdict = errorVerdict(null, error.diagnostic, trace);
       return { ...position, stop: { kind: "failed", verdict }, errors: [error.diagnostic] };
     }
-    const { enabled } = position;
-    const text = steps.at(taken);
-    const selection = text === undefined ? null : selectStep(position, text);
+    const { enabled, selection } = position;
     if (selection?.kind === "stop")
       return { ...position, model: selection.model ?? model, stop: selection.stop, errors: selection.errors ?? [] };
     const soleInitial = trace.states.length === 0 && enabled.length === 1 ? enabled[0] : undefined;
@@ -128,7 +172,7 @@ function falseAssumption({ program }: Problem): Extract<Verdict, { kind: "assump
 }
 
 /** The stop at a step that comes before the choice of an initial state. */
-const withoutInitial = (text: string, { enabled }: Position): Stop =>
-  enabled.length === 0
+const withoutInitial = (text: string, { enabled, isUnlisted }: Visit): Stop =>
+  enabled.length === 0 && isUnlisted === undefined
     ? { kind: "disabled", step: text, guards: [] }
-    : { kind: "ambiguous", step: text, fits: enabled };
+    : { kind: "ambiguous", step: text, fits: enabled, ...(isUnlisted && { isPartial: true }) };

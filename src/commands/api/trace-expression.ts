@@ -1,7 +1,7 @@
 // Reads an expression that a user has written about the states of a trace.
 import { directoryOf, inDirectory } from "../../base/path.ts";
 import { type Diagnostic, hasErrors } from "../../core/diagnostic/index.ts";
-import type { Expr, Program } from "../../core/ir/ir.ts";
+import type { Expr, Problem, Program } from "../../core/ir/ir.ts";
 import { type Trace, undeclaredModelValues } from "../../core/trace/index.ts";
 import type { Value } from "../../core/value/value.ts";
 import { createLevelled } from "../../semantics/evaluator/index.ts";
@@ -15,6 +15,8 @@ import { stepDiagnostic } from "./step-catalogue.ts";
 /** A state or action expression. */
 export interface TraceExpression {
   readonly program: Program;
+  /** The problem of the model, in that program; null if it poses none. */
+  readonly problem: Problem | null;
   readonly body: Expr;
   readonly isAction: boolean;
   /** Evaluates it in the state with this index, followed by `next` if it is an action. Throws `EvaluationError`. */
@@ -49,7 +51,8 @@ export function readTraceExpression(
     return failed(read.diagnostics.filter(({ severity }) => severity === "error"));
   if (definition.level > 2) return failed([stepDiagnostic("E788", undefined, definition.span)]);
   // in the problem's program, the constants of `--cinit` are variables, as in the trace
-  const { program } = pose(read, { generators: true }).problem ?? read.lowered;
+  const { problem } = pose(read, { generators: true });
+  const { program } = problem ?? read.lowered;
   const missing = given.request.constantInit === undefined ? missingConstants(read.lowered, [definition.body]) : [];
   if (missing.length > 0) return failed(missing);
   const { body } = program.definitions[definition.id];
@@ -59,7 +62,7 @@ export function readTraceExpression(
     atLevel(index + 1);
     return isAction ? evaluator.step(body, values, next) : evaluator.state(body, values);
   };
-  return { expression: { program, body, isAction, valueAt }, errors: [], model };
+  return { expression: { program, problem, body, isAction, valueAt }, errors: [], model };
 }
 
 /** Returns the model values that the text mentions, and that the spec does not declare. */

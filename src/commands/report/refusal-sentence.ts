@@ -52,6 +52,8 @@ function reasonText({ line, reason }: Refusal): string {
       return `every behaviour that matches the log up to ${step} violates the invariant ${reason.names.join(" or ")}`;
     case "disabled":
       return `${step} is not enabled`;
+    case "no match":
+      return line.action === null ? "no step produces these values" : `no step of the spec matches ${step}`;
     case "no step":
       return line.action === null ? "no step produces these values" : `${step} is not enabled`;
   }

@@ -11,7 +11,7 @@ import { stepSentence } from "./text/step-text.ts";
 import { actionOfRow } from "./text/values-text.ts";
 
 export function steppedFields(answer: Stepped): Partial<Report> {
-  const { model, trace, enabled, disabled, replay, stop, warnings } = answer;
+  const { model, trace, enabled, disabled, replay, stop, warnings, isUnlisted } = answer;
   const last = trace.states.at(-1);
   const error = warnings.find(({ severity }) => severity === "error");
   const choiceJson = ({ step, state, outside }: Choice): unknown => {
@@ -34,9 +34,11 @@ export function steppedFields(answer: Stepped): Partial<Report> {
     reason: stop === null ? null : (error?.message ?? inLanguageOf(model, () => stepSentence(answer))),
     taken: inLanguageOf(model, () => takenSteps(answer)),
     ...(stop?.kind === "invalid" && stop.value !== undefined ? { text: printValue(stop.value) } : {}),
-    enabled: enabled.map(choiceJson),
-    disabled: guards.map((action) => disabledJson(action, model.sources, printValue)),
-    ...(stop?.kind === "ambiguous" ? { fits: stop.fits.map(({ step }) => step) } : {}),
+    ...(isUnlisted ? { unlisted: true } : { enabled: enabled.map(choiceJson) }),
+    ...(isUnlisted && guards.length === 0
+      ? {}
+      : { disabled: guards.map((action) => disabledJson(action, model.sources, printValue)) }),
+    ...(stop?.kind === "ambiguous" && stop.isPartial === undefined ? { fits: stop.fits.map(({ step }) => step) } : {}),
   };
 }
 

@@ -22,7 +22,7 @@ export const noUnwinding: UnwindingLimits = {
 /** Returns the limits for another search, doubling those that `machine` has exceeded; null if none can grow. */
 export function raiseLimits(
   { limits, exceeded, isTooDeep, m }: Machine,
-  { unwinds }: CheckOptions,
+  { unwinds }: Pick<CheckOptions, "unwinds">,
 ): UnwindingLimits | null {
   if (unwinds === false) return null;
   const { first, last } = tuning.bounded.unwinding;

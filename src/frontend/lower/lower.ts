@@ -99,6 +99,7 @@ export function lower(
       theorems: alwaysTrue(loaded),
       unassignedConstants: unassigned,
       constants: lowering.constants,
+      labels: [...lowering.labels.values()],
       overridden,
       instances,
     },

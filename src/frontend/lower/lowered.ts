@@ -18,6 +18,8 @@ export interface Lowered {
   readonly unassignedConstants: readonly UnassignedConstant[];
   /** The definitions that stand for a CONSTANT or for an overridden operator, each with its name. */
   readonly constants: ReadonlyMap<DefId, string>;
+  /** The labels, such as `Send::`, with the spans of their expressions. The IR has none. */
+  readonly labels: readonly { readonly name: string; readonly span: Span }[];
   readonly overridden: readonly Overridden[];
   /** The ASSUMEs of instantiated modules, which TLC does not check. Their `definitions` continue those of `program`, and
    *  are kept out of it so that no engine sees them. */

@@ -1,4 +1,5 @@
 import type { Span } from "../../base/span.ts";
+import type { Lowered } from "./lowered.ts";
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import type { DefId, Definition, Expr, LocalId, Parameter, UnknownId, Variable, VariableId } from "../../core/ir/ir.ts";
 import type { OperatorDefinition } from "../syntax/tree.ts";
@@ -48,6 +49,8 @@ export class Lowering {
 
   /** See `Lowered`. */
   readonly constants = new Map<DefId, string>();
+  /** By their syntax nodes, since each instance lowers them again. */
+  readonly labels = new Map<object, Lowered["labels"][number]>();
 
   /** Constants without a value that a definition was made for. */
   readonly unassigned: { readonly entry: Entry; readonly symbol: DeclaredSymbol }[] = [];

@@ -23,17 +23,27 @@ export const nodeKind = { constant: 0, variable: 1, and: 2, xor: 3, ite: 4, atom
  *  an `xor` has positive arguments, an `ite` a positive condition and a positive then-branch. Local rules only
  *  (Brummayer and Biere, FMCAD'06, levels 1 and 2). */
 export class TermTable {
-  #kind = new Uint8Array(1024);
-  #a = new Int32Array(1024);
-  #b = new Int32Array(1024);
-  #c = new Int32Array(1024);
+  #kind: Uint8Array;
+  #a: Int32Array;
+  #b: Int32Array;
+  #c: Int32Array;
   #size = 1;
-  #buckets = new Int32Array(4096).fill(-1);
-  #chain = new Int32Array(1024);
+  #buckets: Int32Array;
+  #chain: Int32Array;
   readonly #names = new Map<number, string>();
 
   /** The integer terms whose comparisons are the atoms of this table. */
   readonly integers = new IntegerTable(this);
+
+  /** `capacity`, a power of two, is the number of nodes before the table first grows. */
+  constructor(capacity = 1024) {
+    this.#kind = new Uint8Array(capacity);
+    this.#a = new Int32Array(capacity);
+    this.#b = new Int32Array(capacity);
+    this.#c = new Int32Array(capacity);
+    this.#buckets = new Int32Array(4 * capacity).fill(-1);
+    this.#chain = new Int32Array(capacity);
+  }
 
   /** Number of nodes, the constant included. */
   get size(): number {

@@ -10,7 +10,7 @@ import { enterFolder, inSession, type Ran, read } from "../in-folder.ts";
 /** Runs a command line in this process, in the working directory. */
 function apalache(line: string): Promise<Ran> {
   const request = readApalacheArguments(line.split(" "), {});
-  if (typeof request === "string") throw new Error(request);
+  if (typeof request === "string" || request.command === "server") throw new Error(line);
   return inSession((session) => runApalache(request, session));
 }
 
@@ -143,7 +143,7 @@ test("unknown is neither a success nor a counterexample", async () => {
 });
 
 test.each<[line: string, message: string]>([
-  ["server", "'server' is not supported"],
+  ["test", "'test' is not supported"],
   ["parse --output=a.json A.tla", "--output is not supported"],
   ["check A.json", "JSON IR"],
   ["check --length=x A.tla", "--length takes an integer"],

@@ -129,9 +129,15 @@ const exceed: Readonly<Record<string, () => Promise<Outcome>>> = {
       logs: ["log.ndjson"],
     }),
   "Trace validation": () =>
-    trace(spec({ next: "x = 0 /\\ x' \\in 1..50001", files: { "log.ndjson": '{"action": "Next"}\n'.repeat(2) } }), {
-      logs: ["log.ndjson"],
-    }),
+    trace(
+      spec({
+        next: 'TLCGet("level") = 1 /\\ x\' \\in 1..50001',
+        files: { "log.ndjson": '{"action": "Next"}\n'.repeat(2) },
+      }),
+      {
+        logs: ["log.ndjson"],
+      },
+    ),
   "Test generation": () =>
     tests(spec({ more: "Never == x < 0 /\\ x' = 0", next: "x' = x + 1 \\/ Never" }), { states: 100 }),
   "Drawn state graph": () => explore(shift(5_001), { graph: true }),

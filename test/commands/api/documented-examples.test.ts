@@ -31,6 +31,18 @@ test.each(examples)("$name", async ({ code, printed }) => {
   expect(stdout.trimEnd().split("\n")).toEqual(printed);
 });
 
+test("the test in lock step of the guide fails on its program, and passes after the repair", async () => {
+  const guide = readFileSync(`${root}docs/guide/lock-step.md`, "utf8");
+  const blocks = [...guide.matchAll(/^```(?:tla|\w+ (\S+))\n([\s\S]*?)^```$/gm)];
+  const runWith = async (update: string): Promise<string> => {
+    for (const [, name = "Quota.tla", text] of blocks)
+      writeFileSync(join(folder, name), text.replace('"talus"', `"${library}"`).replace("this.used += n", update));
+    return (await promisify(execFile)(process.execPath, ["lock-step.mjs"], { cwd: folder })).stdout;
+  };
+  expect(await runWith("this.used += n")).toBe(readFileSync(join(folder, "lock-step.out"), "utf8"));
+  expect((await runWith("if (granted) this.used += n")).match(/ possible$/gm)).toHaveLength(5);
+});
+
 test("the generated tests of the guide fail on its implementation, and pass after the repair", async () => {
   const guide = readFileSync(`${root}docs/guide/generate-tests.md`, "utf8");
   const blocks = [...guide.matchAll(/^```(?:tla|js (\S+))\n([\s\S]*?)^```$/gm)];

@@ -131,7 +131,7 @@ test.each<[steps: string[], code: number, message: RegExp, request?: Partial<Mod
   [["Spec"], 64, /temporal formula/],
   [["Brittle", "Brittle"], 14, /^The steps from state 2 cannot be computed[^]*moody/, { next: "Brittle" }],
   [[], 75, /^The steps from state 1 cannot/, { next: "mood' = mood.x /\\ UNCHANGED sent" }],
-  [[], 75, /^The initial states cannot/, { init: "sent = {} /\\ mood \\in Nat" }],
+  [[], 75, /^The initial states cannot/, { init: "sent = {} /\\ mood = sent.x" }],
   [[], 20, /^The steps from state 1 cannot/, { next: 'TLCGet("distinct") > 0 /\\ Flip' }],
 ])("the steps %j end with the exit code %i", async (steps, code, message, request) => {
   const answer = await stepped(steps, request);

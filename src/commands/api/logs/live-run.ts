@@ -1,4 +1,5 @@
-import { Follower, type FollowOptions, type Refusal } from "../../../analysis/trace-validation/index.ts";
+import { solveSync } from "../../../analysis/symbolic-path/index.ts";
+import { type FollowOptions, HybridFollower, type Refusal } from "../../../analysis/trace-validation/index.ts";
 import { exitCodeOfErrors, exitCodeOfVerdict } from "../../answer/exit-code.ts";
 import { headline } from "../../answer/index.ts";
 import { noSpan } from "../../../base/span.ts";
@@ -51,13 +52,13 @@ export class LiveRun {
   /** Turns the logger's records into lines. */
   readonly reader: StepReader;
   /** Tracks the states of the spec that match the lines so far. */
-  readonly follower: Follower;
+  readonly follower: HybridFollower;
   /** The warnings that have been given, so that none is repeated. */
   readonly #warned = new Set<string>();
 
   constructor(model: Model, problem: Problem, options: LiveOptions) {
     this.reader = new StepReader(model, problem.program, options);
-    this.follower = new Follower(problem, { sources: model.sources, ...options });
+    this.follower = new HybridFollower(problem, { sources: model.sources, ...options });
   }
 
   /** Consumes a line if the spec allows it. Null stands for a skipped line. */
@@ -75,7 +76,7 @@ export class LiveRun {
   }
 
   #take(line: LogLine): Accepted {
-    const found = this.follower.accepts(line);
+    const found = solveSync(this.follower.accepts(line));
     switch (found.kind) {
       case "accepted":
         return { accepted: true };

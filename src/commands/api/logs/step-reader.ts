@@ -66,7 +66,7 @@ export class StepReader {
   }
 
   /** Warns about the assumptions made while reading and matching the lines, except name clashes. */
-  warnings({ unclearActors }: Follower): readonly Diagnostic[] {
+  warnings({ unclearActors }: Pick<Follower, "unclearActors">): readonly Diagnostic[] {
     return [
       ...[...unclearActors].map(([action, parameters]) =>
         parameters.length === 0

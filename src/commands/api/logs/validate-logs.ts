@@ -1,7 +1,7 @@
 import {
-  Follower,
   type FollowOptions,
   followInterleaved,
+  HybridFollower,
   type LineAnswer,
   type SearchOrder,
   type TimedLine,
@@ -65,7 +65,7 @@ async function validateOnce(
 ): Promise<Validation> {
   const { model, problem, files, run } = task;
   const isMerged = files.length > 1;
-  const follower = new Follower(problem, { ...options, sources: model.sources });
+  const follower = new HybridFollower(problem, { ...options, sources: model.sources }, run.budget);
   const reader = new StepReader(model, problem.program, options, isMerged);
   const { clashes } = reader.fields;
   const pass = new LogPass(reader, isMerged);
@@ -100,6 +100,7 @@ async function validateOnce(
     if (!(error instanceof LogError)) throw error;
     return { answer: refused("trace", model, [...pass.warnings, error.diagnostic], run), clashes };
   } finally {
+    follower.dispose();
     for (const log of logs) await log.return();
   }
 }
@@ -107,10 +108,14 @@ async function validateOnce(
 /** Receives the number of matched lines, and returns whether to stop. */
 type Pause = (lines: number) => Promise<boolean>;
 
-async function followOne(follower: Follower, log: AsyncIterable<TimedLine>, pause: Pause): Promise<InterleavingResult> {
+async function followOne(
+  follower: HybridFollower,
+  log: AsyncIterable<TimedLine>,
+  pause: Pause,
+): Promise<InterleavingResult> {
   let lines = 0;
   for await (const { line } of log) {
-    const answer = follower.accepts(line);
+    const answer = await follower.solve(follower.accepts(line));
     if (answer.kind !== "accepted") return { lines, answer, isPartial: false };
     if (await pause(++lines)) return { lines, answer: null, isPartial: false };
   }

@@ -1,6 +1,7 @@
 // The text of `talus step`.
 import type { Choice } from "../../../analysis/stepping/index.ts";
 import type { Stepped } from "../../answer/answer.ts";
+import type { Stop } from "../../answer/stepped.ts";
 import { formatCount, plural } from "../../../base/format-count.ts";
 import { groupBy } from "../../../base/group-by.ts";
 import { changesAt, printTrace, readableEquation, type Trace } from "../../../core/trace/index.ts";
@@ -47,7 +48,7 @@ function guardLines(actions: Stepped["disabled"], layout: Layout): readonly stri
 }
 
 /** Returns the sentence that says the result. */
-export function stepSentence({ trace: { states }, enabled, stop }: Stepped): string {
+export function stepSentence({ trace: { states }, enabled, stop, isUnlisted }: Stepped): string {
   const here = `state ${states.length}`;
   if (stop?.kind === "failed" && stop.verdict.kind === "assumption") return "An assumption is false.";
   if (stop?.kind === "failed")
@@ -55,7 +56,9 @@ export function stepSentence({ trace: { states }, enabled, stop }: Stepped): str
       ? "The initial states cannot be computed."
       : `The steps from ${here} cannot be computed.`;
   if (stop?.kind === "invalid") return `${stop.step} was not taken.`;
-  if (states.length === 0 && enabled.length === 0) return "No state satisfies the initial predicate.";
+  if (isUnlisted === true && stop?.kind !== "disabled") return unlistedSentence(states.length, stop);
+  if (states.length === 0 && enabled.length === 0 && isUnlisted === undefined)
+    return "No state satisfies the initial predicate.";
   if (stop?.kind === "disabled") {
     if (states.length === 0) return `No initial state satisfies ${stop.step}.`;
     if (stop.guards.length === 0) return `No step of the spec from ${here} satisfies ${stop.step}.`;
@@ -73,9 +76,19 @@ export function stepSentence({ trace: { states }, enabled, stop }: Stepped): str
     : `${plural(enabled.length, "step")} ${enabled.length === 1 ? "is" : "are"} enabled in ${here}.`;
 }
 
+function unlistedSentence(states: number, stop: Extract<Stop, { kind: "ambiguous" }> | null): string {
+  if (stop === null || stop.fits.length === 0)
+    return states === 0
+      ? "The initial states are too many to list. Begin with a state predicate that selects one."
+      : `The steps from state ${states} are too many to list. Name one with its arguments, or by a formula.`;
+  const count = `${stop.isPartial === true ? "at least " : ""}${plural(stop.fits.length, states === 0 ? "initial state" : "step")}`;
+  return `${stop.step} fits ${count}${states === 0 ? "" : ` from state ${states}`}. Give more arguments, or a stronger formula.`;
+}
+
 function leadOf(answer: Stepped, { paint }: Layout): string {
-  const { stop, enabled } = answer;
-  const color = stop === null ? (enabled.length === 0 ? paint.warning : paint.good) : paint.error;
+  const { stop, enabled, isUnlisted } = answer;
+  const color =
+    stop === null ? (enabled.length === 0 && isUnlisted === undefined ? paint.warning : paint.good) : paint.error;
   return color(stepSentence(answer));
 }
 
@@ -101,7 +114,9 @@ function choiceLines(
   const { faint } = layout.paint;
   const linesOf = (choice: Choice, mayWrap: boolean): readonly string[] => {
     const outside = choice.outside.length === 0 ? "" : ` (outside ${choice.outside.join(", ")})`;
-    const head = `  ${numbers.get(choice)?.padStart(numberWidth)}  ${choice.step}${outside}`;
+    // without a list of all steps, a number would select nothing
+    const number = numbers.get(choice)?.padStart(numberWidth);
+    const head = `  ${number === undefined ? choice.step.replace(/#\d+$/, "") : `${number}  ${choice.step}`}${outside}`;
     const effect = effectOf(choice);
     const line = `${head}  ${effect.join(", ")}`;
     if (mayWrap && line.length > layout.width)

@@ -1,0 +1,88 @@
+// The symbolic counterpart of `misfitsOf`.
+import type { Context } from "../../../encodings/tla/context.ts";
+import type { Sym } from "../../../encodings/tla/index.ts";
+import { cardinality } from "../../../encodings/tla/operators/cardinality.ts";
+import { identical } from "../../../encodings/tla/values/equal.ts";
+import type { FunctionSym, SetSym } from "../../../encodings/tla/values/sym.ts";
+import { noSpan } from "../../base/span.ts";
+import { isList, isObject, type Json, keyText, misfitsOf, textOf } from "../../core/log/index.ts";
+import { makeInteger } from "../../core/value/index.ts";
+import { FALSE, not, type Term, TRUE } from "../../solver/term/term-table.ts";
+
+/** Returns a condition that holds wherever the value matches the logged JSON. It may hold elsewhere too: for a set that
+ *  is not enumerated, a composite key, a value in TLA+ syntax, and partial items that compete for an element. */
+export function fitsJson(cx: Context, sym: Sym, logged: Json): Term {
+  const { terms } = cx.m;
+  if (logged === null) return TRUE;
+  const tag = isObject(logged) ? Object.keys(logged).find((key) => key.startsWith("#")) : undefined;
+  const content = tag !== undefined && isObject(logged) ? logged[tag] : logged;
+  const isText = tag !== undefined && !["#set", "#tup", "#map"].includes(tag);
+  switch (sym.kind) {
+    case "ground":
+      return misfitsOf(sym.value, logged).length === 0 ? TRUE : FALSE;
+    case "choice":
+    case "union":
+      return terms.any(sym.alternatives.map(({ guard, value }) => terms.and(guard, fitsJson(cx, value, logged))));
+    case "bool":
+      return terms.ite(sym.term, fitsJson(cx, cx.m.ground(true), logged), fitsJson(cx, cx.m.ground(false), logged));
+    case "integer":
+      return typeof logged === "number" || isText ? isInteger(cx, sym, textOf(content)) : FALSE;
+    case "set":
+      if (isText) return tag === "#bigint" ? FALSE : TRUE;
+      if (tag === undefined && isObject(logged)) return Object.keys(logged).length === 0 ? setFits(cx, sym, []) : FALSE;
+      return isList(content) && (tag ?? "#set") === "#set" ? setFits(cx, sym, content) : FALSE;
+    case "function":
+      if (isText) return tag === "#bigint" ? FALSE : TRUE;
+      return tag === "#set" ? FALSE : functionFits(cx, sym, content, tag);
+    default:
+      return TRUE;
+  }
+}
+
+function isInteger(cx: Context, sym: Sym, text: string): Term {
+  return /^-?\d+$/.test(text) ? identical(cx, sym, cx.m.ground(makeInteger(BigInt(text))), noSpan) : FALSE;
+}
+
+const hasSize = (cx: Context, set: Sym, size: number): Term =>
+  identical(cx, cardinality(cx, set, noSpan), cx.m.ground(size), noSpan);
+
+function setFits(cx: Context, set: SetSym, items: readonly Json[]): Term {
+  const { terms } = cx.m;
+  const pairs = set.cells.map(({ guard, value }) => items.map((item) => terms.and(guard, fitsJson(cx, value, item))));
+  return terms.all([
+    ...set.cells.map(({ guard }, cell) => terms.implies(guard, terms.any(pairs[cell]))),
+    ...items.map((_, item) => terms.any(pairs.map((row) => row[item]))),
+    hasSize(cx, set, items.length),
+  ]);
+}
+
+function functionFits(cx: Context, f: FunctionSym, content: Json, tag: string | undefined): Term {
+  const { terms } = cx.m;
+  /** Whether `key` may be written as `name`. */
+  const isNamed = (key: Sym, name: string): Term => {
+    if (key.kind === "ground") return keyText(key.value) === name ? TRUE : FALSE;
+    return key.kind === "integer" ? isInteger(cx, key, name) : TRUE;
+  };
+  const hasEntry = (name: string, item: Json): Term =>
+    terms.any(
+      f.cells.map(({ key, guard, value }) => {
+        const isPresent = terms.and(guard, isNamed(key, name));
+        return isPresent === FALSE ? FALSE : terms.and(isPresent, fitsJson(cx, value, item));
+      }),
+    );
+  const hasFields = (entries: readonly (readonly [string, Json])[]): Term =>
+    terms.all(entries.map(([name, item]) => (item === null ? TRUE : hasEntry(name, item))));
+  if (tag === undefined && isObject(content)) return hasFields(Object.entries(content));
+  if (tag === "#map") {
+    const pairs = isList(content) ? content.map((pair: Json) => (isList(pair) ? pair : [])) : [];
+    const domain = cx.m.set(f.cells.map(({ key, guard }) => ({ guard, value: key })));
+    const entries = pairs.map(([key = null, item = null]) => [textOf(key), item] as const);
+    return terms.and(hasFields(entries), hasSize(cx, domain, pairs.length));
+  }
+  if (!isList(content)) return FALSE;
+  const isIndex = (key: Sym): Term => terms.any(content.map((_, i) => isNamed(key, `${i + 1}`)));
+  return terms.all([
+    ...content.map((item, i) => hasEntry(`${i + 1}`, item)),
+    ...f.cells.map(({ key, guard }) => terms.or(not(guard), isIndex(key))),
+  ]);
+}
