@@ -45,6 +45,7 @@ export const benchmarks = {
   disk: { subject: "performance", about: "spilling to disk, and resuming after SIGKILL" },
   mutate: { subject: "analyses", about: "speed of mutation testing, and agreement of the engines", library: true },
   logs: { subject: "analyses", about: "trace validation against TLC, and its memory" },
+  explorer: { subject: "analyses", about: "time and memory for each step of Apalache's explorer protocol" },
   warnings: {
     subject: "analyses",
     about: "warnings about comparisons that are never true: typos found, false alarms, cost",
