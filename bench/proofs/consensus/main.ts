@@ -5,9 +5,10 @@ import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { type Ran, runCase } from "../../compatibility/corpus/run-case.ts";
 import { readTable } from "../../read-table.ts";
+import { type ProveCase, withoutLemmas } from "./without-lemmas.ts";
 
-const usage = `usage: npm run bench -- consensus --checkouts DIR [--held-out | --unseen] [--only REGEX] [--timeout 120]
-    [--strategy NAME] [--talus FILE]
+const usage = `usage: npm run bench -- consensus --checkouts DIR [--held-out | --unseen | --without-lemmas] [--only REGEX]
+    [--timeout 120] [--talus FILE] [-- OPTIONS OF PROVE]
   Repositories are cloned as OWNER+NAME; bench/proofs/consensus lists their revisions.`;
 
 /** The keys of the command's JSON that are read here. */
@@ -23,23 +24,24 @@ interface Answer {
 export async function main(args: readonly string[], root: string): Promise<number> {
   const text = { type: "string" } as const;
   const flag = { type: "boolean" } as const;
-  const options = { checkouts: text, only: text, timeout: text, talus: text, strategy: text };
-  const { values } = parseArgs({ args: [...args], options: { ...options, "held-out": flag, unseen: flag } });
+  const lists = { "held-out": flag, unseen: flag, "without-lemmas": flag };
+  const options = { checkouts: text, only: text, timeout: text, talus: text, ...lists };
+  const { values, positionals } = parseArgs({ args: [...args], options, allowPositionals: true });
   const { checkouts = "", only = "", timeout = "120", talus = join(root, "bin/talus.js") } = values;
+  const directory = join(root, "bench/results/consensus");
   const table = values.unseen === true ? "unseen" : values["held-out"] === true ? "held-out" : "models";
-  const alone = values.strategy === undefined ? [] : ["--strategy", values.strategy];
-  const models = readTable(join(root, "bench/proofs/consensus", `${table}.tsv`))
+  const all =
+    values["without-lemmas"] === true && checkouts !== ""
+      ? withoutLemmas(checkouts, directory)
+      : listedIn(join(root, "bench/proofs/consensus", `${table}.tsv`), checkouts);
+  const models = all
     .filter(({ name }) => new RegExp(only).test(name))
-    .map(({ name, repository, folder, arguments: line }) => {
-      const [spec, ...options] = [...line.split(" "), ...alone];
-      return { name, directory: resolve(checkouts, repository.replace("/", "+"), folder), spec, options };
-    });
+    .map((model) => ({ ...model, options: [...model.options, ...positionals] }));
   const missing = models.map(({ directory, spec }) => join(directory, spec)).find((path) => !existsSync(path));
   if (checkouts === "" || missing !== undefined || !(Number(timeout) > 0)) {
     console.error(checkouts === "" || missing === undefined ? usage : `${missing} does not exist`);
     return 64;
   }
-  const directory = join(root, "bench/results/consensus");
   mkdirSync(directory, { recursive: true });
   const limits = { directory, talus: resolve(talus), seconds: Number(timeout), megabytes: 8000 };
   console.log(
@@ -54,6 +56,12 @@ export async function main(args: readonly string[], root: string): Promise<numbe
   }
   return exitCode;
 }
+
+const listedIn = (table: string, checkouts: string): readonly ProveCase[] =>
+  readTable(table).map(({ name, repository, folder, arguments: line }) => {
+    const [spec, ...options] = line.split(" ");
+    return { name, directory: resolve(checkouts, repository.replace("/", "+"), folder), spec, options };
+  });
 
 function rowOf(name: string, ran: Ran): string {
   const { verdict, engine, stats, reason, invariant } = answerOf(ran) ?? { verdict: "no answer", reason: ran.killed };
