@@ -30,6 +30,8 @@ export class Strengthening {
   readonly #given: readonly Lemma[];
   readonly #required: readonly Obligation[];
   readonly #supports = new Map<Obligation, readonly Lemma[]>();
+  /** The number of needed lemmas when each was last found to be needed. */
+  readonly #reviewedAt = new Map<Lemma, number>();
   readonly #obligationsOf = remember((lemma: Lemma) => this.#queries.preservationOf(lemma));
   readonly #isAdmitted = remember((lemma: Lemma) => this.#queries.admits(lemma));
 
@@ -84,18 +86,32 @@ export class Strengthening {
   /** Drops each lemma, the costliest first, without which the others still hold. Precondition: the proof is complete. */
   async minimize(budget: Budget): Promise<void> {
     for (const lemma of this.lemmas().toReversed()) {
-      const rest = this.lemmas().filter((other) => other !== lemma);
-      const users = [...this.#required, ...rest.flatMap(this.#obligationsOf)].filter((one) =>
-        this.#supports.get(one)?.includes(lemma),
-      );
-      for (const obligation of users) {
-        if (budget.spent() !== null) return;
-        const outcome = await this.#queries.attempt(obligation, [...this.#given, ...rest]);
-        if (outcome.kind !== "holds") break;
-        this.#supports.set(obligation, outcome.support);
-      }
+      await this.#replace(lemma, budget);
       await checkpoint(budget.signal);
     }
+  }
+
+  /** Proves the obligations that rest on a lemma from the other needed ones. Returns whether all of them hold. */
+  async #replace(lemma: Lemma, budget: Budget): Promise<boolean> {
+    const rest = this.lemmas().filter((other) => other !== lemma);
+    const users = [...this.#required, ...rest.flatMap(this.#obligationsOf)].filter((one) =>
+      this.supportOf(one)?.includes(lemma),
+    );
+    for (const obligation of users) {
+      if (budget.spent() !== null) return false;
+      const outcome = await this.#queries.attempt(obligation, [...this.#given, ...rest]);
+      if (outcome.kind !== "holds") return false;
+      this.#supports.set(obligation, outcome.support);
+    }
+    return true;
+  }
+
+  /** Whether later lemmas have made this one needless. That is asked before it attracts lemmas of its own. */
+  async #doesWithout(lemma: Lemma): Promise<boolean> {
+    const { length } = this.lemmas();
+    if (length <= (this.#reviewedAt.get(lemma) ?? 0)) return false;
+    this.#reviewedAt.set(lemma, length);
+    return this.#replace(lemma, this.#budget);
   }
 
   /** Follows the supports from these obligations. */
@@ -128,6 +144,7 @@ export class Strengthening {
         this.#supports.set(obligation, await this.#pruned(obligation, outcome.support, offered, needed));
         break;
       }
+      if (goal !== null && goal.source !== "required" && (await this.#doesWithout(goal))) break;
       const at =
         outcome.kind === "fails" ? { values: outcome.before, next: outcome.after, constants: sample.configured } : null;
       const added = at === null ? [] : await this.#lemmasAgainst({ goal, action, at }, offered);

@@ -23,7 +23,7 @@ import { Translator } from "./logic/from-ir.ts";
 import { constant, type Node } from "./logic/node.ts";
 import { Explorer } from "./sample/explorer.ts";
 import { Instance } from "./sample/instance.ts";
-import { largerProblem } from "./sample/larger-problem.ts";
+import { largerProblems } from "./sample/larger-problem.ts";
 import { sampleAround } from "./sample/local-search.ts";
 import { type Reach, Sample, type State, stateOf } from "./sample/sample.ts";
 import { Survey } from "./sample/survey.ts";
@@ -67,7 +67,6 @@ export class Workbench {
     const { problem } = module;
     const { maxInteger } = tuning.inference;
     const configured = new Instance(problem, maxInteger);
-    const larger = largerProblem(problem);
     this.module = module;
     this.problem = problem;
     this.#canPrint = canPrint;
@@ -77,7 +76,7 @@ export class Workbench {
     const known = [...walksOf(configured), ...seeds.map((values) => stateOf(values, configured, null))];
     this.#explorers = [
       new Explorer(this.sample, configured, known),
-      ...(larger === null ? [] : [new Explorer(this.sample, new Instance(larger, maxInteger + 1))]),
+      ...largerProblems(problem).map((one, i) => new Explorer(this.sample, new Instance(one, maxInteger + 1, i + 1))),
     ];
     this.grow(samplingSeconds);
     this.#translator = new Translator(problem.program, configured);

@@ -68,15 +68,19 @@ function compile(n: Node): Code {
       return junction(parts, head.op === "or");
     case "all":
     case "some":
-      return quantifier(head.variable, a, b, head.op === "some");
+      return quantifier(head.variable, a, n.parts[1], head.op === "some");
     case "filter":
     case "map":
     case "function":
       return comprehension(head, a, b);
     case "if":
       return (at) => (a(at) === true ? b(at) : c(at));
-    case "apply":
-      return (at) => lookUp(a(at), b(at));
+    case "apply": {
+      const key = n.parts[1].head;
+      return key.op === "constant" && typeof key.value === "string"
+        ? fieldCode(a, key.value)
+        : (at) => lookUp(a(at), b(at));
+    }
     case "length":
       return (at) => itemsOf(a(at))?.length;
     case "domain":
@@ -108,6 +112,20 @@ const stateCode =
   (at) =>
     at.values[index];
 
+/** Records of one kind share their list of fields. */
+function fieldCode(record: Code, name: string): Code {
+  let [fields, index]: [readonly string[], number] = [[], -1];
+  return (at) => {
+    const value = record(at);
+    if (typeof value !== "object" || value.kind !== "record") return lookUp(value, name);
+    if (value.fields !== fields) {
+      fields = value.fields;
+      index = fields.indexOf(name);
+    }
+    return index < 0 ? undefined : value.values[index];
+  };
+}
+
 function namedCode(expr: Expr): Code {
   let instance: Constants | undefined;
   let value: Maybe;
@@ -133,12 +151,33 @@ function junction(parts: readonly Code[], decisive: boolean): Code {
   };
 }
 
-function quantifier(variable: Variable, set: Code, body: Code, decisive: boolean): Code {
+/** The parts of the body that are about the element alone, such as `m.type = "ack"`, are tested once for each set. An inner
+ *  quantifier meets the same set again for each binding of the outer ones. */
+function quantifier(variable: Variable, set: Code, formula: Node, decisive: boolean): Code {
+  const parts = formula.op === (decisive ? "and" : "or") ? formula.parts : [formula];
+  const isOwn = ({ free, reads, isPrimed }: Node): boolean =>
+    reads === 0n && !isPrimed && free.every((x) => x === variable);
+  const [own, body] = [parts.filter(isOwn), parts.filter((part) => !isOwn(part))].map((some) =>
+    some.length === 1 ? codeOf(some[0]) : junction(some.map(codeOf), !decisive),
+  );
+  const hasOwn = parts.some(isOwn);
+  let [known, candidates]: [SetValue | undefined, readonly Value[]] = [undefined, []];
+  const candidatesIn = (domain: SetValue, at: Frame): readonly Value[] => {
+    if (domain === known) return candidates;
+    spend(domain.elements.length * ticks.lemmaBinding);
+    const found: Value[] = [];
+    for (const element of domain.elements) {
+      variable.value = element;
+      if (own(at) === decisive) found.push(element);
+    }
+    known = domain;
+    return (candidates = found);
+  };
   return (at) => {
     const domain = set(at);
     if (!isSet(domain)) return false;
-    const { elements } = domain;
     const outer = variable.value;
+    const elements = hasOwn ? candidatesIn(domain, at) : domain.elements;
     let i = 0;
     for (; i < elements.length; i++) {
       variable.value = elements[i];

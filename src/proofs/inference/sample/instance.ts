@@ -25,6 +25,8 @@ interface Computed {
 export class Instance implements Constants {
   readonly problem: Problem;
   readonly maxInteger: number;
+  /** Tells the instances of a sample apart. */
+  readonly id: number;
   /** The opaque terms that had no value so far, with repetitions. */
   failures = 0;
   readonly #steps: Probe;
@@ -32,7 +34,8 @@ export class Instance implements Constants {
   readonly #named = new Map<string, Value | undefined>();
   readonly #opaque = new Map<number, Computed>();
 
-  constructor(problem: Problem, maxInteger: number) {
+  constructor(problem: Problem, maxInteger: number, id = 0) {
+    this.id = id;
     this.problem = cutProblem(problem, maxInteger);
     this.maxInteger = maxInteger;
     const { program } = this.problem;

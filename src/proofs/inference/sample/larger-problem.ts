@@ -1,8 +1,8 @@
 // A lemma may hold only because the model is small: with two values, "not v1" means "v2". The states of a larger model
 // refute it. They only guide the choice of lemmas, so the larger model need not be one that the author has intended.
-import { freeSets, listedQuorums } from "../../../../encodings/first-order/free-sets.ts";
+import { choosesQuorums, freeSets, listedQuorums } from "../../../../encodings/first-order/free-sets.ts";
 import { withValues } from "../../../../encodings/first-order/resize/with-values.ts";
-import type { DefId, Problem, Program } from "../../../core/ir/ir.ts";
+import type { DefId, Problem } from "../../../core/ir/ir.ts";
 import { makeSet, modelValue, type Value } from "../../../core/value/index.ts";
 import { Probe } from "../../../engines/shared/cross-check/probe.ts";
 import { elementsOf } from "../logic/evaluate.ts";
@@ -14,12 +14,16 @@ const maxNumber = 8;
 type Change = readonly (readonly [DefId, Value])[];
 
 /**
- * Returns the problem with one more element in each small constant set, and with each small integer constant raised by
- * one. Listed quorums become the majorities. It leaves out a change that breaks an ASSUME; null if none remains.
+ * Returns the problem with one more element in each small constant set, and the problem with each small integer constant
+ * raised by one. They are separate, because walks with more nodes rarely get to a further round. Listed quorums become
+ * the majorities. A change that breaks an ASSUME is left out.
  */
-export function largerProblem(problem: Problem): Problem | null {
+export const largerProblems = (problem: Problem): readonly Problem[] =>
+  [grownSets, raisedIntegers].flatMap((changesOf) => withChanges(problem, changesOf(problem)) ?? []);
+
+function withChanges(problem: Problem, changes: readonly Change[]): Problem | null {
   let larger = problem;
-  for (const change of [...grownSets(problem.program), ...raisedIntegers(problem.program)]) {
+  for (const change of changes) {
     const changed = { ...larger, program: withValues(larger.program, new Map(change)) };
     if (satisfiesAssumptions(changed)) larger = changed;
   }
@@ -33,11 +37,17 @@ function satisfiesAssumptions(problem: Problem): boolean {
   );
 }
 
-function grownSets(program: Program): readonly Change[] {
+/** With quorums, three nodes become five: any two of four nodes still meet every majority, as any two of three do. */
+function grownSets({ program, next }: Problem): readonly Change[] {
+  const hasQuorums = next !== null && choosesQuorums(program, next);
   const sets = freeSets(program).filter(({ elements }) => elements.length <= maxSize);
   return sets.map((set) => {
-    const name = `another ${set.name}`;
-    const elements = [...set.elements, typeof set.elements[0] === "string" ? name : modelValue(name)];
+    const names = ["another", ...(hasQuorums && set.elements.length === 3 ? ["yet another"] : [])];
+    const added = names.map((name) => `${name} ${set.name}`);
+    const elements = [
+      ...set.elements,
+      ...(typeof set.elements[0] === "string" ? added : added.map((name) => modelValue(name))),
+    ];
     const majority = Math.floor(elements.length / 2) + 1;
     const majorities = subsets(elements).flatMap((some) => (some.length === majority ? [makeSet(some)] : []));
     const quorums = listedQuorums(program, [set]).map(({ definition }) => [definition, makeSet(majorities)] as const);
@@ -49,7 +59,7 @@ const subsets = (elements: readonly Value[]): readonly (readonly Value[])[] =>
   elements.reduce<(readonly Value[])[]>((some, added) => some.flatMap((set) => [set, [...set, added]]), [[]]);
 
 /** Raises the integers and extends the sets of integers that the configuration gives. 0 is rarely a size. */
-function raisedIntegers({ definitions }: Program): readonly Change[] {
+function raisedIntegers({ program: { definitions } }: Problem): readonly Change[] {
   return definitions.flatMap(({ id, body, span }): readonly Change[] => {
     const isFromSpec = body.span.file === span.file && body.span.start > span.start;
     if (body.kind !== "literal" || isFromSpec) return [];

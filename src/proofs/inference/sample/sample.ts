@@ -18,7 +18,7 @@ export interface State extends Frame {
 export function stateOf(values: readonly Value[], constants: Instance, parent: State | null): State {
   spend(ticks.state + values.length * ticks.variable);
   const hashes = values.map((value, i) => (value === parent?.values[i] ? parent.hashes[i] : hashValue(value)));
-  return { values, next: undefined, constants, parent, hashes, hash: hashes.reduce(mix, constants.maxInteger) };
+  return { values, next: undefined, constants, parent, hashes, hash: hashes.reduce(mix, constants.id) };
 }
 
 export const successorsOf = (state: State): readonly State[] =>
@@ -135,7 +135,7 @@ export class Sample {
       const state = states[i];
       const { constants, hashes } = state;
       if (reach === "configured" && constants !== this.configured) continue;
-      let hash = mix(scan, constants.maxInteger);
+      let hash = mix(scan, constants.id);
       for (let k = 0; k < read.length; k++) hash = mix(hash, hashes[read[k]]);
       spend(ticks.lemmaState);
       const slot = (hash >>> 8) % tableSize;

@@ -4,10 +4,19 @@
 // Take the property that no two processes are inside, and a step of `Enter(p)` with the guard `pc[p] = "ready"`. The cube
 // has `pc[p] = "ready"`, `pc[q] = "inside"` and `p # q`. No sampled state satisfies the first two, which gives the lemma
 // `\A p, q \in Proc : pc[p] = "ready" => pc[q] # "inside"`.
-import { conjunctsOf, or } from "../../logic/connectives.ts";
+import { conjunctsOf, not, or } from "../../logic/connectives.ts";
 import { holds, isIn, isScalar } from "../../logic/evaluate.ts";
 import { all } from "../../logic/formulas.ts";
-import { boundBy, type Frame, type Node, node, use, type Variable, variableOf } from "../../logic/node.ts";
+import {
+  boundBy,
+  type Frame,
+  isComparison,
+  type Node,
+  node,
+  use,
+  type Variable,
+  variableOf,
+} from "../../logic/node.ts";
 import { primed, unprimed } from "../../logic/primed.ts";
 import { expanded, substitute, withParts } from "../../logic/rewrite.ts";
 import type { Survey } from "../../sample/survey.ts";
@@ -87,9 +96,11 @@ function assumeAfter(cube: Cube, { inOldState }: Transition, formula: Node): rea
       return witness === undefined ? undefined : open(substitute(body, x, cube.element(x.name, set, witness)));
     }
     cube.assume(inOldState(f));
+    // The lemma held before the step. If it said `a = b` there, then `c # b` can also be stated as `c # a`.
+    if (f.isPrimed && isComparison(f)) cube.add(not(unchanged(f)), costs.weakened + surchargeOf(f), "implied");
     if (!f.isPrimed || f.op !== "all" || x === undefined) return;
     for (const part of conjunctsOf(expanded(body))) {
-      const before = unprimed(all(x, set, part), (index) => node({ op: "state", index }));
+      const before = unchanged(all(x, set, part));
       if (holds(before, cube.at)) cube.assume(before);
       else completed.push(before);
     }
@@ -97,6 +108,8 @@ function assumeAfter(cube: Cube, { inOldState }: Transition, formula: Node): rea
   open(formula);
   return completed;
 }
+
+const unchanged = (f: Node): Node => unprimed(f, (index) => node({ op: "state", index }));
 
 /** Only a fact up to this cost may stand in for the body of a quantifier. */
 const maxFactCost = 2.5;

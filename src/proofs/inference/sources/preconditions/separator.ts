@@ -1,4 +1,4 @@
-import { type Budget, checkpoint, every, spend, ticks, tuning } from "../../../../runtime/index.ts";
+import { abandonAfter, type Budget, checkpoint, every, spend, ticks, tuning } from "../../../../runtime/index.ts";
 import { elementsOf, holds, lookUp, valueOf } from "../../logic/evaluate.ts";
 import { constantOf, contains, type Node, same, use, type Variable, variableOf } from "../../logic/node.ts";
 import { withoutCalls } from "../../logic/rewrite.ts";
@@ -72,8 +72,9 @@ export class Separator {
         place?.values.some((value) => lookUp(value, constantOf(key)) === undefined) === true;
       const isNeeded = literals.some((literal) => same(literal, tag) || contains(withoutCalls(literal), isMissing));
       tags.delete(x);
-      if (isNeeded || this.#sample.find(closureOf(this.#cube, tags, literals).formula, this.#reach) !== undefined)
-        tags.set(x, tag);
+      const isUnreached = (): boolean =>
+        this.#sample.find(closureOf(this.#cube, tags, literals).formula, this.#reach) === undefined;
+      if (isNeeded || abandonAfter(tuning.inference.withoutTag, isUnreached) !== true) tags.set(x, tag);
     }
     return closureOf(this.#cube, tags, literals).formula;
   }
