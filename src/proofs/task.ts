@@ -16,7 +16,7 @@ import { type Budget, tuning } from "../runtime/index.ts";
 import { announced } from "./certify.ts";
 import type { PartialProof } from "./results.ts";
 import type { SystemLimits } from "../../encodings/finite-domains/build-system.ts";
-import type { SharedSteps } from "./inference/steps/shared-steps.ts";
+import type { Workbench } from "./inference/workbench.ts";
 import type { InductReport } from "./induction/check-inductive.ts";
 import type { EngineDetails, Evidence } from "../semantics/verdict/evidence.ts";
 import type { Certificate, CertificateSubject } from "./certificate/invariant/certificate-module.ts";
@@ -56,8 +56,8 @@ export interface ProofTask {
   readonly options: ProofOptions;
   readonly run: ProofRun;
   readonly listeners?: ProofListeners;
-  /** The steps that the provers of this thread have encoded for this problem. */
-  readonly steps?: SharedSteps | undefined;
+  /** What the provers of this thread share. Default: the prover has its own. */
+  readonly bench?: Workbench | undefined;
 }
 
 /** Returns the task without notes and progress. Its vetoes still count. */
@@ -93,6 +93,8 @@ export interface ProofListeners {
   readonly onSeen?: (report: ProofResult) => void;
   /** Called with inductive lemmas that do not suffice for a proof. */
   readonly onLearned?: (partial: PartialProof) => void;
+  /** Called with such lemmas once they are known to be inductive in the problem itself. */
+  readonly onInductive?: (lemmas: readonly NamedExpr[]) => void;
   /** Whether an earlier call of `onLearned` has covered the check with this name. */
   readonly isProved?: (name: string) => boolean;
   /** Called with true before the work for `onLearned`, which no verdict needs, and with false after it. */

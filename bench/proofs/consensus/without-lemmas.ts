@@ -54,10 +54,11 @@ const rows: readonly Row[] = [
     config: "CONSTANTS NODE_NUM = 3 DATA_NUM = 2 INVARIANTS TypeOK CtrlProp DataProp",
   },
   {
-    name: "LamportMutex",
+    name: "MCLamportMutex",
     folder: `${examples}/lamport_mutex`,
     edits: [],
-    config: "CONSTANTS N = 3 maxClock = 6 CONSTRAINT ClockConstraint INVARIANTS TypeOK BoundedNetwork Mutex",
+    config: `CONSTANTS N = 3 maxClock = 6 MaxNat = 7 Nat <- NatOverride CONSTRAINT ClockConstraint
+      INVARIANTS TypeOK BoundedNetwork Mutex`,
   },
 ];
 

@@ -33,9 +33,9 @@ export async function runProofPortfolio(
   subject: Subject & { readonly options?: PlainOptions },
   requests: readonly Request[],
   onKnown?: Task["emit"],
+  pipeline = new Pipeline(),
 ): Promise<Result> {
   const { run, problem } = subject;
-  const pipeline = new Pipeline();
   const start = (request: Request, index?: number): void =>
     portfolio.add({ ...request, load: () => request.load(pipeline) }, undefined, index);
   // the best inductive lemmas so far, which are reported if there is no proof

@@ -8,6 +8,7 @@ import { proofModule } from "../../proofs/inference/proof-module.ts";
 import { generalize, withObstacles } from "../../proofs/sizes/generalize.ts";
 import { hasWideIntegers, startsWide } from "../../proofs/has-wide-integers.ts";
 import type { LivenessTask } from "../../proofs/liveness/prove-liveness.ts";
+import { Pipeline } from "../../proofs/provers/pipeline.ts";
 import { proveSmaller } from "../../proofs/provers/smaller.ts";
 import { sizeBudget } from "../../proofs/sizes/proved-sizes.ts";
 import type { ProofResult } from "../../proofs/task.ts";
@@ -36,8 +37,10 @@ export async function proveModel(
   const early = looksForErrors ? await errorFirst(task) : "none";
   if (early !== null && early !== "none") return early;
   const planned = await requestsOf(task, isForAll);
-  const first = await runProofPortfolio(task, early === null ? [...planned, errorsRequest(options)] : planned, onKnown);
-  const report = besideOthers === true ? first : await shorterProof(task, first, planned);
+  const pipeline = new Pipeline();
+  const requests = early === null ? [...planned, errorsRequest(options)] : planned;
+  const first = await runProofPortfolio(task, requests, onKnown, pipeline);
+  const report = besideOthers === true ? first : await shorterProof(task, first, planned, pipeline);
   if (options.besideOthers === true) return report; // `check` does not wait for other sizes
   if (task.run.advice === "none" && !isForAll) return report;
   const general = await mostGeneral(task, report, planned, isForAll);

@@ -3,6 +3,7 @@ import { isStackOverflow } from "../../base/is-stack-overflow.ts";
 import { isDisagreement } from "../../engines/shared/cross-check/disagreement.ts";
 import { proofIn } from "../../semantics/verdict/evidence.ts";
 import { isCounterexample } from "../../semantics/verdict/verdict.ts";
+import type { Pipeline } from "../../proofs/provers/pipeline.ts";
 import type { ProofResult } from "../../proofs/task.ts";
 import { tuning } from "../../runtime/index.ts";
 import { isOutOfMemory } from "../../runtime/is-out-of-memory.ts";
@@ -13,13 +14,14 @@ import type { Subject } from "./strategy.ts";
 
 /**
  * If the proof has a long certificate, gives the prover of lemmas a bounded turn, and returns its proof if that is
- * shorter. Otherwise it returns the report, also if that prover fails. Precondition: the caller has announced the
- * verdict.
+ * shorter. Otherwise it returns the report, also if that prover fails. That prover goes on with the sample and the
+ * conjectures of the `pipeline`. Precondition: the caller has announced the verdict.
  */
 export async function shorterProof(
   task: Subject,
   report: ProofResult,
   planned: readonly Request[],
+  pipeline?: Pipeline,
 ): Promise<ProofResult> {
   const { run, problem } = task;
   const { characters, seconds } = tuning.prove.shortening;
@@ -35,7 +37,7 @@ export async function shorterProof(
   const alone = requests.map((request) => ({ ...request, delay: 0 }));
   let found: ProofResult;
   try {
-    found = await runProofPortfolio({ ...task, run: { ...run, budget } }, alone);
+    found = await runProofPortfolio({ ...task, run: { ...run, budget } }, alone, undefined, pipeline);
   } catch (error) {
     if (isOutOfMemory(error) || isStackOverflow(error)) return report;
     // after a refutation by the cross-check, code that the proof rests on may be wrong

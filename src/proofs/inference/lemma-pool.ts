@@ -42,7 +42,8 @@ export class LemmaPool {
     return lemma.source === "required" || this.#alive.get(lemma.key) === lemma;
   }
 
-  /** Whether a lemma with this key would be a new one. A template does not count, since it is the last resort. */
+  /** Whether a lemma with this key would be a new one. A template does not count, since it is offered only after the
+   *  derived lemmas. */
   isNew(key: string): boolean {
     return (this.#alive.get(key)?.source ?? "template") === "template" && !this.#rejected.has(key);
   }

@@ -18,7 +18,7 @@ import { isOfVariant } from "./types/type-of.ts";
 import type { Sort } from "./types/sorts.ts";
 import { cutSet } from "./sample/cut-integers.ts";
 import { Place } from "./sample/place.ts";
-import type { Workbench } from "./workbench.ts";
+import type { LemmaSources } from "./lemma-sources.ts";
 
 export interface ProofTypes {
   /** The conjuncts that the certificate states. */
@@ -35,41 +35,45 @@ const isUnbounded = reaches((e) => e.kind === "builtin" && ["Nat", "Int", "Seq",
 
 /** Returns the types that the spec states; null unless they hold in the sample, and give each variable a set. They are
  *  often far smaller than inferred ones, and carry over to other sizes. */
-export function statedTypes({ problem, stated, invariants }: ProofModule, bench: Workbench): ProofTypes | null {
+export function statedTypes({ problem, stated, invariants }: ProofModule, sources: LemmaSources): ProofTypes | null {
   const { program } = problem;
   const conjuncts = distinctConjuncts(program, [...invariants, ...stated()]);
   const isRefuted = (type: Expr): boolean => {
-    const state = bench.sample.findCommon(bench.stated(type, "stated").bad, "configured");
-    return state !== undefined && bench.sample.configured.refutes(state.values, type);
+    const state = sources.sample.findCommon(sources.stated(type, "stated").bad, "configured");
+    return state !== undefined && sources.sample.configured.refutes(state.values, type);
   };
   const typesWithin = (exprs: readonly Expr[]): readonly Expr[] => {
     const types = typesAmong(program, exprs, tuning.lemmas.maxLength);
     const refuted = types.filter(isRefuted);
     return refuted.length === 0 ? types : typesWithin(exprs.filter((e) => !refuted.includes(e)));
   };
-  const proved = typesWithin(conjuncts.filter(plausibleIn(bench.sample.configured.problem)).map(({ expr }) => expr));
+  const proved = typesWithin(conjuncts.filter(plausibleIn(sources.sample.configured.problem)).map(({ expr }) => expr));
   if (untypedVariables(program, conjunction(proved)).length > 0) return null;
   const isFinite = !proved.some((type) => isUnbounded(program, type));
-  return { proved, searched: cutAll(bench, proved), isFinite, isInferred: false };
+  return { proved, searched: cutAll(sources, proved), isFinite, isInferred: false };
 }
 
 /** Returns types with Nat and Seq that contain the states. */
-export function unboundedTypes({ glossary }: ProofModule, bench: Workbench, states: readonly Row[]): ProofTypes {
+export function unboundedTypes({ glossary }: ProofModule, sources: LemmaSources, states: readonly Row[]): ProofTypes {
   const proved = typeInvariant(sampledTypes(glossary, states), glossary);
-  return { proved, searched: cutAll(bench, proved), isFinite: false, isInferred: true };
+  return { proved, searched: cutAll(sources, proved), isFinite: false, isInferred: true };
 }
 
-const cutAll = ({ problem }: Workbench, types: readonly Expr[]): readonly Expr[] =>
+const cutAll = ({ problem }: LemmaSources, types: readonly Expr[]): readonly Expr[] =>
   types.map((type) => cutSet(problem.program, type, tuning.inference.maxInteger));
 
 /**
  * Returns finite types that contain the states; null if their integers or sequences seem unbounded. An integer may be any
  * that its sort has within the constraints, so that copying it preserves the types.
  */
-export function finiteTypes({ glossary }: ProofModule, bench: Workbench, states: readonly Row[]): ProofTypes | null {
+export function finiteTypes(
+  { glossary }: ProofModule,
+  sources: LemmaSources,
+  states: readonly Row[],
+): ProofTypes | null {
   const types = sampledTypes(glossary, states);
   const placesIn = (rows: readonly Row[]): readonly Place[] =>
-    bench.survey.variables.map(
+    sources.survey.variables.map(
       ({ sort }, v) =>
         new Place(
           rows.map((row) => row[v]),
@@ -77,12 +81,12 @@ export function finiteTypes({ glossary }: ProofModule, bench: Workbench, states:
         ),
     );
   const ofSort = new Map<Sort | undefined, readonly number[]>();
-  for (const [v, place] of placesIn(states.filter((state) => bench.sample.configured.isWithin(state))).entries())
+  for (const [v, place] of placesIn(states.filter((state) => sources.sample.configured.isWithin(state))).entries())
     mapType(types[v], place, (variant, { sort, values }) => {
       if (hasIntegers(variant)) ofSort.set(sort, [...(ofSort.get(sort) ?? []), ...numbersIn(values)]);
       return variant;
     });
-  const keySorts = bench.survey.variables.flatMap((place) => (place.isFixed ? [place.keys.sort] : []));
+  const keySorts = sources.survey.variables.flatMap((place) => (place.isFixed ? [place.keys.sort] : []));
   const intervals = new Map<Value, Expr>();
   let [isFinite, nestedLength] = [true, 0];
   const bounded = placesIn(states).map((root, v) =>

@@ -10,7 +10,7 @@ import { deriveLemma, type Failure } from "./sources/preconditions/derive-lemma.
 import { byCost, type Lemma } from "./lemma-pool.ts";
 import { contains, type Node } from "./logic/node.ts";
 import type { Obligation, StepQueries } from "./step-queries.ts";
-import type { Workbench } from "./workbench.ts";
+import type { LemmaSources } from "./lemma-sources.ts";
 
 /** The result of one turn. "stuck": a required obligation has a counterexample that no lemma excludes, or a query about
  *  it was not decided. `after` is the second state of that counterexample. */
@@ -23,7 +23,7 @@ const progress = { kind: "progress" } as const;
 const offeredAtOnce = 2;
 
 export class Strengthening {
-  readonly #bench: Workbench;
+  readonly #sources: LemmaSources;
   readonly #queries: StepQueries;
   readonly #budget: Budget;
   /** The conjuncts that the invariant has in any case, and the obligations that must be proved. */
@@ -36,13 +36,13 @@ export class Strengthening {
   readonly #isAdmitted = remember((lemma: Lemma) => this.#queries.admits(lemma));
 
   constructor(
-    bench: Workbench,
+    sources: LemmaSources,
     queries: StepQueries,
     given: readonly Lemma[],
     required: readonly Obligation[],
     budget: Budget,
   ) {
-    this.#bench = bench;
+    this.#sources = sources;
     this.#queries = queries;
     this.#given = given;
     this.#required = required;
@@ -61,7 +61,7 @@ export class Strengthening {
   /** Returns the lemmas that the proof of a required obligation assumes; undefined while it is open. */
   supportOf(obligation: Obligation): readonly Lemma[] | undefined {
     const support = this.#supports.get(obligation);
-    return support?.every((lemma) => this.#bench.pool.has(lemma)) === true ? support : undefined;
+    return support?.every((lemma) => this.#sources.pool.has(lemma)) === true ? support : undefined;
   }
 
   /** Returns the lemmas that the proof has so far, apart from the given ones. */
@@ -133,9 +133,9 @@ export class Strengthening {
 
   /** Assumes first the lemmas that are needed anyway, then known ones, then new ones. */
   async #prove(obligation: Obligation, needed: ReadonlySet<Lemma>): Promise<Turn> {
-    const { pool, sample } = this.#bench;
+    const { pool, sample } = this.#sources;
     const { goal, action } = obligation;
-    const isWanted = (): boolean => (goal === null || pool.has(goal)) && this.#bench.violation === null;
+    const isWanted = (): boolean => (goal === null || pool.has(goal)) && this.#sources.violation === null;
     let offered = [...this.#given, ...needed];
     while (isWanted() && this.#budget.spent() === null) {
       offered = offered.filter((lemma) => pool.has(lemma));
@@ -149,7 +149,7 @@ export class Strengthening {
         outcome.kind === "fails" ? { values: outcome.before, next: outcome.after, constants: sample.configured } : null;
       const added = at === null ? [] : await this.#lemmasAgainst({ goal, action, at }, offered);
       offered.push(...added);
-      this.#bench.admit();
+      this.#sources.admit();
       await checkpoint(this.#budget.signal);
       if (added.length > 0 || !isWanted() || this.#budget.spent() !== null) continue;
       if (goal === null || goal.source === "required") return { kind: "stuck", goal, after: at?.next };
@@ -159,15 +159,15 @@ export class Strengthening {
   }
 
   async #lemmasAgainst(failure: Failure, offered: readonly Lemma[]): Promise<readonly Lemma[]> {
-    const bench = this.#bench;
+    const sources = this.#sources;
     const { goal } = failure;
     const found: Lemma[] = [];
     const accept = async (lemma: Lemma): Promise<void> => {
       if (await this.#isAdmitted(lemma)) found.push(lemma);
-      else bench.pool.reject(lemma);
+      else sources.pool.reject(lemma);
     };
     const acceptKnown = async (areTemplates: boolean): Promise<void> => {
-      for (const lemma of bench.pool.against(failure.at, ({ source }) => (source === "template") === areTemplates)) {
+      for (const lemma of sources.pool.against(failure.at, ({ source }) => (source === "template") === areTemplates)) {
         if (!offered.includes(lemma)) await accept(lemma);
         if (found.length === offeredAtOnce) break;
       }
@@ -175,10 +175,10 @@ export class Strengthening {
     await acceptKnown(false);
     if (found.length > 0) return found;
     // a required goal gets lemmas for its own size if there are no others
-    const mayNarrow = (goal === null || goal.source === "required") && bench.hasLargerInstance;
+    const mayNarrow = (goal === null || goal.source === "required") && sources.hasLargerInstance;
     for (const reach of new Set([goal?.reach ?? "all", ...(mayNarrow ? (["configured"] as const) : [])])) {
       for (let tries = 0; found.length === 0 && tries < maxRejected; tries++) {
-        const lemma = await deriveLemma(bench, failure, reach, this.#budget);
+        const lemma = await deriveLemma(sources, failure, reach, this.#budget);
         if (lemma === null) break;
         await accept(lemma);
       }

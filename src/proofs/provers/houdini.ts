@@ -13,6 +13,7 @@ import { givenLemmas, statedLemmas } from "../inference/sources/stated/given-lem
 import { reportLearned } from "../inference/partial-proofs/learned.ts";
 import { plausibleIn } from "../inference/sources/stated/stated-conjuncts.ts";
 import { proofModule } from "../inference/proof-module.ts";
+import { Workbench } from "../inference/workbench.ts";
 import { contentOf } from "./finite/proof-certificate.ts";
 
 /** A proof, or at least an invariant. */
@@ -28,7 +29,7 @@ export async function runHoudini(
   task: ProofTask,
   onLemmas?: (lemmas: HoudiniResult["lemmas"]) => void,
 ): Promise<HoudiniResult> {
-  const { model, options, steps } = task;
+  const { model, options, bench = new Workbench() } = task;
   const problem = { ...task.problem, liveness: [] };
   const stated = statedLemmas(model, task.problem, options.lemmas);
   const engine = engineOptions(silenced(task));
@@ -50,7 +51,8 @@ export async function runHoudini(
   // Unbounded sets and sequences are cut to this size. In `check`, such specs are left to the mined candidates.
   const size = options.besideOthers === true ? 0 : tuning.integerProofs.searchSize;
   const needed = givenLemmas(model, options.lemmas);
-  return runHoudiniOn(problem, stated, engine, { size, onWeak, steps, needed, isPlausible: plausibleIn(task.problem) });
+  const isPlausible = plausibleIn(task.problem, bench.refuters);
+  return runHoudiniOn(problem, stated, engine, { size, onWeak, steps: bench.steps, needed, isPlausible });
 }
 
 /** Tries to prove the problem from the inductive subset of these predicates. Integers need no bit encoding here, so

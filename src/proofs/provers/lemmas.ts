@@ -14,7 +14,8 @@ import { type ProofModule, proofModule } from "../inference/proof-module.ts";
 import { reportOf } from "../certify.ts";
 import { hasWideIntegers } from "../has-wide-integers.ts";
 import { CandidateQueries } from "../inference/steps/candidate-queries.ts";
-import { SharedSteps } from "../inference/steps/shared-steps.ts";
+import type { SharedSteps } from "../inference/steps/shared-steps.ts";
+import { Workbench } from "../inference/workbench.ts";
 import { distinctConjuncts } from "../inference/sources/stated/stated-conjuncts.ts";
 import type { TypedSystem } from "../inference/steps/typed-system.ts";
 import { finiteTypes, type ProofTypes, statedTypes, unboundedTypes } from "../inference/proof-types.ts";
@@ -23,7 +24,7 @@ import { sampledViolation } from "../inference/sampled-violation.ts";
 import { formulasOf, StepQueries } from "../inference/step-queries.ts";
 import { Strengthening, type Turn } from "../inference/strengthening.ts";
 import { conjunctsFor } from "../inference/text/conjuncts.ts";
-import { Workbench } from "../inference/workbench.ts";
+import { LemmaSources } from "../inference/lemma-sources.ts";
 import type { Row } from "../inference/sources/templates/scopes.ts";
 import { settledAtFirst } from "../settled-at-first.ts";
 import { engineOptions, type ProofResult, type ProofTask, type ProveOptions, silenced } from "../task.ts";
@@ -49,7 +50,7 @@ export async function proveByLemmas(task: ProofTask): Promise<ProofResult | null
     return null;
   try {
     const module = proofModule(task.model, problem, task.options.lemmas);
-    return await new LemmaProof(module, options, task.steps ?? new SharedSteps()).run();
+    return await new LemmaProof(module, options, task.bench ?? new Workbench()).run();
   } catch (error) {
     if (!isUnsupported(error) && !(error instanceof SolverUnavailable)) throw error;
     options.onObstacle?.(error.message);
@@ -65,32 +66,33 @@ class LemmaProof {
   readonly #options: ProveOptions;
   readonly #budget: Budget;
   readonly #steps: SharedSteps;
-  readonly #bench: Workbench;
+  readonly #sources: LemmaSources;
   readonly #seconds = stopwatch();
   readonly #worked = workwatch();
   #nextReportAt: number = tuning.lemmas.firstReport;
   /** Identifies the lemmas of the last report. */
   #reportedKey: string | null = null;
 
-  constructor(module: ProofModule, options: ProveOptions, steps: SharedSteps) {
+  constructor(module: ProofModule, options: ProveOptions, bench: Workbench) {
     const { problem } = module;
     this.#module = module;
     this.#options = options;
-    this.#steps = steps;
+    this.#steps = bench.steps;
     const workSeconds = tuning.lemmas.seconds[hasQuorums(module) ? "withQuorums" : "without"];
     this.#budget = options.budget.child({ workSeconds, timeoutSeconds: null });
-    this.#bench = new Workbench(module, {
+    const settings = {
       samplingSeconds: tuning.inference.sample.first,
       allowsInfinite: hasWideIntegers(problem),
-      canPrint: (e) => isPrintable(problem.program, e),
-    });
+      canPrint: (e: Expr) => isPrintable(problem.program, e),
+    };
+    this.#sources = bench.sources(() => new LemmaSources(module, settings));
   }
 
   async run(): Promise<ProofResult | null> {
-    const bench = this.#bench;
-    if (bench.configuredStates().length === 0) return null;
+    const sources = this.#sources;
+    if (sources.configuredStates().length === 0) return null;
     await checkpoint(this.#budget.signal);
-    bench.propose(checksOf(bench.problem, "required", "state").map(({ expr }) => expr));
+    sources.propose(checksOf(sources.problem, "required", "state").map(({ expr }) => expr));
     let reason = "no type invariant was found";
     for (const typesFor of this.#typeSources()) {
       const outliers: Row[] = [];
@@ -108,33 +110,33 @@ class LemmaProof {
 
   /** Returns the kinds of type invariant in the order in which they are tried. Finite ones are the easiest to validate. */
   #typeSources(): readonly ((outliers: readonly Row[]) => ProofTypes | null)[] {
-    const [module, bench] = [this.#module, this.#bench];
-    const stated = statedTypes(module, bench);
-    const statesWith = (outliers: readonly Row[]): readonly Row[] => [...outliers, ...bench.configuredStates()];
-    const isWide = bench.survey.allowsInfinite;
+    const [module, sources] = [this.#module, this.#sources];
+    const stated = statedTypes(module, sources);
+    const statesWith = (outliers: readonly Row[]): readonly Row[] => [...outliers, ...sources.configuredStates()];
+    const isWide = sources.survey.allowsInfinite;
     return [
       () => (stated?.isFinite === true ? stated : null),
-      (outliers) => (isWide ? null : finiteTypes(module, bench, statesWith(outliers))),
+      (outliers) => (isWide ? null : finiteTypes(module, sources, statesWith(outliers))),
       () => (stated?.isFinite === false ? stated : null),
-      (outliers) => (isWide || stated === null ? unboundedTypes(module, bench, statesWith(outliers)) : null),
+      (outliers) => (isWide || stated === null ? unboundedTypes(module, sources, statesWith(outliers)) : null),
     ];
   }
 
   /** Searches for lemmas within these types. Returns null if no search can succeed. */
   async #search(types: ProofTypes): Promise<ProofResult | Ending | null> {
-    const bench = this.#bench;
-    const invariants = distinctConjuncts(bench.problem.program, checksOf(bench.problem, "required", "state"));
-    const ofInvariants = invariants.map(({ expr }) => bench.stated(expr, "required"));
+    const sources = this.#sources;
+    const invariants = distinctConjuncts(sources.problem.program, checksOf(sources.problem, "required", "state"));
+    const ofInvariants = invariants.map(({ expr }) => sources.stated(expr, "required"));
     const ofTypes = types.proved
       .filter((type) => !invariants.some(({ expr }) => expr === type))
-      .map((type) => bench.stated(type, "required", types.isInferred ? "configured" : "all"));
+      .map((type) => sources.stated(type, "required", types.isInferred ? "configured" : "all"));
     const given = [...ofInvariants, ...ofTypes];
-    bench.require(given);
-    const typed = bench.violation === null ? await this.#systemFor(types) : null;
+    sources.require(given);
+    const typed = sources.violation === null ? await this.#systemFor(types) : null;
     const refutation = (): ProofResult | Ending | null => {
-      if (bench.violation === null) return null;
-      const { lemma, state } = bench.violation;
-      const found = sampledViolation(bench.problem, state);
+      if (sources.violation === null) return null;
+      const { lemma, state } = sources.violation;
+      const found = sampledViolation(sources.problem, state);
       if (found === null) return ofTypes.includes(lemma) ? { kind: "untyped", state: state.values } : null;
       return {
         ...evidenceOf([found]),
@@ -149,10 +151,10 @@ class LemmaProof {
     const queries = new StepQueries(formulasOf(typed.system), this.#budget);
     const noError = { goal: null, action: undefined, failsIf: () => [typed.system.bad], hasStep: true };
     const required = [...given.flatMap((lemma) => queries.preservationOf(lemma)), noError];
-    const search = new Strengthening(bench, queries, given, required, this.#budget);
+    const search = new Strengthening(sources, queries, given, required, this.#budget);
     try {
       const turn = await this.#runTurns(search, types, typed);
-      if (bench.violation !== null) return refutation();
+      if (sources.violation !== null) return refutation();
       if (turn.kind === "inductive") return await this.#validate(search, types);
       if (turn.kind === "stuck" && turn.after !== undefined && ofTypes.some((type) => type === turn.goal))
         return { kind: "untyped", state: turn.after };
@@ -165,26 +167,26 @@ class LemmaProof {
 
   /** Runs turns until one ends the search. Between them the sample grows, and inductive lemmas are reported. */
   async #runTurns(search: Strengthening, types: ProofTypes, typed: TypedSystem): Promise<Turn> {
-    const bench = this.#bench;
+    const sources = this.#sources;
     const { sample, withLarger } = tuning.inference;
     for (;;) {
       const turn = await search.turn();
       const isStalled =
         turn.kind === "stuck" ? turn.after === undefined || !types.isInferred : this.#worked() > withLarger;
-      if (bench.violation !== null || this.#budget.spent() !== null) return turn;
-      if (isStalled && turn.kind !== "inductive" && bench.hasLargerInstance) bench.dropLargerInstance();
+      if (sources.violation !== null || this.#budget.spent() !== null) return turn;
+      if (isStalled && turn.kind !== "inductive" && sources.hasLargerInstance) sources.dropLargerInstance();
       else if (turn.kind !== "progress") return turn;
-      if (bench.samplingWork < sample.share * this.#worked()) bench.grow(sample.portion);
+      if (sources.samplingWork < sample.share * this.#worked()) sources.grow(sample.portion);
       if (this.#worked() >= this.#nextReportAt) await this.#report(search, types, typed);
     }
   }
 
   /** Encodes a step within the types, with the choices from Nat cut short. */
   async #systemFor({ searched }: ProofTypes): Promise<TypedSystem | Ending | null> {
-    const { problem } = this.#bench.sample.configured;
+    const { problem } = this.#sources.sample.configured;
     const subject = { problem, constantInit: this.#module.constantInit };
     // without wide integers the encodings agree, and "mixed" shares the step of Houdini
-    const encoding = this.#bench.survey.allowsInfinite ? "bits" : "mixed";
+    const encoding = this.#sources.survey.allowsInfinite ? "bits" : "mixed";
     const settings = { encoding, size: tuning.lemmas.maxLength, maxWork: tuning.lemmas.encoding } as const;
     try {
       return await this.#steps.systemFor(subject, searched, settings, this.#budget);
@@ -199,7 +201,7 @@ class LemmaProof {
     await search.minimize(this.#budget.child({ workSeconds: 1 + this.#worked() / 2 }));
     const invariants = checksOf(module.problem, "required", "state").map(({ expr }) => expr);
     const certificate = module.certificate(
-      conjunctsFor(module, this.#bench, [...proved, ...invariants], search.lemmas()),
+      conjunctsFor(module, this.#sources, [...proved, ...invariants], search.lemmas()),
     );
     const budget = this.#options.budget.child({ workSeconds: tuning.integerProofs.validation, timeoutSeconds: null });
     const method = isFinite ? { encoding: "bits" } : { triesAll: true };
@@ -214,7 +216,7 @@ class LemmaProof {
     this.#nextReportAt = 3 * this.#worked();
     if (onLearned === undefined || besideOthers === true) return;
     const inductive = search.inductivePart().filter(({ expr }) => !types.includes(expr));
-    const lemmas: readonly Expr[] = conjunctsFor(this.#module, this.#bench, [], inductive);
+    const lemmas: readonly Expr[] = conjunctsFor(this.#module, this.#sources, [], inductive);
     const key = inductive.map(({ expr }) => expressionKey(expr)).join();
     if (key === this.#reportedKey) return;
     this.#reportedKey = key;

@@ -12,6 +12,7 @@ import { settledAtFirst } from "../settled-at-first.ts";
 import { reportLearned } from "../inference/partial-proofs/learned.ts";
 import { InvariantSearch, type Mined, type Templates } from "../inference/houdini/invariant-search.ts";
 import { type ProofModule, proofModule } from "../inference/proof-module.ts";
+import type { Workbench } from "../inference/workbench.ts";
 import { untilStopped } from "../../semantics/verdict/coverage.ts";
 import { errorIn } from "../../semantics/verdict/evidence.ts";
 import { unknownVerdict } from "../../semantics/verdict/verdict.ts";
@@ -26,7 +27,7 @@ export async function proveOverIntegers(task: ProofTask, stages: readonly Templa
   const problem = { ...task.problem, liveness: [] };
   const earlyResult = await settledAtFirst(problem, options, silentReporter);
   if (earlyResult !== null) return earlyResult;
-  return new IntegerProof(proofModule(task.model, problem, task.options.lemmas), options).run(stages);
+  return new IntegerProof(proofModule(task.model, problem, task.options.lemmas), options, task.bench).run(stages);
 }
 
 /** Whether a random walk shows an error, so that there is no proof to look for. */
@@ -43,20 +44,22 @@ export function isRefutedBySample(problem: Problem): boolean {
 class IntegerProof {
   readonly #module: ProofModule;
   readonly #options: ProveOptions;
+  readonly #bench: Workbench | undefined;
   readonly #seconds = stopwatch();
   /** The explanation of an `unknown` verdict. A more specific one may replace it. */
   #failureReason =
     "no inductive invariant was found; state one for talus induct, or bound the integers with a CONSTRAINT";
 
-  constructor(module: ProofModule, options: ProveOptions) {
+  constructor(module: ProofModule, options: ProveOptions, bench?: Workbench) {
     this.#module = module;
+    this.#bench = bench;
     this.#options = options;
   }
 
   async run(stages: readonly Templates[]): Promise<ProofResult> {
     const { budget } = this.#options;
     // if a step outlasts one turn, hundreds of queries about it would not end either
-    const search = new InvariantSearch(this.#module, budget, tuning.prove.encodingTurn.first);
+    const search = new InvariantSearch(this.#module, budget, tuning.prove.encodingTurn.first, this.#bench);
     try {
       const report = isRefutedBySample(this.#module.problem) ? null : await this.#prove(search, stages);
       if (report !== null) return report;

@@ -49,7 +49,7 @@ export async function proveSmaller<T extends ProofTask>(
     // an error of the smaller instance need not be one of the model, so its progress and listeners are dropped
     const reporter = { ...silentReporter, note: (text: string) => run.reporter.note(`Smaller instance: ${text}`) };
     const instance = { model: smallerModel(model, smaller), problem: smaller.problem, run: { ...run, reporter } };
-    smallerReport = await proveInstance({ ...task, ...instance, listeners: {}, steps: undefined }, { isForAll: true });
+    smallerReport = await proveInstance({ ...task, ...instance, listeners: {}, bench: undefined }, { isForAll: true });
     const proof = proofIn(smallerReport);
     if (proof === undefined) return null;
     const { anySize } = proof;

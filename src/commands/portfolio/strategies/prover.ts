@@ -9,7 +9,7 @@ import type { ProofListeners, ProofResult, ProofTask } from "../../../proofs/tas
 import { outlookOfProver } from "../outlook.ts";
 import type { Strategy, Task } from "../strategy.ts";
 
-export type ProverTask = Omit<Task, "posed" | "emit"> & Pick<ProofTask, "listeners" | "steps"> & { pipeline: Pipeline };
+export type ProverTask = Omit<Task, "posed" | "emit"> & Pick<ProofTask, "listeners" | "bench"> & { pipeline: Pipeline };
 
 /** Returns null if it does not apply, or finds no proof. */
 export type Prover = (task: ProverTask) => Promise<ProofResult | null>;
@@ -22,6 +22,7 @@ const noProof = unanswered("incomplete", foundNoProof);
 /** Returns the strategy that runs a prover. Its partial results are complete searches, proofs of some checks, and
  *  for `prove` also lemmas. `check` hears when Houdini has refuted candidates, so that it waits longer. */
 export function strategyOf(prover: Prover, pipeline = new Pipeline()): Strategy {
+  const { bench } = pipeline;
   const run: Strategy["run"] = async ({ model, problem, options, run, emit }) => {
     const report = (news: Partial<StepProgress>) => run.reporter.step({ depth: 0, seconds: 0, terms: 0, ...news });
     let failure = noProof;
@@ -31,13 +32,14 @@ export function strategyOf(prover: Prover, pipeline = new Pipeline()): Strategy 
       onCertifying: (isCertifying) => report({ isCertifying }),
       onReporting: (isReporting) => report({ isReporting }),
       onObstacle: (reason) => (failure = unanswered("incomplete", reason)),
-      isProved: (name) => pipeline.proved.has(name),
+      isProved: (name) => bench.proved.has(name),
+      onInductive: (lemmas) => bench.addLemmas(lemmas),
       onLearned: ({ learned, covered }) => {
-        for (const { kind, name } of obligationsIn(covered)) if (kind !== "assumption") pipeline.proved.add(name);
+        for (const { kind, name } of obligationsIn(covered)) if (kind !== "assumption") bench.proved.add(name);
         emit({ ...noProof, covered, details: learned === undefined ? {} : { learned } });
       },
     };
-    const result = await prover({ model, problem, options, run, listeners, pipeline, steps: pipeline.steps });
+    const result = await prover({ model, problem, options, run, listeners, pipeline, bench });
     // an invariant over Nat ends most provers in the initial state, but must not end the others
     if (result !== null && result.depth <= 0) return infinityAsLimit(result);
     const limit = run.budget.spent();

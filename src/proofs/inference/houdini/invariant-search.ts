@@ -20,6 +20,7 @@ import { typeOf } from "../types/type-of.ts";
 import { statedCandidates } from "../sources/stated/stated-candidates.ts";
 import { typeInvariant } from "../types/type-invariant.ts";
 import type { ProofModule } from "../proof-module.ts";
+import { Workbench } from "../workbench.ts";
 
 /** Inductive candidates, with the types that their type invariant states. */
 export interface Mined extends Inductive {
@@ -41,14 +42,16 @@ const maxWidenings = 16;
  */
 export class InvariantSearch {
   readonly #module: ProofModule;
+  readonly #bench: Workbench;
   readonly #budget: Budget;
   readonly #machine: Machine;
   readonly #houdini: Houdini;
   #stated: readonly Stated[] | null = null;
 
   /** `stepWork` limits the encoding of a step. */
-  constructor(module: ProofModule, budget: Budget, stepWork = Infinity) {
+  constructor(module: ProofModule, budget: Budget, stepWork = Infinity, bench = new Workbench()) {
     this.#module = module;
+    this.#bench = bench;
     this.#budget = budget.child({ timeoutSeconds: null }); // its queries are limited by counted work
     const { query } = tuning.integerProofs;
     // its types change from round to round, and one machine lets all rounds keep their Z3
@@ -109,12 +112,13 @@ export class InvariantSearch {
     return { cells, omitted, clauses: integerHornClauses(queries.typed.system, cells, assumption) };
   }
 
-  /** Returns the states of random walks. If random choices do not satisfy Init, the solver finds one initial state. */
+  /** Returns the sampled states. If random choices do not satisfy Init, the solver finds one initial state. */
   async #reachableStates(): Promise<Row[]> {
     const { problem } = this.#module;
-    const sampled = sampleOf(problem).walks.flatMap(statesWithin);
+    const walked = sampleOf(problem).walks.flatMap(statesWithin);
+    const sampled = [...walked.map(({ values }) => values), ...this.#bench.refuters];
     if (sampled.length > 0 || problem.init === null)
-      return [...new Map(sampled.map(({ values }) => [hashOf(values), values])).values()];
+      return [...new Map(sampled.map((values) => [hashOf(values), values])).values()];
     const machine = this.#machine;
     const solver = this.#houdini.solverFor(machine.m.terms);
     const { inputs, taken, state } = initialStep(machine, problem.init);

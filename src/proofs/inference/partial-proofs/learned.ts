@@ -43,6 +43,7 @@ export async function reportLearned(
   try {
     const covered = await coverageBy(module, weak, queries, options);
     if (covered === null) return;
+    options.onInductive?.([...weak.types, ...weak.lemmas].map((expr) => ({ name: "a lemma", expr, span: expr.span })));
     // a limit may end the run before the counterexample is known
     if (covered.length > 0) onLearned({ covered });
     const learned = besideOthers === true ? null : describe(module, weak);

@@ -1,8 +1,8 @@
 // A lemma may hold only because the model is small: with two values, "not v1" means "v2". The states of a larger model
 // refute it. They only guide the choice of lemmas, so the larger model need not be one that the author has intended.
-import { choosesQuorums, freeSets, listedQuorums } from "../../../../encodings/first-order/free-sets.ts";
+import { freeSets, listedQuorums } from "../../../../encodings/first-order/free-sets.ts";
 import { withValues } from "../../../../encodings/first-order/resize/with-values.ts";
-import type { DefId, Problem } from "../../../core/ir/ir.ts";
+import type { DefId, Problem, Program } from "../../../core/ir/ir.ts";
 import { makeSet, modelValue, type Value } from "../../../core/value/index.ts";
 import { Probe } from "../../../engines/shared/cross-check/probe.ts";
 import { elementsOf } from "../logic/evaluate.ts";
@@ -19,7 +19,7 @@ type Change = readonly (readonly [DefId, Value])[];
  * the majorities. A change that breaks an ASSUME is left out.
  */
 export const largerProblems = (problem: Problem): readonly Problem[] =>
-  [grownSets, raisedIntegers].flatMap((changesOf) => withChanges(problem, changesOf(problem)) ?? []);
+  [grownSets, raisedIntegers].flatMap((changesOf) => withChanges(problem, changesOf(problem.program)) ?? []);
 
 function withChanges(problem: Problem, changes: readonly Change[]): Problem | null {
   let larger = problem;
@@ -37,17 +37,11 @@ function satisfiesAssumptions(problem: Problem): boolean {
   );
 }
 
-/** With quorums, three nodes become five: any two of four nodes still meet every majority, as any two of three do. */
-function grownSets({ program, next }: Problem): readonly Change[] {
-  const hasQuorums = next !== null && choosesQuorums(program, next);
+function grownSets(program: Program): readonly Change[] {
   const sets = freeSets(program).filter(({ elements }) => elements.length <= maxSize);
   return sets.map((set) => {
-    const names = ["another", ...(hasQuorums && set.elements.length === 3 ? ["yet another"] : [])];
-    const added = names.map((name) => `${name} ${set.name}`);
-    const elements = [
-      ...set.elements,
-      ...(typeof set.elements[0] === "string" ? added : added.map((name) => modelValue(name))),
-    ];
+    const name = `another ${set.name}`;
+    const elements = [...set.elements, typeof set.elements[0] === "string" ? name : modelValue(name)];
     const majority = Math.floor(elements.length / 2) + 1;
     const majorities = subsets(elements).flatMap((some) => (some.length === majority ? [makeSet(some)] : []));
     const quorums = listedQuorums(program, [set]).map(({ definition }) => [definition, makeSet(majorities)] as const);
@@ -59,7 +53,7 @@ const subsets = (elements: readonly Value[]): readonly (readonly Value[])[] =>
   elements.reduce<(readonly Value[])[]>((some, added) => some.flatMap((set) => [set, [...set, added]]), [[]]);
 
 /** Raises the integers and extends the sets of integers that the configuration gives. 0 is rarely a size. */
-function raisedIntegers({ program: { definitions } }: Problem): readonly Change[] {
+function raisedIntegers({ definitions }: Program): readonly Change[] {
   return definitions.flatMap(({ id, body, span }): readonly Change[] => {
     const isFromSpec = body.span.file === span.file && body.span.start > span.start;
     if (body.kind !== "literal" || isFromSpec) return [];

@@ -58,6 +58,10 @@ export class Sample {
     return this.#spread;
   }
 
+  get refuters(): readonly State[] {
+    return this.#refuters;
+  }
+
   has(state: State): boolean {
     return this.#known.has(state.hash);
   }

@@ -2,14 +2,14 @@ import type { Expr } from "../../../core/ir/ir.ts";
 import type { ProofModule } from "../proof-module.ts";
 import { distinctConjuncts } from "../sources/stated/stated-conjuncts.ts";
 import type { Lemma } from "../lemma-pool.ts";
-import type { Workbench } from "../workbench.ts";
+import type { LemmaSources } from "../lemma-sources.ts";
 import { asImplications } from "./clauses.ts";
 
 /** Returns the conjuncts of a certificate: the given predicates and the lemmas that the spec states, by the names of
  *  their definitions where all conjuncts of one are there, and then the derived lemmas. */
 export function conjunctsFor(
   { problem, invariants, stated }: ProofModule,
-  { survey, writer }: Workbench,
+  { survey, writer }: LemmaSources,
   given: readonly Expr[],
   lemmas: readonly Lemma[],
 ): readonly Expr[] {

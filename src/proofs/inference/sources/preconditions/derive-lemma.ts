@@ -12,7 +12,7 @@ import { type Reach, type State, successorsOf } from "../../sample/sample.ts";
 import { preconditionOf, type Violation } from "./precondition.ts";
 import { strongest } from "./strongest.ts";
 import { Separator } from "./separator.ts";
-import type { Workbench } from "../../workbench.ts";
+import type { LemmaSources } from "../../lemma-sources.ts";
 
 /** A step that breaks a goal. The goal null is that no error occurs: the step may then lack its second state. */
 export interface Failure {
@@ -29,16 +29,16 @@ const maxSeparations = 20;
  * none, or if the states that it samples on the way refute the goal.
  */
 export async function deriveLemma(
-  bench: Workbench,
+  sources: LemmaSources,
   failure: Failure,
   reach: Reach,
   budget: Budget,
 ): Promise<Lemma | null> {
-  const { sample, pool, survey, next, relations } = bench;
+  const { sample, pool, survey, next, relations } = sources;
   const { goal, at, action } = failure;
   const rules = pool.rules();
   const cube = abandonAfter(tuning.inference.precondition, () => {
-    const violation = violationIn(bench, failure);
+    const violation = violationIn(sources, failure);
     return violation && preconditionOf(violation, at, { next, survey, rules, relations });
   });
   if (cube == null) return null;
@@ -50,7 +50,7 @@ export async function deriveLemma(
     if (++tried > maxSeparations) break;
     for (const literals of new Set([strongest(cube, found, isUnreached), found])) {
       const about = { cost, reach, source: "precondition", ...(action && { action }) } as const;
-      const lemma = bench.derived(separator.forMostKinds(literals), about);
+      const lemma = sources.derived(separator.forMostKinds(literals), about);
       if (lemma === null || !pool.isNew(lemma.key) || !holds(lemma.bad, at)) continue;
       const weaker = literals.map((dropped) => separator.close(literals.filter((other) => other !== dropped)).formula);
       const refuter = searchNear(sample, lemma.bad, weaker, reach);
@@ -58,40 +58,40 @@ export async function deriveLemma(
         pool.add(lemma);
         return lemma;
       }
-      admitRefuters(bench, [refuter]);
+      admitRefuters(sources, [refuter]);
       if (goal !== null && !pool.has(goal)) return null;
     }
   }
   if (separator.reached !== undefined) {
     const successors = successorsOf(separator.reached);
     for (const state of successors) sample.add(state);
-    admitRefuters(bench, successors.filter((state) => goal !== null && holds(goal.bad, state)).slice(0, 2));
+    admitRefuters(sources, successors.filter((state) => goal !== null && holds(goal.bad, state)).slice(0, 2));
   }
   return null;
 }
 
 /** States that the sample has missed have neighbours that it has missed too. */
-function admitRefuters(bench: Workbench, states: readonly State[]): void {
+function admitRefuters(sources: LemmaSources, states: readonly State[]): void {
   for (const state of states) {
-    bench.sample.add(state);
-    bench.sample.noteRefuter(state);
-    sampleAround(bench.sample, state, tuning.inference.sample.walksAroundRefuter);
+    sources.sample.add(state);
+    sources.sample.noteRefuter(state);
+    sampleAround(sources.sample, state, tuning.inference.sample.walksAroundRefuter);
   }
-  bench.admit();
+  sources.admit();
 }
 
 /** Returns null if our evaluator sees nothing wrong. */
-function violationIn(bench: Workbench, { goal, at }: Failure): Violation | null {
+function violationIn(sources: LemmaSources, { goal, at }: Failure): Violation | null {
   const after = { values: at.next ?? [], constants: at.constants };
   const wrongIn = (bad: Node, frame: Frame): Node | null => (holds(bad, frame) ? bad : whyUndefined(bad, frame));
   if (goal !== null) {
     const formula = wrongIn(goal.bad, at.next === undefined ? at : after);
     return formula && { formula, about: at.next === undefined ? "state" : "successor" };
   }
-  const { problem, next } = bench;
+  const { problem, next } = sources;
   const formulasOf = (
     ...kind: Parameters<typeof checksOf> extends [unknown, ...infer Rest] ? Rest : never
-  ): readonly Node[] => checksOf(problem, ...kind).flatMap(({ expr }) => bench.formulaOf(expr) ?? []);
+  ): readonly Node[] => checksOf(problem, ...kind).flatMap(({ expr }) => sources.formulaOf(expr) ?? []);
   const before = { values: at.values, constants: at.constants };
   const isStuck = not(enabled(next));
   const found: readonly (readonly [Node | null, Violation["about"]])[] = [

@@ -11,6 +11,7 @@ import { splitConjuncts } from "../../../../semantics/problem/split-conjuncts.ts
 import { conjunction } from "../../steps/typed-system.ts";
 import { boundsLength, mentionsSequences } from "../../../induction/bound-sequences.ts";
 import { assignmentsAndTests, untypedVariables } from "../../../induction/candidate-states.ts";
+import type { Row } from "../templates/scopes.ts";
 
 /** Returns the distinct conjuncts of the predicates. */
 export function distinctConjuncts(program: Program, predicates: readonly NamedExpr[]): readonly NamedExpr[] {
@@ -18,9 +19,9 @@ export function distinctConjuncts(program: Program, predicates: readonly NamedEx
   return [...new Map(all.map((conjunct) => [conjunct.expr, conjunct])).values()];
 }
 
-/** Returns a test that is false for a predicate if a state of the cross-check's walks refutes it. Each call has a
- *  budget, and a state that is left over refutes nothing. */
-export function plausibleIn(problem: Problem): (predicate: NamedExpr) => boolean {
+/** Returns a test that is false for a predicate if one of the `refuters`, or a state of the cross-check's walks,
+ *  refutes it. Each call has a budget, and a state that is left over refutes nothing. */
+export function plausibleIn(problem: Problem, refuters: readonly Row[] = []): (predicate: NamedExpr) => boolean {
   const states = sampleOf(problem).walks.flatMap((walk) =>
     statesWithin(walk).map(({ values }, i) => ({ values, level: i + 1 })),
   );
@@ -31,7 +32,10 @@ export function plausibleIn(problem: Problem): (predicate: NamedExpr) => boolean
   const maxTicks = Math.ceil(tuning.prove.candidate.sample * ticksPerSecond);
   return (predicate) => {
     const probe = new Probe(problem, maxTicks, maxTicks);
-    return distinct.every(({ values, level }) => (probe.truth(predicate, level, values) ?? true) === true);
+    const allows = (values: Row, level: number): boolean => (probe.truth(predicate, level, values) ?? true) === true;
+    return (
+      distinct.every(({ values, level }) => allows(values, level)) && refuters.every((values) => allows(values, 1))
+    );
   };
 }
 
