@@ -46,6 +46,19 @@ test("a protocol that is wrong for three nodes is refuted with them", async () =
   expect("trace" in verdict && JSON.stringify(verdict.trace.states)).not.toContain("n4");
 });
 
+test("a lemma may rely on the property before the step", async () => {
+  const { details } = await proofOf([
+    "VARIABLES done, value, backup",
+    "Init == done = {} /\\ value \\in [Node -> 1..3] /\\ backup \\in [Node -> 1..3]",
+    "Decide(n) == /\\ \\A m \\in done : value[m] = value[n]",
+    "             /\\ done' = done \\cup {n} /\\ backup' = [backup EXCEPT ![n] = value[n]] /\\ UNCHANGED value",
+    "Reload(n) == value' = [value EXCEPT ![n] = backup[n]] /\\ UNCHANGED <<done, backup>>",
+    "Next == \\E n \\in Node : Decide(n) \\/ Reload(n)",
+    "Safe == \\A a, b \\in done : value[a] = value[b]",
+  ]);
+  expect(details.certificate?.text).toMatch(/\\A (\w) \\in done : \w+\[\1\] = \w+\[\1\]$/m);
+});
+
 test("a guard that a set of voters is a quorum yields its lemma", async () => {
   const { verdict, details } = await proofOf([
     "VARIABLES votes, elected",
