@@ -111,6 +111,12 @@ export const suites: Readonly<Record<string, Suite>> = {
     ownSeconds: 60,
     resultOf: () => undefined,
   },
+  ledgers: {
+    ...ofApalacheUsers("ten ledgers, banks and token contracts", "ledgers"),
+    maxSeconds: 20,
+    ownSeconds: 20,
+    resultOf: () => undefined,
+  },
   tlc: {
     about: "the checkout Examples; the peer is TLC",
     pairs: () =>
