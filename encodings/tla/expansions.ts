@@ -6,6 +6,7 @@
 // | an \E of an action, with a branch for each element | inputs pick the element        | actions/action-exists  |
 // | the values of the cells of a fold or a CHOOSE      | the cells are sorted by gates  | operators/choose       |
 // | the feasible values of a new element of a set      | the element keeps its guards   | values/expand          |
+// | the cells that a quantifier's path allows          | all cells are visited          | values/possible-cells  |
 //
 // A budget is looked at between the cases, and never interrupts one, so no table is left half-built. The symbolic form has the
 // same meaning, but some operators need a concrete operand: a search that ends undecided after an overrun is repeated without
@@ -21,7 +22,12 @@ export interface ExpansionBudgets {
   readonly listing: number;
   /** For the feasibility queries at one place that do not lead to a listed element. */
   readonly pruning: number;
+  /** For the feasibility queries that drop no cell of one quantifier's set, beyond a share of the work of its body. */
+  readonly filtering: number;
 }
+
+/** The budgets that are kept for each place in the spec. */
+type PerPlace = Exclude<keyof ExpansionBudgets, "choice">;
 
 /** The form of an \E that has overrun its budget. "nested picks": it is enumerated, and the choices inside it are picked. */
 type ChoiceForm = "nested picks" | "picked";
@@ -36,7 +42,11 @@ export class Expansions {
   enumeratedChoices = 0;
   /** Whether a budget has changed the form of a value. */
   hasOverrun = false;
-  readonly #wasted = { listing: new Map<Span, number>(), pruning: new Map<Span, number>() };
+  readonly #wasted = {
+    listing: new Map<Span, number>(),
+    pruning: new Map<Span, number>(),
+    filtering: new Map<Span, number>(),
+  };
 
   constructor(budgets: ExpansionBudgets) {
     this.budgets = budgets;
@@ -49,11 +59,11 @@ export class Expansions {
   }
 
   /** Returns the work that may still be spent in vain at this place; it may be negative. */
-  left(kind: "listing" | "pruning", span: Span): number {
+  left(kind: PerPlace, span: Span): number {
     return this.budgets[kind] - (this.#wasted[kind].get(span) ?? 0);
   }
 
-  waste(kind: "listing" | "pruning", span: Span, seconds: number): void {
+  waste(kind: PerPlace, span: Span, seconds: number): void {
     this.#wasted[kind].set(span, (this.#wasted[kind].get(span) ?? 0) + seconds);
   }
 }

@@ -3,6 +3,9 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { lemmaEncodings } from "../encodings/lemma-encodings.ts";
 import { isLong } from "../long-checks.ts";
+import { withTuning } from "../override-tuning.ts";
+import { boundedVerdict, explicitVerdict } from "../soundness/search-verdicts.ts";
+import { problemOf } from "./problem-of.ts";
 
 /** Predicates of two records. Some read a field that may be missing, or use a record as a whole. */
 const atoms: readonly ((a: string, b: string) => string)[] = [
@@ -53,5 +56,61 @@ test("a random lemma has the same value and errors in both encodings", async () 
       expect(await (await lemmaEncodings(lemma)).differences(), lemma).toEqual([]);
     }),
     { numRuns: isLong ? 500 : 10, endOnFailure: true },
+  );
+}, 3_600_000);
+
+/** Predicates of two messages that treat the nodes alike. The last two may be undefined. */
+const symmetricAtoms: readonly ((a: string, b: string) => string)[] = [
+  (a) => `${a}.n = 1`,
+  (a) => `${a}.n < 3`,
+  (a) => `${a}.from = last`,
+  (a, b) => `${a}.from = ${b}.from`,
+  (a, b) => `${a}.n <= ${b}.n`,
+  (a, b) => `${a} = ${b}`,
+  (a) => `<<TRUE, FALSE>>[${a}.n]`,
+  (a, b) => `<<TRUE, TRUE, FALSE>>[${a}.n + ${b}.n]`,
+];
+
+const symmetricPart = fc
+  .tuple(fc.constantFrom(...symmetricAtoms), fc.boolean())
+  .map(([write, isSwapped]) => (isSwapped ? write("q", "m") : write("m", "q")));
+
+const symmetricLemma = fc
+  .tuple(
+    fc.constantFrom(
+      "\\A m, q \\in msgs",
+      "\\E m, q \\in msgs",
+      "\\A m \\in msgs : \\E q \\in msgs",
+      "\\E m \\in msgs : \\A q \\in msgs",
+    ),
+    symmetricPart,
+    fc.constantFrom("/\\", "\\/", "=>"),
+    symmetricPart,
+  )
+  .map(([binders, a, op, b]) => `${binders} : (${a}) ${op} (${b})`);
+
+test("under symmetry breaking, a random lemma has the verdict of the explicit search", async () => {
+  const nodes = fc.constantFrom("Values", "1..3");
+  await fc.assert(
+    fc.asyncProperty(symmetricLemma, nodes, fc.boolean(), async (lemma, set, mayBeFalse) => {
+      // only the last states count, so that all failures have the same depth
+      const spec = String.raw`---- MODULE Spec ----
+EXTENDS Integers, FiniteSets
+CONSTANT Values
+VARIABLES msgs, last, n
+Node == ${set}
+Init == msgs = {} /\ last \in Node /\ n = 0
+Next == n < 3 /\ n' = n + 1 /\ \E p \in Node : last' = p /\ msgs' = msgs \cup {[from |-> p, n |-> n + 1]}
+Inv == n < 3 \/ (${lemma}) ${mayBeFalse ? String.raw`\/ n = 3` : ""}
+====`;
+      const problem = problemOf(
+        spec,
+        "INIT Init NEXT Next INVARIANT Inv CHECK_DEADLOCK FALSE CONSTANT Values = {a, b, c}",
+      );
+      const tuning = { "quantifiers.minCellsByFields": 1 };
+      const verdicts = [await withTuning(tuning, () => boundedVerdict(problem)), await explicitVerdict(problem)];
+      expect(verdicts[0] === "holds", `${lemma}: ${verdicts}`).toBe(verdicts[1] === "holds");
+    }),
+    { numRuns: isLong ? 500 : 20, endOnFailure: true },
   );
 }, 3_600_000);

@@ -2,10 +2,10 @@ import type { Binding } from "../../../src/core/ir/ir.ts";
 import { TRUE, type Term } from "../../../src/solver/term/term-table.ts";
 import { compareValues } from "../../../src/core/value/compare.ts";
 import { inOrder } from "./choose.ts";
-import { type Context, derive, under } from "../context.ts";
+import { type Context, derive } from "../context.ts";
 import { bindVariable } from "../bindings.ts";
 import { elementsOf } from "../values/expand.ts";
-import { possibleCells } from "../values/possible-cells.ts";
+import { forEachPossibleCell } from "../values/possible-cells.ts";
 import type { Guarded, Sym } from "../values/sym.ts";
 
 /** The cells of the set of each binding. */
@@ -46,10 +46,9 @@ export function forEachCombination(
       for (const [k, b] of bindings.entries()) there = bindVariable(there, b.variable, elements[k], b.set.span);
       return visit(there, sofar);
     }
-    for (const cell of possibleCells(inside, domains[i])) {
-      const there = under(inside, cell.guard);
-      if (there !== null) descend(there, i - 1, cx.m.terms.and(sofar, cell.guard), [cell.value, ...elements]);
-    }
+    forEachPossibleCell(inside, domains[i], bindings[i].set.span, (cell, there) =>
+      descend(there, i - 1, cx.m.terms.and(sofar, cell.guard), [cell.value, ...elements]),
+    );
   };
   descend(cx, bindings.length - 1, TRUE, []);
 }

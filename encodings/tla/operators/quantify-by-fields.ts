@@ -8,6 +8,7 @@
 //
 // Precondition: the cells are constant records, and evaluating the body has no effect and makes no free choice. Then
 // the members of a class have the same value and the same failures. The failures are met in TLC's order, cell by cell.
+// A permutation changes that order, so under symmetry breaking the body must have no failure.
 import { groupBy } from "../../../src/base/group-by.ts";
 import { remember } from "../../../src/base/remember.ts";
 import { hasEffect } from "../../../src/core/ir/effects.ts";
@@ -29,14 +30,15 @@ import {
   isUnsupported,
   joinFailures,
   type Known,
-  under,
+  type Machine,
+  Unsupported,
 } from "../context.ts";
 import { type Binding, type Environment, lookup } from "../environment.ts";
 import { evaluateBool, truth } from "../evaluate.ts";
 import { used } from "../names.ts";
 import { emptyPath } from "../path.ts";
 import { reachesEnabled, reachesRecursion } from "../static.ts";
-import { possibleCells } from "../values/possible-cells.ts";
+import { forEachPossibleCell } from "../values/possible-cells.ts";
 import type { Guarded, Sym } from "../values/sym.ts";
 import { domainsOf } from "./combinations.ts";
 
@@ -53,8 +55,7 @@ export function quantifyByFields(cx: Context, e: Quantifier, sets: readonly Sym[
   const { machine } = cx;
   const { program } = machine;
   if (!sets.some(isLarge) || !sets.every(hasConstantCells) || cx.applied) return null;
-  // under an exchange or a fresh string, the order of the cells is open
-  const isOrdered = machine.exchanges.length === 0 && !sets.some((value) => hasOpenOrder(cx, [{ value }]));
+  const isOrdered = !needingOrder(machine).has(e) && !sets.some((value) => hasOpenOrder(cx, [{ value }]));
   if (!isOrdered || machine.freeChoices !== null || program.skipsUndefined === true || hasEffect(program, e))
     return null;
   if (e.bindings.some(({ variable }) => variable.tuple !== null) || reachesRecursion(program, e)) return null;
@@ -74,6 +75,9 @@ export function quantifyByFields(cx: Context, e: Quantifier, sets: readonly Sym[
   // The path may exclude what cannot be encoded. So may an earlier cell, at which only the plain encoding stops.
   return unlessUnsupported(() => shared(cx, e, sets, encode)) ?? unlessUnsupported(() => encode(cx));
 }
+
+/** The quantifiers whose bodies have had failures under symmetry breaking. The plain encoding raises their doubts. */
+const needingOrder = remember(() => new Set<Quantifier>(), new WeakMap<Machine, Set<Quantifier>>());
 
 function unlessUnsupported(encode: () => Term | null): Term | null {
   try {
@@ -153,13 +157,15 @@ function decidedBy(cx: Context, e: Quantifier, domains: readonly Classes[], last
   const { terms } = cx.m;
   const { variable, set } = e.bindings[last];
   const answers = new Map<Guarded<Sym>, { readonly decides: Term; readonly failures: readonly Failure[] }>();
-  for (const one of possibleCells(cx, domains[last].classes)) {
-    const present = under(cx, one.guard);
-    if (present === null) continue;
+  forEachPossibleCell(cx, domains[last].classes, set.span, (one, present) => {
     const inside = bindVariable(derive(present, { failures: [] }), variable, one.value, set.span);
     const decides = decidedBy(inside, e, domains, last - 1);
+    if (inside.failures.length > 0 && cx.machine.exchanges.length > 0) {
+      needingOrder(cx.machine).add(e);
+      throw new Unsupported("a permutation may change which error is met", e.span);
+    }
     answers.set(one, { decides, failures: joinFailures(terms, inside.failures) });
-  }
+  });
   if ([...answers.values()].some(({ failures }) => failures.length > 0)) {
     let settled: Term = FALSE;
     for (const { guard, of } of domains[last].cells) {

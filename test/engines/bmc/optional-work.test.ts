@@ -30,7 +30,12 @@ async function search(model: ReturnType<typeof modelOf>, length = 3) {
   return { summary: summaryOf(answer), work: worked(), terms: answer.stats.terms, conflicts: answer.stats.conflicts };
 }
 
-const noBudgets = { "bounded.expansions.choice": 0, "bounded.expansions.listing": 0, "bounded.expansions.pruning": 0 };
+const noBudgets = {
+  "bounded.expansions.choice": 0,
+  "bounded.expansions.listing": 0,
+  "bounded.expansions.pruning": 0,
+  "bounded.expansions.filtering": 0,
+};
 
 test.each([
   [String.raw`s \in SUBSET Seat /\ Apart(s) /\ n = 0`, String.raw`UNCHANGED <<s, n>>`],
