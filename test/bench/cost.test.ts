@@ -24,10 +24,10 @@ test("no rewrite changes a verdict, or the work severalfold", async () => {
 }, 3_600_000);
 
 const lamps = String.raw`---- MODULE Lamps ----
-EXTENDS Integers, TLC
+EXTENDS Integers, FiniteSets, TLC
 CONSTANT N
 VARIABLES on, last
-Other(i, j) == i # j /\ last[1] # i
+Other(i, j) == i # j /\ last[1] # i /\ Cardinality(on) + i < 5
 Init == on = {} /\ last = <<0>>
 Next == \E i \in 1..N : \E j \in 1..N : Other(i, j) /\ on' = on \union {i} /\ last' = [last EXCEPT ![1] = j]
 Inv == \A i, j \in on : i + j <= 2 * N

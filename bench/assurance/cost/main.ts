@@ -1,15 +1,28 @@
 // cost: rewrites specs without changing their meaning, and reports each rewrite that changes the verdict or the work.
-import { mkdirSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { parseArgs } from "node:util";
+import type { ModelRequest } from "../../../src/frontend/model/index.ts";
 import { drawFrom, fuzzCost, type Trial, trialText } from "./fuzz-cost.ts";
 import { modelsIn } from "./models-in.ts";
+import { publicModels } from "./public-models.ts";
 
-/** `cost [--seed N] [--rewrites 500] [FOLDER...]`. Returns 1 if two verdicts disagree. */
+/** `cost [--seed N] [--rewrites 500] [--checkouts DIR] [FOLDER...]`. Returns 1 if two verdicts disagree, and 64
+ *  if there is no model. */
 export async function main(args: readonly string[], root: string): Promise<number> {
-  const options = { seed: { type: "string", default: "1" }, rewrites: { type: "string", default: "500" } } as const;
+  const options = {
+    seed: { type: "string", default: "1" },
+    rewrites: { type: "string", default: "500" },
+    checkouts: { type: "string" },
+  } as const;
   const { values, positionals } = parseArgs({ args: [...args], options, allowPositionals: true });
-  const models = (positionals.length === 0 ? [join(root, "specs")] : positionals).flatMap(modelsIn);
+  const { checkouts } = values;
+  const folders = positionals.length === 0 && checkouts === undefined ? [join(root, "specs")] : positionals;
+  const models = [...folders.flatMap(modelsIn), ...(checkouts === undefined ? [] : modelsCheckedOut(root, checkouts))];
+  if (models.length === 0) {
+    console.error("there is no model to rewrite");
+    return 64;
+  }
   const seen = new Set<string>();
   let [count, cliffs, disagreements] = [0, 0, 0];
   let blindest: Trial | undefined;
@@ -35,4 +48,11 @@ export async function main(args: readonly string[], root: string): Promise<numbe
       `most work without a look at the budget: ${blindest.after.blindWork.toFixed(2)} s, in ${trialText(blindest)}`,
     );
   return disagreements > 0 ? 1 : 0;
+}
+
+function modelsCheckedOut(root: string, checkouts: string): readonly ModelRequest[] {
+  const listed = publicModels(root, checkouts);
+  const present = listed.filter(({ spec }) => existsSync(spec));
+  console.log(`${present.length} of ${listed.length} public models are in ${checkouts}`);
+  return present;
 }

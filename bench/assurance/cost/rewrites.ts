@@ -1,7 +1,7 @@
 // Rewrites of a spec that keep its meaning. Most change one definition in the IR, and print it back into the module's text.
 import type { Expr, LocalId, Program } from "../../../src/core/ir/ir.ts";
 import { asLet } from "../../../src/core/ir/as-let.ts";
-import { bind, call, conditional, junction, literal, local } from "../../../src/core/ir/build.ts";
+import { bind, call, conditional, junction, literal, local, tupled } from "../../../src/core/ir/build.ts";
 import { freeLocals } from "../../../src/core/ir/free-locals.ts";
 import { mapParts } from "../../../src/core/ir/map-parts.ts";
 import { mentionsPrime } from "../../../src/core/ir/mentions-prime.ts";
@@ -107,6 +107,46 @@ const inDefinitions: Readonly<Record<string, Variants>> = {
   },
 };
 
+/** Replaces an expression by a call of `talusOther`, if this returns its argument. */
+interface OtherForm {
+  readonly argumentOf: (e: Expr) => Expr | null;
+  /** The text that defines `talusOther`. */
+  readonly definition: string;
+}
+
+const summandsOf = (e: Expr): readonly Expr[] =>
+  e.kind === "builtin" && e.operator === "+" ? partsOf(e).flatMap(summandsOf) : [e];
+const summands = (e: Expr): Expr | null => (summandsOf(e).length > 1 ? tupled(summandsOf(e)) : null);
+const counted = (e: Expr): Expr | null => (e.kind === "builtin" && e.operator === "Cardinality" ? partsOf(e)[0] : null);
+
+const byFold = (set: string, term: string): string => String.raw`TalusLibrary == INSTANCE Apalache
+talusOther(talusX) == TalusLibrary!ApaFoldSet(LAMBDA talusSum, talusE : talusSum + ${term}, 0, ${set})`;
+
+const byRecursion = (set: string, term: string): string => String.raw`RECURSIVE talusOver(_, _)
+talusOver(talusX, talusS) ==
+  IF talusS = {} THEN 0 ELSE LET talusE == CHOOSE talusC \in talusS : TRUE IN ${term} + talusOver(talusX, talusS \ {talusE})
+talusOther(talusX) == talusOver(talusX, ${set})`;
+
+const otherSums: Readonly<Record<string, OtherForm>> = {
+  "add by a fold": { argumentOf: summands, definition: byFold("DOMAIN talusX", "talusX[talusE]") },
+  "add by a recursion": { argumentOf: summands, definition: byRecursion("DOMAIN talusX", "talusX[talusE]") },
+  "count by a fold": { argumentOf: counted, definition: byFold("talusX", "1") },
+  "count by a recursion": { argumentOf: counted, definition: byRecursion("talusX", "1") },
+};
+
+const otherOf = (program: Program): { readonly id: LocalId; readonly name: string } => ({
+  id: localLimit(program, []) as LocalId,
+  name: "talusOther",
+});
+
+function inOtherForm(model: Model, { argumentOf, definition }: OtherForm, draw: Draw): Rewritten | null {
+  const variants: Variants = (e, program) => {
+    const argument = argumentOf(e);
+    return argument === null ? [] : [{ kind: "apply-local", ...otherOf(program), arguments: [argument], span: e.span }];
+  };
+  return inSomeDefinition(model, variants, draw, definition);
+}
+
 function partsOf(e: Expr): readonly Expr[] {
   const parts: Expr[] = [];
   mapParts(e, (part) => {
@@ -116,8 +156,8 @@ function partsOf(e: Expr): readonly Expr[] {
   return parts;
 }
 
-/** Applies one of the variants, in a random definition that the checks reach. */
-function inSomeDefinition(model: Model, variants: Variants, draw: Draw): Rewritten | null {
+/** Applies one of the variants, in a random definition that the checks reach. `other` defines `talusOther` before it. */
+function inSomeDefinition(model: Model, variants: Variants, draw: Draw, other?: string): Rewritten | null {
   const { problem } = pose(model);
   if (problem === null || model.lowered === null) return null;
   const { program } = model.lowered;
@@ -135,12 +175,16 @@ function inSomeDefinition(model: Model, variants: Variants, draw: Draw): Rewritt
   if (sites.length === 0) return null;
   const { definition, e, variant } = sites[draw(sites.length)];
   const replaced = (part: Expr): Expr => (part === e ? variant : mapParts(part, replaced));
-  const locals = new Map(definition.parameters.map(({ id, name }) => [id, name]));
+  const locals = new Map(
+    [...definition.parameters, ...(other === undefined ? [] : [otherOf(program)])].map(({ id, name }) => [id, name]),
+  );
   const printed = printExpression(program, replaced(definition.body), { locals, prefix: "  " });
   if (printed.kind !== "printed") return null;
   const { file, start, end } = definition.body.span;
   const text = model.sources.get(file) ?? "";
-  return { files: { [file]: `${text.slice(0, start)}\n${printed.text}\n${text.slice(end)}` }, place: definition.name };
+  const line = text.lastIndexOf("\n", definition.span.start) + 1;
+  const head = `${text.slice(0, line)}${other === undefined ? "" : `${other}\n`}${text.slice(line, start)}`;
+  return { files: { [file]: `${head}\n${printed.text}\n${text.slice(end)}` }, place: definition.name };
 }
 
 /** Moves the root module's text into a new one, which it instantiates. */
@@ -183,6 +227,12 @@ export const rewrites: Readonly<Record<string, (model: Model, draw: Draw) => Rew
     Object.entries(inDefinitions).map(([name, variants]) => [
       name,
       (model: Model, draw: Draw) => inSomeDefinition(model, variants, draw),
+    ]),
+  ),
+  ...Object.fromEntries(
+    Object.entries(otherSums).map(([name, form]) => [
+      name,
+      (model: Model, draw: Draw) => inOtherForm(model, form, draw),
     ]),
   ),
   "put behind an INSTANCE": behindInstance,
