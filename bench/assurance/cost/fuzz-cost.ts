@@ -87,22 +87,38 @@ async function failsToEvaluate(model: Model): Promise<boolean> {
   return verdict.kind === "evaluation-error" || verdict.kind === "assert";
 }
 
-/** Yields one list of trials for each rewrite of a random model, forever. A model counts for a command that decides it
- *  within `limits.original`. */
-export async function* fuzzCost(requests: readonly ModelRequest[], draw: Draw): AsyncGenerator<readonly Trial[]> {
-  const names = Object.keys(rewrites);
+/** Returns a rewritten model; null if the rewrite does not apply, or gives another model. */
+function rewrittenModel(original: Model, rewrite: string, draw: Draw): readonly [Rewritten, Model] | null {
+  const rewritten = rewrites[rewrite](original, draw);
+  if (rewritten === null) return null;
+  const model = readModel(original.request, memoryHost(rewritten.files, diskHost()));
+  return hasErrors(pose(model).diagnostics) || lostOverrides(model) > lostOverrides(original)
+    ? null
+    : [rewritten, model];
+}
+
+/** A rewrite is no longer tried on a model after so many draws in a row that did not apply. */
+const maxMisses = 3;
+
+/** Yields one list of trials for each rewrite of a random model, as long as one of `names` applies. A model counts for a
+ *  command that decides it within `limits.original`. */
+export async function* fuzzCost(
+  requests: readonly ModelRequest[],
+  draw: Draw,
+  names: readonly string[] = Object.keys(rewrites),
+): AsyncGenerator<readonly Trial[]> {
   const originals = new Map<ModelRequest, readonly (readonly [string, Measured])[]>();
-  for (let open = [...requests]; open.length > 0; ) {
-    const request = open[draw(open.length)];
+  let open = requests.flatMap((request) => names.map((rewrite) => ({ request, rewrite, misses: 0 })));
+  for (; open.length > 0; open = open.filter((o) => o.misses < maxMisses && originals.get(o.request)?.length !== 0)) {
+    const drawn = open[draw(open.length)];
+    const { request, rewrite } = drawn;
     const original = readModel(request, diskHost());
+    const changed = rewrittenModel(original, rewrite, draw);
+    drawn.misses = changed === null ? drawn.misses + 1 : 0;
+    if (changed === null) continue;
+    const [rewritten, model] = changed;
     const known = originals.get(request) ?? (await decidedRuns(original));
     originals.set(request, known);
-    if (known.length === 0) open = open.filter((one) => one !== request);
-    const rewrite = names[draw(names.length)];
-    const rewritten = known.length === 0 ? null : rewrites[rewrite](original, draw);
-    const model = rewritten && readModel(request, memoryHost(rewritten.files, diskHost()));
-    if (rewritten === null || model === null || hasErrors(pose(model).diagnostics)) continue;
-    if (lostOverrides(model) > lostOverrides(original)) continue;
     const trials: Trial[] = [];
     for (const [command, before] of known) {
       const after = await measured(command, model, limits.rewritten);

@@ -6,27 +6,30 @@ import type { ModelRequest } from "../../../src/frontend/model/index.ts";
 import { drawFrom, fuzzCost, type Trial, trialText } from "./fuzz-cost.ts";
 import { modelsIn } from "./models-in.ts";
 import { publicModels } from "./public-models.ts";
+import { rewrites } from "./rewrites.ts";
 
-/** `cost [--seed N] [--rewrites 500] [--checkouts DIR] [FOLDER...]`. Returns 1 if two verdicts disagree, and 64
- *  if there is no model. */
+/** `cost [--seed N] [--rewrites 500] [--only REGEX] [--checkouts DIR] [FOLDER...]`. Returns 1 if two verdicts disagree, and 64
+ *  if there is nothing to try. */
 export async function main(args: readonly string[], root: string): Promise<number> {
   const options = {
     seed: { type: "string", default: "1" },
     rewrites: { type: "string", default: "500" },
+    only: { type: "string", default: "" },
     checkouts: { type: "string" },
   } as const;
   const { values, positionals } = parseArgs({ args: [...args], options, allowPositionals: true });
   const { checkouts } = values;
   const folders = positionals.length === 0 && checkouts === undefined ? [join(root, "specs")] : positionals;
   const models = [...folders.flatMap(modelsIn), ...(checkouts === undefined ? [] : modelsCheckedOut(root, checkouts))];
-  if (models.length === 0) {
-    console.error("there is no model to rewrite");
+  const names = Object.keys(rewrites).filter((name) => new RegExp(values.only).test(name));
+  if (models.length === 0 || names.length === 0) {
+    console.error(models.length === 0 ? "there is no model to rewrite" : `no rewrite matches ${values.only}`);
     return 64;
   }
   const seen = new Set<string>();
   let [count, cliffs, disagreements] = [0, 0, 0];
   let blindest: Trial | undefined;
-  for await (const trials of fuzzCost(models, drawFrom(Number(values.seed)))) {
+  for await (const trials of fuzzCost(models, drawFrom(Number(values.seed)), names)) {
     count++;
     if (trials.some(({ isCliff }) => isCliff)) cliffs++;
     for (const trial of trials) {
