@@ -1,7 +1,7 @@
 // The symbolic evaluation of an application of a defined operator, with memoization.
 import type { Span } from "../../src/base/span.ts";
 import type { Argument, Definition, Expr } from "../../src/core/ir/ir.ts";
-import { foldInstead } from "./apply-fold.ts";
+import { foldInstead, sumInstead } from "./apply-fold.ts";
 import {
   type Computed,
   type Context,
@@ -34,7 +34,8 @@ export function applyDefinition(cx: Context, e: Extract<Expr, { kind: "apply" }>
   if (computed !== null) return used(cx, computed);
   const env = bindArguments(null, definition.parameters, e.arguments, cx.env, cx);
   const inside = enter(cx, definition, env, e.span);
-  return inside === null ? cx.m.noValue : (foldInstead(inside, definition, e) ?? evaluate(inside, definition.body));
+  if (inside === null) return cx.m.noValue;
+  return foldInstead(inside, definition, e) ?? sumInstead(inside, definition, e) ?? evaluate(inside, definition.body);
 }
 
 /** Whether the definition meets the precondition of NOTE(shared). Level 0 is constant, and level 1 reads the state. */
@@ -144,7 +145,12 @@ function shared(cx: Context, definition: Definition, values: readonly Sym[], spa
     caller: null,
     unfoldings,
   });
-  const computed = compute(inside, definition.body, span);
+  const computed = compute(
+    inside,
+    definition.body,
+    span,
+    (own, body) => sumInstead(own, definition, null) ?? evaluate(own, body),
+  );
   if (hasNoArguments || computed.failures.every((f) => f.kind !== "endless")) memo.set(key, [...entries, computed]);
   else if (cx.unfoldings >= fewUnfoldings) {
     machine.unshared.add(definition);

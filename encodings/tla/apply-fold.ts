@@ -3,13 +3,20 @@ import { local } from "../../src/core/ir/build.ts";
 import { foldRecursionOf } from "../../src/core/ir/fold-recursion.ts";
 import type { Definition, Expr, Program } from "../../src/core/ir/ir.ts";
 import { mentionsPrime } from "../../src/core/ir/mentions-prime.ts";
-import { type Context, type Failure, derive, isUnsupported } from "./context.ts";
+import { sumRecursionOf } from "../../src/core/ir/sum-recursion.ts";
+import { type Context, type Failure, derive, isUnsupported, under } from "./context.ts";
+import { bind } from "./environment.ts";
 import { evaluate } from "./evaluate.ts";
 import { callOperator } from "./names.ts";
+import { inOrder } from "./operators/choose.ts";
 import { foldSet } from "./operators/fold-set.ts";
+import { arithmetic } from "./operators/integers.ts";
+import { isSum } from "./operators/is-sum.ts";
 import { foldSequence } from "./operators/sequences.ts";
 import { leadsTo } from "./see-through.ts";
 import { reachesEnabled } from "./static.ts";
+import { elementsOf } from "./values/expand.ts";
+import { merge } from "./values/merge.ts";
 import type { Sym } from "./values/sym.ts";
 
 /** Returns the value of a `FoldRecursion` that `call` has entered with the context `cx`. Null: evaluate it as written.
@@ -25,17 +32,44 @@ export function foldInstead(cx: Context, definition: Definition, call: Expr): Sy
   if (leadsTo(cx, fold.step.body, changesState)) return null;
   const [, base, collection] = definition.parameters.map(local);
   const elements = evaluate(cx, collection);
-  const failures: Failure[] = [];
-  const trial = derive(cx, { failures, applied: false });
   const step = (inside: Context, x: Sym, accumulator: Sym): Sym =>
     callOperator(derive(inside, { env: cx.env }), fold.step, [accumulator, x]);
+  return unlessFailing(cx, (trial) => {
+    const start = evaluate(trial, base);
+    return fold.over === "set"
+      ? foldSet(trial, start, elements, call.span, step, isSum(cx, fold.step, 0))
+      : foldSequence(trial, elements, start, call.span, step);
+  });
+}
+
+/** The same for a `SumRecursion`, under the same conditions. A sum does not depend on the order of its terms, so it needs no
+ *  CHOOSE, and raises no doubt about a symmetry. `call` is null for a shared value. */
+export function sumInstead(cx: Context, definition: Definition, call: Expr | null): Sym | null {
+  const sum = sumRecursionOf(definition);
+  if (sum === null || sum.call === call || cx.machine.limits.unfoldings !== Infinity) return null;
+  if (leadsTo(cx, sum.term, changesState)) return null;
+  const { span } = sum.call;
+  return unlessFailing(cx, (trial) => {
+    const cells = inOrder(trial, elementsOf(trial, evaluate(trial, sum.set), span), span);
+    let total = evaluate(trial, sum.base);
+    // from the last element, as the recursion adds them
+    for (const { guard, value } of cells.toReversed()) {
+      const present = under(trial, guard);
+      if (present === null) continue;
+      const term = evaluate(derive(present, { env: bind(cx.env, sum.element, { kind: "value", value }) }), sum.term);
+      total = merge(cx.m, guard, arithmetic(present, "+", term, total, span), total);
+    }
+    return total;
+  });
+}
+
+/** Returns null if the evaluation may fail, or is unsupported. */
+function unlessFailing(cx: Context, evaluateIn: (trial: Context) => Sym): Sym | null {
+  const { machine } = cx;
+  const failures: Failure[] = [];
   const { isTooDeep } = machine;
   try {
-    const start = evaluate(trial, base);
-    const value =
-      fold.over === "set"
-        ? foldSet(trial, start, elements, call.span, step)
-        : foldSequence(trial, elements, start, call.span, step);
+    const value = evaluateIn(derive(cx, { failures, applied: false }));
     if (failures.length > 0 && machine.feasible([cx.m.terms.any(failures.map(({ guard }) => guard))], true))
       return null;
     for (const failure of failures) cx.failures.push(failure);

@@ -115,12 +115,12 @@ function conditionOf(cx: Context): Term {
 
 /** Evaluates `e` for a memo. Its failures are returned with the value instead of being recorded; `used` records
  *  them. */
-export function compute(cx: Context, e: Expr, span: Span): Computed {
+export function compute(cx: Context, e: Expr, span: Span, evaluateBy = evaluate): Computed {
   const { applied, unfoldings } = cx;
   if (!mayDescend(cx, span)) return { value: cx.m.noValue, failures: [], anywhere: true, applied, unfoldings };
   const failures: Failure[] = [];
   const { unmade } = cx.m;
-  const value = evaluate(derive(cx, { failures }), e);
+  const value = evaluateBy(derive(cx, { failures }), e);
   const anywhere = cx.m.unmade === unmade;
   return { value, failures: joinFailures(cx.m.terms, failures), anywhere, applied, unfoldings };
 }

@@ -15,11 +15,13 @@ const length = 4;
 const config = "INIT Init\nNEXT Next\nINVARIANT Inv\nCONSTANTS N = {a, b, c}\n None = None\n Named = b\n";
 
 const specOf = (next: string, invariant: string, init = "at = None"): string => `---- MODULE Spec ----
-EXTENDS Integers, FiniteSets, Sequences
+EXTENDS Integers, FiniteSets, Sequences, Apalache
 CONSTANTS N, None, Named
 VARIABLES at, seen, f
 vars == <<at, seen, f>>
 Least(S) == CHOOSE n \\in S : TRUE
+RECURSIVE Sum(_, _)
+Sum(g, S) == IF S = {} THEN 0 ELSE LET k == CHOOSE k \\in S : TRUE IN g[k] + Sum(g, S \\ {k})
 Init == ${init} /\\ seen = {} /\\ f = [n \\in N |-> 0]
 Next == ${next}
 Inv == ${invariant}
@@ -144,6 +146,9 @@ const guard = fc.oneof(
     "n = Least(seen \\union {m})",
     "n = CHOOSE k \\in N : \\A l \\in N : f[l] <= f[k]",
     "Cardinality(seen) < 2",
+    "ApaFoldSet(LAMBDA s, k : IF k = n THEN s ELSE s + f[k], 0, seen) < 2",
+    "Sum(f, seen \\ {m}) < 2",
+    "ApaFoldSet(LAMBDA s, k : s + s + f[k], 0, N) # 1",
   ),
 );
 const update = fc.tuple(

@@ -8,17 +8,18 @@ import { merge } from "../values/merge.ts";
 import type { Sym } from "../values/sym.ts";
 
 /** Folds `step` over the elements of a symbolic set in ascending order, starting from `base`. Each possible element
- *  (cell) changes the accumulator only where its guard holds. */
+ *  (cell) changes the accumulator only where its guard holds. `commutes`: the order of the elements has no effect. */
 export function foldSet(
   cx: Context,
   base: Sym,
   set: Sym,
   span: Span,
   step: (cx: Context, x: Sym, accumulator: Sym) => Sym,
+  commutes = false,
 ): Sym {
   const cells = elementsOf(cx, set, span);
   // the result may depend on the order, so the elements must not be subject to symmetry breaking
-  refuseOrder(cx, cells, reordersOperand);
+  if (!commutes) refuseOrder(cx, cells, reordersOperand);
   let accumulator = base;
   for (const cell of inOrder(cx, cells, span)) {
     const inside = cell.guard === FALSE ? null : under(cx, cell.guard);
