@@ -36,7 +36,9 @@ const points = {
 
 export type InterruptionPoint = keyof typeof points;
 
-const names: readonly string[] = Object.keys(points);
+const isPoint = (name: string): name is InterruptionPoint => name in points;
+
+export const interruptionPoints: readonly InterruptionPoint[] = Object.keys(points).filter(isPoint);
 
 let draws = 0;
 resetBetweenCalls(() => {
@@ -55,7 +57,7 @@ function fractionOf(seed: number, stream: number, index: number): number {
 
 /** Returns the chance that a point fires under a seed; 0 if that seed turns it off. */
 export function rateOf(point: InterruptionPoint, seed: number): number {
-  const [[share, min, max], stream] = [points[point], names.indexOf(point) + 1];
+  const [[share, min, max], stream] = [points[point], interruptionPoints.indexOf(point) + 1];
   return seed !== 0 && fractionOf(seed, stream, 0) < share ? min * (max / min) ** fractionOf(seed, stream, 1) : 0;
 }
 

@@ -1,7 +1,10 @@
+// Swarm testing (Groce et al., ISSTA 2012): each case leaves out many kinds of interruption, since one kind often ends
+// the mechanism in which another would find a fault.
 import fc from "fast-check";
 import type { Options } from "../../../src/commands/task/options.ts";
+import { type InterruptionPoint, interruptionPoints, rateOf } from "../../../src/runtime/interruptions.ts";
 import type { Overrides } from "../../override-tuning.ts";
-import { generatedModels, isSuitable, type Subject } from "./models.ts";
+import { generatedModels, kindOf, type Subject } from "./models.ts";
 
 export type Command = "explore" | "check" | "prove" | "induct";
 
@@ -38,7 +41,7 @@ const scaledDown: Readonly<Record<string, readonly number[]>> = {
   "compiled.loan.delay": [0, 0.002],
   "compiled.minTurn.first": [0.003],
   "compiled.minTurn.later": [0.001],
-  "compiled.maxLabels": [4, 8, 16, 64],
+  "compiled.maxLabels": [2, 3, 4, 6, 8, 16, 64],
   "compiled.walks.maxSteps": [1, 3, 200],
   "compiled.batchStates": [4, 64],
   "compiled.rounds.shardSlots": [16, 64],
@@ -63,11 +66,22 @@ const tuning: fc.Arbitrary<Overrides> = fc
     ...Object.fromEntries(entries.filter((entry) => entry !== null)),
   }));
 
-const seeds = fc.integer({ min: 1, max: 2 ** 31 - 1 });
+const seeds = fc.integer({ min: 1, max: 2 ** 30 });
+
+/** Returns the next seed that turns on only allowed points. */
+function seedWithin(allowed: readonly InterruptionPoint[], from: number): number {
+  let seed = from;
+  while (interruptionPoints.some((point) => !allowed.includes(point) && rateOf(point, seed) > 0)) seed++;
+  return seed;
+}
+
 const cuts = fc.record({
   by: fc.constantFrom("work", "depth"),
   share: fc.integer({ min: 0, max: 100 }).map((n) => (n / 100) ** 2),
 });
+
+/** A checkpoint after each level, or after a few, so that one of them precedes whatever changes in the search. */
+const stairs: readonly Call["cut"][] = Array.from({ length: 7 }, (_, i) => ({ by: "depth", share: (i + 1) / 8 }));
 
 /** Returns the case with this number. Those with an odd number have temporal properties. */
 export function drawCase(number: number, { commands, workers, size, corpus }: Scope): Case {
@@ -79,15 +93,20 @@ export function drawCase(number: number, { commands, workers, size, corpus }: Sc
   const candidates =
     corpus.length > 0 && oneOf(true, false, false) ? Array.from({ length: 20 }, () => oneOf(...corpus)) : [];
   const subject =
-    candidates.find((one) => isSuitable(one, isTemporal)) ??
+    candidates.find((one) => kindOf(one) === (isTemporal ? "temporal" : "safety")) ??
     draw(generatedModels(isTemporal, oneOf(1, size / 4, size)));
   const command = oneOf(...commands);
   const hasCheckpoints = command === "explore" && !isTemporal && oneOf(true, true, false);
-  const earlier = hasCheckpoints ? Array.from({ length: oneOf(0, 1, 1, 2, 3) }, () => draw(cuts)) : [];
+  const random = Array.from({ length: oneOf(0, 1, 1, 2, 3) }, () => draw(cuts)).sort((a, b) => a.share - b.share);
+  const earlier = hasCheckpoints ? oneOf(random, random, stairs) : [];
+  const quarters = oneOf(1, 1, 2, 3, 4);
+  const allowed = interruptionPoints.filter(() => oneOf(0, 1, 2, 3) < quarters);
+  // starting a thread costs more than most cases
+  const threads = oneOf(workers, workers.slice(0, 1));
   const last = oneOf(true, ...Array<boolean>(7).fill(false)) ? draw(cuts) : null;
-  const calls = [...earlier.sort((a, b) => a.share - b.share), last].map((cut) => ({
-    seed: draw(seeds),
-    workers: oneOf(...workers),
+  const calls = [...earlier, last].map((cut) => ({
+    seed: seedWithin(allowed, draw(seeds)),
+    workers: oneOf(...threads),
     cut,
   }));
   const ofExplore: Options = {

@@ -2,6 +2,7 @@
 import { existsSync, readdirSync } from "node:fs";
 import { dirname, join } from "node:path";
 import fc from "fast-check";
+import { remember } from "../../../src/base/remember.ts";
 import { diskHost } from "../../../src/frontend/model/disk-host.ts";
 import { type Model, pose } from "../../../src/frontend/model/index.ts";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
@@ -87,10 +88,12 @@ export function modelsBelow(folders: readonly string[]): readonly Subject[] {
   });
 }
 
-/** Whether the model is of this kind, and its answer depends on nothing but its states. It must not use the outside world. */
-export function isSuitable({ read }: Subject, isTemporal: boolean): boolean {
+/** Returns the kind of a model's properties; null unless its answer depends on nothing but its states. It must not use the
+ *  outside world. */
+export const kindOf = remember(({ read }: Subject): "temporal" | "safety" | null => {
   const model = read();
-  if (model.modules.some(({ name }) => ["IOUtils", "CSV", "Json"].includes(name))) return false;
+  if (model.modules.some(({ name }) => ["IOUtils", "CSV", "Json"].includes(name))) return null;
   const { problem } = pose(model, { checks: ["POSTCONDITION", "_POSSIBLE"] });
-  return problem?.next != null && hiddenInput(problem) === null && problem.liveness.length > 0 === isTemporal;
-}
+  if (problem?.next == null || hiddenInput(problem) !== null) return null;
+  return problem.liveness.length > 0 ? "temporal" : "safety";
+});

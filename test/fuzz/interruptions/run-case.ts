@@ -1,4 +1,5 @@
 // The oracle. A call under NOTE(interruptions) gives the answer of an undisturbed reference, or an honest `unknown`.
+import { readdirSync } from "node:fs";
 import { expect } from "vitest";
 import { type Checked, headline } from "../../../src/commands/answer/index.ts";
 import { check, explore, induct, prove } from "../../../src/commands/api/library.ts";
@@ -34,11 +35,18 @@ const invariantsOf = ({ config }: Model): readonly string[] =>
   config === null || config.invariants.length === 0 ? ["TRUE"] : config.invariants.map(({ text }) => text);
 
 const isSuccess = ({ verdict }: Checked): boolean => verdict.kind === "holds" || verdict.kind === "proved";
+const isComplete = ({ verdict }: Checked): boolean =>
+  verdict.kind === "proved" || (verdict.kind === "holds" && verdict.complete);
 const isOpen = ({ verdict }: Checked): boolean => verdict.kind === "unknown" || verdict.kind === "error";
+
+/** The models, with their commands, whose reference has had no answer. */
+const tooLarge = new Set<string>();
 
 /** Runs the calls of a case, and fails if one of them contradicts the reference. */
 export async function runCase(one: Case): Promise<string> {
   const { subject, command, options, tuning, hasCheckpoints, calls } = one;
+  const key = `${command === "induct"} ${subject.description}`;
+  if (tooLarge.has(key)) return "skipped (too large)";
   const plain = { workers: 1, compile: "never", signal: after(maxWork) } as const;
   const reference = await (command === "induct" ? commands.induct : explore)(subject.read(), plain);
   expect(
@@ -48,13 +56,17 @@ export async function runCase(one: Case): Promise<string> {
   // other engines go on where the explicit search cannot enumerate a set
   if (reference.verdict.kind === "evaluation-error" && isAboutInfinity(reference.verdict.diagnostic))
     return "skipped (infinite)";
+  if (reference.verdict.kind === "unknown") tooLarge.add(key);
   if (isOpen(reference))
     return `skipped (${reference.verdict.kind === "error" ? reference.verdict.diagnostics[0].message : "too large"})`;
   const checkpointFolder = hasCheckpoints ? scratchFolder() : undefined;
   let answer = reference;
+  let lastDepth: Options["depth"];
   for (const [i, call] of calls.entries()) {
     const { seed, workers } = call;
     const own = { ...options, ...limitsOf(one, call, reference), workers, checkpointFolder };
+    if (own.depth !== undefined && own.depth === lastDepth && i < calls.length - 1) continue;
+    lastDepth = own.depth;
     const context = `${subject.description}\ncall ${i + 1} of ${JSON.stringify({ ...one, subject: undefined })}`;
     answer = await withTuning({ ...tuning, "interruptions.seed": seed }, () =>
       commands[command](subject.read(), own),
@@ -66,6 +78,11 @@ export async function runCase(one: Case): Promise<string> {
       fault,
       `${context}\nanswer: ${headline(answer.verdict)}\nreference: ${headline(reference.verdict)}\n`,
     ).toBeNull();
+    const losesFiles = calls.some((each) => rateOf("file", each.seed) + rateOf("deletion", each.seed) > 0);
+    if (checkpointFolder !== undefined && isComplete(answer) && !losesFiles)
+      expect(readdirSync(checkpointFolder), context).toEqual([]);
+    // a search that has ended leaves nothing to resume
+    if (hasCheckpoints && i > 0 && answer.details.search?.checkpoint === undefined && !isOpen(answer)) break;
   }
   return isOpen(answer) ? "unknown" : "decided";
 }
@@ -94,16 +111,15 @@ function faultIn(answer: Checked, reference: Checked, one: Case, call: Call): st
   // the other engines see the states that a VIEW hides
   if (one.command !== "explore" && pose(one.subject.read(), {}).problem?.view != null) return null;
   if (!isOpen(answer) && !isSuccess(answer)) return faultInError(answer, reference, one, call);
-  const isComplete = verdict.kind === "proved" || (verdict.kind === "holds" && verdict.complete);
   if (!isSuccess(reference)) {
     // `prove` leaves the POSTCONDITION aside
     if (reference.verdict.kind === "assumption" && one.command !== "explore") return null;
-    const depth = isComplete ? Infinity : "depth" in verdict ? verdict.depth : -1;
-    return depth >= stepsToError(reference) && (isComplete || stepsToError(reference) < Infinity)
+    const depth = isComplete(answer) ? Infinity : "depth" in verdict ? verdict.depth : -1;
+    return depth >= stepsToError(reference) && (isComplete(answer) || stepsToError(reference) < Infinity)
       ? "an error is missed"
       : null;
   }
-  return isComplete && one.command === "explore" ? faultInCounts(answer, reference, one) : null;
+  return isComplete(answer) && one.command === "explore" ? faultInCounts(answer, reference, one) : null;
 }
 
 /** The least depth of a claim that contradicts the reference's error; Infinity if only a complete one does. */
