@@ -91,7 +91,7 @@ export function drawCase(number: number, { commands, workers, size, corpus }: Sc
   const oneOf = <T>(...values: readonly T[]): T => draw(fc.constantFrom(...values));
   const isTemporal = number % 2 === 1;
   const candidates =
-    corpus.length > 0 && oneOf(true, false, false) ? Array.from({ length: 20 }, () => oneOf(...corpus)) : [];
+    corpus.length > 0 && oneOf(0, 1, 2, 3, 4) === 0 ? Array.from({ length: 20 }, () => oneOf(...corpus)) : [];
   const subject =
     candidates.find((one) => kindOf(one) === (isTemporal ? "temporal" : "safety")) ??
     draw(generatedModels(isTemporal, oneOf(1, size / 4, size)));
@@ -99,8 +99,9 @@ export function drawCase(number: number, { commands, workers, size, corpus }: Sc
   const hasCheckpoints = command === "explore" && !isTemporal && oneOf(true, true, false);
   const random = Array.from({ length: oneOf(0, 1, 1, 2, 3) }, () => draw(cuts)).sort((a, b) => a.share - b.share);
   const earlier = hasCheckpoints ? oneOf(random, random, stairs) : [];
-  const quarters = oneOf(1, 1, 2, 3, 4);
-  const allowed = interruptionPoints.filter(() => oneOf(0, 1, 2, 3) < quarters);
+  const quarters = oneOf(1, 2, 3, 4);
+  // most other points are reached only in a pause
+  const allowed = interruptionPoints.filter((point) => point === "pause" || oneOf(0, 1, 2, 3) < quarters);
   // starting a thread costs more than most cases
   const threads = oneOf(workers, workers.slice(0, 1));
   const last = oneOf(true, ...Array<boolean>(7).fill(false)) ? draw(cuts) : null;

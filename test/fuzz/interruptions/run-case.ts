@@ -19,8 +19,8 @@ const fatalPoints: readonly InterruptionPoint[] = ["budget", "memory", "thread",
 const bugCodes = ["W630", "W712", "W717"];
 
 /** The work of a reference, beyond which the case is skipped, and the time limit of the commands that may not end. */
-const maxWork = 1;
-const timeoutSeconds = 4;
+const maxWork = 0.4;
+const timeoutSeconds = 2;
 
 const after = (workSeconds: number): AbortSignal => new Budget().child({ workSeconds }).signal;
 
