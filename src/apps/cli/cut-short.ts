@@ -37,8 +37,10 @@ export interface KnownSoFar {
 
 /** Returns the outcome of a run that was cut short, with its profile so far. */
 export function outcomeOfCutShort(reason: CutReason, known: KnownSoFar, order: RunOrder): Outcome {
-  if (known.draft !== undefined)
-    return outcomeOfPartial(reason, withoutEarlySuccess(reason, known.draft, order), order, known);
+  if (known.draft !== undefined) {
+    const partial = outcomeOfPartial(reason, withoutEarlySuccess(reason, known.draft, order), order, known);
+    return "profile" in partial.json ? partial : withProfile(partial, known.profile);
+  }
   const phase = known.isCompiling === true ? "Quint's compiler had not finished" : "";
   const cause = cutCauses[reason];
   const { command, settings } = order;
@@ -60,10 +62,13 @@ export function outcomeOfCutShort(reason: CutReason, known: KnownSoFar, order: R
   const seconds = outcome.json.stats.wallSeconds;
   const summary = states === null ? `${seconds} s` : `${seconds} s, ${stateCounts(states)}`;
   if (phase !== "") return { ...withSections(outcome, [], [essential(`${phase}.\n`)]), summary };
-  if (profile === null) return { ...outcome, summary };
+  return withProfile({ ...outcome, summary }, profile);
+}
+
+function withProfile(outcome: Outcome, profile: ProfileForms | null): Outcome {
+  if (profile === null) return outcome;
   return {
     ...withSections(outcome, [], [plain(`\n${profile.text}`)]),
-    summary,
     json: { ...outcome.json, profile: profile.json },
     files: [...outcome.files, ...profile.files],
   };
