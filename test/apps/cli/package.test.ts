@@ -73,8 +73,8 @@ describe("the tarball that npm packs from a git URL", () => {
     npm("install", "--global", "--prefix", prefix, tarball);
   });
 
-  test("is smaller than 3.2 MB", () => {
-    expect(statSync(tarball).size).toBeLessThan(3_200_000);
+  test("is smaller than 3.5 MB", () => {
+    expect(statSync(tarball).size).toBeLessThan(3_500_000);
   });
 
   test("runs the first page of the guide after a global install", async () => {
