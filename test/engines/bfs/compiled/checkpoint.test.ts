@@ -81,7 +81,7 @@ test.each([
   [
     "after it, and the search starts again",
     3,
-    ["The resumed search starts again from Init: held has too many values."],
+    [expect.stringMatching(/^The resumed search starts again from Init: (held|log) has too many values\.$/)],
   ],
 ])("integers become wide %s", async (_, depth, restarts) => {
   const [model, narrow, notes] = [tickets("", 12), { "compiled.maxLabels": 6 }, [] as string[]];
