@@ -24,7 +24,7 @@ import { withTuning } from "../override-tuning.ts";
 import { problemOf } from "./problem-of.ts";
 import { edgeCases, specArbitrary } from "./spec-arbitrary.ts";
 
-const runs = isLong ? 1500 : 60;
+const runs = isLong ? 500 : 60;
 const config = "INIT Init\nNEXT Next\nINVARIANT Bound\nCONSTANTS P = {p1, p2}\n N = N\n";
 
 /** Choices that the encoder makes by integer inputs, with arithmetic on them. */

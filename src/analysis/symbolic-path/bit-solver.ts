@@ -13,6 +13,7 @@ const reach = 2n ** 32n;
 /** An incremental solver by bit-blasting. Unlike a `Solver` it is synchronous, and it starts no thread. "exact" tries only
  *  some values of an unbounded integer, and then never answers "unsat"; "skeleton" never has a model. */
 export class BitSolver {
+  readonly #table: TermTable;
   readonly #blaster: BitBlaster;
   readonly #sat = new Sat({ phase: false });
   readonly #cnf: CnfWriter;
@@ -22,6 +23,7 @@ export class BitSolver {
   #isCut = false;
 
   constructor(table: TermTable, constraints: readonly Term[], precision: "exact" | "skeleton") {
+    this.#table = table;
     this.#blaster = new BitBlaster(table, precision, (range) => this.#bounded(range));
     this.#cnf = new CnfWriter(this.#blaster.target, {
       newVariable: () => this.#sat.newVariable(),
@@ -37,7 +39,7 @@ export class BitSolver {
     return { low: least, high: high ?? (least > 0n ? least : 0n) + reach };
   }
 
-  /** Decides the constraints together with `assumption`. A model has values only for the variables of those terms. */
+  /** Decides the constraints together with `assumption`. */
   check(assumption: Term, conflicts: number): Assignment | "unsat" | "unknown" {
     try {
       const [assumed, ...asserted] = this.#blaster.blast([assumption, ...this.#pending]);
@@ -56,6 +58,15 @@ export class BitSolver {
   #model(): Assignment {
     const trueNodes = new Set(this.#cnf.variableNodes.filter((node) => this.#sat.value(this.#cnf.variableOf(node))));
     const bits = new Evaluator(this.#blaster.target, { boolean: (node) => trueNodes.has(node), integer: () => 0n });
-    return this.#blaster.lift(bits);
+    const lifted = this.#blaster.lift(bits);
+    // a variable that was not translated is 0 there, which may be outside its range, and then a divisor
+    const { integers } = this.#table;
+    return new Evaluator(this.#table, {
+      boolean: (node) => lifted.truth((node * 2) as Term), // the positive literal of a node
+      integer: (variable) => {
+        const [value, { low, high }] = [lifted.integer(variable), integers.range(integers.variableTerm(variable))];
+        return low !== null && value < low ? low : high !== null && value > high ? high : value;
+      },
+    });
   }
 }

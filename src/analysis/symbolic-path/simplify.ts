@@ -31,17 +31,13 @@ export function* simplify(
   frontier: Frontier,
   model: Valuation,
   touched: ReadonlySet<Input>,
-): Solving<{ readonly frontier: Frontier; readonly live: ReadonlySet<Input> }> {
-  const propagated = sliced(withoutUnits(copied(frontier, {})));
+): Solving<Sliced> {
+  const propagated = sliced(withoutUnits(frontier));
   const forced = yield* forcedParts(program, propagated, model, touched);
-  const result = forced === null ? propagated : sliced(withoutUnits(copied(propagated, forced)));
+  const { frontier: result, live } = forced === null ? propagated : sliced(withoutUnits(propagated.frontier, forced));
   // the last copy leaves the garbage of the others behind
-  const compact = copied(result, {});
-  return { frontier: compact, live: liveIn(compact) };
+  return { frontier: copied(result, {}), live };
 }
-
-const liveIn = ({ circuit, constraints, states }: Frontier): ReadonlySet<Input> =>
-  sliceOf(circuit, constraints, leavesOf(states.flat())).inputs;
 
 /** Copies a frontier into a circuit, by default a new one. */
 export function copied(from: Frontier, substitution: Substitution, circuit = new Circuit()): Frontier {
@@ -51,14 +47,24 @@ export function copied(from: Frontier, substitution: Substitution, circuit = new
   return { circuit, states, constraints: conjunctsOf(circuit, constraints) };
 }
 
-function withoutUnits(frontier: Frontier): Frontier {
-  const units = unitsOf(frontier.circuit, frontier.constraints);
-  return units.size === 0 ? frontier : withoutUnits(copied(frontier, { input: (input) => units.get(input) }));
+/** Copies a frontier at least once, and until its constraints state no value. */
+function withoutUnits(frontier: Frontier, substitution?: Substitution): Frontier {
+  const unitsIn = ({ circuit, constraints }: Frontier): Valuation =>
+    unitsOf(circuit, conjunctsOf(circuit, constraints));
+  const stated = unitsIn(frontier);
+  const copy = copied(frontier, substitution ?? { input: (input) => stated.get(input) });
+  return unitsIn(copy).size === 0 ? copy : withoutUnits(copy);
 }
 
-function sliced(frontier: Frontier): Frontier {
-  const { circuit, constraints, states } = frontier;
-  return { ...frontier, constraints: sliceOf(circuit, constraints, leavesOf(states.flat())).conjuncts };
+/** A frontier without independent constraints, and its inputs. */
+interface Sliced {
+  readonly frontier: Frontier;
+  readonly live: ReadonlySet<Input>;
+}
+
+function sliced(frontier: Frontier): Sliced {
+  const { conjuncts, inputs } = sliceOf(frontier.circuit, frontier.constraints, leavesOf(frontier.states.flat()));
+  return { frontier: { ...frontier, constraints: conjuncts }, live: inputs };
 }
 
 /** A part of a frontier that may be constant: `keeps` says that it has its value of the model. */
@@ -71,14 +77,14 @@ type Candidate = { readonly keeps: Term } & (
 /** Computes the backbone: the candidates that no model changes. Null if there is none, or the budget does not suffice. */
 function* forcedParts(
   program: Program,
-  frontier: Frontier,
+  { frontier, live }: Sliced,
   model: Valuation,
   touched: ReadonlySet<Input>,
 ): Solving<Substitution | null> {
   const { circuit } = frontier;
   const { terms } = circuit.m;
   const { seconds, conflicts } = tuning.paths.backbone;
-  const present = [...liveIn(frontier)].filter((input) => touched.has(input));
+  const present = [...live].filter((input) => touched.has(input));
   if (present.length === 0) return null;
   const roots = present.map((input) => circuit.equals(input, model.get(input) ?? defaultOf(input)));
   const { conjuncts, inputs } = sliceOf(circuit, frontier.constraints, { guards: roots, integers: [] });

@@ -103,19 +103,26 @@ export function sliceOf(circuit: Circuit, conjuncts: readonly Term[], { guards, 
     for (; parents[at] !== at; at = parents[at]) parents[at] = parents[parents[at]];
     return at;
   };
-  const owners = new Map<Vertex, number>();
+  const { terms } = circuit.m;
+  // the first group that has reached each vertex, plus 1
+  const offset = terms.integers.size;
+  const owners = new Int32Array(offset + terms.size);
+  const reached: (readonly [Input, group: number])[] = [];
   for (const [group, open] of groups.entries())
     for (let vertex = open.pop(); vertex !== undefined; vertex = open.pop()) {
       spend(ticks.term);
-      const owner = owners.get(vertex);
-      if (owner !== undefined) parents[find(group)] = find(owner);
-      else {
-        owners.set(vertex, group);
-        open.push(...operandsOf(circuit.m.terms, vertex));
+      const owner = owners[offset + vertex] - 1;
+      if (owner >= 0) {
+        parents[find(group)] = find(owner);
+        continue;
       }
+      owners[offset + vertex] = group + 1;
+      const input = inputAt(circuit, vertex);
+      if (input === null) open.push(...operandsOf(terms, vertex));
+      else reached.push([input, group]);
     }
   const isKept = (group: number): boolean => find(group) === find(0);
-  const inputs = [...owners].flatMap(([vertex, group]) => (isKept(group) ? (inputAt(circuit, vertex) ?? []) : []));
+  const inputs = reached.flatMap(([input, group]) => (isKept(group) ? [input] : []));
   return { conjuncts: conjuncts.filter((_, i) => isKept(i + 1)), inputs: new Set(inputs) };
 }
 

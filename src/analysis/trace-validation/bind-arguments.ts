@@ -1,5 +1,6 @@
 import type { Expr, LocalId, Program } from "../../core/ir/ir.ts";
 import { positiveBinders } from "../../core/ir/positive-binders.ts";
+import { throughNames } from "../../core/ir/through-names.ts";
 import { tuning } from "../../runtime/index.ts";
 import type { ActionTree, Call } from "../../semantics/actions/action-tree.ts";
 import type { ActionNode } from "../../semantics/actions/index.ts";
@@ -8,6 +9,18 @@ import { Pins } from "../../semantics/evaluator/runtime/pins.ts";
 
 /** The name and the position of an argument. */
 type Argument = Parameters<Expected>;
+
+/** Whether a set is plainly too small to be pinned. Most are, and their lines then need no pins. */
+function isSmall(program: Program, written: Expr): boolean {
+  const set = throughNames(program, written);
+  const { maxUnbound } = tuning.logs;
+  if (set.kind === "set") return set.elements.length <= maxUnbound;
+  if (set.kind === "literal")
+    return typeof set.value === "object" && set.value.kind === "set" && set.value.elements.length <= maxUnbound;
+  if (set.kind !== "builtin" || set.operator !== "..") return false;
+  const [low, high] = set.arguments.map((bound) => (bound.kind === "lambda" ? bound : throughNames(program, bound)));
+  return low.kind === "literal" && high.kind === "literal" && Number(high.value) - Number(low.value) < maxUnbound;
+}
 
 /**
  * Returns a function that pins the choices of `relation` to the integer arguments of a line, so that their sets are not
@@ -30,10 +43,14 @@ export function argumentPins(
     });
   const passed = new Map<LocalId, readonly Argument[] | null>();
   for (const node of tree.nodes)
-    for (const [index, { variable }] of node.bindings.entries()) {
+    for (const [index, { variable, set }] of node.bindings.entries()) {
       const uses: Argument[] = [];
       const record: Expected = (...argument) => uses.push(argument);
-      const isPassed = route.nodes.has(node) && isAlone(node) && expectedValues(route, node, index, record) !== null;
+      const isPassed =
+        !isSmall(relation.program, set) &&
+        route.nodes.has(node) &&
+        isAlone(node) &&
+        expectedValues(route, node, index, record) !== null;
       const known = passed.get(variable.id);
       passed.set(variable.id, isPassed && known !== null && uses.length > 0 ? [...(known ?? []), ...uses] : null);
     }

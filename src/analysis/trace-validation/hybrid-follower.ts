@@ -125,7 +125,7 @@ export class HybridFollower {
 
   /** Consumes the next line. If it does not match, the position is unchanged. */
   *consume(line: LogLine): Solving<LineOutcome | Rejected> {
-    const kind = kindOf(line);
+    const kind = this.#wide.size + this.#undecided.size === 0 ? "" : kindOf(line); // most logs have neither
     const { symbolic, anchor } = this.#position;
     if (symbolic === null) {
       if (anchor === null || this.#undecided.has(kind)) return this.#tracked(line, this.#explicit.consume(line));
@@ -137,10 +137,10 @@ export class HybridFollower {
     const outcome = from === null ? null : yield* this.#symbolic.consume(from, line);
     if (from === null || outcome === null || outcome.kind === "unknown") {
       const enumerated = this.#enumerateUpTo(line);
-      if (["accepted", "refused", "violated"].includes(enumerated.kind)) this.#undecided.add(kind);
+      if (["accepted", "refused", "violated"].includes(enumerated.kind)) this.#undecided.add(kindOf(line));
       return enumerated;
     }
-    if (symbolic === null) this.#wide.add(kind);
+    if (symbolic === null) this.#wide.add(kindOf(line));
     if (outcome.kind === "error") return outcome;
     if (outcome.kind !== "accepted") return { ...outcome, from };
     this.#advance(appended(symbolic?.lines ?? null, line), outcome.position);
