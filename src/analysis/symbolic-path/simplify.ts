@@ -64,7 +64,7 @@ interface Sliced {
 
 function sliced(frontier: Frontier): Sliced {
   const { conjuncts, inputs } = sliceOf(frontier.circuit, frontier.constraints, leavesOf(frontier.states.flat()));
-  return { frontier: { ...frontier, constraints: [] }, live: inputs };
+  return { frontier: { ...frontier, constraints: conjuncts }, live: inputs };
 }
 
 /** A part of a frontier that may be constant: `keeps` says that it has its value of the model. */
