@@ -20,10 +20,15 @@ export const any = (items: readonly Formula[]): Formula => junction("or", items,
 
 /** Drops duplicates and `neutral` items. Returns `decisive` if that is an item, or if two items are complementary. */
 function junction(operator: string, items: readonly Formula[], neutral: Formula, decisive: Formula): Formula {
-  const set = new Set(items);
-  const kept = [...set].filter((f) => f !== neutral);
-  if (kept.some((f) => f === decisive || set.has(not(f)))) return decisive;
-  if (kept.length === 0) return neutral;
+  const proper = items.filter((f) => f !== neutral);
+  if (proper.includes(decisive)) return decisive;
+  if (proper.length < 2) return proper.at(0) ?? neutral;
+  // an action nests a junction for each conjunct, so hashing or joining the rest at each would take quadratic time
+  const [a, b] = proper;
+  if (proper.length === 2 && Math.abs(a.length - b.length) > "(not )".length) return `(${operator} ${a} ${b})`;
+  const set = new Set(proper);
+  const kept = [...set];
+  if (kept.some((f) => set.has(not(f)))) return decisive;
   return kept.length === 1 ? kept[0] : `(${operator} ${kept.join(" ")})`;
 }
 

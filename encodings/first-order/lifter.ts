@@ -1,5 +1,6 @@
 // The first-order encoder: an interpreter that evaluates expressions to lifted values (see lifted.ts). Start at
 // `#encode`. Operator arguments and LET definitions are bound by name, and encoded where they are used.
+import { remember } from "../../src/base/remember.ts";
 import { spend, ticks } from "../../src/runtime/index.ts";
 import type { Evaluator } from "../../src/semantics/evaluator/index.ts";
 import { EvaluationError } from "../../src/semantics/evaluator/index.ts";
@@ -69,6 +70,9 @@ type Bound =
     };
 
 const mentionsVariable = reaches((e) => e.kind === "variable");
+
+/** The results of `applyBuiltin`, which the queries of a proof share. */
+const builtinResults = remember((_: Evaluator) => new Map<string, Value | null>(), new WeakMap());
 
 const noLocals: FirstOrderScope["locals"] = new Map();
 
@@ -306,16 +310,15 @@ export class Lifter {
     return typeof value === "object" && value?.kind === "set" && value.elements.length > maxFilteredElements;
   }
 
-  readonly #builtinResults = new Map<string, Value | null>();
-
   /** Applies a built-in operator to concrete values; null if that fails. */
   applyBuiltin(e: Extract<Expr, { kind: "builtin" }>, values: readonly Value[]): Value | null {
     const key = `${e.operator} ${values.map(exactText).join(", ")}`;
-    const known = this.#builtinResults.get(key);
+    const results = builtinResults(this.evaluator);
+    const known = results.get(key);
     if (known !== undefined) return known;
     const literals = values.map((value): Expr => ({ kind: "literal", value, span: e.span }));
     const value = this.tryConstant({ ...e, arguments: literals });
-    this.#builtinResults.set(key, value);
+    results.set(key, value);
     return value;
   }
 

@@ -40,7 +40,8 @@ export function powerset(set: LiftedSet, vocabulary: Vocabulary): LiftedSet {
   };
   const whole = subsets(set, vocabulary.declare);
   const passing = (check: (value: Lifted) => Formula): readonly Branch[] =>
-    restricted(cover(), check) ?? notEncodable("a quantifier ranges over all subsets of a large set");
+    restricted(cover(), check) ??
+    notEncodable("a quantifier or a function ranges over all subsets of a set that is large or may grow");
   const some: LiftedSet["some"] = (check) => any(passing(check).map(({ when }) => when));
   return {
     ...whole,

@@ -10,10 +10,17 @@ import { hasFiniteStates } from "./finite-states.ts";
 import { all, any, type Formula, no, not, yes } from "./formula.ts";
 import { ground, same } from "./lifted.ts";
 import { Lifter, type FirstOrderScope } from "./lifter.ts";
-import { integersAmong, type OpenConstant, setsAmong, withOpenIntegers } from "./open-constants.ts";
+import {
+  type IntegerConstant,
+  integersAmong,
+  type OpenConstant,
+  setsAmong,
+  withOpenIntegers,
+} from "./open-constants.ts";
 import type { Refuted } from "./quorum-axioms.ts";
 import { Vocabulary, type Z3Settings } from "./sorts.ts";
 import { type States, take } from "./take.ts";
+import { withTriggeredWitnesses } from "./with-triggered-witnesses.ts";
 
 const emptyScope: FirstOrderScope = { locals: new Map(), now: [], next: [], primed: false };
 
@@ -70,10 +77,9 @@ export class SizeQuestions {
     this.#isOver = isOver;
     this.#problem = problem;
     this.#open = open;
-    this.#hasFiniteStates = hasFiniteStates(problem);
+    this.#hasFiniteStates = knownFinite(problem);
     this.#evaluator = evaluator;
-    const integers = integersAmong(open);
-    this.#opened = integers.length === 0 ? evaluator : createEvaluator(withOpenIntegers(evaluator.program, integers));
+    this.#opened = withoutValues(evaluator, integersAmong(open));
     this.#refuted = refuted;
     this.#isTextRefuted = remember((text: string) => refuted([text]));
   }
@@ -172,8 +178,21 @@ export class SizeQuestions {
     open.namedElements.forEach((name) => this.#elements.add(name));
     // even a trivial query needs this call, which throws if the quorums cannot be a sort
     const axioms = await open.axioms((lines) => this.#isTextRefuted(lines.join("\n")));
-    return text === "false" || this.#refuted([...vocabulary.lines, ...axioms, `(assert ${text})`]);
+    const asserted = this.#settings === "guarded" ? withTriggeredWitnesses(text) : text;
+    return text === "false" || this.#refuted([...vocabulary.lines, ...axioms, `(assert ${asserted})`]);
   }
+}
+
+const knownFinite = remember(hasFiniteStates, new WeakMap());
+
+const openedEvaluators = remember((_: Evaluator) => new Map<string, Evaluator>(), new WeakMap());
+
+/** Returns the evaluator in whose program these constants are variables. The queries of a proof share it, and with it
+ *  all that is cached for its program. */
+function withoutValues(evaluator: Evaluator, integers: readonly IntegerConstant[]): Evaluator {
+  if (integers.length === 0) return evaluator;
+  const create = (): Evaluator => createEvaluator(withOpenIntegers(evaluator.program, integers));
+  return remember(create, openedEvaluators(evaluator))(integers.map(({ definition }) => definition).join());
 }
 
 /** Returns the formula that the predicate is false, or cannot be evaluated. */
