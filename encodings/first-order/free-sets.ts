@@ -3,6 +3,7 @@
 import type { Span } from "../../src/base/span.ts";
 import { stringSets } from "../../src/semantics/problem/string-sets.ts";
 import { chosenFrom } from "./chosen-subsets.ts";
+import { claimedName } from "./claimed-name.ts";
 import type { DefId, Definition, Expr, Program } from "../../src/core/ir/ir.ts";
 import { perProgram } from "../../src/core/ir/per-program.ts";
 import { reaches } from "../../src/core/ir/reaches.ts";
@@ -127,14 +128,15 @@ export interface GivenValue {
 /** Returns the constants with literal values. It leaves out aliases, and the definitions of an INSTANCE other than its
  *  sets of strings and its sets of sets, which may be quorums. */
 export function givenValues(program: Program): readonly GivenValue[] {
-  return program.definitions.flatMap(({ id, name, parameters, body }) => {
+  return program.definitions.flatMap((definition) => {
+    const { id, name, parameters, body } = definition;
     const value = parameters.length === 0 && body.kind !== "apply" ? givenValue(program, body) : null;
     if (value === null) return [];
     const isListed =
       (isSet(value) && value.elements.every(isSet)) || stringSets(program).some((set) => set.definition === id);
     const isFromInstance = name.includes("!");
     const isKept = !isFromInstance || (isListed && program.namespace.definitions.has(id));
-    return isKept ? [{ definition: id, name, value }] : [];
+    return isKept ? [{ definition: id, name: claimedName(program, definition), value }] : [];
   });
 }
 

@@ -3,6 +3,7 @@
 import type { Argument, DefId, Definition, Expr, Program, VariableId } from "../../src/core/ir/ir.ts";
 import { perProgram } from "../../src/core/ir/per-program.ts";
 import { evaluatedParts, reachable } from "../../src/core/ir/reachable.ts";
+import { claimedName } from "./claimed-name.ts";
 import { type FreeSet, hasCopy, isShadowed, listedQuorums } from "./free-sets.ts";
 
 /** An integer constant that may have any value from `min` on. */
@@ -51,7 +52,9 @@ export const integerConstants = perProgram((program: Program): readonly IntegerC
   }),
 );
 
-function integerConstant(program: Program, { id, name, body }: Definition): IntegerConstant | null {
+function integerConstant(program: Program, definition: Definition): IntegerConstant | null {
+  const { id, body } = definition;
+  const name = claimedName(program, definition);
   const value = naturalIn(body);
   if (value !== null) return { kind: "integer", definition: id, name, value, min: Math.min(value, 1) };
   const elements = integersIn(body);

@@ -39,7 +39,9 @@ export interface Namespace {
   readonly definitions: ReadonlyMap<DefId, Path>;
   /** The CONSTANT `C` for each definition `D` of an entry `C <- D`; see `anew`. */
   readonly constants: ReadonlyMap<DefId, Path>;
-  /** The same for overridden operators. The IR does not tell their uses from those of `D`, which are rarer. */
+  /** The names `D` that several entries `C <- D` have in common. */
+  readonly shared: ReadonlySet<string>;
+  /** The same as `constants`, for overridden operators. The IR does not tell their uses from those of `D`, which are rarer. */
   readonly overridden: ReadonlyMap<DefId, Path>;
   /** Operators of standard and library modules that have no path. Overridden and private ones are missing. */
   readonly library: ReadonlyMap<DefId | BuiltinName, LibraryOperator>;

@@ -16,7 +16,11 @@ import { innermost } from "./symbol.ts";
 
 /** Returns the names of the first `count` definitions. Each path is found by resolving it, so it accounts for LOCAL,
  *  substitutions and overrides. This adds entries without bodies: call it when the lowering is complete. */
-export function namespaceOf(lowering: Lowering, count: number, config: Pick<Config, "constants"> | null): Namespace {
+export function namespaceOf(
+  lowering: Lowering,
+  count: number,
+  config: Pick<Config, "constants" | "replacements"> | null,
+): Namespace {
   const paths = pathsOf(lowering, count);
   const library = new Map<DefId | BuiltinName, LibraryOperator>(standardOperators(lowering, config));
   // a library definition without a path can still be reached through a new INSTANCE of its module
@@ -25,7 +29,9 @@ export function namespaceOf(lowering: Lowering, count: number, config: Pick<Conf
     if (scope.library && isClosed(scope) && !local && !paths.definitions.has(id) && scope.entries.has(name))
       library.set(id, { module: scope.name, name, access: "instance" });
   }
-  return { taken: new Set(lowering.root.scope.entries.keys()), ...paths, library };
+  const replacements = (config?.replacements ?? []).map(({ target }) => target.text);
+  const shared = new Set(replacements.filter((name, i) => replacements.indexOf(name) < i));
+  return { taken: new Set(lowering.root.scope.entries.keys()), ...paths, shared, library };
 }
 
 /**

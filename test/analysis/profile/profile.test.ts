@@ -22,6 +22,7 @@ const nothing = {
     taken: new Set<string>(),
     definitions: new Map(),
     constants: new Map(),
+    shared: new Set<string>(),
     overridden: new Map(),
     library: new Map(),
   },
