@@ -101,6 +101,25 @@ test.each([
     "N <- Three K <- Three",
     "any Three >= 1.",
   ],
+  ["the Toolbox gives the value", "CONSTANT N const_1 == 3 K == N Node == 1..N", "N <- const_1", "any N >= 1."],
+  [
+    "the Toolbox gives a value that cannot grow",
+    "CONSTANT N const_1 == 3 K == 3 Node == 1..N",
+    "N <- const_1",
+    "of N: with N = 4",
+  ],
+  [
+    "two constants share a name of the Toolbox",
+    "CONSTANTS N, K const_1 == 3 Node == 1..N",
+    "N <- const_1 K <- const_1",
+    "any const_1 >= 1.",
+  ],
+  [
+    "the spec uses a name of the Toolbox",
+    "CONSTANT N const_1 == 3 K == const_1 Node == 1..N",
+    "N <- const_1",
+    "any const_1 >= 1.",
+  ],
   ["an override hides the bound", "CONSTANT N K == N Node == 1..N", "N = 3 K = 3", "of N: with N = 4"],
   [
     "an instance has the configured value",
@@ -276,6 +295,24 @@ test("with basic advice, prove looks for no other invariant for an integer, and 
 test("prove claims sets and integers", async () => {
   const answer = await prove(modelOf({ Root: mixed }, "Node = {a, b} N = 2"), { workers: 1 });
   expect(linesOf(answer)).toBe("any number of elements in Node, and any N >= 1, as long as no set is empty.");
+});
+
+/** The process whose turn it is may hold a token. `phase` has the values 0..3 at every size. */
+const turns = (last: string, hasPhase: boolean): string => r`CONSTANT N Three == 3 VARIABLES has, turn, phase
+Init == has = [p \in 0..${last} |-> FALSE] /\ turn = 0 /\ phase = 0
+Next == /\ \/ has' = [has EXCEPT ![turn] = TRUE] /\ turn' = turn
+           \/ has' = [has EXCEPT ![turn] = FALSE] /\ turn' = IF turn = ${last} THEN 0 ELSE turn + 1
+        /\ phase' = ${hasPhase ? "IF phase = 3 THEN 0 ELSE phase + 1" : "0"}
+Inv == \A p, q \in 0..${last} : has[p] /\ has[q] => p = q`;
+
+test.each([
+  ["(N - 1)", "N = 3", false, "any N >= 1."],
+  ["N", "N = 3", true, "any N >= 1."],
+  ["N", "N <- Three", false, "any Three >= 1."],
+])("prove generalizes the intervals of its certificate to 0..%s, with %s", async (last, config, hasPhase, claim) => {
+  const answer = await prove(modelOf({ Root: turns(last, hasPhase) }, config), { workers: 1, strategies: ["ic3"] });
+  expect(linesOf(answer)).toBe(claim);
+  expect(answer.details.certificate?.text).toContain(r`turn \in 0..${last}`);
 });
 
 test("the strategy smaller transfers a claim about sets, and the integers are tried after its verdict", async () => {

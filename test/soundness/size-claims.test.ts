@@ -148,14 +148,31 @@ test.each([
   expect(theorem?.text).toContain(`ASSUME Constants ==\n  /\\ ${fact}\n  /\\ IsFiniteSet(Node)\n  /\\ N = MCN\n\n`);
 });
 
-test("a certificate calls a set of the Toolbox by the name of its constant", async () => {
+test("the claim and the certificate call a set of the Toolbox by the name of its constant", async () => {
   const name = "const_170000000000012000";
   const Base = r`CONSTANT Node VARIABLE down
 Init == down = {} Next == \E n \in Node : down' = {n} Inv == \A p, s \in down : p = s`;
   const model = modelOf({ Base, Root: toolbox.replace("MCNode", name) }, `${abc} Node <- ${name}`);
   const answer = await prove(model, { workers: 1 });
-  expect(claimOf(answer)).toBe(`${name}, as long as no set is empty.`);
+  expect(claimOf(answer)).toBe("Node, as long as no set is empty.");
   expect(answer.details.certificate?.text).toContain(r`down \in SUBSET Node`);
+});
+
+test("in the Toolbox's layout, the claim names the constants of symmetric nodes and of their quorums", async () => {
+  const Base = `CONSTANTS Node, Quorum ${spec(r`\A q \in Quorum : q \subseteq Node`)}`;
+  const Root = `EXTENDS Base, TLC CONSTANTS a, b, c
+const_1 == {a, b, c} const_2 == {{a, b}, {a, c}, {b, c}} symm_3 == Permutations(const_1)`;
+  expect(claimOf(await inductionOf({ Base, Root }, `${abc} Node <- const_1 Quorum <- const_2`))).toBe(
+    "Node, and any subsets in Quorum that intersect as these do, as long as no set is empty.",
+  );
+});
+
+test("a proof stands if the search for a more general invariant cannot enumerate Nat", async () => {
+  const Root = r`CONSTANTS Node, Quorum VARIABLE down
+Init == down = {} Next == \E q \in Quorum : down' = q
+Inv == down \in SUBSET Node /\ Cardinality(down) < 3 /\ \A n \in Nat : n = 2 => Cardinality(down) <= n`;
+  const model = modelOf({ Root }, `${three} Quorum = {{a, b}, {a, c}, {b, c}}`);
+  expect(claimOf(await prove(model, { workers: 1, strategies: ["lemmas"] }))).toBe("none");
 });
 
 test("the claim covers no goal", async () => {

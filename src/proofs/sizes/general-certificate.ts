@@ -1,4 +1,5 @@
 import type { OpenConstant } from "../../../encodings/first-order/open-constants.ts";
+import { withOpenIntervals } from "./open-intervals.ts";
 import { partForAll } from "./part-for-all.ts";
 import { inductivePart } from "../inference/houdini/inductive-part.ts";
 import { withOnly } from "../certificate/invariant/certificate-conjuncts.ts";
@@ -30,9 +31,10 @@ export async function generalCertificate(
   const read = await readBack(model, problem, certificate);
   if (read === null || read.problem.next === null) return null;
   const { problem: parsed, candidate } = read;
+  const resizable = sets.flatMap((set) => sameIn(parsed.program, set) ?? []);
   // the candidates: the certificate's conjuncts, the spec's own predicates, and "an effect implies its guard"
   const claims = [
-    ...read.claims,
+    ...withOpenIntervals(parsed, read.claims, resizable),
     ...statedPredicates(read.lowered, parsed).filter(({ span }) => span.file !== candidate.span.file),
     ...effectLemmas(parsed.program, read.problem.next).map((expr) => ({ ...candidate, expr })),
   ];
@@ -45,7 +47,6 @@ export async function generalCertificate(
   const inductiveClaims = claims.filter((claim) =>
     splitConjuncts(parsed.program, claim).every(({ expr }) => inductiveExprs.has(expr)),
   );
-  const resizable = sets.flatMap((set) => sameIn(parsed.program, set) ?? []);
   const solver = await quantifiedSolver(budget.signal);
   try {
     const general = await partForAll(

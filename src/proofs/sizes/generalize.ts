@@ -6,6 +6,7 @@ import { recheckInModel } from "../certificate/validate/recheck-in-model.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { printValue } from "../../core/value/index.ts";
 import { choosesQuorums, type FreeSet, freeSets } from "../../../encodings/first-order/free-sets.ts";
+import { infinityAsLimit } from "../../semantics/verdict/limit-verdict.ts";
 import { silentReporter } from "../../semantics/verdict/report.ts";
 import { type AnySize, countOpenSets, isCounterexample, type SizeObstacle } from "../../semantics/verdict/verdict.ts";
 import { tuning, workwatch } from "../../runtime/index.ts";
@@ -41,7 +42,9 @@ export async function generalize(task: ProofTask, report: ProofResult, isForAll:
     const hasBeenCostly = worked() > 1.5 * generalizing.attempt && !isForAll;
     if (options.profile === true || hasBeenCostly) return null;
     const budget = run.budget.child(isForAll ? {} : { workSeconds: generalizing.attempt });
-    return new Pipeline().inSpecTerms({ ...task, run: { ...run, budget } });
+    const found = await new Pipeline().inSpecTerms({ ...task, run: { ...run, budget } });
+    // an invariant over Nat ends this search, but is no error
+    return found && infinityAsLimit(found);
   };
   // IC3's clauses usually list the quorums, and Z3 would spend the budget on them. So that search comes first.
   const isLong = clausesOf(report) > readableClauses;

@@ -3,6 +3,7 @@ import type { Evaluator } from "../../semantics/evaluator/index.ts";
 import type { Expr, NamedExpr, Problem } from "../../core/ir/ir.ts";
 import { splitNext } from "../../core/ir/split-next.ts";
 import type { OpenConstant } from "../../../encodings/first-order/open-constants.ts";
+import { untypedVariables } from "../induction/candidate-states.ts";
 import { holdForAll, type Refutes } from "./hold-for-all.ts";
 import { NotLifted } from "../../../encodings/first-order/lifted.ts";
 import { SizeQuestions } from "../../../encodings/first-order/size-questions.ts";
@@ -24,20 +25,22 @@ export async function partForAll(
   const actions = splitNext(program, next);
   const initiallyTrue = await provedBy(claims, (claim) => queries.holdsAtFirst(claim));
   const inductive = await houdini(queries, await encodable(queries, initiallyTrue), actions, isOver);
-  if (inductive === null) return null;
+  if (inductive === null || inductive.length === 0) return null;
   const isEnough = async (subset: readonly NamedExpr[]): Promise<boolean> => {
-    if (subset.length === 0) return false;
     const [{ name, span }] = subset;
     const candidate = { name, expr: conjunction(subset), span };
     const outcome = await holdForAll(problem, candidate, open, evaluator, refuted, isOver);
     return outcome.kind === "holds";
   };
   if (!(await isEnough(inductive))) return null;
+  // the validation needs the type of a variable even if no step reads it
+  const countUntyped = (subset: readonly NamedExpr[]): number =>
+    untypedVariables(program, { ...subset[0], expr: conjunction(subset) }).length;
   let part = inductive;
   for (const claim of [...part].reverse()) {
     if (isOver()) break;
     const rest = part.filter((other) => other !== claim);
-    if (await isEnough(rest)) part = rest;
+    if (rest.length > 0 && countUntyped(rest) === countUntyped(part) && (await isEnough(rest))) part = rest;
   }
   return part;
 }
