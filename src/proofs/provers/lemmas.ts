@@ -28,6 +28,7 @@ import { LemmaSources } from "../inference/lemma-sources.ts";
 import type { Row } from "../inference/sources/templates/scopes.ts";
 import { settledAtFirst } from "../settled-at-first.ts";
 import { engineOptions, type ProofResult, type ProofTask, type ProveOptions, silenced } from "../task.ts";
+import { whyNotValidated } from "./why-not-validated.ts";
 
 /** Types that were widened this often will not converge. */
 const maxWidenings = 4;
@@ -206,7 +207,7 @@ class LemmaProof {
     const budget = this.#options.budget.child({ workSeconds: tuning.integerProofs.validation, timeoutSeconds: null });
     const method = isFinite ? { encoding: "bits" } : { triesAll: true };
     const checked = await this.#options.recheck(certificate, { budget, ...method });
-    if (!checked.proved) return { kind: "failed", reason: "the lemmas were proved only for small values" };
+    if (!checked.proved) return { kind: "failed", reason: whyNotValidated(certificate, checked.obligations) };
     return { ...reportOf(module.problem, certificate, checked, this.#seconds()), engine: "lemmas" };
   }
 

@@ -101,6 +101,16 @@ test.each([
   expect([await isProved(1000), await isProved(1001)]).toEqual([false, true]);
 });
 
+test.each([
+  ["Safe holds initially", "x \\in {0, 5000}", "x' = 0"],
+  ["Next preserves Safe", "x = 0", "x' \\in {0, 5000}"],
+])("if an invariant over Nat is false for a large number, the reason doubts that %s", async (statement, init, next) => {
+  const lines = ["VARIABLE x", `Init == ${init}`, `Next == ${next}`, "Safe == \\A n \\in Nat : 2 * n + 1000 # x"];
+  const model = modelOfLines(lines, "INIT Init NEXT Next INVARIANT Safe");
+  const { verdict } = await prove(model, { workers: 1, strategies: ["lemmas"] });
+  expect(verdict).toHaveProperty("detail", expect.stringContaining(`not proved that ${statement}; that may be false`));
+});
+
 /** Proves the lock by IC3, whose certificate counts as long. */
 function longProofOf(options: ProveOptions = {}, properties = ""): Promise<Checked> {
   const { shortening } = tuning.prove;
