@@ -1,6 +1,7 @@
 import { groupBy } from "../../base/group-by.ts";
 import { splitNext } from "../../core/ir/split-next.ts";
 import {
+  answered,
   decidedCount,
   evaluable,
   keyOf,
@@ -9,7 +10,7 @@ import {
   type Question,
   undecided,
 } from "../../proofs/induction/obligation.ts";
-import { stopwatch } from "../../runtime/index.ts";
+import { every, stopwatch, tuning } from "../../runtime/index.ts";
 import { innerActions } from "../../semantics/actions/index.ts";
 import { splitConjuncts } from "../../semantics/problem/split-conjuncts.ts";
 import type { Reporter, StepProgress } from "../../semantics/verdict/report.ts";
@@ -28,7 +29,8 @@ export class InductionProgress {
 
   /** `revised` turns the obligations into those that an answer lists. */
   constructor(task: InductionTask, length: number, reporter: Reporter, revised: Revision) {
-    this.#all = questionsOf(task, length).map((question) => ({ ...question, ...undecided, reason: notReached }));
+    const unreached = { ...undecided, reason: notReached };
+    this.#all = questionsOf(task, length).map((question) => answered(question, unreached));
     this.#revised = revised;
     const step = (progress: StepProgress): void => {
       this.#latest = progress;
@@ -41,9 +43,25 @@ export class InductionProgress {
   update(posed: readonly Obligation[] = this.#all): readonly Obligation[] {
     this.#all = this.completed(posed);
     const listed = this.#revised(this.#all);
+    this.#showCount(listed);
+    return listed;
+  }
+
+  #showCount(listed: readonly Obligation[]): void {
     this.#count = `${decidedCount(listed)} decided`;
     this.reporter.step({ ...this.#latest, seconds: this.#elapsed(), phase: undefined });
-    return listed;
+  }
+
+  /** Returns a listener that passes on fewer results the more obligations there are, but each one with a failure. */
+  throttled(report: (posed: readonly Obligation[]) => void): (posed: readonly Obligation[]) => void {
+    const { seconds, manyObligations } = tuning.induction.partialResults;
+    if (this.#all.length <= manyObligations) return report;
+    // half the interval of a batch, so that none of its results is dropped
+    const isDue = every((seconds * this.#all.length) / manyObligations / 2);
+    return (posed) => {
+      if (isDue() || posed.some(({ answer }) => answer === "fails")) report(posed);
+      else this.#showCount([...posed, ...this.#all.slice(posed.length)]);
+    };
   }
 
   /** Adds what is known about the groups of obligations that a pass has not reached. */

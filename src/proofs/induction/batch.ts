@@ -14,6 +14,7 @@ import { type Claim, type Decided, decide } from "./decide.ts";
 import type { Query } from "./finite-support.ts";
 import type { InductionContext } from "./induction.ts";
 import {
+  answered,
   describe,
   fromCache,
   keyOf,
@@ -44,6 +45,8 @@ export const framed: Omit<Asked, "question" | "problem"> = {
 };
 
 const byFrameRule = { answer: "holds", seconds: 0, counterexamples: [], reason: null, support: [] } as const;
+const ofOthers = { ...undecided, reason: leftToOthers };
+const unreached = { ...undecided, reason: notReached };
 
 /** The states that the obligations of a batch are about. */
 export interface Path {
@@ -93,7 +96,7 @@ export class Batch {
   async *results(asked: readonly Asked[], own: readonly Asked[], clauses?: ClauseProver): AsyncGenerator<Obligation> {
     const known = new Map<Asked, Obligation>();
     for (const one of own) {
-      const result = one.isFramed ? { ...one.question, ...byFrameRule } : await this.#withoutSearch(one);
+      const result = one.isFramed ? answered(one.question, byFrameRule) : await this.#withoutSearch(one);
       if (result === null) continue;
       known.set(one, result);
       this.#early.set(one, result);
@@ -105,7 +108,7 @@ export class Batch {
     );
     for (const one of asked) {
       const found = answers.get(one);
-      if (found === undefined) yield known.get(one) ?? { ...one.question, ...undecided, reason: leftToOthers };
+      if (found === undefined) yield known.get(one) ?? answered(one.question, ofOthers);
       else yield await this.#resultOf(one, found, this.#cx.options.budget);
     }
   }
@@ -113,7 +116,7 @@ export class Batch {
   /** Returns what is known about an obligation that `results` has not yielded. */
   sofar(asked: Asked): Obligation {
     const known = this.#early.get(asked) ?? this.#unminimized.get(asked);
-    return known ?? { ...asked.question, ...undecided, reason: notReached };
+    return known ?? answered(asked.question, unreached);
   }
 
   /** Once the candidate is refuted, the user will edit it. So a hard obligation is then put off. */
@@ -134,7 +137,7 @@ export class Batch {
     let unreported = 0;
     const noteProof = (one: Asked, { answer, seconds }: Decided): void => {
       if (answer.kind !== "unsat") return;
-      this.#early.set(one, { ...one.question, answer: "holds", counterexamples: [], reason: null, seconds });
+      this.#early.set(one, answered(one.question, { answer: "holds", seconds, counterexamples: [], reason: null }));
       unreported++;
     };
     const check = async (one: Asked, terms: readonly Term[], limits: CheckLimits): Promise<Answer> => {
@@ -178,7 +181,8 @@ export class Batch {
       return { ...(this.#unminimized.get(asked) ?? (await this.#refute(asked, budget))), seconds };
     const reason = answer.kind === "unsat" ? null : (answer.detail ?? answer.reason);
     if (reason === postponed) this.#deferDecision(asked);
-    return { ...asked.question, answer: reason === null ? "holds" : "unknown", counterexamples: [], reason, seconds };
+    const status = reason === null ? "holds" : "unknown";
+    return answered(asked.question, { answer: status, seconds, counterexamples: [], reason });
   }
 
   #deferDecision(asked: Asked): void {
@@ -209,7 +213,7 @@ export class Batch {
     const refuted = options.refuted?.find((o) => keyOf(o) === key);
     if (refuted !== undefined) return refuted;
     const proof = support?.lookUp(asked) ?? null;
-    if (proof !== null) return { ...question, ...fromCache(proof) };
+    if (proof !== null) return answered(question, fromCache(proof));
     const cached = options.maxErrors === 1 ? options.cache?.counterexampleOf(question).get() : undefined;
     const same = cached === undefined ? FALSE : passesThrough(machine, this.#path.steps, cached.states);
     if (same !== FALSE && (cached?.isMinimized === true || this.#defers(asked))) {

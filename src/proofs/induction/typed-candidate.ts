@@ -97,9 +97,10 @@ export function withoutWellTyped(
   { variables }: Program,
   { annotations, isTypeChecked }: Pick<TypedCandidate, "annotations" | "isTypeChecked">,
 ): Obligation {
+  if (o.answer !== "fails") return o;
   const variable = variables.find(({ name }) => o.conjunct.name === `@type(${name})`);
   const type = variable && annotations.get(variable.name);
-  if (o.answer !== "fails" || variable === undefined || type === undefined) return o;
+  if (variable === undefined || type === undefined) return o;
   const counterexamples = o.counterexamples.filter((verdict) => {
     const last = "trace" in verdict ? verdict.trace?.states.at(-1) : undefined;
     return !isTypeChecked && last !== undefined && !mayHaveType(last.values[variable.id], type);
