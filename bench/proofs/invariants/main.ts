@@ -5,6 +5,7 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
+import type { IntegerClaim, SizeClaim, SizeObstacle } from "../../../src/semantics/verdict/verdict.ts";
 import { runProcess } from "../../run-process.ts";
 import { dropConjuncts, timeVerdicts } from "./drop-conjuncts.ts";
 import { prepare } from "./prepare.ts";
@@ -15,6 +16,9 @@ import { groups, revisions } from "./rows.ts";
 interface Measured {
   readonly verdict?: string;
   readonly obligations?: readonly { readonly status?: string }[];
+  readonly sizeClaim?: SizeClaim;
+  readonly integerClaim?: IntegerClaim;
+  readonly sizeObstacles?: readonly SizeObstacle[];
   readonly exit: number | null;
   readonly seconds: number;
   readonly cpuSeconds: number;
@@ -70,7 +74,7 @@ export async function main(args: readonly string[], root: string): Promise<numbe
       const measured: Measured = JSON.parse(readFileSync(file, "utf8"));
       const right = column === "mutant" || row.isRefuted === true ? "violated" : "proved";
       isRight &&= measured.verdict === right || measured.verdict === "unknown";
-      cells.push(cellOf(measured));
+      cells.push([cellOf(measured), ...sizesOf(measured)].join("; "));
     }
     if (cells.some((cell) => cell !== "")) console.log(`| ${[group, row.name, ...cells].join(" | ")} |`);
   }
@@ -82,4 +86,13 @@ function cellOf({ verdict, obligations = [], exit, seconds, cpuSeconds }: Measur
   const detail = verdict === "unknown" ? ` (${proved} of ${obligations.length} listed obligations proved)` : "";
   const word = verdict === "violated" ? "not inductive" : (verdict ?? `exit code ${exit}`);
   return `${word}${detail}, ${seconds.toFixed(1)} s (${cpuSeconds.toFixed(1)} s CPU)`;
+}
+
+/** Returns the constants that may have any size, and the kind of obstacle of the others. */
+function sizesOf({ sizeClaim, integerClaim, sizeObstacles = [] }: Measured): readonly string[] {
+  const open = [...(sizeClaim?.sets ?? []), ...(integerClaim?.values ?? []), ...(integerClaim?.sets ?? [])];
+  return [
+    ...(open.length === 0 ? [] : [`any ${open.map(({ name }) => name).join(", ")}`]),
+    ...sizeObstacles.map(({ kind, constants }) => [kind, ...constants].join(" ")),
+  ];
 }

@@ -110,6 +110,7 @@ const protocols: readonly Row[] = [
     constants: `Server = {1, 2, 3} n1 = 1 n2 = 2 n3 = 3 MaxTerm = 3 MaxLogLen = 3 MaxMsgCount = 1000
       ${modelValues("Follower Candidate Leader Nil RequestVoteRequest RequestVoteResponse")}
       ${modelValues("AppendEntriesRequest AppendEntriesResponse")}`,
+    isRefuted: true, // its types allow SubSeq(log[i], 0, 0), which cannot be evaluated
     mutant: ["AsyncRaft", /(\nBecomeLeader\(i\) ==[\s\S]*?)votesGranted\[i\] \\in Quorum/, "$1TRUE"],
   },
   {
