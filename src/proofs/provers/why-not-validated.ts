@@ -1,7 +1,7 @@
 import type { Certificate } from "../certificate/invariant/certificate-module.ts";
 import { firstOpen, isSpent, type Obligation } from "../induction/obligation.ts";
 
-/** Returns why lemmas that are inductive among small states are no proof, given the obligations of their validation. */
+/** Returns why lemmas that are inductive among small states were not validated, given the obligations. */
 export function whyNotValidated({ invariant }: Certificate, obligations: readonly Obligation[]): string {
   const unproved = obligations.find(({ answer }) => answer === "fails") ?? firstOpen(obligations);
   if (unproved === undefined || isSpent(unproved.reason)) return "the validation of the lemmas was not finished";

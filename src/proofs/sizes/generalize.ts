@@ -43,7 +43,7 @@ export async function generalize(task: ProofTask, report: ProofResult, isForAll:
     if (options.profile === true || hasBeenCostly) return null;
     const budget = run.budget.child(isForAll ? {} : { workSeconds: generalizing.attempt });
     const found = await new Pipeline().inSpecTerms({ ...task, run: { ...run, budget } });
-    // an invariant over Nat ends this search, but is no error
+    // an invariant over Nat ends this search, which must not refute the proof
     return found && infinityAsLimit(found);
   };
   // IC3's clauses usually list the quorums, and Z3 would spend the budget on them. So that search comes first.
