@@ -115,7 +115,7 @@ export async function provedSizes(
     const showProgress = progressOf(run);
     await proof.proveObligations(problem, obligations, (done, total) => {
       showProgress(done, total);
-      if (ofIntegers.spent() !== null) proof.close((c) => c.kind !== "set", spent);
+      if (ofIntegers.spent() !== null && !isOver()) proof.close((c) => c.kind !== "set", spent);
     });
     // a set that the spec merely defines is not worth a claim of its own
     const isFailed = proof.open.length === 0 && proof.failures.size > 0;

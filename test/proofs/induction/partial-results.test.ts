@@ -54,24 +54,6 @@ test("each partial result has all obligations, and the count of the progress lin
   }
 });
 
-test("a large induction sends few partial results, but counts on, and announces a failure", async () => {
-  const observe = async (candidate: readonly string[]) => {
-    const drafts: Checked[] = [];
-    const phases: string[] = [];
-    const onProgress = ({ phase = "" }): void => void phases.push(phase);
-    await withTuning({ "induction.partialResults.manyObligations": 1 }, () =>
-      run({ candidate, onDraft: (draft) => void drafts.push(draft), onProgress }),
-    );
-    return { drafts, phases };
-  };
-  const proof = await observe(["Inv"]);
-  expect(proof.drafts.map(countOf)).toEqual(["0 of 45 obligations", "45 of 45 obligations"]);
-  expect(proof.phases).toContain("45 of 45 obligations decided");
-  const { drafts } = await observe(["Inv", "x < 5"]);
-  const refuted = drafts.find(({ verdict }) => verdict.kind === "violated");
-  expect(refuted?.details.induction?.obligations.some(({ answer }) => answer === "unknown")).toBe(true);
-});
-
 test("an interrupted run keeps what it has decided", async () => {
   const stop = new AbortController();
   const onProgress: InductOptions["onProgress"] = ({ phase = "" }) => {
@@ -94,4 +76,22 @@ test("a search for supports that is cut short or skipped says so", async () => {
     expect(textOf(answer, true)).toContain("Inv /\\ Copy => Inv.8'  (support unknown)");
     expect(toJson(answer)["unknownSupports"]).toBeGreaterThan(0);
   }
+});
+
+test("a large induction sends few partial results, but counts on, and announces a failure", async () => {
+  const observe = async (candidate: readonly string[]) => {
+    const drafts: Checked[] = [];
+    const phases: string[] = [];
+    const onProgress = ({ phase = "" }): void => void phases.push(phase);
+    await withTuning({ "induction.partialResults.manyObligations": 1 }, () =>
+      run({ candidate, onDraft: (draft) => void drafts.push(draft), onProgress }),
+    );
+    return { drafts, phases };
+  };
+  const proof = await observe(["Inv"]);
+  expect(proof.drafts.map(countOf)).toEqual(["0 of 45 obligations", "45 of 45 obligations"]);
+  expect(proof.phases).toContain("45 of 45 obligations decided");
+  const { drafts } = await observe(["Inv", "x < 5"]);
+  const refuted = drafts.find(({ verdict }) => verdict.kind === "violated");
+  expect(refuted?.details.induction?.obligations.some(({ answer }) => answer === "unknown")).toBe(true);
 });
