@@ -32,6 +32,8 @@ const points = {
   thread: [0.15, 0.002, 0.2],
   /** Any file operation fails. */
   file: [0.1, 0.002, 0.1],
+  /** A new value does not fit the features of the compiled search. */
+  value: [0.3, 0.02, 0.5],
 } as const;
 
 export type InterruptionPoint = keyof typeof points;
