@@ -120,6 +120,30 @@ test.each([
     "N <- const_1",
     "any const_1 >= 1.",
   ],
+  [
+    "the spec uses the Toolbox's name for a symmetry",
+    "CONSTANT N const_1 == 3 symm_2 == const_1 K == symm_2 Node == 1..N",
+    "N <- const_1",
+    "any const_1 >= 1.",
+  ],
+  [
+    "a second constant stands for that name",
+    "CONSTANTS N, K const_1 == 3 symm_2 == const_1 Node == 1..N",
+    "N <- const_1 K <- symm_2",
+    "any const_1 >= 1.",
+  ],
+  [
+    "an ASSUME uses a name of the Toolbox",
+    "CONSTANT N const_1 == 3 ASSUME N <= const_1 K == N Node == 1..N",
+    "N <- const_1",
+    "any const_1 >= 1.",
+  ],
+  [
+    "an AXIOM uses a name of the Toolbox",
+    "CONSTANT N const_1 == 3 AXIOM N <= const_1 K == N Node == 1..N",
+    "N <- const_1",
+    "of N: an instantiated module or an AXIOM reuses",
+  ],
   ["an override hides the bound", "CONSTANT N K == N Node == 1..N", "N = 3 K = 3", "of N: with N = 4"],
   [
     "an instance has the configured value",
@@ -142,6 +166,15 @@ test.each([
 ])("if %s, the claim is right", async (_, text, config, claim) => {
   const others = { Bound: "CONSTANT L ASSUME L > 1 Max == L", Size: "CONSTANT L N == 3" };
   expect(linesOf(await inductionOf(`${text}\n${atMostThree}`, config, others)).slice(0, claim.length)).toBe(claim);
+});
+
+test.each([
+  ["symm_2 == {const_1}", r`Node \in symm_2`, "any number of elements in const_1"],
+  ["ASSUME Node = const_1", "TRUE", "any number of elements in const_1"],
+  ["AXIOM Node = const_1", "TRUE", "of Node: an instantiated module or an AXIOM reuses"],
+])("with %s, a set of the Toolbox cannot grow without its generated definition", async (text, fact, claim) => {
+  const Root = `CONSTANTS Node, a, b const_1 == {a, b} ${text}\n${joining(fact)}`;
+  expect(linesOf(await inductionOf(Root, "a = a b = b Node <- const_1"))).toContain(claim);
 });
 
 test.each(["N' = 3", r`N' \in 1..99`])("the guard %s tests the constant, and does not assign it", async (guard) => {
@@ -303,7 +336,7 @@ Init == has = [p \in 0..${last} |-> FALSE] /\ turn = 0 /\ phase = 0
 Next == /\ \/ has' = [has EXCEPT ![turn] = TRUE] /\ turn' = turn
            \/ has' = [has EXCEPT ![turn] = FALSE] /\ turn' = IF turn = ${last} THEN 0 ELSE turn + 1
         /\ phase' = ${hasPhase ? "IF phase = 3 THEN 0 ELSE phase + 1" : "0"}
-Inv == \A p, q \in 0..${last} : has[p] /\ has[q] => p = q`;
+Inv == (\A p, q \in 0..${last} : has[p] /\ has[q] => p = q)`;
 
 test.each([
   ["(N - 1)", "N = 3", false, "any N >= 1."],
@@ -313,6 +346,17 @@ test.each([
   const answer = await prove(modelOf({ Root: turns(last, hasPhase) }, config), { workers: 1, strategies: ["ic3"] });
   expect(linesOf(answer)).toBe(claim);
   expect(answer.details.certificate?.text).toContain(r`turn \in 0..${last}`);
+});
+
+test.each([
+  ["1", r`\E p \in 0..(N - 1) : ~has[p]`],
+  ["4", r`turn \in 0..(5 - N)`],
+  ["4, through a second constant", r`turn \in 0..M`],
+  ["100", "turn < 99"],
+])("the opened intervals give no claim about a spec that is wrong for N = %s", async (_, fact) => {
+  const Root = r`CONSTANT M ${turns("(N - 1)", false)} /\ ${fact}`;
+  const answer = await prove(modelOf({ Root }, "N = 3 M = 2"), { workers: 1, strategies: ["ic3"] });
+  expect(linesOf(answer)).toMatch(/of N: |any N >= 2/);
 });
 
 test("the strategy smaller transfers a claim about sets, and the integers are tried after its verdict", async () => {

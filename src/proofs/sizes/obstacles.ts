@@ -12,6 +12,11 @@ export const noSize: SizeObstacle = {
   reason: "Talus found no constant that gives a size",
 };
 
+export const reusedByAssumption = {
+  kind: "tied",
+  reason: "an instantiated module or an AXIOM reuses its name, its definition or its elements",
+} as const;
+
 /** Returns the claim of a proof for which no other size was tried. */
 export const notTried = (reason: string): AnySize => ({
   sets: [],
@@ -43,7 +48,7 @@ export function tiedConstants({ program }: Problem, tried: readonly string[]): r
     return obstacle(
       !isParameter && value.elements.some((v) => typeof v === "string")
         ? "a set of strings needs at least two, which the spec must not write elsewhere"
-        : "an instantiated module or an AXIOM reuses its name, its definition or its elements",
+        : reusedByAssumption.reason,
     );
   });
 }

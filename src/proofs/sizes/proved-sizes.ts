@@ -20,7 +20,7 @@ import { claimOf } from "./claim-of.ts";
 import { crossCheckAnySize } from "./cross-check-any-size.ts";
 import { fixedConstants } from "./fixed-constants.ts";
 import { type Refutes, SizeObligations } from "./hold-for-all.ts";
-import { formulasOf, groupedObstacles, noSize, tiedConstants } from "./obstacles.ts";
+import { formulasOf, groupedObstacles, noSize, reusedByAssumption, tiedConstants } from "./obstacles.ts";
 import { assumptionProblem, assumptionsAbout } from "./size-assumptions.ts";
 import { SizeProof, spent } from "./size-proof.ts";
 
@@ -78,9 +78,10 @@ export async function provedSizes(
     ...freeSets(program),
     ...(options.isOnlySets ? [] : integerSizes(program, formulasOf(problem, candidate))),
   ];
-  // an unchecked assumption may name a string of a set, or use a copy of it
-  const candidates = all.filter((c) => sameIn(posed, c) !== undefined && sameIn(assumed.program, c) !== undefined);
+  const candidates = all.filter((c) => sameIn(posed, c) !== undefined);
   const proof = new SizeProof(candidates, isOver);
+  // an unchecked assumption may name a string of a set, or use a copy of it or the Toolbox's name for its value
+  proof.close((c) => sameIn(assumed.program, c)?.name !== c.name, reusedByAssumption);
   let solver: QuantifiedSolver | undefined;
   const refutes: Refutes = async (lines, seconds = tuning.z3.quantifiedQuery) =>
     (solver ??= await quantifiedSolver(budget.signal)).refutes(lines, Math.min(seconds, query));
@@ -102,9 +103,9 @@ export async function provedSizes(
       isOpen: next !== null && choosesQuorums(program, next),
     };
   };
-  if (candidates.length === 0) return sizesWith(noClaim, []);
+  if (proof.open.length === 0) return sizesWith(noClaim, []);
   try {
-    proof.setAside(candidates.filter((c) => !isUsed(c, problem, candidate, assumed)));
+    proof.setAside(proof.open.filter((c) => !isUsed(c, problem, candidate, assumed)));
     await proof.encode(obligationsOf(types));
     if (options.provesNothing === true) return sizesWith(noClaim, proof.claimed);
     const obligations = obligationsOf(candidate);
