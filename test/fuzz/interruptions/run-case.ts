@@ -39,16 +39,16 @@ const isComplete = ({ verdict }: Checked): boolean =>
   verdict.kind === "proved" || (verdict.kind === "holds" && verdict.complete);
 const isOpen = ({ verdict }: Checked): boolean => verdict.kind === "unknown" || verdict.kind === "error";
 
-/** The models, with their commands, whose reference has had no answer. */
-const tooLarge = new Set<string>();
+/** The references without an answer, by command and model. They are costly, so they do not run again. */
+const tooLarge = new Map<string, Checked>();
 
 /** Runs the calls of a case, and fails if one of them contradicts the reference. */
 export async function runCase(one: Case): Promise<string> {
   const { subject, command, options, tuning, hasCheckpoints, calls } = one;
   const key = `${command === "induct"} ${subject.description}`;
-  if (tooLarge.has(key)) return "skipped (too large)";
   const plain = { workers: 1, compile: "never", signal: after(maxWork) } as const;
-  const reference = await (command === "induct" ? commands.induct : explore)(subject.read(), plain);
+  const reference =
+    tooLarge.get(key) ?? (await (command === "induct" ? commands.induct : explore)(subject.read(), plain));
   expect(
     reference.warnings.filter(({ code }) => bugCodes.includes(code)),
     subject.description,
@@ -56,7 +56,7 @@ export async function runCase(one: Case): Promise<string> {
   // other engines go on where the explicit search cannot enumerate a set
   if (reference.verdict.kind === "evaluation-error" && isAboutInfinity(reference.verdict.diagnostic))
     return "skipped (infinite)";
-  if (reference.verdict.kind === "unknown") tooLarge.add(key);
+  if (reference.verdict.kind === "unknown") tooLarge.set(key, reference);
   if (isOpen(reference))
     return `skipped (${reference.verdict.kind === "error" ? reference.verdict.diagnostics[0].message : "too large"})`;
   const checkpointFolder = hasCheckpoints ? scratchFolder() : undefined;
