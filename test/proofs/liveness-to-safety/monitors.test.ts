@@ -48,7 +48,13 @@ test.each([
   [r`[](<>(x = 1) /\ <>(x = 2))`, "[]<><<Out(2)>>_x", "holds"],
   [r`Moves /\ WF_x(x' = 1 \div (x - 3) /\ FALSE)`, "<>(x > 0)", "evaluation-error"],
   ["Moves", r`<>(x > 0) \/ <>[](1 \div (x - 3) = 7)`, "evaluation-error"],
-])("under %s, %s: %s", async (fairness, property, expected) => {
+  ["Moves", r`[](1 \div (x - 3) = 7 => <>(x = 0)) => []<>(x > 0)`, "evaluation-error"],
+  ["Moves", r`[](x = 2 => <>(1 \div (x - 3) = 7)) => []<>(x > 0)`, "evaluation-error"],
+  ["Moves", r`[](x = 3 \/ 1 \div (x - 3) < 7 \/ <>(x = 0)) => []<>(x > 0)`, "holds", "unknown"],
+  ["Moves", r`<>(1 \div (x - 1) = 7) => <>(x > 0)`, "evaluation-error"],
+  ["Moves", r`[](1 \div (3 - x) < 7 => [](x = 0 => <>(x > 0)))`, "evaluation-error"],
+  [r`Moves /\ [](1 \div (x - 3) = 7 => <>(x = 0))`, "[]<>(x > 0)", "evaluation-error"],
+])("under %s, %s: %s", async (fairness, property, expected, bounded = expected) => {
   const lines = [star, r`Spec == x = 0 /\ [][Next]_x /\ ${fairness}`, `L == ${property}`];
   const model = modelOfLines(lines, "SPECIFICATION Spec PROPERTY L CHECK_DEADLOCK FALSE");
   const problem = pose(model).problem ?? expect.unreachable("the model is valid");
@@ -59,7 +65,7 @@ test.each([
   expect([await search(problem), monitored.find((kind) => kind !== "holds") ?? "holds", verdict.kind]).toEqual([
     expected,
     expected,
-    expected === "evaluation-error" ? "unknown" : expected,
+    bounded === "evaluation-error" ? "unknown" : bounded,
   ]);
 });
 

@@ -114,9 +114,11 @@ export function monitorNext(parts: MonitorParts, next: Expr): Expr {
     or(next, ...unchanged(parts.state.map(({ value }) => value))),
     ...variablesOf(relevant),
     ...unchanged(variablesOf(...chosen, relevant)),
-    ...parts.throughout,
-    ...(ready === null ? [] : [becomes(ready.variable, or(ready.variable, ready.event))]),
+    // the event comes first, so that it is evaluated in every state
+    ...(ready === null ? [] : [becomes(ready.variable, or(ready.event, ready.variable))]),
     or(waiting, recording),
+    // last, since the tableau may evaluate the other predicates in a state in which these are false
+    ...parts.throughout,
   );
 }
 

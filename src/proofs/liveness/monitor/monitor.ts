@@ -127,7 +127,7 @@ class MonitorBuilder {
       periodic: null,
       checkDeadlock: false,
     };
-    return { problem, parts, isExact: this.#isExact && violation.isExact };
+    return { problem, parts, isExact: this.#isExact && violation.omitted.length === 0 };
   }
 
   /** Builds a monitor that evaluates these conditions in each step, and never saves a state. Its proof shows only that
@@ -190,7 +190,7 @@ class MonitorBuilder {
       set: this.#define("Domain", b.set),
     }));
     this.#addCycleConditions(
-      conditions,
+      { ...conditions, omitted: [conditions.rest] },
       keys,
       new Map(bindings.map((b, i) => [b.variable.id, local(keys[i].variable)])),
     );

@@ -1,5 +1,6 @@
 // TLC evaluates each condition on a cycle in all reachable states and steps, and reports its errors. A monitor evaluates
-// one only where the rest of the violation is possible. These functions find the conditions that it may skip.
+// one only where the rest of the violation is possible, and never evaluates a formula that it omits. These functions find
+// the predicates that it may skip.
 import { bind } from "../../../core/ir/build.ts";
 import type { Problem } from "../../../core/ir/ir.ts";
 import type { Evaluator } from "../../../semantics/evaluator/index.ts";
@@ -8,18 +9,30 @@ import { atomsOf, type Formula, type FormulaTable } from "../../../semantics/tem
 import { NotCheckable } from "../../../semantics/temporal/quantifier-scopes.ts";
 import { Translator } from "../../../semantics/temporal/translate.ts";
 import type { Quantified } from "./conjuncts.ts";
+import { type Violation, violationOf } from "./violation.ts";
 
-export type CycleConditions = Pick<Conditions, "strong" | "recurring" | "persistent">;
+export type CycleConditions = Pick<Violation, "strong" | "recurring" | "persistent" | "omitted">;
 
 /** Returns the conditions as predicates of a state or a step. */
-export function predicatesOf({ strong, recurring, persistent }: CycleConditions, table: FormulaTable): Formula[] {
-  return [...recurring, ...persistent, ...strong.map(({ enabled, taken }) => table.and([enabled, taken]))];
+export function predicatesOf(conditions: CycleConditions, table: FormulaTable): readonly Formula[] {
+  const { strong, recurring, persistent, omitted } = conditions;
+  return [...recurring, ...persistent, ...[...strong, ...omitted].flatMap((f) => predicatesIn(f, table))];
+}
+
+/** Returns the largest parts without a temporal operator. Those of one junction stay together, since one may guard the next. */
+function predicatesIn(f: Formula, table: FormulaTable): readonly Formula[] {
+  if (f.kind === "true" || f.kind === "false") return [];
+  if (f.kind === "strong") return [table.and([f.enabled, f.taken])];
+  if (f.kind === "always" || f.kind === "eventually") return predicatesIn(f.body, table);
+  if ((f.kind !== "and" && f.kind !== "or") || !f.temporal) return [f];
+  const predicate = table[f.kind](f.items.filter(({ temporal }) => !temporal));
+  return [predicate, ...f.items.filter(({ temporal }) => temporal)].flatMap((item) => predicatesIn(item, table));
 }
 
 /** Returns the predicates of a negated property that its monitor may skip. A monitor with a single condition, and no
  *  other part of the violation, evaluates it everywhere. */
 export function unevaluatedConditions(conditions: Conditions, table: FormulaTable): readonly Formula[] {
-  const predicates = predicatesOf(conditions, table);
+  const predicates = predicatesOf(violationOf(conditions), table);
   return predicates.length === 1 && conditions.rest.kind === "true" ? [] : predicates;
 }
 

@@ -15,8 +15,8 @@ export interface Violation {
   readonly recurring: readonly Formula[];
   /** Conditions of the form of strong fairness: `[]<>enabled => []<>taken`. */
   readonly strong: readonly Strong[];
-  /** False if some behaviours that satisfy all parts do not violate the property. */
-  readonly isExact: boolean;
+  /** The conjuncts that fit no part. With one of them, a behaviour that satisfies all parts may satisfy the property. */
+  readonly omitted: readonly Formula[];
 }
 
 /**
@@ -35,17 +35,17 @@ export function violationOf({ recurring, persistent, strong, rest }: Conditions)
   const first: Formula[] = [];
   const throughout: Formula[] = [];
   let moment: Violation["moment"] = null;
-  let isExact = true;
+  const omitted: Formula[] = [];
   for (const item of conjuncts(rest)) {
     if (!item.temporal) first.push(item);
     else if (item.kind === "always" && !item.body.temporal) throughout.push(item.body);
     else {
       const found = item.kind === "eventually" ? onsetOf(item.body) : null;
       if (moment === null && found !== null) moment = found;
-      else isExact = false;
+      else omitted.push(item);
     }
   }
-  return { first, throughout, moment, persistent, recurring, strong, isExact };
+  return { first, throughout, moment, persistent, recurring, strong, omitted };
 }
 
 /** Matches the body of a `<>` against the form of `Onset`; null if it does not fit. */
