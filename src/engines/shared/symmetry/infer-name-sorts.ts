@@ -8,6 +8,7 @@ import { equivariance } from "../../../core/ir/equivariance.ts";
 import type { Argument, Binding, BoundVariable, Expr, Lambda, LocalId, Problem } from "../../../core/ir/ir.ts";
 import type { Sort, Taken } from "../../../core/ir/sort.ts";
 import type { Value } from "../../../core/value/value.ts";
+import { abandonAfter, giveUp } from "../../../runtime/index.ts";
 import { elementOf, fieldOf, fixed, mappingOf, type NameSort, newSort, type Source, unify } from "./name-sort.ts";
 
 export interface NameSorts {
@@ -26,7 +27,7 @@ export function inferNameSorts(problem: Problem, intervalSource: IntervalSource)
   const { init, next, checks, liveness, fairness } = problem;
   if (init === null || next === null) return null;
   const inference = new Inference(problem, intervalSource);
-  try {
+  const inferAll = (): NameSorts => {
     inference.infer(next, new Map());
     const inNext = new Set(inference.choices.keys());
     inference.infer(init, new Map());
@@ -34,13 +35,14 @@ export function inferNameSorts(problem: Problem, intervalSource: IntervalSource)
     const others = [...checks, ...liveness].map(({ expr }) => expr);
     for (const e of [...others, ...(liveness.length === 0 ? [] : fairness)]) inference.infer(e, new Map());
     return { variables: inference.variables, choices };
+  };
+  try {
+    return abandonAfter(Infinity, inferAll) ?? null;
   } catch (error) {
-    if (error instanceof NoSorts || isStackOverflow(error)) return null;
+    if (isStackOverflow(error)) return null;
     throw error;
   }
 }
-
-class NoSorts extends Error {}
 
 /** The visited expressions. Each call visits its definition again, so that a helper may serve several sorts. */
 const maxVisits = 100_000;
@@ -54,7 +56,7 @@ type Definition = Pick<Lambda, "parameters" | "body"> & { readonly recursive?: b
 const isOperator = (operand: Operand): operand is Operator => typeof operand === "function";
 
 function sortOf(operand: Operand | undefined, args: readonly Operand[] = []): NameSort {
-  if (operand === undefined) throw new NoSorts();
+  if (operand === undefined) giveUp();
   return isOperator(operand) ? operand(args) : operand;
 }
 
@@ -97,7 +99,7 @@ class Inference {
   }
 
   infer(e: Expr, scope: LocalSorts): NameSort {
-    if (++this.#visits > maxVisits) throw new NoSorts();
+    if (++this.#visits > maxVisits) giveUp();
     const infer = (part: Expr): NameSort => this.infer(part, scope);
     const predicate = (...parts: readonly Expr[]): NameSort => parts.map(infer).reduce(unify, fixed);
     switch (e.kind) {
@@ -140,7 +142,7 @@ class Inference {
         e.arguments.forEach(infer);
         return fixed;
       case "unbounded":
-        throw new NoSorts();
+        return giveUp();
       default:
         return "body" in e ? this.#binder(e, scope) : this.#data(e, scope);
     }
@@ -213,7 +215,7 @@ class Inference {
     const [first, second] = args;
     const kind = equivariance[operator];
     const readsLevel = operator === "TLCGet" && first.kind === "literal" && first.value === "level";
-    if (kind === "random" || (kind === "register" && !readsLevel)) throw new NoSorts();
+    if (kind === "random" || (kind === "register" && !readsLevel)) giveUp();
     // the signature of IsABag hides that it compares the values with 0
     const isParametric = kind === "equivariant" && operator !== "IsABag";
     const letters = isParametric ? { a: newSort(), b: newSort() } : { a: fixed, b: fixed };
@@ -239,7 +241,7 @@ class Inference {
     if (!recursive && (parameters.length > 0 || body.kind === "literal")) return call;
     let shared: { readonly args: readonly NameSort[]; readonly result: NameSort } | null = null;
     return (args) => {
-      if (args.some(isOperator)) throw new NoSorts();
+      if (args.some(isOperator)) giveUp();
       const sorts = args.map((one) => sortOf(one));
       if (shared === null) {
         shared = { args: sorts, result: newSort() };
