@@ -7,6 +7,12 @@ export function alwaysTrue({ modules, root }: LoadedModules): readonly string[] 
   return [...units].flatMap((unit) => (unit.kind === "theorem" ? claimed(unit.statement.goal) : []));
 }
 
+/** Returns T for each `THEOREM T == ...`. */
+export function theoremNames({ modules, root }: LoadedModules): ReadonlySet<string> {
+  const units = [root, ...modules.values()].flatMap((module) => module.units);
+  return new Set(units.flatMap((unit) => (unit.kind === "theorem" && unit.name !== null ? [unit.name.text] : [])));
+}
+
 /** Returns the names that the statement of one theorem claims to be invariants. */
 export function claimed(e: ExprNode): readonly string[] {
   if (e.kind === "junction" && e.operator === "and") return e.items.flatMap(claimed);

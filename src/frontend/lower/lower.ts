@@ -2,7 +2,7 @@ import type { Config } from "../config/config.ts";
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import type { Definition, Expr, Level, NamedExpr, Program } from "../../core/ir/ir.ts";
 import type { LoadedModules } from "../module/loaded.ts";
-import { alwaysTrue } from "./always-true.ts";
+import { alwaysTrue, theoremNames } from "./always-true.ts";
 import { Scopes } from "./build-scope.ts";
 import { checkEverything } from "./check-everything.ts";
 import { configOverrides, modelValuesOf } from "./config-overrides.ts";
@@ -97,6 +97,7 @@ export function lower(
       names,
       localNames: new Set([...root.entries].flatMap(([name, { local }]) => (local ? [name] : []))),
       theorems: alwaysTrue(loaded),
+      theoremNames: theoremNames(loaded),
       unassignedConstants: unassigned,
       constants: lowering.constants,
       labels: [...lowering.labels.values()],

@@ -13,6 +13,8 @@ export interface Lowered {
   readonly localNames: ReadonlySet<string>;
   /** Names that theorems of the spec say are true in every state. */
   readonly theorems: readonly string[];
+  /** The names of the theorems themselves, in all modules. */
+  readonly theoremNames: ReadonlySet<string>;
   /** CONSTANTs that the config leaves without a value. Their definitions fail when evaluated; see
    *  `missingConstants`. */
   readonly unassignedConstants: readonly UnassignedConstant[];

@@ -237,3 +237,20 @@ test("counters get types too", async () => {
   const { details } = await runInduct(ticketSpec("TRUE"), ["Safe"]);
   expect(details.induction?.missing).toEqual(["issued \\in Nat", "sent \\subseteq Nat", "got \\in Nat"]);
 });
+
+test("a predicate of the spec that quantifies over Nat is tested like any conjecture", async () => {
+  const lines = [
+    ...finiteTickets,
+    "IsIssued(n) == n <= issued",
+    "Known == \\A n \\in Nat : n \\in sent => IsIssued(n)",
+  ];
+  const { details } = await runInduct(lines, ["TypeOK", "Safe"]);
+  expect(details.induction?.suggestions?.lemmas).toMatchObject([
+    { text: "Known", suffices: "alone", excludes: [{ conjunct: "Safe", action: "Take" }] },
+  ]);
+});
+
+test("a theorem of the spec is not suggested as a lemma", async () => {
+  const lines = [...finiteTickets, "THEOREM Follows == Safe => \\A n \\in sent : n <= issued"];
+  expect(lemmasOf(await runInduct(lines, ["TypeOK", "Safe"]))).toEqual([expect.stringContaining("\\in sent")]);
+});

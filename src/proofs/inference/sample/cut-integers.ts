@@ -34,6 +34,16 @@ export function cutChoices(program: Program, e: Expr, max: number, assigning?: R
   return isChoice && set.kind !== "lambda" ? { ...inner, arguments: [left, cut(set)] } : inner;
 }
 
+/** Cuts the quantifiers of a predicate, and those of the definitions that it uses. */
+export function cutPredicate(program: Program, e: Expr, max: number): Expr {
+  const inline = (part: Expr): Expr => {
+    if (!mentionsIntegers(program, part)) return part;
+    const inlined = part.kind === "apply" ? asLet(program, part) : null;
+    return inlined === null ? mapParts(part, inline) : inline(inlined);
+  };
+  return cutChoices(program, inline(e), max);
+}
+
 /** Returns the problem with all its choices cut; the problem itself if it does not mention Nat or Int. */
 export function cutProblem(problem: Problem, max: number): Problem {
   const { program, init, next, checks } = problem;

@@ -6,9 +6,10 @@ import { isPrintable } from "../../../../frontend/print/index.ts";
 
 /**
  * Returns the printable state predicates that are defined without parameters, in the root module or in an instance that
- * Next uses. Other instances, such as the target of a refinement, describe another system.
+ * Next uses. Other instances, such as the target of a refinement, describe another system. A theorem claims to
+ * hold in every state, so it strengthens nothing.
  */
-export function statedPredicates({ program }: Lowered, problem: Problem): readonly NamedExpr[] {
+export function statedPredicates({ program, theoremNames }: Lowered, problem: Problem): readonly NamedExpr[] {
   const { definitions } = problem.program;
   // "I!J!" for `I!J!Op`, "" for a name of the root module, and null for a name that is not an identifier
   const instanceOf = (name: string): string | null => /^((?:\w+!)*)\w+$/.exec(name)?.[1] ?? null;
@@ -19,7 +20,7 @@ export function statedPredicates({ program }: Lowered, problem: Problem): readon
     const path = instanceOf(name);
     if (level !== 1 || parameters.length > 0 || recursive || instance?.isVariable === true) return [];
     const isBuiltIn = span.file.startsWith("<");
-    if (path === null || !instances.has(path) || isBuiltIn) return [];
+    if (path === null || !instances.has(path) || isBuiltIn || theoremNames.has(name.slice(path.length))) return [];
     const expr = reference(definition);
     return nonBooleanKind(program, body) === null && isPrintable(program, expr) ? [{ name, expr, span }] : [];
   });
