@@ -41,7 +41,9 @@ export const areas: Readonly<Record<string, readonly string[]>> = {
     "semantics/temporal",
     "semantics/lasso",
     "engines/bmc/bounded-liveness.ts",
-    ...["fair-components", "find-lasso", "liveness-search"].map((name) => `engines/bfs/liveness/${name}.ts`),
+    ...["acceptance", "component-fairness", "fair-components", "find-lasso", "liveness-search"].map(
+      (name) => `engines/bfs/liveness/${name}.ts`,
+    ),
     "proofs/liveness/monitor/monitor.ts",
     "proofs/liveness/monitor/monitor-formulas.ts",
   ],

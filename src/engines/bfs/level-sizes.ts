@@ -57,6 +57,13 @@ export class LevelSizes {
     };
   }
 
+  /** The forecast of the states, or Infinity while the levels grow. It equals `total` only after an empty level. */
+  get expectedTotal(): number {
+    if (this.last === 0) return this.total;
+    const { states = Infinity, trend = "growing" } = this.#forecast() ?? {};
+    return trend === "growing" ? Infinity : Math.max(states, this.total + 1);
+  }
+
   /** The factor by which the levels have lately grown; 1 if there are too few. */
   get growth(): number {
     return this.#levelCount < 2 ? 1 : Math.exp(this.#growthRate(this.#levelCount));

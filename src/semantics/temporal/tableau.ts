@@ -1,5 +1,6 @@
 import { spend, ticks } from "../../runtime/index.ts";
 import { InternalError } from "../../base/invariant.ts";
+import { strongComponents } from "../../base/strong-components.ts";
 import { atomsOf, type Formula, subformulasOf } from "./formula.ts";
 
 /** Whether an atom is true at the place in question. */
@@ -27,6 +28,7 @@ export class Tableau {
   readonly #states: (readonly Formula[])[] = [];
   readonly #numbers = new Map<string, number>();
   readonly #ofStep: boolean[] = [];
+  readonly #owesNoPromise: boolean[] = [];
   readonly #decisions: (Decision | null)[] = [];
   /** For each state, its successors at any place so far. */
   readonly #follows: Set<number>[] = [];
@@ -51,20 +53,16 @@ export class Tableau {
     return this.#states[state].includes(promise);
   }
 
-  /** Returns 1 for each state that no accepting cycle of the transitions so far contains. It may miss some: it finds
-   *  those that owe a promise, and to which no path from another state returns. */
-  transientStates(): Uint8Array {
-    const entries = new Int32Array(this.size);
-    this.#follows.forEach((targets, state) => {
-      for (const target of targets) if (target !== state) entries[target]++;
-    });
-    const isTransient = new Uint8Array(this.size);
-    const sources = entries[this.initial] === 0 ? [this.initial] : [];
-    for (const state of sources) {
-      if (this.promises.some((promise) => this.owes(state, promise))) isTransient[state] = 1;
-      for (const target of this.#follows[state]) if (target !== state && --entries[target] === 0) sources.push(target);
-    }
-    return isTransient;
+  owesNoPromise(state: number): boolean {
+    return this.#owesNoPromise[state];
+  }
+
+  /** Returns the strongly connected components of the transitions that `successors` has found so far, if they have a
+   *  cycle. Each comes before those that it leads to. */
+  cycles(): readonly (readonly number[])[] {
+    return strongComponents(this.#follows.map((targets) => [...targets]))
+      .filter(([first, ...others]) => others.length > 0 || this.#follows[first].has(first))
+      .reverse();
   }
 
   /** The states that may follow, at a place with these truths. None: what is owed cannot be had. */
@@ -148,6 +146,7 @@ export class Tableau {
     const number = this.#states.push(formulas) - 1;
     this.#numbers.set(key, number);
     this.#decisions.push(null);
+    this.#owesNoPromise.push(!formulas.some((f) => f.kind === "eventually"));
     this.#follows.push(new Set());
     this.#ofStep.push(formulas.some((f) => atomsOf(f).some(this.#isStepAtom)));
     return number;

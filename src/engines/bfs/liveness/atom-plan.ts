@@ -44,7 +44,9 @@ export interface AtomPlan {
   readonly families: readonly [required: readonly Family[], optional: readonly Family[]];
   /** Maps each required `ENABLED <<A>>_v` to `<<A>>_v`. */
   readonly steps: ReadonlyMap<number, number>;
-  /** The 32-bit words of a state and of a step. */
+  /** The bits of a state and of a step, and the 32-bit words that hold them. */
+  readonly stateBits: number;
+  readonly stepBits: number;
   readonly stateWords: number;
   readonly stepWords: number;
 }
@@ -82,7 +84,7 @@ export function planAtoms(problem: Problem, seed: number, decider: "evaluator" |
     bits[atom] = { group: group.required, bit, ...(decider === "evaluator" && { enabled }) };
   const families = [familiesOf(program, atoms, required), familiesOf(program, atoms, optional)] as const;
   const words = { stateWords: Math.ceil(stateBits / 32), stepWords: Math.ceil(steps.size / 32) };
-  return { formulas, bits, families, steps, ...words };
+  return { formulas, bits, families, steps, stateBits, stepBits: steps.size, ...words };
 }
 
 /** Whether an ENABLED is true exactly where the action has a step. That of an INSTANCE need not be: it chooses values for

@@ -1,227 +1,264 @@
-import { type Budget, spend, ticks } from "../../../runtime/index.ts";
-import type { Conditions, Strong } from "../../../semantics/temporal/conditions.ts";
 import { IntList } from "../../../base/int-list.ts";
-import type { Product } from "./product.ts";
-import type { Tableau } from "../../../semantics/temporal/tableau.ts";
-import type { Valuation } from "./valuation.ts";
+import { LimitReached, spend } from "../../../runtime/index.ts";
+import { maxGraphIndex } from "../store/state-graph.ts";
+import { type Acceptance, type EdgeTest, mayStutter, mayTake, mayVisit } from "./acceptance.ts";
+import { type Component, starvedActions } from "./component-fairness.ts";
+import { type Pace, stretch } from "./pace.ts";
+import { spendOnVertex } from "./product.ts";
 
-/** What a cycle of the product has to satisfy: the conditions, and that the automaton keeps its promises. */
-export interface Acceptance {
-  readonly product: Product;
-  readonly conditions: Conditions;
-  readonly tableau: Tableau;
-  readonly valuation: Valuation;
+/** The marks of a vertex. A positive one is its low link, and each fair component has one below `examined`. */
+const unvisited = 0;
+const closed = -1;
+const examined = -2;
+
+/** Returns a search for each strongly connected component of the tableau that a fair cycle may stay in. */
+export function* componentSearches(acceptance: Acceptance, pace: Pace): Generator<FairComponents> {
+  const { tableau } = acceptance.product;
+  // the others are searched too if that evaluates a condition, which may have an error
+  const searchesAll = acceptance.ofStates.length + acceptance.ofSteps.length > 0;
+  for (const states of tableau.cycles())
+    if (searchesAll || tableau.promises.every((promise) => states.some((state) => !tableau.owes(state, promise))))
+      yield new FairComponents(acceptance, states, pace);
 }
 
-/** Whether the edge is one that a cycle may take: all that has to be true from some place on is true there. */
-export function isPersistent({ product, conditions, valuation }: Acceptance, vertex: number, edge: number): boolean {
-  spend(ticks.edge);
-  const { persistent } = conditions;
-  for (let i = 0; i < persistent.length; i++)
-    if (!valuation.holds(persistent[i], product.nodeOf(vertex), product.stepOf(edge))) return false;
-  return true;
-}
-
-/** A vertex whose step, or an edge which a cycle needs. */
-export type Requirement = (vertex: number, edge: number) => boolean;
-
-/** What a cycle must contain, whatever else it does: one edge of each kind. */
-export function requirementsOf({ product, conditions, tableau, valuation }: Acceptance): readonly Requirement[] {
-  return [
-    ...tableau.promises.map(
-      (promise): Requirement =>
-        (vertex) =>
-          !tableau.owes(product.demandsOf(vertex), promise),
-    ),
-    ...conditions.recurring.map(
-      (f): Requirement =>
-        (vertex, edge) =>
-          valuation.holds(f, product.nodeOf(vertex), product.stepOf(edge)),
-    ),
-  ];
-}
-
-export function isEnabled({ product, valuation }: Acceptance, strong: Strong, vertex: number): boolean {
-  return valuation.holds(strong.enabled, product.nodeOf(vertex), null);
-}
-
-export function isTaken({ product, valuation }: Acceptance, strong: Strong, vertex: number, edge: number): boolean {
-  return valuation.holds(strong.taken, product.nodeOf(vertex), product.stepOf(edge));
-}
-
-/** Finds the maximal strongly connected parts of the product in which some cycle satisfies everything: Tarjan's
- *  algorithm, and for strong fairness again without the states in which an action is enabled that the component never
- *  takes (Emerson and Lei, SCP 8, 1987). */
+/**
+ * Finds the maximal strongly connected sets of vertices that have a fair cycle through all their edges, among the
+ * vertices of some tableau states. It is Tarjan's algorithm with one word for each vertex (Pearce, IPL 116, 2016). A
+ * component that starves a strongly fair action is searched again without the states that enable it (Emerson and Lei, SCP
+ * 8, 1987).
+ */
 export class FairComponents {
-  /** The component of each vertex that is in an accepted one, from 1; 0 for the others. */
-  readonly componentOf: Int32Array;
-  /** Accepted components. */
+  /** The fair components so far. */
   count = 0;
+  readonly states: readonly number[];
   readonly #acceptance: Acceptance;
-  readonly #requirements: readonly Requirement[];
-  readonly #budget: Budget;
-  readonly #region: Int32Array; // -1: removed
-  readonly #index: Int32Array; // of Tarjan's algorithm; 0: not visited
-  readonly #low: Int32Array;
-  readonly #member: Int32Array; // the component under examination that the vertex is in
-  readonly #open: { readonly vertices: Int32Array; readonly region: number }[] = [];
-  #maxCount = 0x3fffffff;
-  #regions = 0;
-  #members = 0;
-  #visited = 0;
-  readonly #stack = new IntList();
-  /** The vertices before the current one in the depth-first search, each with its next edge. */
+  readonly #pace: Pace;
+  readonly #nodes: number;
+  /** The number of a vertex is its node plus the offset of its tableau state, which is -1 outside `states`. */
+  readonly #offsets: Int32Array;
+  readonly #marks: Int32Array;
+  /** The path of the depth-first search: each vertex, and its next edge. That is complemented once the vertex is known
+   *  to lead to an earlier one. */
   readonly #path = new IntList();
-  readonly #alone = new Int32Array(1);
-  readonly #firstEdges: Int32Array;
-  readonly #targets: Int32Array;
-  /** Whether a cycle may take every edge. */
-  readonly #isUnrestricted: boolean;
+  /** The vertices that have left the path, and whose component is open. */
+  readonly #stack = new IntList();
+  /** The vertices to search again, and the sizes of their groups. Each group is the rest of one component. */
+  readonly #again = new IntList();
+  readonly #groups = new IntList();
+  /** With one tableau state that ignores steps, each edge of an open vertex stays in that state. */
+  readonly #isUniform: boolean;
+  /** The vertices that have been through `#filter`. */
+  #filtered = 0;
+  /** The next root to try: a vertex at first, and later one of `#roots`. */
+  #next = 0;
+  #roots: Int32Array | null = null;
+  #index = 0;
+  #examinedVertices = 0;
+  /** The component under examination is the stack from here on. */
+  #from = 0;
+  readonly #component: Component = {
+    someVertex: (test) => this.#someVertex(test),
+    someEdge: (node, state, test) => this.#someEdge(node, state, test),
+  };
 
-  constructor(acceptance: Acceptance, budget: Budget) {
-    const { product, conditions, tableau } = acceptance;
-    const { size } = product;
-    this.#firstEdges = product.firstEdges;
-    this.#targets = product.targets;
-    this.#isUnrestricted = conditions.persistent.length === 0;
+  constructor(acceptance: Acceptance, states: readonly number[], pace: Pace) {
+    const { graph, tableau } = acceptance.product;
+    const size = graph.size * states.length;
+    if (size > maxGraphIndex + examined) throw new LimitReached("memory");
+    pace.check(4 * size);
+    this.states = states;
     this.#acceptance = acceptance;
-    this.#requirements = requirementsOf(acceptance);
-    this.#budget = budget;
-    this.componentOf = new Int32Array(size);
-    this.#region = new Int32Array(size);
-    this.#index = new Int32Array(size);
-    this.#low = new Int32Array(size);
-    this.#member = new Int32Array(size);
-    // with persistent conditions the search must visit them, since it reports the atoms that have no value
-    const isTransient = tableau.transientStates();
-    if (this.#isUnrestricted && isTransient.includes(1))
-      for (let vertex = 0; vertex < size; vertex++) this.#region[vertex] = -isTransient[product.demandsOf(vertex)];
+    this.#pace = pace;
+    this.#nodes = graph.size;
+    this.#offsets = new Int32Array(tableau.size).fill(-1);
+    for (const [i, state] of states.entries()) this.#offsets[state] = i * graph.size;
+    this.#isUniform = states.length === 1 && !tableau.looksAtSteps(states[0]);
+    this.#marks = new Int32Array(size);
   }
 
-  /** Whether there is an accepted component. Unlike `run`, it stops at the first. */
-  hasAny(): boolean {
-    this.#maxCount = 1;
-    this.run();
-    return this.count > 0;
+  get bytes(): number {
+    const lists = this.#path.bytes + this.#stack.bytes + this.#again.bytes + this.#groups.bytes;
+    return this.#marks.byteLength + lists + (this.#roots?.byteLength ?? 0);
   }
 
-  run(): void {
-    const { size } = this.#acceptance.product;
-    for (let vertex = 0; vertex < size; vertex++) this.#visit(vertex, 0);
-    for (let work = this.#open.pop(); work !== undefined; work = this.#open.pop())
-      for (const vertex of work.vertices) this.#visit(vertex, work.region);
+  /** Searches until it has so many components, or all. Throws AtomFails. */
+  async run(maxCount = Infinity): Promise<void> {
+    while (this.count < maxCount && this.#searchSome(maxCount))
+      if (this.#pace.isDue()) await this.#pace.pause(this.bytes);
   }
 
-  #visit(vertex: number, region: number): void {
-    if (this.count >= this.#maxCount) return;
-    if (this.#region[vertex] === region && this.#index[vertex] === 0) this.#components(vertex, region);
+  /** Returns the number of a vertex's fair component, from 1; 0 if it has none. */
+  componentOf(node: number, state: number): number {
+    const offset = this.#offsets[state];
+    return offset < 0 ? 0 : Math.max(0, examined - this.#marks[offset + node]);
   }
 
-  /** Tarjan's algorithm from one vertex, within its region and along edges that a cycle may take. */
-  #components(root: number, region: number): void {
+  /** Returns whether any work is left. */
+  #searchSome(maxCount: number): boolean {
+    for (let i = 0; i < stretch && this.count < maxCount; i++) {
+      if (this.#path.length > 0) this.#advance();
+      else if (this.#filtered < this.#marks.length) this.#filter(this.#filtered++);
+      else if (this.#next < (this.#roots ?? this.#marks).length) this.#tryRoot(this.#next++);
+      else if (this.#groups.length > 0) this.#reopenGroup();
+      else return false;
+    }
+    return true;
+  }
+
+  /** Closes a vertex that cannot be on a fair cycle, whatever its successors are. */
+  #filter(vertex: number): void {
+    const { product } = this.#acceptance;
+    const node = vertex % this.#nodes;
+    const state = this.#stateOf(vertex);
+    spend(1);
+    const isOpen =
+      product.vertices.has(node, state) &&
+      product.graph.firstEdge(node) < product.graph.firstEdge(node + 1) &&
+      mayVisit(this.#acceptance, node) &&
+      (product.statesAfter(node, state)?.some(this.#isInside) ?? true);
+    if (!isOpen) this.#marks[vertex] = closed;
+  }
+
+  readonly #isInside = (state: number): boolean => this.#offsets[state] >= 0;
+
+  #statesAfter(node: number, state: number): readonly number[] | null {
+    return this.#isUniform ? this.states : this.#acceptance.product.statesAfter(node, state);
+  }
+
+  #tryRoot(position: number): void {
+    const vertex = this.#roots === null ? position : this.#roots[position];
+    this.#index = 0;
+    if (this.#marks[vertex] === unvisited) this.#enter(vertex);
+  }
+
+  /** All other vertices are closed, so the search stays within the group. */
+  #reopenGroup(): void {
+    const size = this.#groups.at(--this.#groups.length);
+    this.#roots = this.#again.words().slice(-size);
+    this.#again.length -= size;
+    this.#next = 0;
+    for (const vertex of this.#roots) this.#marks[vertex] = unvisited;
+  }
+
+  #stateOf(vertex: number): number {
+    return this.states[(vertex / this.#nodes) | 0];
+  }
+
+  #enter(vertex: number): void {
+    const { graph } = this.#acceptance.product;
+    const node = vertex % this.#nodes;
+    const first = graph.firstEdge(node);
+    spendOnVertex(graph.firstEdge(node + 1) - first);
+    this.#marks[vertex] = ++this.#index;
+    this.#path.push(vertex);
+    this.#path.push(first);
+  }
+
+  /** Follows the edges of the last vertex of the path, up to an unvisited vertex. That edge is read again after the
+   *  return, which passes the low link on. */
+  #advance(): void {
     const acceptance = this.#acceptance;
-    const firstEdges = this.#firstEdges;
-    const targets = this.#targets;
-    const isUnrestricted = this.#isUnrestricted;
-    const index = this.#index;
-    const low = this.#low;
-    const regions = this.#region;
+    const { product } = acceptance;
+    const { graph } = product;
+    const marks = this.#marks;
     const path = this.#path;
-    let vertex = root;
-    let edge = this.#enter(root);
-    for (;;) {
-      const end = firstEdges[vertex + 1];
-      let child = -1;
-      for (; edge < end && child < 0; edge++) {
-        const target = targets[edge];
-        if (low[target] === done || regions[target] !== region) continue;
-        if (!isUnrestricted && !isPersistent(acceptance, vertex, edge)) continue;
-        if (index[target] === 0) child = target;
-        else if (index[target] < low[vertex]) low[vertex] = index[target];
+    const vertex = path.at(path.length - 2);
+    const node = vertex % this.#nodes;
+    const state = this.#stateOf(vertex);
+    const saved = path.at(path.length - 1);
+    let isRoot = saved >= 0;
+    let edge = isRoot ? saved : ~saved;
+    const end = graph.firstEdge(node + 1);
+    const all = this.#statesAfter(node, state);
+    for (; edge < end; edge++) {
+      const target = graph.targetOf(edge);
+      const nexts = all ?? product.statesOn(node, state, edge);
+      for (let i = 0; i < nexts.length; i++) {
+        const offset = this.#offsets[nexts[i]];
+        const mark = offset < 0 ? closed : marks[offset + target];
+        if (mark < 0 || mark >= marks[vertex] || !mayTake(acceptance, node, edge)) continue;
+        if (mark === unvisited) {
+          path.set(path.length - 1, isRoot ? edge : ~edge);
+          return this.#enter(offset + target);
+        }
+        marks[vertex] = mark;
+        isRoot = false;
       }
-      if (child >= 0) {
-        path.push(vertex);
-        path.push(edge);
-        edge = this.#enter((vertex = child));
-        continue;
-      }
-      const reached = low[vertex];
-      if (reached === index[vertex]) this.#close(vertex);
-      if (path.length === 0 || this.count >= this.#maxCount) return;
-      edge = path.at(--path.length);
-      vertex = path.at(--path.length);
-      if (reached < low[vertex]) low[vertex] = reached;
     }
-  }
-
-  /** Returns the first edge of the vertex. */
-  #enter(vertex: number): number {
-    this.#index[vertex] = this.#low[vertex] = ++this.#visited;
+    path.length -= 2;
     this.#stack.push(vertex);
-    if (this.#visited % 65_536 === 0) this.#budget.check(0);
-    const first = this.#firstEdges[vertex];
-    spend(ticks.edge + (this.#firstEdges[vertex + 1] - first) * ticks.element);
-    return first;
+    if (isRoot) this.#close(vertex, node, state);
   }
 
-  /** Takes the component of `root` from the stack and examines it. */
-  #close(root: number): void {
+  /** Takes the component of a root from the stack, and gives its vertices their final marks. */
+  #close(root: number, node: number, state: number): void {
+    const marks = this.#marks;
     const stack = this.#stack;
-    const id = ++this.#members;
+    const index = marks[root];
     let from = stack.length;
-    for (let vertex = -1; vertex !== root; ) {
-      vertex = stack.at(--from);
-      this.#low[vertex] = done;
-      this.#member[vertex] = id;
-    }
-    this.#alone[0] = root; // most components are single vertices, and no memory is made for them
-    const vertices = from === stack.length - 1 ? this.#alone : stack.words().subarray(from);
-    stack.length = from;
-    if (!this.#hasEdge(vertices, anyEdge)) return;
-    const requirements = this.#requirements;
-    for (let i = 0; i < requirements.length; i++) if (!this.#hasEdge(vertices, requirements[i])) return;
-    this.#examineStrongFairness(vertices);
+    while (from > 0 && marks[stack.at(from - 1)] >= index) marks[stack.at(--from)] = examined;
+    this.#from = from;
+    const isFair = from === stack.length - 1 ? mayStutter(this.#acceptance, node, state) : this.#examine();
+    const mark = isFair ? examined - ++this.count : closed;
+    while (stack.length > from) marks[stack.at(--stack.length)] = mark;
   }
 
-  #examineStrongFairness(vertices: Int32Array): void {
+  /** Returns whether the component is fair. If only a part of it may be, that is queued. */
+  #examine(): boolean {
+    this.#sortComponent();
+    const starved = starvedActions(this.#acceptance, this.#component);
+    if (starved === null || starved.length === 0) return starved !== null;
+    const { valuation } = this.#acceptance.product;
+    const before = this.#again.length;
+    this.#someVertex((node, state) => {
+      if (!starved.some((enabled) => valuation.holds(enabled, node, null)))
+        this.#again.push(this.#offsets[state] + node);
+      return false;
+    });
+    if (this.#again.length > before) this.#groups.push(this.#again.length - before);
+    return false;
+  }
+
+  /** In the order of its nodes, a large component reads the graph sequentially. */
+  #sortComponent(): void {
+    const [marks, stack] = [this.#marks, this.#stack];
+    if (stack.length - this.#from < marks.length / 64) return;
+    spend(marks.length >> 4);
+    for (let vertex = 0, at = this.#from; at < stack.length; vertex++)
+      if (marks[vertex] === examined) stack.set(at++, vertex);
+  }
+
+  #someVertex(test: (node: number, state: number) => boolean): boolean {
+    const stack = this.#stack;
+    for (let i = this.#from; i < stack.length; i++) {
+      if (++this.#examinedVertices % (64 * stretch) === 0) this.#pace.check(this.bytes);
+      const vertex = stack.at(i);
+      if (test(vertex % this.#nodes, this.#stateOf(vertex))) return true;
+    }
+    return false;
+  }
+
+  #someEdge(node: number, state: number, test: EdgeTest): boolean {
     const acceptance = this.#acceptance;
-    const starved = acceptance.conditions.strong.filter(
-      (s) =>
-        vertices.some((v) => isEnabled(acceptance, s, v)) &&
-        !this.#hasEdge(vertices, (v, e) => isTaken(acceptance, s, v, e)),
-    );
-    if (starved.length === 0) {
-      this.count++;
-      for (const vertex of vertices) this.componentOf[vertex] = this.count;
-      return;
+    const { product } = acceptance;
+    const { graph } = product;
+    const first = graph.firstEdge(node);
+    const end = graph.firstEdge(node + 1);
+    spendOnVertex(end - first);
+    const all = this.#statesAfter(node, state);
+    for (let edge = first; edge < end; edge++) {
+      if (!this.#isExamined(graph.targetOf(edge), all ?? product.statesOn(node, state, edge))) continue;
+      if (mayTake(acceptance, node, edge) && test(node, state, edge)) return true;
     }
-    const region = ++this.#regions;
-    const kept = vertices.filter((v) => !starved.some((s) => isEnabled(acceptance, s, v)));
-    for (const vertex of vertices) this.#region[vertex] = -1;
-    for (const vertex of kept) {
-      this.#region[vertex] = region;
-      this.#index[vertex] = this.#low[vertex] = 0;
-    }
-    if (kept.length > 0) this.#open.push({ vertices: kept, region });
+    return false;
   }
 
-  /** Whether an edge inside of the component that is under examination is as required. */
-  #hasEdge(vertices: Int32Array, required: Requirement): boolean {
-    const targets = this.#targets;
-    const member = this.#member;
-    const isAlone = vertices.length === 1;
-    for (let i = 0; i < vertices.length; i++) {
-      const vertex = vertices[i];
-      for (let edge = this.#firstEdges[vertex], end = this.#firstEdges[vertex + 1]; edge < end; edge++) {
-        if (isAlone ? targets[edge] !== vertex : member[targets[edge]] !== member[vertex]) continue;
-        if (isPersistent(this.#acceptance, vertex, edge) && required(vertex, edge)) return true;
-      }
+  /** Whether the component has the node with one of these tableau states. */
+  #isExamined(node: number, states: readonly number[]): boolean {
+    for (let i = 0; i < states.length; i++) {
+      const offset = this.#offsets[states[i]];
+      if (offset >= 0 && this.#marks[offset + node] === examined) return true;
     }
     return false;
   }
 }
-
-const anyEdge: Requirement = () => true;
-
-/** The `low` of a vertex whose component is known: greater than every index, so it leaves others as they are. */
-const done = 0x7fffffff;

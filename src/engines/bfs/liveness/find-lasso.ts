@@ -1,176 +1,141 @@
 import { invariant } from "../../../base/invariant.ts";
-import {
-  type Acceptance,
-  FairComponents,
-  isEnabled,
-  isPersistent,
-  isTaken,
-  type Requirement,
-  requirementsOf,
-} from "./fair-components.ts";
 import { type NodeLasso, withoutStuttering } from "../../../semantics/temporal/without-stuttering.ts";
-import type { Budget } from "../../../runtime/index.ts";
+import { type Acceptance, type EdgeTest, mayTake, mayStutter, requirementsOf, satisfying } from "./acceptance.ts";
+import { componentSearches, type FairComponents } from "./fair-components.ts";
+import type { Pace } from "./pace.ts";
+import { SearchTree, type Step, type Vertex } from "./search-tree.ts";
 
-/** A behaviour that satisfies everything, with a short way to its cycle; null if there is none. */
-export function findLasso(acceptance: Acceptance, budget: Budget): NodeLasso | null {
-  const components = new FairComponents(acceptance, budget);
-  components.run();
-  return components.count === 0 ? null : new LassoSearch(acceptance, components.componentOf).run();
+/** Returns a fair behaviour with a shortest path to a fair component, or null if there is none. Throws AtomFails. */
+export async function findLasso(acceptance: Acceptance, pace: Pace): Promise<NodeLasso | null> {
+  const found: FairComponents[] = [];
+  const withKept = (bytes: number): number => found.reduce((sum, kept) => sum + kept.bytes, bytes);
+  const inner: Pace = {
+    isDue: pace.isDue,
+    pause: (bytes) => pace.pause(withKept(bytes)),
+    check: (bytes) => pace.check(withKept(bytes)),
+  };
+  for (const components of componentSearches(acceptance, inner)) {
+    await components.run();
+    if (components.count > 0) found.push(components);
+  }
+  return found.length === 0 ? null : new LassoSearch(acceptance, found).run();
 }
 
-/** A way through the product: the vertices before each edge, and the edges. */
-interface Walk {
-  readonly vertices: readonly number[];
-  readonly edges: readonly number[];
+/** Whether there is a fair behaviour. Throws AtomFails. */
+export async function hasFairCycle(acceptance: Acceptance, pace: Pace): Promise<boolean> {
+  for (const components of componentSearches(acceptance, pace)) {
+    await components.run(1);
+    if (components.count > 0) return true;
+  }
+  return false;
 }
 
+const passes = (test: EdgeTest, steps: readonly Step[]): boolean =>
+  steps.some(({ node, state, edge }) => test(node, state, edge));
+
+/** It checks no limit, since that would lose a counterexample. */
 class LassoSearch {
   readonly #acceptance: Acceptance;
-  readonly #componentOf: Int32Array;
-  readonly #requirements: readonly Requirement[];
+  /** By tableau state. */
+  readonly #components = new Map<number, FairComponents>();
 
-  constructor(acceptance: Acceptance, componentOf: Int32Array) {
+  constructor(acceptance: Acceptance, found: readonly FairComponents[]) {
     this.#acceptance = acceptance;
-    this.#componentOf = componentOf;
-    this.#requirements = requirementsOf(acceptance);
+    for (const components of found) for (const state of components.states) this.#components.set(state, components);
   }
 
-  /** Goes to the nearest vertex of a component, unless one where the behaviour may stop forever is no farther than the
-   *  end of the cycle. */
+  /** Goes to the nearest vertex of a fair component, unless one that may stutter forever is no farther than the end of
+   *  the cycle. */
   run(): NodeLasso {
     const { product } = this.#acceptance;
-    const parents = new Int32Array(product.size).fill(-2); // -2: not seen, -1: initial
-    let level = [...new Set(product.initial)];
-    for (const vertex of level) parents[vertex] = -1;
-    let best: { readonly entry: number; readonly cycle: Walk; readonly length: number } | null = null;
-    for (let distance = 0; level.length > 0 && (best === null || distance <= best.length); distance++) {
-      // a step that changes nothing is not shown, so that of several the state that was found first is the nearest
-      const [still] = level
-        .filter((vertex) => this.#mayStay(vertex))
-        .sort((a, b) => product.nodeOf(a) - product.nodeOf(b));
-      const entry: number | undefined =
-        best === null ? level.find((vertex) => this.#componentOf[vertex] > 0) : undefined;
-      if (still !== undefined) return this.#lasso(parents, still, { vertices: [still], edges: [] });
-      if (entry !== undefined) {
-        const cycle = this.#cycle(entry);
-        best = { entry, cycle, length: distance + cycle.vertices.length - 1 };
+    const tree = new SearchTree(product);
+    for (let node = 0; node < product.graph.initial; node++) tree.add(node, product.tableau.initial);
+    let best: { readonly entry: number; readonly cycle: readonly Step[]; readonly length: number } | null = null;
+    for (let distance = 0, from = 0; from < tree.size && (best === null || distance <= best.length); distance++) {
+      const to = tree.size;
+      const { entry, stuttering } = this.#entriesAmong(tree, from, to);
+      if (stuttering >= 0) return lassoOf(tree.stepsTo(stuttering), [tree.vertexAt(stuttering)]);
+      if (best === null && entry >= 0) {
+        const cycle = this.#cycle(tree.vertexAt(entry));
+        best = { entry, cycle, length: distance + cycle.length - 1 };
       }
-      const next: number[] = [];
-      for (const vertex of level) {
-        for (let edge = product.firstEdges[vertex]; edge < product.firstEdges[vertex + 1]; edge++) {
-          const target = product.targets[edge];
-          if (parents[target] !== -2) continue;
-          parents[target] = vertex;
-          next.push(target);
-        }
+      for (; from < to; from++) {
+        const parent = from;
+        tree.someSuccessor(parent, (node, state, edge) => {
+          tree.add(node, state, parent, edge);
+          return false;
+        });
       }
-      level = next;
     }
     invariant(best !== null, "a component of the reachable product is reached");
-    return this.#lasso(parents, best.entry, best.cycle);
+    return lassoOf(tree.stepsTo(best.entry), best.cycle);
   }
 
-  #lasso(parents: Int32Array, entry: number, cycle: Walk): NodeLasso {
-    const { product } = this.#acceptance;
-    const prefix: number[] = [];
-    for (let vertex = parents[entry]; vertex >= 0; vertex = parents[vertex]) prefix.unshift(product.nodeOf(vertex));
-    return withoutStuttering({
-      nodes: [...prefix, ...cycle.vertices.map((v) => product.nodeOf(v))],
-      loop: prefix.length,
-    });
-  }
-
-  /** Whether the edge of a vertex to itself is all that is needed. */
-  #mayStay(vertex: number): boolean {
-    if (this.#componentOf[vertex] === 0) return false;
-    const { product, conditions } = this.#acceptance;
-    for (let edge = product.firstEdges[vertex]; edge < product.firstEdges[vertex + 1]; edge++) {
-      if (product.targets[edge] !== vertex || !isPersistent(this.#acceptance, vertex, edge)) continue;
-      const fair = conditions.strong.every(
-        (s) => !isEnabled(this.#acceptance, s, vertex) || isTaken(this.#acceptance, s, vertex, edge),
-      );
-      if (fair && this.#requirements.every((r) => r(vertex, edge))) return true;
+  /** Returns the first of these positions that is in a fair component, and one that may stutter forever; -1 for none. A
+   *  trace shows no stuttering steps, so the earliest node is the nearest. */
+  #entriesAmong(tree: SearchTree, from: number, to: number): { readonly entry: number; readonly stuttering: number } {
+    let [entry, stuttering, earliest] = [-1, -1, Infinity];
+    for (let position = from; position < to; position++) {
+      const { node, state } = tree.vertexAt(position);
+      if ((this.#components.get(state)?.componentOf(node, state) ?? 0) === 0) continue;
+      if (entry < 0) entry = position;
+      if (node < earliest && mayStutter(this.#acceptance, node, state)) [stuttering, earliest] = [position, node];
     }
-    return false;
+    return { entry, stuttering };
   }
 
-  /** A cycle from `entry` that meets all requirements; actions whose strong fairness it would break are made
-   *  requirements too. */
-  #cycle(entry: number): Walk {
-    const acceptance = this.#acceptance;
-    const { strong } = acceptance.conditions;
-    const taken = strong.map(
-      (s): Requirement =>
-        (vertex, edge) =>
-          isTaken(acceptance, s, vertex, edge),
-    );
-    const needed = new Set<number>();
+  /** Returns a fair cycle from `entry`. A strongly fair action becomes a requirement only if the cycle would starve it. */
+  #cycle(entry: Vertex): readonly Step[] {
+    const { product, strong } = this.#acceptance;
+    const requirements = [...requirementsOf(this.#acceptance)];
     for (;;) {
-      const walk = this.#cycleWith(entry, [...this.#requirements, ...[...needed].map((i) => taken[i])]);
-      const broken = strong.findIndex(
-        (s, i) =>
-          !needed.has(i) &&
-          walk.vertices.some((v) => isEnabled(acceptance, s, v)) &&
-          !walk.edges.some((e, j) => taken[i](walk.vertices[j], e)),
+      const cycle = this.#cycleWith(entry, requirements);
+      const starved = strong.find(
+        ({ enabled, taken }) =>
+          cycle.some(({ node }) => product.valuation.holds(enabled, node, null)) &&
+          !passes(satisfying(product, taken), cycle),
       );
-      if (broken < 0) return walk;
-      needed.add(broken);
+      if (starved === undefined) return cycle;
+      requirements.push(satisfying(product, starved.taken));
     }
   }
 
-  #cycleWith(entry: number, requirements: readonly Requirement[]): Walk {
-    const vertices: number[] = [];
-    const edges: number[] = [];
-    let at = entry;
-    const follow = (walk: Walk, end: number): void => {
-      vertices.push(...walk.vertices);
-      edges.push(...walk.edges);
-      at = end;
-    };
-    for (
-      let open = requirements;
-      open.length > 0;
-      open = open.filter((r) => !edges.some((e, i) => r(vertices[i], e)))
-    ) {
+  #cycleWith(entry: Vertex, requirements: readonly EdgeTest[]): readonly Step[] {
+    let [cycle, at]: [readonly Step[], Vertex] = [[], entry];
+    for (let open = requirements; open.length > 0; open = open.filter((test) => !passes(test, cycle))) {
       const wanted = open;
-      const { walk, end } = this.#nearest(at, (vertex, edge) => wanted.some((r) => r(vertex, edge)));
-      follow(walk, end);
+      const { steps, end } = this.#nearest(at, ({ node, state }, edge) => wanted.some((r) => r(node, state, edge)));
+      [cycle, at] = [cycle.concat(steps), end];
     }
-    if (at !== entry || edges.length === 0) {
-      const { walk, end } = this.#nearest(at, (_, edge) => this.#acceptance.product.targets[edge] === entry);
-      follow(walk, end);
-    }
-    return { vertices, edges };
+    const isEntry = ({ node, state }: Vertex): boolean => node === entry.node && state === entry.state;
+    return isEntry(at) && cycle.length > 0 ? cycle : cycle.concat(this.#nearest(at, (_, __, to) => isEntry(to)).steps);
   }
 
-  /** The shortest walk inside of a component from `from` that ends with such an edge, and where it ends. Steps that
-   *  change nothing come last. */
-  #nearest(from: number, wanted: Requirement): { readonly walk: Walk; readonly end: number } {
-    const { product } = this.#acceptance;
-    const component = this.#componentOf[from];
-    const arrived = new Map<number, { readonly before: number; readonly edge: number } | null>([[from, null]]);
-    for (const vertex of arrived.keys()) {
-      for (let edge = product.firstEdges[vertex]; edge < product.firstEdges[vertex + 1]; edge++) {
-        const target = product.targets[edge];
-        if (this.#componentOf[target] !== component || !isPersistent(this.#acceptance, vertex, edge)) continue;
-        if (wanted(vertex, edge)) return { walk: backwards(arrived, vertex, edge), end: target };
-        if (!arrived.has(target)) arrived.set(target, { before: vertex, edge });
-      }
+  /** Returns a shortest path within the component of `start` that ends with a wanted edge. */
+  #nearest(
+    start: Vertex,
+    isWanted: (source: Vertex, edge: number, target: Vertex) => boolean,
+  ): { readonly steps: readonly Step[]; readonly end: Vertex } {
+    const components = this.#components.get(start.state);
+    const component = components?.componentOf(start.node, start.state);
+    const tree = new SearchTree(this.#acceptance.product);
+    tree.add(start.node, start.state);
+    for (let position = 0; position < tree.size; position++) {
+      const source = tree.vertexAt(position);
+      let [end, last] = [start, -1];
+      const isFound = tree.someSuccessor(position, (node, state, edge) => {
+        if (components?.componentOf(node, state) !== component) return false;
+        if (!mayTake(this.#acceptance, source.node, edge)) return false;
+        tree.add(node, state, position, edge);
+        end = { node, state };
+        last = edge;
+        return isWanted(source, edge, end);
+      });
+      if (isFound) return { steps: [...tree.stepsTo(position), { ...source, edge: last }], end };
     }
-    invariant(false, "what a component contains is found in it");
+    invariant(false, "a fair component has an edge for each requirement");
   }
 }
 
-function backwards(
-  arrived: ReadonlyMap<number, { readonly before: number; readonly edge: number } | null>,
-  last: number,
-  edge: number,
-): Walk {
-  const vertices = [last];
-  const edges = [edge];
-  for (let step = arrived.get(last) ?? null; step !== null; step = arrived.get(step.before) ?? null) {
-    vertices.unshift(step.before);
-    edges.unshift(step.edge);
-  }
-  return { vertices, edges };
-}
+const lassoOf = (prefix: readonly Vertex[], cycle: readonly Vertex[]): NodeLasso =>
+  withoutStuttering({ nodes: [...prefix, ...cycle].map(({ node }) => node), loop: prefix.length });

@@ -13,11 +13,12 @@ import { type Budget, LimitReached } from "../../../runtime/index.ts";
 import { nothingFair } from "../../../semantics/verdict/no-states.ts";
 import type { Verdict } from "../../../semantics/verdict/verdict.ts";
 import { alternativesOf, type Conditions } from "../../../semantics/temporal/conditions.ts";
-import { type Acceptance, FairComponents } from "./fair-components.ts";
-import { findLasso } from "./find-lasso.ts";
+import { type Acceptance, acceptanceOf } from "./acceptance.ts";
+import { findLasso, hasFairCycle } from "./find-lasso.ts";
+import type { Pace } from "./pace.ts";
 import type { NodeLasso } from "../../../semantics/temporal/without-stuttering.ts";
 import { atomsOf, type Formula } from "../../../semantics/temporal/formula.ts";
-import { buildProduct, initialNodes, plainProduct, type Product } from "./product.ts";
+import { Product } from "./product.ts";
 import { Tableau } from "../../../semantics/temporal/tableau.ts";
 import { NotCheckable } from "../../../semantics/temporal/quantifier-scopes.ts";
 import type { Translator } from "../../../semantics/temporal/translate.ts";
@@ -36,7 +37,6 @@ const patience = 2;
 
 interface Searched {
   readonly rest: Formula;
-  readonly tableau: Tableau;
   readonly product: Product;
 }
 
@@ -59,8 +59,13 @@ export class LivenessSearch {
   readonly #negated = new Map<NamedExpr, readonly Conditions[] | null>();
   /** The conditions that `#evaluateEverywhere` has evaluated. */
   readonly #evaluated = new Set<Formula>();
-  /** The automaton and product that were used last: alternatives of one property often share them. */
+  /** The product that was used last: alternatives of one property often share it. */
   #last: Searched | null = null;
+  readonly #pace: Pace = {
+    isDue: () => this.#budget.due,
+    pause: (bytes) => this.#budget.pause(this.#bytes + bytes),
+    check: (bytes) => this.#budget.check(this.#bytes + bytes),
+  };
   /** States that the graph has when it is looked at next. */
   #next = firstLook;
   /** A violation among the behaviours so far, if one is known. */
@@ -81,13 +86,15 @@ export class LivenessSearch {
   }
 
   /** Looks for a violation among the behaviours so far, when the graph has grown enough since the last time: so all looks
-   *  together cost little more than the last. Comes back with it some time after it was found. Throws LimitReached. */
-  async look(): Promise<Verdict | null> {
+   *  together cost little more than the last. Comes back with it some time after it was found. Throws LimitReached.
+   *  `expected` is a forecast of the final size of the graph. */
+  async look(expected: number): Promise<Verdict | null> {
     const { size } = this.#graph;
     // how many states wait is known when all states are
     if (size < this.#next || asksForQueue(this.#problem)) return null;
     if (this.found !== null) return this.found;
-    if (this.#graph.expanded === size) return null; // `finish` follows, and searches the same graph
+    // `finish` would follow before a lasso is reported, and search again
+    if (expected === size || Math.max(expected, size) < patience * this.#next) return null;
     this.found = (await this.#judge(false)).find((verdict) => verdict.kind !== "unknown") ?? null;
     this.#next = size * (this.found === null ? growth : patience);
     return null;
@@ -127,7 +134,6 @@ export class LivenessSearch {
 
   /** The first violation, or a verdict for each property that cannot be decided. `isLast`: the graph grows no more. */
   async #judge(isLast: boolean): Promise<readonly Verdict[]> {
-    this.#valuation.grow();
     if (isLast) this.#valuation.checkSample();
     this.#last = null;
     const undecided: Verdict[] = [];
@@ -207,7 +213,7 @@ export class LivenessSearch {
     try {
       if (alternatives === null) return true;
       for (const conditions of alternatives)
-        if (new FairComponents(await this.#acceptance(conditions), this.#budget).hasAny()) return true;
+        if (await hasFairCycle(await this.#acceptance(conditions), this.#pace)) return true;
       return false;
     } catch (error) {
       if (error instanceof LimitReached || error instanceof AtomFails) return true;
@@ -218,27 +224,28 @@ export class LivenessSearch {
   /** A behaviour that satisfies one of the alternatives, or null. */
   async #lasso(alternatives: readonly Conditions[]): Promise<NodeLasso | null> {
     for (const conditions of alternatives) {
-      const lasso = findLasso(await this.#acceptance(conditions), this.#budget);
+      const lasso = await findLasso(await this.#acceptance(conditions), this.#pace);
       if (lasso !== null) return lasso;
     }
     return null;
   }
 
   async #acceptance(conditions: Conditions): Promise<Acceptance> {
-    const { tableau, product } = await this.#productWith(conditions);
-    this.#budget.check(this.#graph.bytes + product.bytes + this.#valuation.bytes);
-    return { product, conditions, tableau, valuation: this.#valuation };
+    return acceptanceOf(await this.#productWith(conditions), conditions);
   }
 
-  async #productWith({ rest }: Conditions): Promise<Searched> {
-    if (this.#last?.rest === rest) return this.#last;
+  async #productWith({ rest }: Conditions): Promise<Product> {
+    if (this.#last?.rest === rest) return this.#last.product;
     this.#last = null; // its memory is not needed any more
     const tableau = new Tableau(rest, (atom) => this.#valuation.isOfStep(atom));
-    const product =
-      rest.kind === "true"
-        ? plainProduct(this.#graph)
-        : await buildProduct(this.#graph, tableau, this.#valuation, this.#budget);
-    return (this.#last = { rest, tableau, product });
+    const product = new Product(this.#graph, tableau, this.#valuation);
+    await product.explore(this.#pace);
+    this.#last = { rest, product };
+    return product;
+  }
+
+  get #bytes(): number {
+    return this.#graph.bytes + this.#valuation.bytes + (this.#last?.product.bytes ?? 0);
   }
 
   /** The verdict for a part of a formula that has no value: with a way to the place. */
@@ -262,7 +269,7 @@ export class LivenessSearch {
 
   #wayTo(node: number): readonly number[] {
     const graph = this.#graph;
-    const before = new Map<number, number>(initialNodes(graph).map((n) => [n, -1]));
+    const before = new Map<number, number>(Array.from({ length: graph.initial }, (_, n) => [n, -1]));
     for (const at of before.keys()) {
       if (at === node) break;
       for (let edge = graph.firstEdge(at); edge < graph.firstEdge(at + 1); edge++) {

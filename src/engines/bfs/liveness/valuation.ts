@@ -6,6 +6,8 @@ import { printValue } from "../../../core/value/print.ts";
 import type { Value } from "../../../core/value/value.ts";
 import { atomsOf, type Formula } from "../../../semantics/temporal/formula.ts";
 import type { AtomPlan } from "./atom-plan.ts";
+import { AtomSummary } from "./atom-summary.ts";
+import { LazyTruths } from "./lazy-truths.ts";
 import type { StateGraph } from "../store/state-graph.ts";
 import { holds, type Truth } from "../../../semantics/temporal/tableau.ts";
 import type { Atom } from "../../../semantics/temporal/translate.ts";
@@ -31,12 +33,15 @@ const sampleGrowth = 16;
 /** The truth of atoms over a state graph. One that the search has not decided (NOTE(atoms)) is evaluated when it is
  *  first asked for, once for a state or for a step. */
 export class Valuation {
+  /** For one set of edges at a time. */
+  readonly summary: AtomSummary;
   readonly #graph: StateGraph;
   readonly #plan: AtomPlan;
   readonly #atoms: readonly Atom[];
   readonly #evaluator: Evaluator;
   readonly #enter: (node: number) => void;
-  readonly #known: (Uint8Array | undefined)[] = []; // by atom, then node or edge: 0 not known, 1 false, 2 true
+  /** By atom. */
+  readonly #known: readonly LazyTruths[];
   readonly #source: Value[] = [];
   readonly #target: Value[] = [];
   #loadedSource = -1;
@@ -48,25 +53,17 @@ export class Valuation {
 
   /** `enter` is told the node before something is evaluated there. */
   constructor(graph: StateGraph, plan: AtomPlan, evaluator: Evaluator, enter: (node: number) => void) {
+    this.summary = new AtomSummary(graph, plan);
     this.#graph = graph;
     this.#enter = enter;
     this.#plan = plan;
     this.#atoms = plan.formulas.translator.atoms;
+    this.#known = this.#atoms.map(() => new LazyTruths());
     this.#evaluator = evaluator;
   }
 
   get bytes(): number {
-    return this.#known.reduce((sum, known) => sum + (known?.length ?? 0), 0);
-  }
-
-  /** Makes room for what the graph has got since; what is known stays. */
-  grow(): void {
-    this.#known.forEach((known, atom) => {
-      if (known === undefined) return;
-      const larger = this.#unknown(atom);
-      larger.set(known);
-      this.#known[atom] = larger;
-    });
+    return this.#known.reduce((sum, known) => sum + known.bytes, 0);
   }
 
   /** The truths at a node, from which the edge is taken; null: whatever step follows, which no atom may look at then.
@@ -139,26 +136,25 @@ export class Valuation {
   }
 
   #truth(atom: number, node: number, edge: number | null): boolean {
-    spend(ticks.element);
+    spend(ticks.atom);
     const decided = this.#decided(atom, node, edge);
     if (decided !== undefined) return decided;
-    const { ofStep } = this.#atoms[atom];
-    const index = ofStep ? (edge ?? -1) : node;
-    const known = (this.#known[atom] ??= this.#unknown(atom));
-    if (known[index] === 0)
-      known[index] = this.#evaluate(atom, node, ofStep ? this.#graph.targetOf(index) : null) ? 2 : 1;
-    return known[index] === 2;
-  }
-
-  #unknown(atom: number): Uint8Array {
-    return new Uint8Array(this.#atoms[atom].ofStep ? this.#graph.edges : this.#graph.size);
+    const { ofStep, change } = this.#atoms[atom];
+    const place = ofStep ? (edge ?? -1) : node;
+    const target = ofStep ? this.#graph.targetOf(place) : null;
+    if (change !== null && target === node) return false;
+    if (change === "every" && (target !== null || this.#graph.leads(node))) return true;
+    const known = this.#known[atom].get(place);
+    if (known !== undefined) return known;
+    const truth = this.#evaluate(atom, node, target);
+    this.#known[atom].set(place, truth);
+    return truth;
   }
 
   #evaluate(atom: number, node: number, target: number | null): boolean {
     spend(ticks.state);
     const { expr, change } = this.#atoms[atom];
     if (change !== null && target === node) return false;
-    if (change === "every" && (target !== null || this.#graph.leads(node))) return true;
     if (this.#loadedSource !== node) this.#graph.read(node, this.#source);
     this.#loadedSource = node;
     if (target !== null && this.#loadedTarget !== target) {

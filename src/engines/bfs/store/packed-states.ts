@@ -1,6 +1,6 @@
-import { IntList } from "../../../base/int-list.ts";
 import type { Value } from "../../../core/value/value.ts";
 import { BytePages } from "./byte-pages.ts";
+import { IntPages } from "./int-pages.ts";
 import { type Batch, BatchReader } from "./state-batches.ts";
 import type { StateCodec } from "./state-codec.ts";
 import type { GraphStates } from "./state-graph.ts";
@@ -14,16 +14,16 @@ export class PackedStates implements GraphStates {
   readonly #memory = new BytePages();
   readonly #pages: Uint8Array[] = [];
   /** For each node, the page that holds its encoded state, and the offset in that page. */
-  readonly #page = new IntList();
-  readonly #offset = new IntList();
+  readonly #page = new IntPages();
+  readonly #offset = new IntPages();
   /** Maps each thread's state numbers to nodes. Empty with one thread, where the two are equal. */
-  readonly #nodes: readonly IntList[];
+  readonly #nodes: readonly IntPages[];
   #packedBytes = 0;
 
   constructor(codec: StateCodec, threads: number, variables: number) {
     this.#codec = codec;
     this.#variables = variables;
-    this.#nodes = threads === 1 ? [] : Array.from({ length: threads }, () => new IntList());
+    this.#nodes = threads === 1 ? [] : Array.from({ length: threads }, () => new IntPages());
   }
 
   get bytes(): number {

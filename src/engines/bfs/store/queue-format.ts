@@ -33,3 +33,15 @@ export function packedFormat(codec: StateCodec, variables: number): QueueFormat 
     },
   };
 }
+
+/** Returns up to so many states of the batches, evenly spread. */
+export function spreadStates({ read, single }: QueueFormat, batches: readonly QueuedBatch[], count: number): State[] {
+  const stride = Math.ceil(batches.reduce((sum, batch) => sum + batch.count, 0) / count);
+  const states: State[] = [];
+  let index = 0;
+  for (const batch of batches) {
+    for (; index < batch.count; index += stride) states.push(read(single(batch, index)));
+    index -= batch.count;
+  }
+  return states;
+}

@@ -1,9 +1,9 @@
 // The state graph that the liveness check searches for fair cycles, in compressed sparse row form.
 import type { Value } from "../../../core/value/value.ts";
 import type { Moment } from "../../../semantics/evaluator/index.ts";
-import { IntList } from "../../../base/int-list.ts";
 import { LimitReached } from "../../../runtime/index.ts";
 import { BitRows } from "./bit-rows.ts";
+import { IntPages } from "./int-pages.ts";
 import type { Batch } from "./state-batches.ts";
 
 /** The successors of a batch within the constraints. Each state has a number of words, and then those words: its own
@@ -29,7 +29,7 @@ export interface GraphStates {
 
 /** The state graph of a breadth-first search, built level by level. Nodes are numbered in the order of discovery, and a
  *  node's edges are contiguous. The last edge of every expanded node is its stuttering step; other nodes have no edges.
- *  Cost: 8 bytes a state besides its `GraphStates`, and 4 bytes an edge, plus their bits. */
+ *  Cost: 4 bytes a state besides its `GraphStates`, and 4 bytes an edge, plus their bits. */
 export class StateGraph {
   /** The moment of each node, if the nodes were not expanded in their order; see `Moments`. */
   moments: readonly Required<Moment>[] | null = null;
@@ -38,25 +38,27 @@ export class StateGraph {
   readonly stepBits: BitRows;
   readonly #states: GraphStates;
   /** For each expanded node, the index of its first edge. */
-  readonly #firstEdge = new IntList();
+  readonly #firstEdge = new IntPages();
   /** For each edge, the node that it leads to. */
-  readonly #target = new IntList();
-  /** For each node, the source of the last edge to it. That detects duplicate edges. */
-  readonly #seenFrom = new IntList();
+  readonly #target = new IntPages();
+  /** A hash table of the edges of the last node, by their targets, which detects duplicates. It is never cleared: an
+   *  edge of an earlier node counts as a free slot. */
+  #recentEdges = new Int32Array(0);
+  #size = 0;
   #initial = 0;
   #skipped = 0;
   /** The first node of each level. */
   readonly #levels: number[] = [];
   #expanded = Infinity;
 
-  constructor(states: GraphStates, { stateWords = 0, stepWords = 0 } = {}) {
-    this.stateBits = new BitRows(stateWords);
-    this.stepBits = new BitRows(stepWords);
+  constructor(states: GraphStates, { stateBits = 0, stepBits = 0 } = {}) {
+    this.stateBits = new BitRows(stateBits);
+    this.stepBits = new BitRows(stepBits);
     this.#states = states;
   }
 
   get size(): number {
-    return this.#seenFrom.length;
+    return this.#size;
   }
 
   get edges(): number {
@@ -90,7 +92,7 @@ export class StateGraph {
   }
 
   get bytes(): number {
-    const parts = [this.#states, this.#firstEdge, this.#target, this.#seenFrom, this.stateBits, this.stepBits];
+    const parts = [this.#states, this.#firstEdge, this.#target, this.stateBits, this.stepBits];
     return parts.reduce((sum, { bytes }) => sum + bytes, 0);
   }
 
@@ -124,11 +126,6 @@ export class StateGraph {
     return this.firstEdge(node + 1) - this.firstEdge(node) > 1;
   }
 
-  /** The target of each edge, until the graph grows. */
-  get targets(): Int32Array {
-    return this.#target.buffer;
-  }
-
   targetOf(edge: number): number {
     return this.#target.at(edge);
   }
@@ -140,31 +137,42 @@ export class StateGraph {
 
   #add(batch: Batch): void {
     this.#states.add(batch);
-    for (let i = 0; i < batch.count; i++) this.#seenFrom.push(-1);
+    this.#size += batch.count;
   }
 
   /** Adds the edges of the next unexpanded nodes, each followed by its stuttering step. */
   #connect(words: Edges): void {
     const target = this.#target;
-    const seenFrom = this.#seenFrom;
     const { stateBits, stepBits } = this;
     for (let at = 0; at < words.length; ) {
       const node = this.#firstEdge.length;
-      this.#firstEdge.push(target.length);
+      const first = target.length;
+      this.#firstEdge.push(first);
       if (words[at] > 0) stateBits.push(words, at + 1);
       else stateBits.pushZeros();
       if (words === unexpanded) return void this.#skipped++;
       const end = at + 1 + words[at];
+      if (this.#recentEdges.length < 2 * words[at])
+        this.#recentEdges = new Int32Array(2 ** Math.ceil(Math.log2(4 * words[at]))).fill(-1);
       for (at += 1 + stateBits.width; at < end; at += 1 + stepBits.width) {
         const to = this.#states.nodeOf(words[at]);
-        if (to === node || seenFrom.at(to) === node) continue;
-        seenFrom.set(to, node);
-        target.push(to);
+        if (to === node || !this.#addEdge(first, to)) continue;
         stepBits.push(words, at + 1);
       }
       target.push(node);
       stepBits.pushZeros();
     }
+  }
+
+  /** Appends an edge unless one from `first` on has the same target, and returns whether it did. */
+  #addEdge(first: number, to: number): boolean {
+    const recent = this.#recentEdges;
+    const mask = recent.length - 1;
+    let slot = Math.imul(to, 0x9e3779b1) >>> Math.clz32(mask);
+    for (; recent[slot] >= first; slot = (slot + 1) & mask) if (this.#target.at(recent[slot]) === to) return false;
+    recent[slot] = this.#target.length;
+    this.#target.push(to);
+    return true;
   }
 }
 

@@ -1,4 +1,3 @@
-import { IntList } from "../../../../base/int-list.ts";
 import type { Value } from "../../../../core/value/value.ts";
 import type { Batch } from "../../store/state-batches.ts";
 import type { GraphStates } from "../../store/state-graph.ts";
@@ -21,11 +20,11 @@ interface KeptBatch {
   readonly marks: Mark[];
 }
 
-/** The states of the compiled search's graph. It keeps the batches of the queue, and 4 bytes a state. */
+/** The states of the compiled search's graph. It keeps the batches of the queue. */
 export class RowStates implements GraphStates {
   readonly #features: Features;
   readonly #batches: KeptBatch[] = [];
-  readonly #batchOf = new IntList();
+  #size = 0;
   #rowBytes = 0;
 
   /** Precondition: there is no VIEW. */
@@ -34,18 +33,17 @@ export class RowStates implements GraphStates {
   }
 
   get bytes(): number {
-    return this.#rowBytes + this.#batchOf.bytes;
+    return this.#rowBytes;
   }
 
   add(batch: Batch): void {
-    const firstNode = this.#batchOf.length;
-    for (let i = 0; i < batch.count; i++) this.#batchOf.push(this.#batches.length);
-    this.#batches.push({ firstNode, marks: [{ row: [], rest: differencesOf(batch) }] });
+    this.#batches.push({ firstNode: this.#size, marks: [{ row: [], rest: differencesOf(batch) }] });
+    this.#size += batch.count;
     this.#rowBytes += batch.bytes.length;
   }
 
   read(node: number, values: Value[]): void {
-    const { firstNode, marks } = this.#batches[this.#batchOf.at(node)];
+    const { firstNode, marks } = this.#batchOf(node);
     const nearest = Math.floor((node - firstNode) / statesPerMark);
     while (marks.length <= nearest) {
       const reader = this.#readerAfter(marks[marks.length - 1]);
@@ -60,6 +58,16 @@ export class RowStates implements GraphStates {
   /** One thread numbers the states, in the order of the queue. */
   nodeOf(state: number): number {
     return state;
+  }
+
+  #batchOf(node: number): KeptBatch {
+    let [low, high] = [0, this.#batches.length];
+    while (high - low > 1) {
+      const middle = (low + high) >> 1;
+      if (this.#batches[middle].firstNode <= node) low = middle;
+      else high = middle;
+    }
+    return this.#batches[low];
   }
 
   #readerAfter({ row, rest }: Mark): RowReader {
