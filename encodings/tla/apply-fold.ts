@@ -1,13 +1,15 @@
 // A recursion over a set must be unfolded once for each of its sizes, whereas a fold visits each possible element once.
+import { remember } from "../../src/base/remember.ts";
 import { local } from "../../src/core/ir/build.ts";
 import { foldRecursionOf } from "../../src/core/ir/fold-recursion.ts";
 import type { Definition, Expr, Program } from "../../src/core/ir/ir.ts";
 import { mentionsPrime } from "../../src/core/ir/mentions-prime.ts";
 import { sumRecursionOf } from "../../src/core/ir/sum-recursion.ts";
-import { type Context, type Failure, derive, isUnsupported, under } from "./context.ts";
+import { type Context, type Failure, type Machine, derive, isUnsupported, under } from "./context.ts";
 import { bind } from "./environment.ts";
 import { evaluate } from "./evaluate.ts";
 import { callOperator } from "./names.ts";
+import { omit } from "./omit.ts";
 import { inOrder } from "./operators/choose.ts";
 import { foldSet } from "./operators/fold-set.ts";
 import { arithmetic } from "./operators/integers.ts";
@@ -34,12 +36,18 @@ export function foldInstead(cx: Context, definition: Definition, call: Expr): Sy
   const elements = evaluate(cx, collection);
   const step = (inside: Context, x: Sym, accumulator: Sym): Sym =>
     callOperator(derive(inside, { env: cx.env }), fold.step, [accumulator, x]);
-  return unlessFailing(cx, (trial) => {
+  const { hiddenErrors } = cx.m;
+  const { length } = hiddenErrors;
+  const value = unlessFailing(cx, call, (trial) => {
     const start = evaluate(trial, base);
     return fold.over === "set"
       ? foldSet(trial, start, elements, call.span, step, isSum(cx, fold.step, 0))
       : foldSequence(trial, elements, start, call.span, step);
   });
+  // NOTE(applied): the recursion may evaluate the steps in another order, and the first uses are now those of the fold
+  if (hiddenErrors.length > length && machine.feasible([cx.m.terms.any(hiddenErrors.slice(length))], true))
+    omit(machine, "the order of a recursive fold decides whether a partly undefined function is an error", call.span);
+  return value;
 }
 
 /** The same for a `SumRecursion`, under the same conditions. A sum does not depend on the order of its terms, so it needs no
@@ -49,36 +57,44 @@ export function sumInstead(cx: Context, definition: Definition, call: Expr | nul
   if (sum === null || sum.call === call || cx.machine.limits.unfoldings !== Infinity) return null;
   if (leadsTo(cx, sum.term, changesState)) return null;
   const { span } = sum.call;
-  return unlessFailing(cx, (trial) => {
+  return unlessFailing(cx, call ?? definition, (trial) => {
     const cells = inOrder(trial, elementsOf(trial, evaluate(trial, sum.set), span), span);
     let total = evaluate(trial, sum.base);
-    // from the last element, as the recursion adds them
-    for (const { guard, value } of cells.toReversed()) {
+    // in the recursion's order, since the first use of a function decides which of its errors are met: NOTE(applied)
+    const terms = (sum.isTermFirst ? cells : cells.toReversed()).flatMap(({ guard, value }) => {
       const present = under(trial, guard);
-      if (present === null) continue;
-      const term = evaluate(derive(present, { env: bind(cx.env, sum.element, { kind: "value", value }) }), sum.term);
+      if (present === null) return [];
+      const env = bind(cx.env, sum.element, { kind: "value", value });
+      return [{ guard, present, term: evaluate(derive(present, { env }), sum.term) }];
+    });
+    for (const { guard, present, term } of sum.isTermFirst ? terms.toReversed() : terms)
       total = merge(cx.m, guard, arithmetic(present, "+", term, total, span), total);
-    }
     return total;
   });
 }
 
-/** Returns null if the evaluation may fail, or is unsupported. */
-function unlessFailing(cx: Context, evaluateIn: (trial: Context) => Sym): Sym | null {
+/** The calls, and the definitions of shared values, at which a fold has failed. A step may contain its own call, as in the
+ *  sum over a tree, so trying the fold again would double the work at each level. */
+const needingRecursion = remember(() => new Set<Expr | Definition>(), new WeakMap<Machine, Set<Expr | Definition>>());
+
+/** Returns null if the evaluation may fail or is unsupported, and from then on for this `site`. */
+function unlessFailing(cx: Context, site: Expr | Definition, evaluateIn: (trial: Context) => Sym): Sym | null {
   const { machine } = cx;
+  if (needingRecursion(machine).has(site)) return null;
   const failures: Failure[] = [];
   const { isTooDeep } = machine;
   try {
     const value = evaluateIn(derive(cx, { failures, applied: false }));
-    if (failures.length > 0 && machine.feasible([cx.m.terms.any(failures.map(({ guard }) => guard))], true))
-      return null;
-    for (const failure of failures) cx.failures.push(failure);
-    return value;
+    if (failures.length === 0 || !machine.feasible([cx.m.terms.any(failures.map(({ guard }) => guard))], true)) {
+      for (const failure of failures) cx.failures.push(failure);
+      return value;
+    }
   } catch (error) {
     if (!isUnsupported(error)) throw error;
     machine.isTooDeep = isTooDeep;
-    return null;
   }
+  needingRecursion(machine).add(site);
+  return null;
 }
 
 const changesState = (program: Program, e: Expr): boolean => mentionsPrime(program, e) || reachesEnabled(program, e);

@@ -5,6 +5,7 @@ import { InternalError } from "../../src/base/invariant.ts";
 import type { Span } from "../../src/base/span.ts";
 import type { Argument, Definition, Expr } from "../../src/core/ir/ir.ts";
 import { FALSE, TRUE, type Term, not } from "../../src/solver/term/term-table.ts";
+import { doubt } from "./actions/first-choice.ts";
 import {
   type Computed,
   type Context,
@@ -102,8 +103,19 @@ function force(use: Context, thunk: Thunk, span: Span): Sym {
   if (cx.applied || otherForm === null) return used(cx, computed);
   const failureCount = cx.failures.length;
   used(cx, computed);
-  onlyWhere(cx, failureCount, not(otherForm.usedFirst));
+  hideErrors(cx, failureCount, otherForm.usedFirst);
   return otherForm.computed.value;
+}
+
+/** Drops the failures of an eager use where a lazy use came first. A permutation may change which use that is. */
+function hideErrors(cx: Context, failureCount: number, wasLazy: Term): void {
+  const { terms } = cx.m;
+  const hidden = terms.and(wasLazy, terms.any(cx.failures.slice(failureCount).map(({ guard }) => guard)));
+  if (hidden !== FALSE) {
+    doubt(cx, cx.machine.exchanges, hidden);
+    cx.m.hiddenErrors.push(hidden);
+  }
+  onlyWhere(cx, failureCount, not(wasLazy));
 }
 
 /** Returns the condition under which `cx` is evaluated: its own path and those of all its callers. */

@@ -4,6 +4,7 @@ import { expect, test, vi } from "vitest";
 import { memoryHost } from "../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
 import { Search } from "../../src/engines/bmc/search.ts";
+import { Budget } from "../../src/runtime/index.ts";
 import { bounded } from "../commands/portfolio/alone.ts";
 
 /** The node that moves first gets the weight 1, and the other 2. The spec is behind an INSTANCE. */
@@ -16,12 +17,18 @@ Add(s, p) == s + w[p]
 Shift(s, p) == 2 * s + w[p]
 Through(F(_, _), s, p) == F(s, p)
 RECURSIVE Sum(_, _), Total(_), Sized(_), Growing(_, _), Shifted(_), Skipping(_)
+RECURSIVE Left(_, _, _), Right(_, _, _), Tree(_), Fold(_, _, _)
 Sum(f, S) == IF S = {} THEN 0 ELSE LET p == CHOOSE q \in S : TRUE IN f[p] + Sum(f, S \ {p})
 Total(S) == IF S = {} THEN 10 ELSE LET p == CHOOSE q \in S : TRUE IN Total(S \ {p}) + w[p]
 Sized(S) == IF S = {} THEN 0 ELSE LET p == CHOOSE q \in S : TRUE IN Cardinality(S) * w[p] + Sized(S \ {p})
 Growing(k, S) == IF S = {} THEN 0 ELSE LET p == CHOOSE q \in S : TRUE IN k * w[p] + Growing(k + 1, S \ {p})
 Shifted(S) == IF S = {} THEN 0 ELSE LET p == CHOOSE q \in S : TRUE IN w[p] + 2 * Shifted(S \ {p})
 Skipping(S) == IF S = {} THEN 0 ELSE LET p == CHOOSE q \in S : TRUE IN w[p] + Skipping(S \ Node)
+Use(f, isApplied) == IF isApplied THEN f[1] ELSE Cardinality(DOMAIN f)
+Left(f, k, S) == IF S = {} THEN 0 ELSE LET i == CHOOSE j \in S : TRUE IN Use(f, i = k) + Left(f, k, S \ {i})
+Right(f, k, S) == IF S = {} THEN 0 ELSE LET i == CHOOSE j \in S : TRUE IN Right(f, k, S \ {i}) + Use(f, i = k)
+Tree(S) == IF S = {} THEN 0 ELSE LET i == CHOOSE j \in S : TRUE IN (1 \div i + Tree({i - 1} \cap Nat)) + Tree(S \ {i})
+Fold(F(_, _), a, S) == IF S = {} THEN a ELSE LET i == CHOOSE j \in S : TRUE IN Fold(F, F(a, i), S \ {i})
 Inv == (\A p \in Node : w[p] > 0) => ${invariant}`;
   const files = {
     "Inner.tla": `---- MODULE Inner ----\n${inner}\n====`,
@@ -82,4 +89,27 @@ test.each([
 ])("%s keeps its error", async (invariant) => {
   const [verdict] = await search(invariant);
   expect(verdict).toBe("evaluation-error");
+});
+
+test("a failing sum over a tree is not tried again at each level", async () => {
+  const { signal } = new Budget().child({ workSeconds: 1 });
+  const { verdict } = await bounded(modelOf("Tree({16}) > 0", ""), { length: 2, findVacuous: false, signal });
+  expect(verdict.kind).toBe("evaluation-error");
+});
+
+// NOTE(applied): its error at 2 is met only if its first use is not an application
+const withPartial = (invariant: string): string => String.raw`LET f == [i \in 1..2 |-> 1 \div (2 - i)] IN ${invariant}`;
+
+test.each([
+  ["Left(f, 1, {1, 2}) > 0", "holds"],
+  ["Left(f, 2, {1, 2}) > 0", "evaluation-error"],
+  ["Right(f, 1, {1, 2}) > 0", "evaluation-error"],
+  ["Right(f, 2, {1, 2}) > 0", "holds"],
+  ["Fold(LAMBDA s, i : Use(f, i = 1) + s, 0, {1, 2}) > 0", "unknown"],
+  [`${fold("LAMBDA s, p : s + Use(f, w[p] = 1)")} > 0`, "evaluation-error"],
+  ["\\A p \\in Node : Use(f, w[p] = 1) > 0", "evaluation-error"],
+  ["{Use(f, w[p] = 1) : p \\in Node} # {}", "evaluation-error"],
+])("the first use of a function decides %s", async (invariant, kind) => {
+  const [verdict] = await search(withPartial(invariant));
+  expect(verdict).toBe(kind);
 });
