@@ -87,3 +87,41 @@ test("jobs have no rival, since all must list the same obligations", async () =>
   expect(turns).toHaveBeenCalled();
   turns.mockRestore();
 });
+
+/** Ids move between two sets, behind an INSTANCE. */
+function poolOf(size: number, actions: string, invariant: string) {
+  const inner = String.raw`EXTENDS Integers, FiniteSets
+VARIABLES free, used
+Id == 1..${size}
+Init == free = Id /\ used = {}
+Take(S) == free' = free \ S /\ used' = used \union S
+Give(S) == free' = free \union S /\ used' = used \ S
+Next == \E i \in Id : ${actions}
+Inv == ${invariant}
+Ind == free \in SUBSET Id /\ used \in SUBSET Id /\ free \cap used = {} /\ Inv`;
+  const files = {
+    "Inner.tla": `---- MODULE Inner ----\n${inner}\n====`,
+    "Spec.tla": "---- MODULE Spec ----\nVARIABLES free, used\nINSTANCE Inner\n====",
+    "Spec.cfg": "INIT Init NEXT Next INVARIANT Inv CHECK_DEADLOCK FALSE",
+  };
+  return readModel({ spec: "Spec.tla" }, memoryHost(files));
+}
+
+test("an induction shows that moves keep a sum of cardinalities", async () => {
+  const model = poolOf(24, String.raw`Take({i}) \/ Give({i})`, "Cardinality(free) + Cardinality(used) = 24");
+  const run = () => induct(model, { candidate: ["Ind"], workers: 1, advice: "none", ...within(8) });
+  const { verdict, solver } = await withTuning({ "rival.delay": 0, "rival.firstTurn": 8 }, run);
+  expect([verdict.kind, solver]).toEqual(["proved", "z3-wasm"]);
+});
+
+test.each([
+  ["Cardinality(free) + Cardinality(used) = 8", "holds"],
+  ["2 * Cardinality(used) + Cardinality(free) # 13", 3],
+  [String.raw`Cardinality(free) + Cardinality({i % 4 : i \in used}) > 5`, 4],
+  [String.raw`\A S \in {free, used} : Cardinality(S) + Cardinality(Id \ S) = 8`, "holds"],
+])("a rival counts steps that move several elements: %s", async (invariant, expected) => {
+  const model = poolOf(8, String.raw`Take({i, (i % 8) + 1}) \/ Give({j \in used : j > i})`, invariant);
+  const search = () => bounded(model, { length: 4, ...within(8) });
+  const { verdict, solver } = await withTuning({ "rival.delay": 0 }, search);
+  expect([solver, "trace" in verdict ? verdict.trace.states.length - 1 : verdict.kind]).toEqual(["z3-wasm", expected]);
+});
