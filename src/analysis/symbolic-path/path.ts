@@ -54,10 +54,14 @@ export function startPath(problem: Problem): SymbolicPath {
 
 /** Records that a path lacks behaviours which its client means. A null reason changes nothing. */
 export function withDoubt(path: SymbolicPath, reason: string | null): SymbolicPath {
-  if (reason === null || path.kind === "unknown") return path;
-  return path.kind === "possible"
-    ? { ...path, doubt: path.doubt ?? reason }
-    : { kind: "unknown", reason, pending: null };
+  if (reason === null) return path;
+  if (path.kind === "impossible") return { kind: "unknown", reason, pending: null };
+  const doubted = (possible: PossiblePath): PossiblePath => ({ ...possible, doubt: possible.doubt ?? reason });
+  if (path.kind === "possible") return doubted(path);
+  // the pending moves may still be decided, and a jump among them would clear the doubt
+  const { pending } = path;
+  const isKept = pending !== null && pending.moves[0].kind !== "jump";
+  return { ...path, pending: isKept ? { ...pending, base: doubted(pending.base) } : null };
 }
 
 /** Returns the path with further moves. They are encoded together, so an observation can make its step easy. A limit

@@ -57,8 +57,9 @@ export class PathSolver {
   /** The end of the last query: a solver takes one at a time. */
   #queue: Promise<unknown> = Promise.resolve();
 
-  async run<T>(solving: Solving<T>, budget?: Budget): Promise<T> {
-    for (let step = solving.next(); ; ) {
+  /** `first` is for a caller that has started the computation itself. */
+  async run<T>(solving: Solving<T>, budget?: Budget, first?: IteratorResult<HardQuery, T>): Promise<T> {
+    for (let step = first ?? solving.next(); ; ) {
       if (step.done === true) return step.value;
       const query = step.value;
       const decision = this.#queue.then(() => this.#decide(query, budget));

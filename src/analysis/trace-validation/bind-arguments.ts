@@ -24,7 +24,8 @@ function isSmall(program: Program, written: Expr): boolean {
 
 /**
  * Returns a function that pins the choices of `relation` to the integer arguments of a line, so that their sets are not
- * enumerated; null if no choice is an argument. Precondition: `relation` is Next, or its restriction to the `calls`.
+ * enumerated; null if no choice is an argument. Precondition: `relation` is Next, or its restriction to the `calls`,
+ * and none of the calls is inside another.
  *
  * No step with those arguments is lost. A variable is pinned only if each of its quantifiers passes it to all the calls
  * below, and no step takes that quantifier together with another call, or twice.

@@ -49,7 +49,7 @@ interface Furthest {
 export async function followInterleaved(
   follower: HybridFollower,
   logs: readonly LineStream[],
-  pause: (lines: number) => Promise<boolean>,
+  pause: (lines: number) => false | Promise<boolean>,
   { breadthFirst = false, window = Infinity }: SearchOrder = {},
 ): Promise<InterleavingResult> {
   const frontier = new Frontier(follower, logs, breadthFirst);
@@ -61,10 +61,12 @@ export async function followInterleaved(
   const areAllEmpty = await frontier.expand(noneTaken, 0);
   if (areAllEmpty) return { lines: 0, answer: { kind: "accepted" }, isPartial };
   for (let attempt = frontier.take(); attempt !== undefined; attempt = frontier.take()) {
-    if (await pause(reached)) return { lines: reached, answer: null, isPartial };
+    const pausing = pause(reached);
+    if (pausing !== false && (await pausing)) return { lines: reached, answer: null, isPartial };
     const { taken, lines, snapshot, log, line } = attempt;
     follower.restore(snapshot);
-    const answer = await follower.solve(follower.consume(line));
+    const solved = follower.solve(follower.consume(line));
+    const answer = solved instanceof Promise ? await solved : solved;
     if (answer.kind === "accepted") {
       reached = Math.max(reached, lines + 1);
       const haveAllEnded = await frontier.expand(taken.with(log, taken[log] + 1), lines + 1);

@@ -4,6 +4,7 @@
 import {
   createLevelled,
   EvaluationError,
+  isUnlistable,
   type Levelled,
   type Successor,
   truthOf,
@@ -72,6 +73,8 @@ export type LineOutcome =
   | { readonly kind: "refused"; readonly states: readonly Candidate[] }
   | { readonly kind: "violated"; readonly states: readonly Candidate[] };
 
+type Doubt = Extract<LineAnswer, { kind: "error" | "hidden action" | "random" }>;
+
 /** A next-state relation, with the evaluator that enumerates its steps. */
 interface Enumerator {
   readonly next: Expr;
@@ -100,14 +103,17 @@ export class Follower {
   #level = 0;
   /** The first evaluation error during the current line. */
   #error: Diagnostic | null = null;
-  /** The first line that may have matched more steps than were found. No rejection is conclusive from there on. */
-  #doubt: { readonly name: string; readonly level: number } | null = null;
+  /** An action of the current line of which some calls may have been missed. */
+  #hidden: string | null = null;
+  /** Why an accepted line may have matched more steps than were found. No later rejection is conclusive. */
+  #doubt: Doubt | null = null;
   /** Whether draws have become choices, and whether the evaluator has drawn a value nevertheless. */
   readonly #choosesDraws: boolean;
   #hasDrawn = false;
   /** The number of states that the running enumeration has found. */
   #stored = 0;
   #maxStored = Infinity;
+  #needsAllSteps = false;
 
   /** Precondition: the problem has Init and Next. */
   constructor(given: Problem, options: FollowOptions = {}) {
@@ -157,9 +163,9 @@ export class Follower {
     return { problem: this.#problem, sources: this.#options.sources, level: this.#level, actors: this.#actors };
   }
 
-  /** Whether no matching step can have been missed so far. */
-  get isExact(): boolean {
-    return this.#doubt === null && !this.#hasDrawn;
+  /** The answer that replaces a rejection, because a matching step may have been missed so far. */
+  get doubt(): Doubt | null {
+    return this.#doubt ?? (this.#hasDrawn ? { kind: "random" } : null);
   }
 
   /** Runs calls of this follower. Returns undefined, and consumes no line, if they take more than `seconds` of work or
@@ -173,6 +179,16 @@ export class Follower {
     }
   }
 
+  /** Like `consume` and `within`. It also gives up at a set that cannot be enumerated, even if another step matches. */
+  consumeWithin(seconds: number, line: LogLine): LineOutcome | undefined {
+    this.#needsAllSteps = true;
+    try {
+      return this.within(seconds, () => this.consume(line));
+    } finally {
+      this.#needsAllSteps = false;
+    }
+  }
+
   /** Moves on by some lines, after which only this state matches. */
   skipTo(candidate: Candidate, lines: number): void {
     for (let line = 0; line < lines; line++) this.#advance([candidate]);
@@ -181,7 +197,9 @@ export class Follower {
   /** Consumes the next line. If it does not match, the follower's state is unchanged. */
   consume(line: LogLine): LineOutcome {
     try {
-      return this.#search(line);
+      const outcome = this.#search(line);
+      if (outcome.kind === "accepted") this.#doubt ??= this.#doubtOfLine();
+      return outcome;
     } catch (thrown) {
       return this.#tooManyDraws(thrown);
     }
@@ -194,7 +212,7 @@ export class Follower {
 
   #search(line: LogLine): LineOutcome {
     this.#error = null;
-    if (this.#doubt !== null && this.#doubt.level >= this.#level) this.#doubt = null; // that line was undone
+    this.#hidden = null;
     const start = this.#candidates ?? this.#initial();
     const isFirst = this.#candidates === null;
     const isInitial = isFirst && line.action === "Init";
@@ -229,6 +247,7 @@ export class Follower {
   restart(): void {
     this.restore({ candidates: null, level: 0 });
     this.#kept.clear();
+    this.#doubt = null;
   }
 
   get snapshot(): Snapshot {
@@ -292,7 +311,7 @@ export class Follower {
   #matches(before: Candidate, line: LogLine): readonly Candidate[] {
     const enumerator = this.#enumeratorFor(line);
     const found: Candidate[] = [];
-    if (enumerator.hidden !== undefined) this.#doubt ??= { name: enumerator.hidden.name, level: this.#level };
+    if (enumerator.hidden !== undefined) this.#hidden ??= enumerator.hidden.name;
     for (const step of this.#successors(before, enumerator, enumerator.pinsFor(line.arguments))) {
       const { values } = step;
       if (misfitsOfState(this.#problem, values, line).length > 0) continue;
@@ -305,7 +324,7 @@ export class Follower {
         if (line.process === null) break; // another call could differ only in its actors
       }
       const mayMissCalls = enumerator.lacksArguments || this.#paths.failures > failures;
-      if (found.length === count && mayMissCalls) this.#doubt ??= { name: actionsOf(line)[0], level: this.#level };
+      if (found.length === count && mayMissCalls) this.#hidden ??= actionsOf(line)[0];
     }
     return found;
   }
@@ -337,14 +356,20 @@ export class Follower {
     return candidate;
   }
 
+  #doubtOfLine(): Doubt | null {
+    if (this.#error !== null) return { kind: "error", subject: "a step", diagnostic: this.#error };
+    return this.#hidden === null ? null : { kind: "hidden action", name: this.#hidden };
+  }
+
   /** Classifies a line that leads from `states` to no candidate, or only to the `violating` ones. */
   #failure(line: LogLine, states: readonly Candidate[], violating: readonly Candidate[]): LineOutcome {
-    if (this.#error !== null) return { kind: "error", subject: "a step", diagnostic: this.#error };
+    const doubt = this.#doubtOfLine();
+    if (doubt?.kind === "error") return doubt;
     for (const { violation } of violating)
       if (violation?.error)
         return { kind: "error", subject: `the invariant ${violation.name}`, diagnostic: violation.error };
-    if (this.#doubt !== null) return { kind: "hidden action", name: this.#doubt.name };
-    if (this.#hasDrawn) return { kind: "random" };
+    const first = this.#doubt ?? doubt ?? this.doubt;
+    if (first !== null) return first;
     if (violating.length > 0) return { kind: "violated", states: violating };
     if (this.#hasUnknownProcess(line, states)) return { kind: "unknown process", name: textOf(line.process) };
     return { kind: "refused", states };
@@ -415,8 +440,8 @@ export class Follower {
     return createLevelled(program, { onDraw, onStored });
   }
 
-  /** Runs `find`, and returns nothing after an evaluation error. The error is reported only if no state matches the
-   *  line. */
+  /** Runs `find`, and returns nothing after an evaluation error. The error is reported only if no state matches this
+   *  line or a later one. */
   #catchingErrors<T>(levelled: Levelled, level: number, find: () => readonly T[]): readonly T[] {
     levelled.atLevel(level);
     this.#stored = 0;
@@ -424,6 +449,7 @@ export class Follower {
       return find();
     } catch (error) {
       if (!(error instanceof EvaluationError)) throw error;
+      if (this.#needsAllSteps && isUnlistable(error.diagnostic)) giveUp();
       this.#error ??= error.diagnostic;
       return [];
     }

@@ -5,7 +5,6 @@ import { actionsOf, type LogLine } from "../../core/log/index.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import type { Trace } from "../../core/trace/index.ts";
 import { abandonAfter, type Budget, tuning } from "../../runtime/index.ts";
-import { isUnlistable } from "../../semantics/evaluator/index.ts";
 import { PathSolver, type Solving } from "../symbolic-path/index.ts";
 import type { Candidate } from "./candidate.ts";
 import { type FollowOptions, Follower, type LineAnswer, type LineOutcome, type Snapshot } from "./follower.ts";
@@ -67,9 +66,11 @@ export class HybridFollower {
     this.#budget = budget;
   }
 
-  /** Runs `accepts` or `consume` with all solvers. A synchronous caller uses `solveSync` instead. */
-  solve<T>(solving: Solving<T>): Promise<T> {
-    return this.#solver.run(solving, this.#budget);
+  /** Runs `accepts` or `consume` with all solvers. A synchronous caller uses `solveSync` instead. Most lines need no
+   *  solver, and a promise for each would slow a long log down. */
+  solve<T>(solving: Solving<T>): T | Promise<T> {
+    const first = solving.next();
+    return first.done === true ? first.value : this.#solver.run(solving, this.#budget, first);
   }
 
   /** Ends the solver's thread, if there is one. */
@@ -130,7 +131,7 @@ export class HybridFollower {
     if (symbolic === null) {
       if (anchor === null || this.#undecided.has(kind)) return this.#tracked(line, this.#explicit.consume(line));
       const { seconds, again } = tuning.paths.enumeration;
-      const outcome = this.#explicit.within(this.#wide.has(kind) ? again : seconds, () => this.#explicit.consume(line));
+      const outcome = this.#explicit.consumeWithin(this.#wide.has(kind) ? again : seconds, line);
       if (outcome !== undefined && !this.#needsPath(outcome)) return this.#tracked(line, outcome);
     }
     const from = symbolic?.position ?? (yield* this.#enterPath());
@@ -142,7 +143,8 @@ export class HybridFollower {
     }
     if (symbolic === null) this.#wide.add(kindOf(line));
     if (outcome.kind === "error") return outcome;
-    if (outcome.kind !== "accepted") return { ...outcome, from };
+    // the path lacks whatever the enumeration has missed, also in another interleaving
+    if (outcome.kind !== "accepted") return this.#explicit.doubt ?? { ...outcome, from };
     this.#advance(appended(symbolic?.lines ?? null, line), outcome.position);
     return { kind: "accepted" };
   }
@@ -162,7 +164,6 @@ export class HybridFollower {
 
   /** A caller that limits the states has its own plan for too many of them. */
   #needsPath(outcome: LineOutcome): boolean {
-    if (outcome.kind === "error") return isUnlistable(outcome.diagnostic);
     return outcome.kind === "too many" && this.#options.most === undefined && this.#options.width === undefined;
   }
 
@@ -194,8 +195,7 @@ export class HybridFollower {
   *#enterPath(): Solving<SymbolicPosition | null> {
     const { anchor } = this.#position;
     if (anchor === null) return null;
-    const { candidates } = anchor.snapshot;
-    let position = yield* this.#symbolic.start(candidates, candidates === null || this.#explicit.isExact);
+    let position = yield* this.#symbolic.start(anchor.snapshot.candidates);
     for (const line of inOrder(anchor.since)) {
       const outcome = position === null ? null : yield* this.#symbolic.consume(position, line);
       position = outcome?.kind === "accepted" ? outcome.position : null;
@@ -223,7 +223,7 @@ export class HybridFollower {
   #enumeratedRefusal(line: LogLine): LineAnswer | null {
     if (this.#position.symbolic !== null) return null;
     const answer = this.#explicit.accepts(line);
-    this.#explicit.restore(this.#position.explicit);
+    invariant(answer.kind !== "accepted", "the enumeration accepts no line that a symbolic path has rejected");
     return answer.kind === "refused" ? answer : null;
   }
 

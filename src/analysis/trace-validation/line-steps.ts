@@ -2,7 +2,7 @@ import { ownValue } from "../../base/own-value.ts";
 import { freeLocals } from "../../core/ir/free-locals.ts";
 import type { Definition, Expr, Program } from "../../core/ir/ir.ts";
 import { addCopy } from "../../core/ir/split-actions.ts";
-import { actionsOf, isList, type Json, type LogLine } from "../../core/log/index.ts";
+import { actionsOf, isList, isObject, type Json, type LogLine } from "../../core/log/index.ts";
 import type { ActionLabel } from "../../core/trace/index.ts";
 import {
   type ActionNode,
@@ -15,6 +15,7 @@ import {
   type Step,
   type StepPaths,
 } from "../../semantics/actions/index.ts";
+import { argumentsOf } from "../../semantics/actions/routes.ts";
 import type { Pins } from "../../semantics/evaluator/runtime/pins.ts";
 import { argumentPins } from "./bind-arguments.ts";
 import { isNamed } from "./fits.ts";
@@ -45,9 +46,16 @@ export function lineSteps(program: Program, next: Expr, paths: StepPaths, line: 
   const arities = new Map(calls.map(({ definition }) => [definitionKey(definition), definition.parameters.length]));
   const wanted = new Set<ActionNode>(calls);
   const areNested = calls.some(({ parent }) => parent?.path.some((node) => wanted.has(node)));
+  const parameters = new Map(calls.map((call) => [definitionKey(call.definition), argumentsOf(call)]));
+  /** Whether an omitted argument has moved another one into a logged position. */
+  const isShifted = (label: ActionLabel, logged: Json = null): boolean => {
+    const all = logged === null || isObject(logged) ? [] : (parameters.get(keyOf(label)) ?? []);
+    if (label.arguments.length >= all.length) return false;
+    return label.arguments.slice(0, isList(logged) ? logged.length : 1).some(({ name }, i) => name !== all[i].name);
+  };
   function* callsOf(step: Step, logged?: Json): Generator<ActionLabel> {
     const { label } = step;
-    let isFound = isNamed(line, label);
+    let isFound = isNamed(line, label) && !isShifted(label, logged);
     if (isFound) yield label;
     // a label omits the arguments that the evaluator has not computed
     if (isFound && !areNested && label.arguments.length >= (arities.get(keyOf(label)) ?? 0)) return;
@@ -62,7 +70,9 @@ export function lineSteps(program: Program, next: Expr, paths: StepPaths, line: 
   }
   const lacksArguments = calls.some(hidesArguments);
   const restricted = isWhole ? null : restrictedTo(tree.root, calls);
-  const pins = isWhole || lacksArguments ? null : argumentPins(tree, calls, restricted ?? { program, next });
+  // an outer call may fit the line whatever the arguments of an inner one are
+  const pins =
+    isWhole || lacksArguments || areNested ? null : argumentPins(tree, calls, restricted ?? { program, next });
   const pinsFor = (logged: Json): Pins | null =>
     pins === null || logged === null ? null : pins((name, i) => integerIn(logged, name, i));
   return { restricted, callsOf, lacksArguments, hidden, pinsFor };

@@ -85,9 +85,8 @@ export class SymbolicFollower {
     );
   }
 
-  /** Returns the position of these candidates, or of the initial states; null if there is no such path. Unless
-   *  `areAll`, other states may match the lines so far too. */
-  *start(candidates: readonly Candidate[] | null, areAll: boolean): Solving<SymbolicPosition | null> {
+  /** Returns the position of these candidates, or of the initial states; null if there is no such path. */
+  *start(candidates: readonly Candidate[] | null): Solving<SymbolicPosition | null> {
     const { program, init, next } = this.#calls;
     if ([init, next, this.#violated].some((e) => readsLevel(program, e))) return null;
     const states = candidates?.map(({ values, violation }, i) => {
@@ -96,8 +95,7 @@ export class SymbolicFollower {
     });
     const action = junction("and", [init, call("=", this.#ghost, literal(0))]);
     const first: Move = states === undefined ? { kind: "step", action } : { kind: "jump", states };
-    const isExact =
-      areAll && (candidates ?? []).every(({ actors, violation }) => actors.key === "" && !violation?.error);
+    const isExact = (candidates ?? []).every(({ actors, violation }) => actors.key === "" && !violation?.error);
     const path = withDoubt(yield* this.#extend(emptyPath(program), [first]), isExact ? null : "states are missing");
     return path.kind === "possible" ? { path, start: candidates, example: null } : null;
   }
@@ -136,7 +134,9 @@ export class SymbolicFollower {
       );
       if (nearer.kind === "possible") path = nearer;
     }
-    return path.kind === "possible" ? this.#candidateOf(position, path.witness) : null;
+    if (path.kind !== "possible" || path.witness === null) return null;
+    const stutters = this.#calls.tagIn(path.witness.last.values) === tags.stuttering;
+    return stutters ? null : this.#candidateOf(position, path.witness);
   }
 
   *#violation(position: SymbolicPosition, path: PossiblePath): Solving<SymbolicOutcome> {

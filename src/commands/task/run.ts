@@ -27,6 +27,8 @@ export interface Run {
   engine<T>(program: Program, work: (options: EngineOptions) => Promise<T>): Promise<T>;
   /** Returns the measured cost of each expression, or undefined without the option `profile`. */
   profile(program: Program): Profile | undefined;
+  /** Returns the seconds since the start. */
+  elapsed(): number;
   /** Returns an engine's statistics, rounded, together with the time and memory that the run took. */
   measured(stats: Readonly<Record<string, number>>): Readonly<Record<string, number>>;
 }
@@ -54,6 +56,7 @@ export function begin(options: Options): Run {
       }
     },
     profile: (program) => (options.profile ? profileOf(profiler ?? new Profiler(() => 0), program) : undefined),
+    elapsed,
     measured: (stats) => {
       // a browser does not report the peak memory of its process
       const kilobytes: number | undefined = globalThis.process?.resourceUsage?.().maxRSS;

@@ -108,7 +108,7 @@ function endAt(tree: ActionTree, call: Call, args: readonly SlottedArgument[]): 
 }
 
 /** Omits the arguments that are operators or actions. */
-function argumentsOf(call: Call): readonly SlottedArgument[] {
+export function argumentsOf(call: Call): readonly SlottedArgument[] {
   return call.parameters.flatMap(({ name, parameters, body }) => {
     const isValue = parameters.length === 0 && assignedVariables(call.program, { ...call, expr: body }).size === 0;
     return isValue ? [{ name, expr: call.close(body) }] : [];

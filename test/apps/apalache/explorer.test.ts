@@ -5,7 +5,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { request } from "node:http";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { gzipSync } from "node:zlib";
+import * as zlib from "node:zlib";
 import { afterAll, beforeAll, expect, inject, test } from "vitest";
 import { hasQuint, quint, type Untyped } from "../../frontend/quint/quint.ts";
 import { installed } from "../../installed.ts";
@@ -136,6 +136,7 @@ test("a session stands for all behaviours that fit it", () =>
     expect([operatorValue, trace["#meta"].varTypes.floor, await assume(state)]).toEqual([[int(1)], "Int", "ENABLED"]);
     await ask("compact", { snapshotId: 0 });
     expect((await ask("query", { kinds: ["TRACE"] })).trace.states).toEqual([{ ...state, "#meta": { index: 0 } }]);
+    expect(await check(0, "ACTION")).toBe("UNKNOWN");
   }));
 
 test("nextModel excludes values until a rollback, and applyInOrder stops at an error", () =>
@@ -187,6 +188,37 @@ test.each([
   withSpec(params, async ({ take }) => expect(`${await take(0)} ${await take(0)}`).toMatch(statuses)),
 );
 
+test("each arm of a CASE is a transition with its own guard, as in Apalache", () =>
+  withSpec(counter("CASE x = 0 -> x' = 1 [] x < 5 -> x' = 2 [] OTHER -> x' = 3"), async ({ take }) =>
+    expect([await take(0), await take(2), await take(1)]).toEqual(["ENABLED", "DISABLED", "ENABLED"]),
+  ));
+
+test("Gen rules out DISABLED, also after compact", () => {
+  const lines = [
+    "EXTENDS Apalache",
+    "VARIABLE",
+    "\\* @type: Set(Int);",
+    "x",
+    "Init == x = Gen(2)",
+    "Next == x' = x /\\ x # x",
+  ];
+  return withSpec({ sources: [base64(module("M", ...lines))] }, async ({ ask, take }) => {
+    await take(0);
+    expect(await take(0)).toBe("UNKNOWN");
+    await ask("rollback", { snapshotId: 2 });
+    await ask("compact", { snapshotId: 0 });
+    expect(await take(0)).toBe("UNKNOWN");
+  });
+});
+
+test("a trace invariant is checked, and its history is not shown", () =>
+  withSpec({ ...counter("x' = x + 1", "Short(h) == Len(h) < 2"), invariants: ["Short"] }, async ({ ask, take }) => {
+    await take(0);
+    await take(0);
+    const { trace } = await ask("checkInvariant", { invariantId: 0 });
+    expect([trace.vars, trace.states[1]]).toEqual([["x"], { "#meta": { index: 1 }, x: int(1) }]);
+  }));
+
 test("a spec reads and writes no file", async () => {
   const folder = temporaryFolder({ "data.json": "41" }).replaceAll("\\", "/");
   const next = `(x' = JsonDeserialize("${folder}/data.json")) \\/ (JsonSerialize("${folder}/out.json", <<1>>) /\\ x' = 1)`;
@@ -204,7 +236,7 @@ test("a call that exceeds its time or memory ends alone", () =>
   withSpec(
     {
       ...counter(
-        "x' = x + 1",
+        "x' \\in {x + 1, x + 10}",
         "RECURSIVE Twice(_, _)",
         "Twice(s, n) == IF n = 0 THEN s ELSE Twice(s \\o s, n - 1)",
         "Huge == Len(Twice(<<x>>, 26))",
@@ -215,11 +247,16 @@ test("a call that exceeds its time or memory ends alone", () =>
     async ({ ask, take }) => {
       await take(0);
       await take(0);
+      await ask("assumeState", { equalities: { x: 10 } });
       expect((await ask("query", { kinds: ["OPERATOR"], operator: "Slow", timeoutSec: 1 })).message).toMatch(
         /time limit/,
       );
       expect((await ask("query", { kinds: ["OPERATOR"], operator: "Huge" })).message).toMatch(/memory limit/);
-      expect([await take(0), (await ask("query", { kinds: ["STATE"] })).state.x]).toEqual(["ENABLED", int(2)]);
+      expect((await ask("assumeState", { equalities: { x: 1 }, checkEnabled: true })).status).toBe("DISABLED");
+      expect([await take(0), (await ask("query", { kinds: ["TRACE"] })).trace.states[1].x]).toEqual([
+        "ENABLED",
+        int(10),
+      ]);
     },
   ));
 
@@ -233,13 +270,13 @@ const health = '{"jsonrpc": "2.0", "id": 1, "method": "health"}';
 const gzipped = { "content-encoding": "gzip" };
 
 test.each<[name: string, send: () => ReturnType<typeof post>, status: number, text: string]>([
-  ["gzip", () => post(gzipSync(health), gzipped), 200, '"OK"'],
+  ["gzip", () => post(zlib.gzipSync(health), gzipped), 200, '"OK"'],
   ["GET", () => post("", {}, "GET"), 405, "POST"],
   ["an origin", () => post(health, { origin: "http://localhost" }), 403, "web pages"],
   ["another host name", () => post(health, { host: "localhost.test" }), 403, "Host"],
   ["a form", () => post(health, { "content-type": "text/plain" }), 415, "content type"],
   ["a large body", () => post(health.padEnd(2 ** 24 + 1)), 413, "16 MB"],
-  ["a body that becomes large", () => post(gzipSync(health.padEnd(2 ** 24 + 1)), gzipped), 413, "16 MB"],
+  ["a body that becomes large", () => post(zlib.gzipSync(health.padEnd(2 ** 24 + 1)), gzipped), 413, "16 MB"],
   ["broken gzip", () => post(health, gzipped), 400, "gzip"],
   ["deep nesting", () => post("[".repeat(100_000)), 200, "nested"],
   ["broken JSON", () => post("{"), 200, "-32700"],
@@ -247,6 +284,15 @@ test.each<[name: string, send: () => ReturnType<typeof post>, status: number, te
 ])("a request with %s", async (_, send, status, text) =>
   expect(await send()).toEqual({ status, text: expect.stringContaining(text) }),
 );
+
+// Node has zstd since 22.15
+const { zstdCompressSync }: { gzipSync: unknown; zstdCompressSync?: (text: string) => Buffer } = zlib;
+
+test("a request with zstd has the same limits, or is rejected", async () => {
+  const bodies = [health, health.padEnd(2 ** 24 + 1)].map((text) => zstdCompressSync?.(text) ?? health);
+  const responses = await Promise.all([...bodies, health].map((body) => post(body, { "content-encoding": "zstd" })));
+  expect(responses.map(({ status }) => status)).toEqual(zstdCompressSync ? [200, 413, 400] : [415, 415, 415]);
+});
 
 test.each([
   [() => ["apalache", "server"], /does not serve gRPC[^]*talus quint verify/],

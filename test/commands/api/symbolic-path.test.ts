@@ -13,6 +13,8 @@ import {
   toText,
   trace,
 } from "../../../src/index.ts";
+import { replayed } from "../../../src/analysis/symbolic-path/witness.ts";
+import { pose } from "../../../src/frontend/model/index.ts";
 import { withTuning } from "../../override-tuning.ts";
 
 /** Reads a module body. */
@@ -61,6 +63,16 @@ const seen = (values: Parameters<SymbolicPath["observe"]>[0]) => async (path: Sy
 test.each<[name: string, body: string, run: (path: SymbolicPath) => Promise<SymbolicPath>, outcome: RegExp]>([
   ["Nat", counter("\\E n \\in Nat : x' = x + 2 * n"), seen({ x: 2 ** 40 }), /^possible/],
   ["Nat, refuted by arithmetic", counter("\\E m, n \\in Nat : x' = 4 * m + 6 * n"), seen({ x: 7 }), /^impossible/],
+  ["only huge integers", counter("x' \\in Nat /\\ x' > 2^40"), (path) => path.take(), /^possible/],
+  ["one small integer", counter("x' \\in Nat /\\ (x' = 0 \\/ x' > 2^40)"), seen({ x: 2 ** 41 }), /^possible/],
+  ["null for a missing field", counter("x' \\in [a : 1..999]"), seen({ x: { a: 5, b: null } }), /^possible/],
+  ["a composite key", counter("\\E n \\in 7..999 : x' = <<n, 1>> :> n"), seen({ x: { "<<8, 1>>": 8 } }), /^possible/],
+  [
+    "an observation that only the replay refutes",
+    counter("\\E n \\in 1..999 : x' = {n}"),
+    seen({ x: { "#unserializable": "{0}" } }),
+    /^unknown .*contradicts an observation/,
+  ],
   ["a short sequence", counter("\\E s \\in Seq({1}) : x' = Len(s)"), seen({ x: 2 }), /^possible/],
   ["a long sequence", counter("\\E s \\in Seq({1}) : x' = Len(s)"), seen({ x: 9 }), /^unknown only sequences/],
   [
@@ -68,6 +80,15 @@ test.each<[name: string, body: string, run: (path: SymbolicPath) => Promise<Symb
     counter("IF x = 0 THEN \\E s \\in Seq({1}) : x' = 1 + Len(s) ELSE x' = x"),
     async (path) => seen({ x: 9 })(await path.take()),
     /^unknown only sequences/,
+  ],
+  [
+    "a hidden action after an undecided observation",
+    counter(
+      "R(1) \\/ \\E n \\in 1..99999 : x' = 1..n",
+      "P == x' = 0\nRECURSIVE R(_)\nR(k) == IF k = 0 THEN P ELSE R(k - 1)",
+    ),
+    async (path) => (await seen({ x: [1, 2, 3] })(path)).take("P"),
+    /^unknown not all calls/,
   ],
   ["an error beside a step", counter("\\E n \\in 0..999 : x' = 12 \\div n"), seen({ x: 6 }), /^possible/],
   ["an error that may hide a step", counter("\\E n \\in 0..999 : x' = 12 \\div n"), seen({ x: 5 }), /^unknown .*zero/],
@@ -90,15 +111,49 @@ test.each<[name: string, body: string, run: (path: SymbolicPath) => Promise<Symb
   expect(`${status} ${reason}`).toMatch(outcome);
 });
 
+test("elements of a set that turn out equal keep both conditions", async () => {
+  const body = `VARIABLES a, b, first, s
+Init == a \\in 1..999 /\\ b \\in 1..999 /\\ first \\in BOOLEAN
+  /\\ s = {e \\in {<<a>>} : first} \\union {e \\in {<<b>>} : ~first}
+Next == UNCHANGED <<a, b, first, s>>`;
+  const path = await (await symbolicPath(await modelOf(body))).observe({ a: 5, b: 5 });
+  for (const first of [true, false]) expect((await path.observe({ first, s: [[5]] })).status).toBe("possible");
+});
+
+test("a state that the solver has got wrong is not shown", async () => {
+  const { program, init } = pose(await modelOf(counter("x' = x"))).problem ?? expect.unreachable();
+  const result = { last: { values: [1], action: null }, choices: new Map() };
+  const move = { kind: "step", action: init ?? expect.unreachable() } as const;
+  expect(() => replayed(program, null, move, result, null)).toThrow(/state 1 does not follow/);
+});
+
 test("a skipped undefined value makes a path unknown only while the answer depends on it", async () => {
   const body = `VARIABLES x, y\nInit == x = 0 /\\ y = 0\nNext == \\E n \\in 0..3 : y' = n /\\ x' = 12 \\div n`;
   const path = await (await symbolicPath(await modelOf(body), { undefinedValues: "skip" })).take();
-  expect((await path.observe({ x: 5 })).status).toBe("unknown");
+  expect((await path.observe({ x: 5 })).reason).toMatch(/depends on an undefined value/);
   expect((await (await path.observe({ y: 2 })).observe({ x: 5 })).status).toBe("impossible");
 });
 
 /** Spares the tests the enumeration of 100,000 successors. */
 const soon = { "paths.enumeration.maxSuccessors": 500 };
+
+/** x shows a choice one step later. */
+const delayed = "VARIABLES x, h\nInit == x = 0 /\\ h = 0\nNext == x' = h /\\ h' \\in Nat";
+
+/** One of two initial states first chooses from the set. */
+const forked = (set: string): string => `VARIABLES x, h
+Init == x = 0 /\\ h \\in BOOLEAN
+Next == h' = FALSE /\\ IF h THEN x' \\in ${set} ELSE x' = x + 1`;
+
+/** The error of Fail hides the step of Arm from the enumeration. */
+const afterError = `VARIABLES x, h
+Init == x = 0 /\\ h = 1
+Fail == x' = 1 \\div x /\\ h' = h
+Arm == x' = x /\\ h' = -1
+Wide == h' = h /\\ \\E n \\in Nat : x' = h * n
+Next == Fail \\/ Arm \\/ Wide`;
+
+const next = { action: "Next" };
 
 const connect = (...args: readonly unknown[]) => ({ action: "Connect", arguments: args });
 
@@ -116,6 +171,22 @@ test.each<[name: string, body: string, config: string, log: readonly unknown[], 
   ["a violation in the past", door, "INVARIANT Small", [{ typed: 1 }, { typed: 7000, isOpen: true }], 12, "Small"],
   ["a process", sockets, "", [{ action: "Connect", process: 3000 }], 0, "allows this log"],
   ["Nat", counter("\\E n \\in Nat : x' = x + n"), "", [{ x: 10 }, { x: 7 }], 21, "Line 2 cannot happen"],
+  ["stuttering beside Nat", delayed, "", [{ x: 0 }, { x: 5 }], 0, "allows this log"],
+  ["a violation that has passed", `${delayed}\nLow == h < 5`, "INVARIANT Low", [next, { ...next, x: 7 }], 12, "Low"],
+  [
+    "one state beside an omission",
+    counter("Stay \\/ Grow", "Stay == x' = x\nGrow == \\E s \\in Seq({1}) : Len(s) \\in {1, 9} /\\ x' = Len(s)"),
+    "",
+    [{ action: "Grow" }, { action: "Stay", x: 9 }],
+    20,
+    "cannot be evaluated",
+  ],
+  ["a process that may be unknown", delayed, "", [{ ...next, process: "p", x: 1 }], 20, "cannot be evaluated"],
+  ["Nat in one of two states", forked("Nat"), "", [next, { x: 50 }], 0, "allows this log"],
+  ["an omission in one of two states", forked("{Len(s) : s \\in Seq({1})}"), "", [next, { x: 50 }], 20, "cannot be"],
+  ["an error in one of two states", forked("{1 \\div x}"), "", [next, { x: 50 }], 20, "cannot be evaluated"],
+  ["an error before a line that needs the path", afterError, "", [{ x: 0 }, { action: "Wide", x: -1 }], 20, "zero"],
+  ["no near step", counter("\\E n \\in Nat : x' = n"), "", [{ x: "a" }], 21, "no step produces these values"],
   ["an omission", counter("\\E s \\in Seq({1}) : x' = Len(s)"), "", [{ x: 9 }], 20, "cannot be evaluated"],
 ])("a log of wide steps with %s", async (_, body, config, log, code, text) => {
   const model = await modelOf(body, config, { log: log.map((line) => JSON.stringify(line)).join("\n") });
@@ -139,6 +210,61 @@ test("follow goes on after a rejection on the path, also behind an instance and 
   );
   expect(accepted).toEqual([true, false, true]);
   expect(run.behaviour().states.map(({ values }) => values[0])).toEqual([2, 2, 2]);
+});
+
+test("merged logs are not rejected if a dropped interleaving has missed steps", async () => {
+  // both orders of A and B reach the state h = 0, and only the second passes through a state that fails
+  const body = `VARIABLES x, h
+Init == x = {} /\\ h = 0
+A == x' = x \\union {"a"} /\\ h' = IF h = 0 THEN 0 ELSE 1 \\div 0
+B == x' = x \\union {"b"} /\\ h' \\in IF x = {} THEN {0, 1} ELSE {0}
+Next == A \\/ B`;
+  const model = await modelOf(body, "", { a: '{"action": "A"}', b: '{"action": "B"}\n{"action": "B", "x": []}' });
+  expect(exitCodeOf(await trace(model, { logs: ["a", "b"] }))).toBe(20);
+});
+
+test.each<[name: string, more: string, action: string, line: object, code: number]>([
+  [
+    "an inner call of the same name",
+    "Put(k) == \\E n \\in 1..99 : I!Put(n, 0)",
+    "\\E k \\in 1..99 : Put(k)",
+    { arguments: [5], x: 900 },
+    0,
+  ],
+  ["swapped arguments", "Put == \\E a, b \\in 1..70 : I!Put(b, a)", "Put", { arguments: [5, 6], x: 605 }, 0],
+  [
+    "two nested names",
+    "All(k) == \\E n \\in 1..99 : I!Put(n, 0)",
+    "All(5)",
+    { action: ["All", "Put"], arguments: [5], x: 900 },
+    0,
+  ],
+  ["a choice within a LET", "Put == LET P(k) == \\E n \\in 1..3 : x' = n + k IN P(1)", "Put", { arguments: [2] }, 0],
+  [
+    "two calls in one step",
+    "Put(p, n) == x' = n + p",
+    "\\A p \\in 1..2 : \\E n \\in 1..70 : Put(p, n)",
+    { arguments: [1, 2] },
+    0,
+  ],
+  ["an unused argument", "Put(a, b) == x' = b", "\\E n \\in 1..3 : Put(n + 10, n)", { arguments: [12, 2] }, 0],
+  [
+    "the argument after an unused one",
+    "Put(a, b) == x' = b",
+    "\\E n \\in 1..3 : Put(n + 10, n)",
+    { arguments: [2] },
+    21,
+  ],
+])("the enumeration and the path agree on %s", async (_, more, action, line, code) => {
+  const inner = "---- MODULE I ----\nEXTENDS Integers\nVARIABLE x\nPut(p, q) == x' = 100 * p + q\n====";
+  const files = { "I.tla": inner, log: JSON.stringify({ action: "Put", ...line }) };
+  const model = await modelOf(counter(action, `I == INSTANCE I\n${more}`), "", files);
+  for (const maxSuccessors of [10_000, 0]) {
+    const answer = await withTuning({ "paths.enumeration.maxSuccessors": maxSuccessors }, () =>
+      trace(model, { logs: ["log"] }),
+    );
+    expect(exitCodeOf(answer)).toBe(code);
+  }
 });
 
 test("a bound argument needs no path", async () => {

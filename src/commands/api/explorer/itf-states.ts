@@ -7,6 +7,7 @@ import { valueToItf } from "../../../core/trace/index.ts";
 import { printType, type Type } from "../../../core/trace/type.ts";
 import { type ItfExpr, typedItf, withoutTypes } from "../../../core/trace/typed-itf.ts";
 import { domainList, isFunction, rangeList, type Value } from "../../../core/value/index.ts";
+import { historyVariable } from "../../../frontend/config/trace-invariants.ts";
 import type { Model } from "../../../frontend/model/index.ts";
 import { RpcError } from "./rpc-error.ts";
 
@@ -32,13 +33,13 @@ function hasAllFields(value: Value, type: Type | undefined): boolean {
 
 /** Converts between the states of a model and JSON. It writes text, since each answer repeats the whole trace. */
 export class ItfStates {
-  /** The names that clients know, by `VariableId`. */
+  /** The names that clients know, by `VariableId`. The history of a trace invariant comes last, and is not shown. */
   readonly #names: readonly string[];
   readonly #types: ReadonlyMap<string, Type>;
   readonly #fieldsOf = remember((state: State) => this.#fields(state), new WeakMap<State, string>());
 
   constructor({ types, quint }: Model, { variables }: Program) {
-    this.#names = variables.map(({ name }) => quint?.names.get(name) ?? name);
+    this.#names = variables.flatMap(({ name }) => (name === historyVariable ? [] : (quint?.names.get(name) ?? name)));
     this.#types = new Map(
       variables.flatMap(({ name }, id) => {
         const type = (quint?.types ?? types)?.get(name);

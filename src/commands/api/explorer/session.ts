@@ -34,8 +34,8 @@ interface Snapshot {
   readonly path: SymbolicPath;
   /** The number of states. */
   readonly length: number;
-  /** Whether a transition of Next leads to the last state. */
-  readonly hasStep: boolean;
+  /** The origin of the last state. */
+  readonly origin: "Init" | "Next" | "compact";
   /** Whether `nextStep` has yet to follow the last transition. */
   readonly isPicked: boolean;
 }
@@ -60,7 +60,7 @@ export class Session implements Methods {
     this.#spec = spec;
     this.#itf = new ItfStates(spec.model, spec.problem.program);
     const path = this.#withoutError(withDoubt(startPath(spec.problem), spec.omission));
-    this.#current = { path, length: 0, hasStep: false, isPicked: false };
+    this.#current = { path, length: 0, origin: "Init", isPicked: false };
     this.#snapshots = [this.#current];
   }
 
@@ -86,7 +86,7 @@ export class Session implements Methods {
       "transition",
     );
     const path = await this.#extend(this.#current.path, { kind: "step", action: expr }, budget);
-    const after = { path, length: length + 1, hasStep: length > 0, isPicked: true };
+    const after: Snapshot = { path, length: length + 1, origin: length === 0 ? "Init" : "Next", isPicked: true };
     return asFields({ transitionId, ...this.#assumed(after, checkEnabled) });
   }
 
@@ -110,10 +110,10 @@ export class Session implements Methods {
       invariantId,
       "invariant",
     );
-    const { length, hasStep } = this.#current;
-    if (length < (isAction ? 2 : 1)) return asFields({ invariantStatus: "SATISFIED", trace: null });
-    if (isAction && !hasStep)
+    const { length, origin } = this.#current;
+    if (isAction && origin === "compact")
       return asFields({ invariantStatus: "UNKNOWN", trace: null, reason: "compact has replaced the last step" });
+    if (length < (isAction ? 2 : 1)) return asFields({ invariantStatus: "SATISFIED", trace: null });
     const path = await this.#assuming(hasTruth(expr, false, isAction ? "step" : this.#scope), budget);
     const invariantStatus = { possible: "VIOLATED", impossible: "SATISFIED", unknown: "UNKNOWN" }[path.kind];
     const trace = path.kind === "possible" ? this.#trace(path.witness) : "null";
@@ -162,10 +162,10 @@ export class Session implements Methods {
     if (witness === null) throw new RpcError("internal", "Cannot compact: the current context has no state");
     const path = await this.#extend(base.path, { kind: "jump", states: [witness.last.values] }, budget);
     this.rollback({ snapshotId });
-    const after = {
+    const after: Snapshot = {
       path: withDoubt(path, this.#spec.omission),
       length: base.length + 1,
-      hasStep: false,
+      origin: "compact",
       isPicked: false,
     };
     return asFields({ snapshotId: this.#save(after) });
@@ -173,11 +173,11 @@ export class Session implements Methods {
 
   /** Between `assumeTransition` and `nextStep`, unprimed variables are those of the old state. */
   get #scope(): Scope {
-    return this.#current.isPicked && this.#current.hasStep ? "step" : "state";
+    return this.#current.isPicked && this.#current.origin === "Next" ? "step" : "state";
   }
 
   #scopeOf({ isAction }: Operator): Scope {
-    if (isAction && !this.#current.hasStep)
+    if (isAction && this.#current.origin !== "Next")
       throw new RpcError("internal", "the operator has primes, but there is no step");
     return isAction ? "step" : this.#scope;
   }

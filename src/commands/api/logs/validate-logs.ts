@@ -105,8 +105,8 @@ async function validateOnce(
   }
 }
 
-/** Receives the number of matched lines, and returns whether to stop. */
-type Pause = (lines: number) => Promise<boolean>;
+/** Receives the number of matched lines, and returns whether to stop. Between checkpoints it makes no promise. */
+type Pause = (lines: number) => false | Promise<boolean>;
 
 async function followOne(
   follower: HybridFollower,
@@ -115,9 +115,11 @@ async function followOne(
 ): Promise<InterleavingResult> {
   let lines = 0;
   for await (const { line } of log) {
-    const answer = await follower.solve(follower.accepts(line));
+    const solved = follower.solve(follower.accepts(line));
+    const answer = solved instanceof Promise ? await solved : solved;
     if (answer.kind !== "accepted") return { lines, answer, isPartial: false };
-    if (await pause(++lines)) return { lines, answer: null, isPartial: false };
+    const pausing = pause(++lines);
+    if (pausing !== false && (await pausing)) return { lines, answer: null, isPartial: false };
   }
   return { lines, answer: { kind: "accepted" }, isPartial: false };
 }
@@ -125,12 +127,12 @@ async function followOne(
 /** Returns a callback that reports progress periodically, and tells whether a limit was reached. */
 function pauseOf(run: Run): Pause {
   let count = 0;
-  return async (depth) => {
-    if (++count % tuning.logs.linesPerCheckpoint > 0 && !run.budget.deadline.expired()) return false;
+  const report = async (depth: number): Promise<boolean> => {
     await checkpoint(run.budget.signal);
-    run.reporter.step({ depth, done: true, unit: "line", seconds: run.measured({}).wallSeconds, terms: 0 });
+    run.reporter.step({ depth, done: true, unit: "line", seconds: run.elapsed(), terms: 0 });
     return limitOf(run) !== null;
   };
+  return (depth) => (++count % tuning.logs.linesPerCheckpoint === 0 || run.budget.deadline.expired()) && report(depth);
 }
 
 function summaryOf(problem: Problem, { skipped, unordered }: LogPass, reader: StepReader): LogSummary {
