@@ -67,7 +67,8 @@ function integerConstant(program: Program, definition: Definition): IntegerConst
 export function standsForConstant({ definitions, namespace }: Program, id: DefId): boolean {
   const isAlias = ({ instance, body }: Definition): boolean =>
     instance !== undefined && body.kind === "apply" && body.definition === id;
-  return definitions[id].body.kind === "literal" || namespace.constants.has(id) || definitions.some(isAlias);
+  const isGiven = definitions[id].body.kind === "literal" || namespace.constants.has(id);
+  return isGiven || namespace.substituted.has(id) || definitions.some(isAlias);
 }
 
 const naturalIn = (e: Argument): number | null =>

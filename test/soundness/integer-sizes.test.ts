@@ -177,6 +177,17 @@ test.each([
   expect(linesOf(await inductionOf(Root, "a = a b = b Node <- const_1"))).toContain(claim);
 });
 
+test.each([
+  ["Node == {1, 2} INSTANCE Base", "TRUE", `${any(0)} no set is empty.`],
+  ["Some == 1..2 INSTANCE Base WITH Node <- Some", "TRUE", "any finite set of integers >= 0 as Some"],
+  ["Node == {1, 2, 3} INSTANCE Base", r`in \subseteq 1..3`, "of Node: with 4 elements"],
+  ["Node == {1, 2, 3} INSTANCE Base", r`in \subseteq 0..99`, "of Node: Z3 did not prove"],
+  ['Node == {"a", "b"} Faulty == {"a"} INSTANCE Base', "TRUE", "of Node: Faulty lists some of its elements"],
+])("with %s and %s, the set that an INSTANCE takes gets a claim or a reason", async (text, fact, claim) => {
+  const others = { Base: `CONSTANT Node ${joining(fact)}` };
+  expect(linesOf(await inductionOf(`VARIABLE in ${text}`, "", others))).toContain(claim);
+});
+
 test.each(["N' = 3", r`N' \in 1..99`])("the guard %s tests the constant, and does not assign it", async (guard) => {
   const Root = r`CONSTANT N VARIABLE x Init == x = 1 Next == ${guard} /\ x' = x Inv == x \in 1..N`;
   expect(linesOf(await prove(modelOf({ Root }, "N = 3", "TRUE"), { workers: 1 }))).toMatch(

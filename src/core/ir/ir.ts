@@ -41,6 +41,8 @@ export interface Namespace {
   readonly constants: ReadonlyMap<DefId, Path>;
   /** The names `D` that several entries `C <- D` have in common. */
   readonly shared: ReadonlySet<string>;
+  /** The definitions that an INSTANCE substitutes by name for a CONSTANT, with or without WITH. */
+  readonly substituted: ReadonlySet<DefId>;
   /** The same as `constants`, for overridden operators. The IR does not tell their uses from those of `D`, which are rarer. */
   readonly overridden: ReadonlyMap<DefId, Path>;
   /** Operators of standard and library modules that have no path. Overridden and private ones are missing. */

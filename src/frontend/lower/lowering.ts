@@ -49,6 +49,8 @@ export class Lowering {
 
   /** See `Lowered`. */
   readonly constants = new Map<DefId, string>();
+  /** See `Namespace`. */
+  readonly substituted = new Set<DefId>();
   /** By their syntax nodes, since each instance lowers them again. */
   readonly labels = new Map<object, Lowered["labels"][number]>();
 

@@ -31,7 +31,8 @@ export function namespaceOf(
   }
   const replacements = (config?.replacements ?? []).map(({ target }) => target.text);
   const shared = new Set(replacements.filter((name, i) => replacements.indexOf(name) < i));
-  return { taken: new Set(lowering.root.scope.entries.keys()), ...paths, shared, library };
+  const substituted = new Set([...lowering.substituted].filter((id) => id < count));
+  return { taken: new Set(lowering.root.scope.entries.keys()), ...paths, shared, substituted, library };
 }
 
 /**

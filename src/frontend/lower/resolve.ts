@@ -118,6 +118,7 @@ function resolveSubstitution(lowering: Lowering, symbol: DeclaredSymbol, context
   const { frame } = instance;
   const name = value === null ? symbol.name.text : plainName(value);
   const alias = name === null ? null : resolveName(lowering, frame, name);
+  if (alias?.kind === "definition" && symbol.kind === "constant") lowering.substituted.add(alias.entry.id);
   if (alias !== null && fits(alias, symbol.signature.length)) return alias;
   if (value === null) return null; // reported with the INSTANCE
   const arity = symbol.signature.length;

@@ -23,6 +23,7 @@ const nothing = {
     definitions: new Map(),
     constants: new Map(),
     shared: new Set<string>(),
+    substituted: new Set<never>(),
     overridden: new Map(),
     library: new Map(),
   },
