@@ -35,7 +35,7 @@ export function applyAction(e: Apply, context: ActionContext, next: Continuation
     !label?.open ||
     next.tail === false ||
     context.target !== "next" ||
-    context.known.size > 0 ||
+    context.known.possibly !== 0n ||
     !definition.parameters.every((p) => arguments_.get(p.id)?.kind === "value")
   ) {
     const environment = bind(emptyEnvironment, arguments_);

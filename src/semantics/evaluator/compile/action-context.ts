@@ -14,12 +14,22 @@ export interface OpenLabel {
   readonly open: boolean;
 }
 
+/** Two sets of variables, with a bit for each id, so that adding one copies next to nothing. */
+export interface Assigned {
+  /** They have a value, however the code was reached. */
+  readonly surely: bigint;
+  /** A superset; the others have no value. */
+  readonly possibly: bigint;
+}
+
+export const noneAssigned: Assigned = { surely: 0n, possibly: 0n };
+
+const firstBits = (count: number): bigint => (1n << BigInt(count)) - 1n;
+
 /** A context in which the next state (or, for Init, the first one) is being built. */
 export interface ActionContext extends CompileContext {
   readonly target: "init" | "next" | "enabled";
-  /** Variables that surely have a value here: true; surely none: absent; "maybe": depends on how the code was
-   *  reached. */
-  readonly known: ReadonlyMap<VariableId, true | "maybe">;
+  readonly known: Assigned;
   readonly label: OpenLabel | null;
 }
 
@@ -36,23 +46,27 @@ export function closeLabel(context: ActionContext): ActionContext {
     : { ...context, label: { ...context.label, open: false } };
 }
 
-export function isAssigned(context: ActionContext, variable: VariableId): boolean | "maybe" {
-  return context.known.get(variable) ?? false;
+export function isAssigned({ known }: ActionContext, variable: number): boolean | "maybe" {
+  const bit = 1n << BigInt(variable);
+  return (known.surely & bit) !== 0n || ((known.possibly & bit) !== 0n && "maybe");
 }
 
 export function withAssigned(context: ActionContext, variable: VariableId): ActionContext {
-  return { ...context, known: new Map([...context.known, [variable, true]]) };
+  const bit = 1n << BigInt(variable);
+  return { ...context, known: { surely: context.known.surely | bit, possibly: context.known.possibly | bit } };
 }
 
 /** Surely every variable has a value; ENABLED may look for values of further ones. */
 export function allAssigned(context: ActionContext): boolean {
   const { variables, unknowns } = context.unit.analysis.program;
   if (context.target === "enabled" && unknowns.length > 0) return false;
-  return variables.length > 0 && variables.every((v) => context.known.get(v.id) === true);
+  return variables.length > 0 && (~context.known.surely & firstBits(variables.length)) === 0n;
 }
 
 export function allMaybe(context: ActionContext): ActionContext {
   const { variables, unknowns } = context.unit.analysis.program;
-  const slots = [...variables, ...unknowns].map((_, i) => i as VariableId); // the brand's constructor
-  return { ...context, known: new Map(slots.map((id) => [id, context.known.get(id) === true ? true : "maybe"])) };
+  return {
+    ...context,
+    known: { surely: context.known.surely, possibly: firstBits(variables.length + unknowns.length) },
+  };
 }

@@ -1,5 +1,5 @@
 import type { Expr } from "../../../core/ir/ir.ts";
-import { type ActionContext, allMaybe, type Continuation } from "./action-context.ts";
+import { type ActionContext, allMaybe, type Continuation, noneAssigned } from "./action-context.ts";
 import { compileAction, guard } from "./action.ts";
 import { changesMeanwhile, computedAnew, namedBy } from "./arguments.ts";
 import {
@@ -93,10 +93,10 @@ function functionAction(e: FunctionExpr, environment: Environment, fn: Expr, con
   compileAction(
     e.body,
     {
-      ...allMaybe({ ...context, known: new Map() }),
+      ...allMaybe({ ...context, known: noneAssigned }),
       ...inner,
       label: context.label,
-      known: allMaybe({ ...context, known: new Map() }).known,
+      known: allMaybe({ ...context, known: noneAssigned }).known,
     },
     { tail: true, generate: (at) => at.block.line(`${k}();`) },
   );

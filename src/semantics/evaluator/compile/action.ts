@@ -3,7 +3,7 @@ import type { Expr } from "../../../core/ir/ir.ts";
 import { isName } from "../../../core/ir/is-name.ts";
 import { type ActionContext, allAssigned, closeLabel, type Continuation } from "./action-context.ts";
 import { applyAction, applyLocalAction, localAction } from "./action-apply.ts";
-import { assign, assignFrom, targetOf, variableOf } from "./assign.ts";
+import { assign, assignFrom, keepAll, keptVariables, targetOf, variableOf } from "./assign.ts";
 import { letContext } from "./apply.ts";
 import { composedAction } from "./compose.ts";
 import { inlineArguments, namedBy } from "./arguments.ts";
@@ -181,6 +181,8 @@ export function unchanged(body: Expr, at: Expr, context: ActionContext, next: Co
 
 function unchangedAll(parts: readonly Expr[], at: Expr, context: ActionContext, next: Continuation): void {
   if (parts.length === 0) return next.generate(context);
+  const kept = keptVariables(parts, context);
+  if (kept !== null) return keepAll(kept, context, (then) => unchangedAll(parts.slice(kept.length), at, then, next));
   const [first, ...rest] = parts;
   unchanged(
     first,

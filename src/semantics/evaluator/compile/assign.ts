@@ -80,6 +80,39 @@ export function assign(variable: VariableId, piece: Piece, at: Expr, context: Ac
   block.line(`if (${own}) ${slot} = undefined;`);
 }
 
+/** A shorter list is faster as straight-line code. */
+const minLoopedVariables = 24;
+
+/** Returns the variables without a value at the start of an UNCHANGED tuple, if they are worth a loop. A function loads
+ *  each variable that it names before it tests any guard, so a disabled action would pay for all of them. */
+export function keptVariables(parts: readonly Expr[], context: ActionContext): readonly VariableId[] | null {
+  if (parts.length < minLoopedVariables || context.target !== "next" || context.frame.open) return null;
+  if (context.unit.base.probes !== null) return null;
+  const kept = new Set<VariableId>();
+  for (const part of parts) {
+    if (part.kind !== "variable" || kept.has(part.variable) || isAssigned(context, part.variable) !== false) break;
+    kept.add(part.variable);
+  }
+  return kept.size < minLoopedVariables ? null : [...kept];
+}
+
+/** Like `assign` of its current value to each of the `keptVariables`. */
+export function keepAll(
+  variables: readonly VariableId[],
+  context: ActionContext,
+  next: Continuation["generate"],
+): void {
+  const { block, unit } = context;
+  const list = unit.constantName(unit.base.object(variables));
+  const forEach = (value: string, isCarried: number): void => {
+    const carry = unit.base.tracksReads ? ` R.reads.carried[kept] = ${isCarried};` : "";
+    block.line(`for (const kept of ${list}) { N[kept] = ${value};${carry} }`);
+  };
+  forEach("S[kept]", 1);
+  next({ ...variables.reduce(withAssigned, context), block: block.child() });
+  forEach("undefined", 0);
+}
+
 /** `variable \in set`: one path for each element; membership where it has a value already. `wrap` makes a set of the
  *  evaluated operand. */
 export function assignFrom(

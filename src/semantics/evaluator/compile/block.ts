@@ -46,6 +46,15 @@ export class Block {
   }
 
   toString(): string {
-    return this.#parts.map(String).join("\n");
+    const lines: string[] = [];
+    this.#appendTo(lines);
+    return lines.join("\n");
+  }
+
+  /** Joining at each level would copy a line once for each block around it. */
+  #appendTo(lines: string[]): void {
+    for (const part of this.#parts)
+      if (typeof part === "string") lines.push(part);
+      else part.#appendTo(lines);
   }
 }

@@ -1,5 +1,5 @@
 import type { Expr } from "../../../core/ir/ir.ts";
-import { type ActionContext, allAssigned, closeLabel, type Continuation } from "./action-context.ts";
+import { type ActionContext, allAssigned, closeLabel, type Continuation, noneAssigned } from "./action-context.ts";
 import { compileAction } from "./action.ts";
 import { type CompileContext, keep, type Piece } from "./context.ts";
 import { elsewhere, opened } from "./elsewhere.ts";
@@ -83,7 +83,7 @@ function statesBetween(
     block,
     environment: elsewhere(context.environment, block, context.frame),
     target: "enabled",
-    known: new Map(),
+    known: noneAssigned,
     label: null,
   };
   let open = false;

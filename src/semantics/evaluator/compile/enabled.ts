@@ -1,7 +1,7 @@
 import type { Expr, VariableId } from "../../../core/ir/ir.ts";
 import { isName } from "../../../core/ir/is-name.ts";
 import { changed, compileAction } from "./action.ts";
-import { type ActionContext, type Continuation, isAssigned } from "./action-context.ts";
+import { type ActionContext, type Continuation, isAssigned, noneAssigned } from "./action-context.ts";
 import { inlineArguments, namedBy } from "./arguments.ts";
 import { variableOf } from "./assign.ts";
 import { type CompileContext, emptyEnvironment, keep, type Piece } from "./context.ts";
@@ -24,7 +24,7 @@ function ofThisState(e: Enabled, context: CompileContext): Piece {
   const block = context.block.braced(`const ${search} = () =>`, "};");
   block.returnsFound = true;
   const body = searchBlock({ ...context, block });
-  const inner: ActionContext = { ...context, block: body, target: "enabled", known: new Map(), label: null };
+  const inner: ActionContext = { ...context, block: body, target: "enabled", known: noneAssigned, label: null };
   const found: Continuation = {
     tail: true,
     generate: (at) => at.block.line(flag === null ? at.block.found : `${flag} = true;`),

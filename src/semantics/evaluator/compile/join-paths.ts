@@ -1,5 +1,4 @@
-import type { VariableId } from "../../../core/ir/ir.ts";
-import type { ActionContext, Continuation } from "./action-context.ts";
+import type { ActionContext, Assigned, Continuation } from "./action-context.ts";
 
 /** Lets several paths go on with `next` without generating it for each: it becomes a function, unless it is short. The
  *  paths may have assigned different variables. */
@@ -27,12 +26,7 @@ export function joined(context: ActionContext, next: Continuation, paths: (each:
   });
 }
 
-type Known = ActionContext["known"];
-
 /** What is known at the meeting of several paths. */
-export function meet(all: readonly Known[]): Known {
-  const result = new Map<VariableId, true | "maybe">();
-  for (const known of all)
-    for (const id of known.keys()) result.set(id, all.every((k) => k.get(id) === true) ? true : "maybe");
-  return result;
+export function meet(all: readonly Assigned[]): Assigned {
+  return all.reduce((a, b) => ({ surely: a.surely & b.surely, possibly: a.possibly | b.possibly }));
 }

@@ -3,7 +3,7 @@
 // its continuation once for each branch.
 import { freeLocals } from "../../../core/ir/free-locals.ts";
 import type { Argument, Expr, LocalId, Parameter } from "../../../core/ir/ir.ts";
-import { type ActionContext, allMaybe, type Continuation } from "./action-context.ts";
+import { type ActionContext, allMaybe, type Continuation, noneAssigned } from "./action-context.ts";
 import { compileAction } from "./action.ts";
 import { argumentCode, changesMeanwhile, computedAnew, namedBy, passedOn, registerCacheOf } from "./arguments.ts";
 import { targetOf, variableOf } from "./assign.ts";
@@ -61,7 +61,7 @@ export function recursiveAction(
     const { block: start, frame, environment } = home.inside(body);
     const entries = operator.parameters.map((p, i): readonly [LocalId, Entry] => [p.id, passed[i].entry]);
     const inner: ActionContext = {
-      ...allMaybe({ ...context, known: new Map() }),
+      ...allMaybe({ ...context, known: noneAssigned }),
       block: start,
       frame,
       environment: bind(environment, entries),

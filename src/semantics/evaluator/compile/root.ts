@@ -1,5 +1,5 @@
 import type { Expr } from "../../../core/ir/ir.ts";
-import type { ActionContext, OpenLabel } from "./action-context.ts";
+import { type ActionContext, type OpenLabel, isAssigned, noneAssigned } from "./action-context.ts";
 import { compileAction } from "./action.ts";
 import { type CompileContext, emptyEnvironment, forced } from "./context.ts";
 import { compile } from "./expr.ts";
@@ -51,7 +51,7 @@ export function actionSource(
     environment: emptyEnvironment,
     mode: target === "init" ? 1 : 0,
     target,
-    known: new Map(),
+    known: noneAssigned,
     label,
   };
   compileAction(e, { ...context, block: searchBlock(context) }, { tail: true, generate: (at) => found(at, e) });
@@ -60,7 +60,7 @@ export function actionSource(
 
 /** The end of a path: every variable must have a value. */
 function found(context: ActionContext, e: Expr): void {
-  const { unit, block, known } = context;
+  const { unit, block } = context;
   const label = context.label ?? {
     name: "an action",
     span: e.span,
@@ -69,10 +69,10 @@ function found(context: ActionContext, e: Expr): void {
     fixed: false,
     open: false,
   };
-  const missing = unit.analysis.program.variables.filter((v) => known.get(v.id) !== true);
+  const missing = unit.analysis.program.variables.filter((v) => isAssigned(context, v.id) !== true);
   if (missing.length > 0) {
     const fail = `R.failIncomplete(${JSON.stringify(label.name)}, ${unit.base.site(label.defined)});`;
-    if (missing.some((v) => !known.has(v.id))) return block.line(fail);
+    if (missing.some((v) => isAssigned(context, v.id) === false)) return block.line(fail);
     block.line(`if (${missing.map((v) => `N[${v.id}] === undefined`).join(" || ")}) ${fail}`);
   }
   block.line("R.requireListed();");

@@ -6,7 +6,7 @@ import { groupGuards } from "../../../core/ir/group-guards.ts";
 import type { Argument, Expr } from "../../../core/ir/ir.ts";
 import { mentionedVariables } from "../../../core/ir/mentioned-variables.ts";
 import { mentionsPrime } from "../../../core/ir/mentions-prime.ts";
-import { type ActionContext, closeLabel, type Continuation } from "./action-context.ts";
+import { type ActionContext, closeLabel, type Continuation, isAssigned } from "./action-context.ts";
 import { guard } from "./action.ts";
 import type { Block } from "./block.ts";
 import { type CompileContext, type Entry, type Environment, keep } from "./context.ts";
@@ -52,12 +52,11 @@ type Generate = (e: Expr, context: ActionContext, next: Continuation) => void;
 export function skippingAction(e: Expr, around: ActionContext, after: Continuation, asAction: Generate): void {
   const context = ownBranch(around);
   const next: Continuation = { tail: after.tail, generate: (at) => after.generate(ownBranch(at)) };
-  const unassigned = assignable(e, context).filter((slot) => !isSurelyAssigned(slot, context));
+  const unassigned = assignable(e, context).filter((slot) => isAssigned(context, slot) !== true);
   if (unassigned.length === 0) return guard(e, closeLabel(context), next);
   const grouped: Expr =
     e.kind === "and" ? { ...e, items: groupGuards(e.items, (item) => assignable(item, context).length === 0) } : e;
-  const known = new Set<number>(context.known.keys());
-  if (!unassigned.every((slot) => known.has(slot))) return asAction(grouped, context, next);
+  if (!unassigned.every((slot) => isAssigned(context, slot) === "maybe")) return asAction(grouped, context, next);
   // only the run can tell whether all variables are assigned, so both forms are generated
   joined(context, next, (each) => {
     const areAssigned = unassigned.map((slot) => `N[${slot}] !== undefined`).join(" && ");
@@ -66,9 +65,6 @@ export function skippingAction(e: Expr, around: ActionContext, after: Continuati
     context.block.line("}");
   });
 }
-
-const isSurelyAssigned = (slot: number, { known }: ActionContext): boolean =>
-  [...known].some(([id, assigned]) => id === slot && assigned === true);
 
 /** Opens a `try` block in which a failure undoes the assignments, and ends only this branch. */
 function ownBranch(context: ActionContext): ActionContext {
