@@ -105,7 +105,7 @@ test("a short search does not compile", async () => {
 });
 
 test("a search in which every state traps costs only its share", async () => {
-  const problem = counters(String.raw`Next == (\A i \in {1} : Raise \/ FALSE) /\ n' = n`, "NEXT Next");
+  const problem = counters(String.raw`Next == (\A i \in {c[1]} : Raise \/ FALSE) /\ n' = n`, "NEXT Next");
   const [raced, alone] = [await search(problem), await interpreted(problem)];
   expect(visible(raced.result)).toEqual(visible(alone.result));
   expect(raced.byKernel).toBeUndefined();
@@ -250,9 +250,9 @@ test("only a long search says why it is not compiled", async () => {
 });
 
 test("a forced search says that its states trap", async () => {
-  const problem = counters(String.raw`Next == (\A i \in {1} : Raise \/ FALSE) /\ n' = n`, "NEXT Next");
+  const problem = counters(String.raw`Next == (\A i \in {c[1]} : Raise \/ FALSE) /\ n' = n`, "NEXT Next");
   const { obstacles } = await search(problem, { compile: "always", depth: 12 });
-  expect(obstacles.map(({ reason }) => reason)).toEqual([expect.stringContaining("most states are interpreted")]);
+  expect(obstacles.map(({ reason }) => reason)).toEqual([expect.stringContaining("a \\A extends over an assignment")]);
 });
 
 test.each([
@@ -338,7 +338,7 @@ test("a turn within a level loses no edge of the graph", async () => {
   // no state has a circuit, so the interpreter answers; the only fair cycle is near the end
   const definitions = String.raw`
 Spin == c = [i \in 1..6 |-> IF i = 1 THEN 0 ELSE 4] /\ n' = 1 - n /\ c' = c
-Next == Spin \/ ((\A i \in {1} : Raise \/ FALSE) /\ n = 0 /\ n' = n /\ \A i \in 1..6 : c'[i] < 5)
+Next == Spin \/ ((\A i \in {c[1]} : Raise \/ FALSE) /\ n = 0 /\ n' = n /\ \A i \in 1..6 : c'[i] < 5)
 Spec == Init /\ [][Next]_<<c, n>> /\ WF_<<c, n>>(Next)
 Finishes == <>(\A i \in 1..6 : c[i] = 4)`;
   const problem = problemOf(textOfCounters(definitions), "SPECIFICATION Spec PROPERTY Finishes CHECK_DEADLOCK FALSE");

@@ -39,6 +39,8 @@ export interface GuardedStep {
   readonly ways: Count;
   /** An action constraint is false. */
   readonly isExcluded: Term;
+  /** The slots that may change; present if the encoder `keepsSuccessors`. */
+  readonly successor?: Update["writes"];
 }
 
 /** Returns when a step to the successor is excluded, and when it traps. */
@@ -50,6 +52,7 @@ export const variablesOf = ({ program }: Machine, { values }: CircuitState): rea
 
 /** Encodes the steps of actions, one instance at a time. */
 export class StepEncoder {
+  keepsSuccessors = false;
   readonly #encoder: PruningEncoder;
   readonly #machine: Machine;
   readonly #state: CircuitState;
@@ -83,9 +86,12 @@ export class StepEncoder {
     return this.#lister.instancesOf(action);
   }
 
-  /** The causes of the traps that a reachable state may meet, other than errors of the spec. */
+  /** The causes of the traps that a reachable state may meet, other than errors of the spec. One without a location
+   *  usually follows from another. */
   get refusals(): readonly Obstacle[] {
-    return this.#lister.refusals;
+    const { refusals } = this.#lister;
+    const located = refusals.filter(({ span }) => span !== undefined);
+    return located.length > 0 ? located : refusals;
   }
 
   /** Returns the steps of an instance, in the order of the explicit evaluator. */
@@ -113,7 +119,8 @@ export class StepEncoder {
     const term = machine.m.terms.any([...overflows, ...failures, isWrong, ways[maxBits] ?? FALSE]);
     this.#traps.push({ path, term });
     if (term === TRUE) return null;
-    return { path, action, isExcluded, ways: ways.slice(0, maxBits), ...this.#changes(path, writes) };
+    const step = { path, action, isExcluded, ways: ways.slice(0, maxBits), ...this.#changes(path, writes) };
+    return this.keepsSuccessors ? { ...step, successor: writes } : step;
   }
 
   /** Returns the values with the elements of their sets and functions listed. Null stands for the value `before`. */

@@ -9,9 +9,11 @@ import {
   isComplete,
   mayAssign,
   passing,
+  walkBranches,
 } from "../../../../../encodings/tla/actions/action.ts";
+import { needsBranches } from "../../../../../encodings/tla/actions/needs-branches.ts";
 import type { Outcome } from "../../../../../encodings/tla/actions/outcome.ts";
-import { type Machine, rootContext, type StateSym } from "../../../../../encodings/tla/index.ts";
+import { evaluate, type Machine, rootContext, type StateSym, Unsupported } from "../../../../../encodings/tla/index.ts";
 import { emptyPath, type Path } from "../../../../../encodings/tla/path.ts";
 import { noSpan, type Span } from "../../../../base/span.ts";
 import type { Expr } from "../../../../core/ir/ir.ts";
@@ -35,6 +37,9 @@ export interface Trap {
 
 /** Returns the outcomes of one instance of an action. Each has that action as its only label. */
 export type Instance = () => readonly Outcome[];
+
+/** The branches of a \A multiply with each element. On average, an element may be entered on so many. */
+const maxBranches = 64;
 
 export class StepLister {
   /** Evaluation errors, and branches that are unsupported or left out. It grows as instances are encoded. */
@@ -101,11 +106,28 @@ export class StepLister {
   readonly #inside: Around = (ax, e, start, walk) =>
     this.#orTrap(start, () => {
       if (isComplete(start)) return lastGuard(ax, e, start);
-      // the state decides which element of a \A comes first, so an assignment there fails as a test, and traps
-      if (!mayAssign(ax, e) || e.kind === "forall") return withWays(ax, e, start);
+      if (!mayAssign(ax, e)) return withWays(ax, e, start);
+      if (e.kind === "forall") return needsBranches(ax, e, start) ? this.#forAll(ax, e, start) : withWays(ax, e, start);
       doubtArguments(at(ax, start), e);
       return this.#around?.(ax, e, start, walk) ?? walk(ax, e, start);
     });
+
+  /** The order of the elements decides which one assigns, so it must not depend on the state or on a permutation. Nor may
+   *  the \A be tested on an edge, which has another order. Otherwise an assignment fails as a test, and traps. */
+  #forAll(ax: ActionContext, e: Extract<Expr, { kind: "forall" | "exists" }>, start: Outcome): readonly Outcome[] {
+    const isFixed = e.bindings.length === 1 && ax.cx.machine.exchanges.length === 0 && this.#around === undefined;
+    const set = isFixed ? evaluate(at(ax, start), e.bindings[0].set) : null;
+    if (set?.kind !== "ground" || typeof set.value !== "object" || set.value.kind !== "set") {
+      this.refusals.push({ reason: "a \\A extends over an assignment", span: e.span, remedy: "put it in parentheses" });
+      return withWays(ax, e, start);
+    }
+    let visitsLeft = maxBranches * set.value.elements.length;
+    const around: Around = (inner, part, from, walk) => {
+      if (part === e.body && visitsLeft-- === 0) throw new Unsupported("a \\A has too many branches", e.span);
+      return this.#inside(inner, part, from, walk);
+    };
+    return this.unlessRefused(() => walkBranches({ ...ax, around }, e, start)) ?? withWays(ax, e, start);
+  }
 
   /** Runs the walk through one expression, and turns its failures into traps. */
   #orTrap({ path }: Outcome, walk: () => readonly Outcome[]): readonly Outcome[] {
