@@ -147,7 +147,7 @@ function statusLine(running: readonly StepProgress[], checked: number, options: 
   const known = plan?.awaits === "a shorter trace" ? ["error found, seeking a shorter trace"] : depth;
   const { forecast } = leader;
   const work = [activityOf(leader)];
-  if (forecast?.trend === "converging" && seconds >= secondsWithoutForecast)
+  if (forecast?.trend === "converging" && seconds >= secondsWithoutForecast && leader.cycles === undefined)
     work.push(`about ${durationText(forecast.seconds / forecast.threads)} left`);
   const others = running.length === 1 ? [] : [plural(running.length - 1, "more engine")];
   const line = (...parts: readonly string[]): string => [...parts, `${seconds.toFixed(0)} s`].join(" · ");
@@ -156,9 +156,10 @@ function statusLine(running: readonly StepProgress[], checked: number, options: 
 }
 
 /** Says what an engine of a portfolio is doing. */
-function activityOf({ engine, states, search, diagram, depth, unit }: StepProgress): string {
+function activityOf({ engine, states, search, cycles, diagram, depth, unit }: StepProgress): string {
   if (engine === "explore") {
     const count = `${compact(states?.distinct ?? 0)} states`;
+    if (cycles !== undefined) return `${cyclesText(cycles)} in ${count}`;
     return search === "compiling"
       ? `compiling the spec (${count})`
       : `exploring (${count}${search ? ", compiled" : ""})`;
@@ -169,6 +170,9 @@ function activityOf({ engine, states, search, diagram, depth, unit }: StepProgre
   if (engine === "chained") return `seeking deep errors (layer ${depth})`;
   return unit === "frame" ? `seeking a proof (frame ${depth})` : "seeking a proof";
 }
+
+const cyclesText = ({ property, done, total }: NonNullable<StepProgress["cycles"]>): string =>
+  `checking ${property}${total === 1 ? "" : ` (part ${done + 1} of ${total})`}`;
 
 const compact = (count: number): string => new Intl.NumberFormat("en", { notation: "compact" }).format(count);
 
@@ -200,11 +204,13 @@ const secondsWithoutForecast = 3;
 
 /** Progress of a search through states, which has no bound to come near to. */
 function describeStates(
-  { depth, seconds, phase, engine, forecast, search }: StepProgress,
+  { depth, seconds, phase, engine, forecast, search, cycles }: StepProgress,
   { generated, distinct, queue }: StateProgress,
 ): string {
   // of random walks
   if (phase !== undefined) return `${phase} · ${formatCount(generated)} states generated · ${seconds.toFixed(1)} s`;
+  if (cycles !== undefined)
+    return `${cyclesText(cycles)} · ${formatCount(distinct)} distinct · ${seconds.toFixed(1)} s`;
   const step = `step ${depth}${search === undefined ? "" : ` (${search})`}`;
   if (engine !== undefined && forecast?.trend === "converging" && seconds >= secondsWithoutForecast) {
     const rest = forecastText({ states: forecast.states, seconds: forecast.seconds / forecast.threads });

@@ -328,9 +328,9 @@ async function searchBehaviours(
   most = Infinity,
 ): Promise<Searched> {
   // each search of a race looks for cycles at the same sizes of its graph, so the winner does not change the answer
-  const livenessOf = remember(({ graph, atoms }: BreadthFirstSearch): LivenessSearch => {
+  const livenessOf = remember(({ graph, atoms, tellCycles }: BreadthFirstSearch): LivenessSearch => {
     invariant(atoms !== null, "a search for behaviours builds a graph");
-    return new LivenessSearch(tools.problem, graph, atoms, settings.budget, settings.seed);
+    return new LivenessSearch(tools.problem, graph, atoms, settings.budget, settings.seed, tellCycles);
   }, new WeakMap<BreadthFirstSearch, LivenessSearch>());
   const tooMany = ({ names }: LivenessSearch): Verdict => ({
     kind: "unknown",

@@ -112,6 +112,8 @@ test("the status line says what is known, what runs, and the forecast", () => {
   now = 5000;
   progress.step({ ...explore, forecast: { states: 1e6, seconds: 240, threads: 2, trend: "converging" } });
   expect(line()).toBe("checked to step 3 · exploring (12K states) · about 2 min left · 5 s");
+  progress.step({ ...explore, cycles: { property: "Live", done: 2, total: 8 } });
+  expect(line()).toBe("checked to step 3 · checking Live (part 3 of 8) in 12K states · 5 s");
   progress.step({ ...common, engine: "bounded", depth: 4, plan: { leader: "bounded", awaits: "a shorter trace" } });
   expect(line()).toBe("error found, seeking a shorter trace · bounded search at step 4 · 5 s");
   progress.end();

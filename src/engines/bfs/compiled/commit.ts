@@ -7,6 +7,7 @@ import type { Claim, Finding } from "../../shared/states/finding.ts";
 import type { InitialStates } from "../../shared/states/initial-states.ts";
 import type { SearchTools } from "../../shared/states/search-tools.ts";
 import { countsOf, emptyTally, type Tally } from "../../shared/states/tally.ts";
+import type { AtomDecider } from "../liveness/atom-decider.ts";
 import { prefetchCount } from "../store/fingerprint-set.ts";
 import type { QueuedBatch } from "../store/state-batches.ts";
 import type { StateStore } from "../store/state-store.ts";
@@ -28,6 +29,8 @@ export interface CommitParts {
   readonly hash: FeatureHash;
   /** Null unless the search builds a state graph. */
   readonly edges: EdgeWriter | null;
+  /** It appends to the `trappedBits` of `edges`. */
+  readonly atoms: AtomDecider | null;
   /** Whether a violated check is collected in `violations` and dropped. */
   readonly dropsChecks: boolean;
   /** Makes room in the table. */
@@ -181,6 +184,7 @@ export class Commit {
     const state = features.decode(row);
     this.#source = { state, row: new Set(row), hashes: hash.of(row) };
     const finding = this.#finding(() => this.#expander.expand(features.view.restrict(state), level));
+    if (finding === null) this.#parts.atoms?.addPredicates(features.view.restrict(state));
     this.index++;
     return finding;
   }

@@ -34,7 +34,7 @@ export const stepWordsField = 13;
 export const excludesAllField = 14;
 /** For each group of atoms, its program or 0; see NOTE(compiled atoms). */
 export const atomsAtField = 15;
-export const atomGroups = 2;
+export const atomGroups = 3;
 export const headerWords = atomsAtField + atomGroups;
 
 // An instruction is an opcode and the words that its comment lists. An *operand* is the byte offset of a register, plus

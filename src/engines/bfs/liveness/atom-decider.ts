@@ -16,7 +16,7 @@ export class AtomDecider {
   readonly #evaluator: Evaluator;
   readonly #edges: IntList;
   /** By group. */
-  readonly #hasFailed = [false, false];
+  readonly #hasFailed = Object.values(group).map(() => false);
   readonly #optionalAtoms: number;
   /** The ticks that the optional atoms may still take. */
   #credit: number = tuning.bfs.atoms.maxTicks;
@@ -38,14 +38,28 @@ export class AtomDecider {
   /** Appends the bits of a state that is about to be expanded. `source` is called only if it is needed; its result must
    *  stay the same until the last step. `isShared`: several threads are at work. */
   addState(source: () => State, isShared: boolean): void {
-    const { maxTicks, optional } = tuning.bfs.atoms;
+    const lastExpansion = this.#beginState();
+    this.#decide(group.required, source, tuning.bfs.atoms.maxTicks);
+    if (isShared) this.#decideOptional(source, lastExpansion);
+  }
+
+  /** Like `addState`, but it decides only the optional atoms, and no step follows. */
+  addPredicates(source: State): void {
+    this.#decideOptional(() => source, this.#beginState());
+  }
+
+  /** Returns the work since the state before, without that of its atoms. */
+  #beginState(): number {
     const now = ticksSpent();
     const lastExpansion = Math.max(0, now - this.#stateStart - this.spent);
     this.#stateStart = now;
     this.#sourceAt = this.#append(this.#plan.stateWords);
     this.#enabled.length = this.spent = 0;
-    this.#decide(group.required, source, maxTicks);
-    if (!isShared) return;
+    return lastExpansion;
+  }
+
+  #decideOptional(source: () => State, lastExpansion: number): void {
+    const { maxTicks, optional } = tuning.bfs.atoms;
     const earned = optional.ticksPerAtom * this.#optionalAtoms + optional.perExpansion * lastExpansion;
     const credit = Math.min(maxTicks, this.#credit + earned);
     const before = this.spent;
@@ -69,7 +83,7 @@ export class AtomDecider {
     });
   }
 
-  #decide(which: Group, source: () => State, maxTicks: number): void {
+  #decide(which: Exclude<Group, typeof group.actions>, source: () => State, maxTicks: number): void {
     const { bits, families, steps } = this.#plan;
     if (this.#hasFailed[which] || families[which].length === 0) return;
     this.#source = source();

@@ -15,6 +15,8 @@ export const group = {
   required: 0,
   /** Other state predicates. The search for cycles needs only some of them, so one thread leaves them to it. */
   optional: 1,
+  /** The other atoms of steps, such as the `<<A>>_v` of a property. Only a circuit decides them. */
+  actions: 2,
 } as const;
 
 export type Group = (typeof group)[keyof typeof group];
@@ -26,6 +28,8 @@ export interface AtomBit {
   /** For a step atom, its ENABLED. Where that is false the step atom is undecided, since it may have an error. A circuit
    *  rules that out, and decides it on every step. */
   readonly enabled?: number;
+  /** The bit says that the atom is false. A stuttering step has no bits, and satisfies `[A]_v`. */
+  readonly isNegated?: boolean;
 }
 
 /**
@@ -44,6 +48,8 @@ export interface AtomPlan {
   readonly families: readonly [required: readonly Family[], optional: readonly Family[]];
   /** Maps each required `ENABLED <<A>>_v` to `<<A>>_v`. */
   readonly steps: ReadonlyMap<number, number>;
+  /** The atoms of `group.actions`. */
+  readonly actions: readonly number[];
   /** The bits of a state and of a step, and the 32-bit words that hold them. */
   readonly stateBits: number;
   readonly stepBits: number;
@@ -76,16 +82,25 @@ export function planAtoms(problem: Problem, seed: number, decider: "evaluator" |
   );
   const required = [...steps.keys()];
   const optional = [...used].filter((atom) => !atoms[atom].ofStep && !steps.has(atom));
+  const paired = new Set(steps.values());
+  const actions = decider === "circuit" ? [...used].filter((atom) => atoms[atom].ofStep && !paired.has(atom)) : [];
   const bits: (AtomBit | undefined)[] = atoms.map(() => undefined);
   let stateBits = used.size === 0 ? 0 : Object.keys(group).length;
   for (const atom of required) bits[atom] = { group: group.required, bit: stateBits++ };
+  // see NOTE(compiled atoms) for the bits that these take in a state
+  for (const [i, atom] of actions.entries())
+    bits[atom] = { group: group.actions, bit: steps.size + i, isNegated: isBoxAction(atoms[atom].expr) };
+  stateBits += actions.length;
   for (const atom of optional) bits[atom] = { group: group.optional, bit: stateBits++ };
   for (const [bit, [enabled, atom]] of [...steps].entries())
     bits[atom] = { group: group.required, bit, ...(decider === "evaluator" && { enabled }) };
   const families = [familiesOf(program, atoms, required), familiesOf(program, atoms, optional)] as const;
-  const words = { stateWords: Math.ceil(stateBits / 32), stepWords: Math.ceil(steps.size / 32) };
-  return { formulas, bits, families, steps, stateBits, stepBits: steps.size, ...words };
+  const stepBits = steps.size + actions.length;
+  const words = { stateWords: Math.ceil(stateBits / 32), stepWords: Math.ceil(stepBits / 32) };
+  return { formulas, bits, families, steps, actions, stateBits, stepBits, ...words };
 }
+
+const isBoxAction = (e: Expr): boolean => (e.kind === "let" ? isBoxAction(e.body) : e.kind === "box-action");
 
 /** Whether an ENABLED is true exactly where the action has a step. That of an INSTANCE need not be: it chooses values for
  *  the variables of the inner module. */

@@ -126,7 +126,7 @@ export class AtomSummary {
       // such an atom is undecided where its action is disabled, so the clause must be true there
       if (place.enabled !== undefined && !isNegated(place.enabled)) return [];
       const rows = formulas.translator.atoms[item.atom].ofStep ? bounds.steps : bounds.states;
-      return [{ rows, bit: place.bit, value: !item.negated }];
+      return [{ rows, bit: place.bit, value: item.negated === (place.isNegated === true) }];
     });
     return bounds === undefined || literals.length < items.length ? null : { bounds, literals };
   });

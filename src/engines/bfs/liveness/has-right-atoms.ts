@@ -13,10 +13,14 @@ export function hasRightAtoms({ bits, formulas }: AtomPlan, source: WithBits, st
   const { evaluator, translator } = formulas;
   return bits.every((place, atom) => {
     if (place === undefined || !source.has(place.group)) return true;
-    const { expr, ofStep } = translator.atoms[atom];
+    const { expr, ofStep, change } = translator.atoms[atom];
     if (!ofStep) return evaluator.state(expr, source.state) === source.has(place.bit);
     const enabled = place.enabled === undefined ? undefined : bits[place.enabled];
     if (enabled !== undefined && !source.has(enabled.bit)) return true;
-    return steps.every(({ state, has }) => evaluator.step(expr, source.state, state) === has(place.bit));
+    const isNegated = place.isNegated === true;
+    if (change === null && evaluator.step(expr, source.state, source.state) !== isNegated) return false;
+    return steps.every(
+      ({ state, has }) => evaluator.step(expr, source.state, state) === (has(place.bit) !== isNegated),
+    );
   });
 }

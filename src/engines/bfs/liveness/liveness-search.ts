@@ -9,8 +9,9 @@ import { limitOrError, limitVerdict } from "../../../semantics/verdict/limit-ver
 import { asksForQueue } from "../../shared/states/facts.ts";
 import { Moments } from "../moments.ts";
 import type { StateGraph } from "../store/state-graph.ts";
-import { type Budget, LimitReached } from "../../../runtime/index.ts";
+import { type Budget, every, LimitReached, tuning } from "../../../runtime/index.ts";
 import { nothingFair } from "../../../semantics/verdict/no-states.ts";
+import type { CycleProgress } from "../../../semantics/verdict/report.ts";
 import type { Verdict } from "../../../semantics/verdict/verdict.ts";
 import { alternativesOf, type Conditions } from "../../../semantics/temporal/conditions.ts";
 import { type Acceptance, acceptanceOf } from "./acceptance.ts";
@@ -61,9 +62,15 @@ export class LivenessSearch {
   readonly #evaluated = new Set<Formula>();
   /** The product that was used last: alternatives of one property often share it. */
   #last: Searched | null = null;
+  readonly #report: (progress: CycleProgress) => void;
+  readonly #isReportDue = every(tuning.progress);
+  #progress: CycleProgress | null = null;
   readonly #pace: Pace = {
     isDue: () => this.#budget.due,
-    pause: (bytes) => this.#budget.pause(this.#bytes + bytes),
+    pause: (bytes) => {
+      if (this.#progress !== null && this.#isReportDue()) this.#report(this.#progress);
+      return this.#budget.pause(this.#bytes + bytes);
+    },
     check: (bytes) => this.#budget.check(this.#bytes + bytes),
   };
   /** States that the graph has when it is looked at next. */
@@ -71,7 +78,15 @@ export class LivenessSearch {
   /** A violation among the behaviours so far, if one is known. */
   found: Verdict | null = null;
 
-  constructor(problem: Problem, graph: StateGraph, plan: AtomPlan, budget: Budget, seed: number) {
+  constructor(
+    problem: Problem,
+    graph: StateGraph,
+    plan: AtomPlan,
+    budget: Budget,
+    seed: number,
+    report: (progress: CycleProgress) => void,
+  ) {
+    this.#report = report;
     this.#problem = problem;
     this.#graph = graph;
     this.#moments = new Moments(graph);
@@ -157,7 +172,7 @@ export class LivenessSearch {
       const alternatives = this.#negation(property);
       if (alternatives === null)
         return unknown(`${property.name} and the fairness conditions expand to too many disjuncts`);
-      const lasso = await this.#lasso(alternatives);
+      const lasso = await this.#lasso(property.name, alternatives);
       // the replay of a lasso may meet an error that the search has not; it is located below
       const verdict = lasso && this.#confirmed(property, lasso);
       if (verdict?.kind === "violated") return verdict;
@@ -222,8 +237,9 @@ export class LivenessSearch {
   }
 
   /** A behaviour that satisfies one of the alternatives, or null. */
-  async #lasso(alternatives: readonly Conditions[]): Promise<NodeLasso | null> {
-    for (const conditions of alternatives) {
+  async #lasso(property: string, alternatives: readonly Conditions[]): Promise<NodeLasso | null> {
+    for (const [done, conditions] of alternatives.entries()) {
+      this.#progress = { property, done, total: alternatives.length };
       const lasso = await findLasso(await this.#acceptance(conditions), this.#pace);
       if (lasso !== null) return lasso;
     }

@@ -128,7 +128,7 @@ export class Valuation {
     if (place === undefined || !stateBits.has(node, place.group)) return undefined;
     if (!this.isOfStep(atom)) return stateBits.has(node, place.bit);
     const isDecided = edge !== null && (place.enabled === undefined || this.#decided(place.enabled, node, null));
-    return isDecided ? stepBits.has(edge, place.bit) : undefined;
+    return isDecided ? stepBits.has(edge, place.bit) !== (place.isNegated === true) : undefined;
   }
 
   isOfStep(atom: number): boolean {

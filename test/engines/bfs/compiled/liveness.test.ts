@@ -113,3 +113,53 @@ Half == INSTANCE Inner WITH u <- x \div 2`;
   const { spec, config } = fair(`(${fairness})`, property, undefined, instances);
   expect(await expectSameSearch(problemOf(spec, config, {}, { "Inner.tla": inner }))).toBeGreaterThan(10);
 });
+
+/** Returns the number of states that the search for cycles reads. */
+async function statesRead(fairness: string, property: string, definitions = "", overrides = {}): Promise<number> {
+  const { spec, config } = fair(fairness, property, undefined, definitions);
+  const read = vi.spyOn(StateGraph.prototype, "read");
+  const problem = problemOf(spec, config, {}, { "Inner.tla": inner });
+  expect((await compiledSearch(problem, { crossCheck: false }, overrides)).findings).toEqual([]);
+  return new Set(read.mock.calls.map(([node]) => node)).size;
+}
+
+const addsAll = r`\A p \in P : WF_vars(Add(p))`;
+
+test.each([
+  ["WF_vars(Tick)", r`\A i \in 0..3 : []<><<x' = i>>_x`, ""],
+  [addsAll, r`<>[][s' = s]_vars /\ <><<s' = P>>_s`, ""],
+  ["WF_vars(Tick)", r`LET Often(A) == []<><<A>>_vars IN Often(x' < x)`, ""],
+  ["WF_vars(Tick)", "Half!Fair(1)", r`Half == INSTANCE Inner WITH u <- x \div 2`],
+])("the circuit decides the actions of a property: %s => %s", async (fairness, property, definitions) => {
+  expect(await statesRead(fairness, property, definitions, { "compiled.walks.min": 0.05 })).toBeLessThan(20);
+});
+
+test("the predicates of a trapped state are decided while it is expanded", async () => {
+  const trapping = r`Trap == \A i \in {x} : Tock
+Trapping == Init /\ [][Usual \/ Trap]_vars /\ WF_vars(Usual \/ Trap)`;
+  const { spec } = fair("TRUE", r`x = 1 ~> x # 1 \/ y # 1`, undefined, trapping);
+  const read = vi.spyOn(StateGraph.prototype, "read");
+  const problem = problemOf(spec, "SPECIFICATION Trapping PROPERTY Live CONSTANT P = {a, b, c}");
+  const { findings, stats } = await compiledSearch(problem, { crossCheck: false }, { "compiled.trapDelay": 1e6 });
+  expect([findings, stats.trappedStates]).toEqual([[], 96]);
+  expect(new Set(read.mock.calls.map(([node]) => node)).size).toBeLessThan(20);
+});
+
+test.each([
+  r`[]<><<1 \div (x' - x + y' - y + Cardinality(s') - Cardinality(s) + 9 * (x - x')) # 77>>_vars`,
+  r`[]<><<x' # x => 1 \div (y + x' - 3) # 7>>_vars`,
+  r`<>[][y' = "a" \/ x' # x]_y`,
+  r`<>[][x' > x]_x`,
+  r`<>[][x' # x + 2]_<<1 \div (2 - y)>>`,
+  r`[]<><<Tock /\ x = 3>>_y`,
+  r`[]<><<ENABLED Tock /\ (ENABLED (x = 2 /\ Tock))'>>_x`,
+  r`[]<><<(CHOOSE p \in s' : TRUE) \in s>>_vars`,
+  r`LET Often(A) == []<>A IN Often(x' = x)`,
+  r`LET Stable(A) == <>[]A IN Stable(x' >= x)`,
+  r`LET Stable(A) == <>[]A IN Stable(~<<x' = 0>>_x)`,
+  r`[](y = 1 => <><<x' = 0 /\ y = 2>>_x)`,
+  r`\A i \in 0..40 : []<><<x' = i % 4>>_x`,
+])("the action of %s has the explicit evaluator's values and errors", async (property) => {
+  const { spec, config } = fair(r`WF_vars(Tick) /\ SF_vars(Tock)`, property);
+  expect(await expectSameSearch(problemOf(spec, config))).toBeGreaterThan(10);
+});

@@ -133,7 +133,7 @@ test.each([
 test("an atom that is wrongly decided is an internal error", async () => {
   const { has } = BitRows.prototype;
   vi.spyOn(BitRows.prototype, "has").mockImplementation(function (this: BitRows, row, bit) {
-    return has.call(this, row, bit) !== bit >= 2;
+    return has.call(this, row, bit) !== bit >= Object.keys(group).length;
   });
   await expect(search(problemWith(`${each} WF_vars(Drop(p))`, emptied))).rejects.toThrow(InternalError);
 });

@@ -3,12 +3,13 @@ import { expect, test } from "vitest";
 import { explore } from "../../../../src/engines/bfs/explore.ts";
 import type { HelperReply } from "../../../../src/engines/bfs/threads/helper-protocol.ts";
 import type { StartHelper } from "../../../../src/engines/bfs/threads/helpers.ts";
-import { silentReporter } from "../../../../src/semantics/verdict/report.ts";
+import { type StepProgress, silentReporter } from "../../../../src/semantics/verdict/report.ts";
 import { type Model, pose } from "../../../../src/frontend/model/index.ts";
 import { memoryHost } from "../../../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../../../src/frontend/model/read-model.ts";
 import { startExploreHelper } from "../../../../src/engines/bfs/threads/start-explore-helper.ts";
 import { problemOf } from "../../../fuzz/problem-of.ts";
+import { withTuning } from "../../../override-tuning.ts";
 import { told } from "../told.ts";
 import { plainOptions } from "../plain-options.ts";
 
@@ -97,4 +98,26 @@ test("threads that help find the same graph, and the same violation", async () =
       expect([summary, helped > 0]).toEqual([alone.said, true]);
     }
   }
+});
+
+async function cycleReports(spec: string): Promise<readonly StepProgress[]> {
+  const reports: StepProgress[] = [];
+  const step = (progress: StepProgress): void => void (progress.cycles && reports.push(progress));
+  const problem = problemOf(textOf([spec]), "SPECIFICATION Spec PROPERTY Live CHECK_DEADLOCK FALSE");
+  const tuning = { progress: 0.001, "scheduler.slice": 0.002 };
+  await withTuning(tuning, () => explore(problem, options, { ...silentReporter, step }));
+  return reports;
+}
+
+const square = (side: number): string => String.raw`VARIABLES x, y
+Next == (x < ${side} /\ x' = x + 1 /\ y' = y) \/ (y < ${side} /\ y' = y + 1 /\ x' = x)
+Spec == x = 1 /\ y = 1 /\ [][Next]_<<x, y>> /\ WF_<<x, y>>(Next)
+Live == \A i \in 1..2 : x = i ~> y = ${side}`;
+
+test("the search for cycles reports its progress, and waits for a graph that is nearly complete", async () => {
+  const reports = await cycleReports(square(160));
+  expect(new Set(reports.map(({ cycles }) => `${cycles?.property} ${cycles?.done}/${cycles?.total}`))).toEqual(
+    new Set(["Live 0/2", "Live 1/2"]),
+  );
+  expect(new Set(reports.map(({ states }) => states?.distinct))).toEqual(new Set([160 ** 2]));
 });

@@ -55,6 +55,7 @@ export function* buildCircuit(request: CircuitRequest): Generator<Instances, Cir
 
   const ofNext = new PruningEncoder(request);
   const encoder = new StepEncoder(problem, ofNext, features);
+  encoder.keepsSuccessors = (request.atoms?.actions.length ?? 0) > 0;
   const instances = encoder.instancesOf(problem.next);
   const numbered: NumberedStep[] = [];
   for (const [done, instance] of instances.entries()) {
@@ -63,7 +64,7 @@ export function* buildCircuit(request: CircuitRequest): Generator<Instances, Cir
   }
   const steps = ofNext.programOfSteps(numbered, encoder.traps);
 
-  const atoms = request.atoms === null ? [] : yield* encodeAtoms(request, request.atoms);
+  const atoms = request.atoms === null ? [] : yield* encodeAtoms(request, request.atoms, ofNext, numbered);
   const programs = { steps, checks, atoms: atoms.map((group) => group?.program ?? null) };
   const witnesses = [...new Set([ofNext, ...atoms].flatMap((part) => part?.witnesses ?? []))];
   return {

@@ -3,6 +3,8 @@
 // - The steps of a fairness condition are those of `<<A>>_v`. Its ENABLED holds where there is one, and `<<A>>_v` holds
 //   on each edge that leads to the same state as one.
 // - A state predicate is a step that changes nothing.
+// - The steps of any other action are those of Next on which its bit is set. The state's own bit then means nothing.
+// A step of the state's bit `atomGroups + i` sets the bit `i` of its edge.
 // A trap of such a program leaves the group undecided in that state, and `Valuation` evaluates what it needs.
 //
 // A decided atom has no error. So the first kind also traps where `<<A>>_v` may fail on an edge (`EdgeFailures`), and a
@@ -16,6 +18,7 @@ import { type AtomPlan, type Group, group } from "../../liveness/atom-plan.ts";
 import type { Row } from "../features.ts";
 import { type CircuitRequest, type Instances, noInstances } from "./circuit-request.ts";
 import { EdgeFailures } from "./edge-failures.ts";
+import { encodeActions } from "./encode-actions.ts";
 import { StepEncoder, variablesOf } from "./encode-steps.ts";
 import { PruningEncoder } from "./encoder.ts";
 import { hasUniformTypes } from "./has-uniform-types.ts";
@@ -32,20 +35,25 @@ export interface EncodedAtoms {
 type Encoding = Generator<Instances, Program | null>;
 
 /** Returns the program of each group; null for one that is empty, or has no encoding. It yields where the caller may
- *  pause. */
+ *  pause. Precondition: `ofNext` has written the program of the steps `next`. */
 export function* encodeAtoms(
   request: CircuitRequest,
   plan: AtomPlan,
+  ofNext: PruningEncoder,
+  next: readonly NumberedStep[],
 ): Generator<Instances, readonly (EncodedAtoms | null)[]> {
-  const encoded: (EncodedAtoms | null)[] = [null, null];
+  const encoded: (EncodedAtoms | null)[] = [null, null, null];
+  const encodeOnNext: typeof encodePredicates = (...parts) => encodeActions(...parts, next);
   for (const [which, encode] of [
     [group.required, encodeFairSteps],
     [group.optional, encodePredicates],
+    [group.actions, encodeOnNext],
   ] as const) {
-    if (plan.families[which].length === 0 || request.undecided.has(which)) continue;
-    const encoder = new PruningEncoder(request);
+    const examples = examplesOf(plan, which);
+    if (examples.length === 0 || request.undecided.has(which)) continue;
+    const encoder = which === group.actions ? ofNext : new PruningEncoder(request);
     try {
-      const program = isSupported(request, plan, which) ? yield* encode(request, plan, encoder) : null;
+      const program = isSupported(request, plan, examples) ? yield* encode(request, plan, encoder) : null;
       if (program !== null) encoded[which] = { program, witnesses: encoder.witnesses };
     } catch (error) {
       if (!isRefusal(error)) throw error;
@@ -55,9 +63,14 @@ export function* encodeAtoms(
   return encoded;
 }
 
-/** Whether the explicit evaluator has all constructs of a group. The atoms of a family have the same ones. */
-function isSupported({ problem }: CircuitRequest, { families, steps, formulas }: AtomPlan, which: Group): boolean {
-  const examples = families[which].flatMap(({ atoms: [first] }) => [first, steps.get(first) ?? []].flat());
+/** Returns atoms with all constructs of a group. Those of a family have the same ones. */
+function examplesOf({ families, steps, actions }: AtomPlan, which: Group): readonly number[] {
+  if (which === group.actions) return actions;
+  return families[which].flatMap(({ atoms: [first] }) => [first, steps.get(first) ?? []].flat());
+}
+
+/** Whether the explicit evaluator has all constructs of these atoms. */
+function isSupported({ problem }: CircuitRequest, { formulas }: AtomPlan, examples: readonly number[]): boolean {
   const checks = examples.map((atom) => formulas.translator.atoms[atom]);
   return unsupportedConstruct({ program: problem.program, next: null, checks }) === null;
 }

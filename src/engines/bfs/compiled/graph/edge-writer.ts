@@ -9,7 +9,7 @@ import type { Expanded } from "../kernel.ts";
 
 export type AtomWords = Pick<AtomPlan, "stateWords" | "stepWords">;
 
-/** Writes the `Edges` of each batch. The atoms of a trapped state stay undecided. */
+/** Writes the `Edges` of each batch. Of the atoms of a trapped state, only the predicates are decided. */
 export class EdgeWriter {
   readonly #set: FingerprintSet;
   readonly #stateWords: number;
@@ -17,6 +17,8 @@ export class EdgeWriter {
   readonly #words = new IntList();
   /** The edges of the batch's trapped states: the index of the source, and the two words of the target's fingerprint. */
   readonly #interpreted = new IntList();
+  /** The bits of each trapped state of the batch. */
+  readonly trappedBits = new IntList();
 
   constructor(set: FingerprintSet, { stateWords, stepWords }: AtomWords) {
     this.#set = set;
@@ -35,12 +37,12 @@ export class EdgeWriter {
     const [sourceWords, edgeWords] = [format.sourceBits + this.#stateWords, format.edgeBits + this.#stepWords];
     words.length = 0;
     spend(generated.length * ticks.kernelState + (edges.length / edgeWords) * ticks.kernelEdge);
-    for (let index = 0, from = 0, next = 0, prefetched = 0; index < generated.length; index++) {
+    for (let index = 0, from = 0, next = 0, bits = 0, prefetched = 0; index < generated.length; index++) {
       const start = words.length;
       const to = sources[index * sourceWords + format.sourceEnd] * edgeWords;
       words.push(0);
       if (generated[index] === format.trapped) {
-        this.#pushZeros(this.#stateWords);
+        for (let i = 0; i < this.#stateWords; i++) words.push(this.trappedBits.at(bits++));
         for (; next < interpreted.length && interpreted.at(next) === index; next += 3) {
           words.push(this.#set.numberOf(interpreted.at(next + 1), interpreted.at(next + 2)));
           this.#pushZeros(this.#stepWords);
@@ -56,7 +58,7 @@ export class EdgeWriter {
       words.set(start, words.length - start - 1);
       from = to;
     }
-    interpreted.length = 0;
+    interpreted.length = this.trappedBits.length = 0;
     return words.words().slice();
   }
 
