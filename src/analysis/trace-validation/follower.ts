@@ -240,7 +240,7 @@ export class Follower {
       if (later.length === 0) break;
       layers.push(later);
     }
-    return this.#conclude(line, layers.flat(), found);
+    return this.#conclude(line, layers.length === 1 ? start : layers.flat(), found);
   }
 
   /** Returns to the start, for a new run. */

@@ -110,7 +110,7 @@ export class HybridFollower {
 
   /** Like `consume`, but explains a rejection. */
   *accepts(line: LogLine): Solving<LineAnswer> {
-    const outcome = yield* this.consume(line);
+    const outcome = this.#enumerate(line) ?? (yield* this.#consumeOnPath(line));
     if (outcome.kind !== "refused" && outcome.kind !== "violated") return outcome;
     if (outcome.kind === "violated" && "from" in outcome) {
       const reason = { kind: "invariant", names: outcome.names } as const;
@@ -126,14 +126,22 @@ export class HybridFollower {
 
   /** Consumes the next line. If it does not match, the position is unchanged. */
   *consume(line: LogLine): Solving<LineOutcome | Rejected> {
+    return this.#enumerate(line) ?? (yield* this.#consumeOnPath(line));
+  }
+
+  /** Null if the line needs the path. */
+  #enumerate(line: LogLine): LineOutcome | null {
     const kind = this.#wide.size + this.#undecided.size === 0 ? "" : kindOf(line); // most logs have neither
     const { symbolic, anchor } = this.#position;
-    if (symbolic === null) {
-      if (anchor === null || this.#undecided.has(kind)) return this.#tracked(line, this.#explicit.consume(line));
-      const { seconds, again } = tuning.paths.enumeration;
-      const outcome = this.#explicit.consumeWithin(this.#wide.has(kind) ? again : seconds, line);
-      if (outcome !== undefined && !this.#needsPath(outcome)) return this.#tracked(line, outcome);
-    }
+    if (symbolic !== null) return null;
+    if (anchor === null || this.#undecided.has(kind)) return this.#tracked(line, this.#explicit.consume(line));
+    const { seconds, again } = tuning.paths.enumeration;
+    const outcome = this.#explicit.consumeWithin(this.#wide.has(kind) ? again : seconds, line);
+    return outcome === undefined || this.#needsPath(outcome) ? null : this.#tracked(line, outcome);
+  }
+
+  *#consumeOnPath(line: LogLine): Solving<LineOutcome | Rejected> {
+    const { symbolic } = this.#position;
     const from = symbolic?.position ?? (yield* this.#enterPath());
     const outcome = from === null ? null : yield* this.#symbolic.consume(from, line);
     if (from === null || outcome === null || outcome.kind === "unknown") {
@@ -175,7 +183,7 @@ export class HybridFollower {
     const { anchor } = this.#position;
     // a beam lacks states, and the path should have all
     const areFew = this.#options.width === undefined && (explicit.candidates?.length ?? 0) <= maxStates;
-    const isRecent = anchor !== null && (anchor.since?.count ?? 0) < maxLines;
+    const isRecent = !areFew && anchor !== null && (anchor.since?.count ?? 0) < maxLines;
     const older = isRecent ? { ...anchor, since: appended(anchor.since, line) } : null;
     this.#position = areFew ? anchoredAt(explicit) : { explicit, anchor: older, symbolic: null };
     return outcome;

@@ -47,9 +47,11 @@ export function lineSteps(program: Program, next: Expr, paths: StepPaths, line: 
   const wanted = new Set<ActionNode>(calls);
   const areNested = calls.some(({ parent }) => parent?.path.some((node) => wanted.has(node)));
   const parameters = new Map(calls.map((call) => [definitionKey(call.definition), argumentsOf(call)]));
+  const maxArguments = Math.max(0, ...[...parameters.values()].map(({ length }) => length));
   /** Whether an omitted argument has moved another one into a logged position. */
   const isShifted = (label: ActionLabel, logged: Json = null): boolean => {
-    const all = logged === null || isObject(logged) ? [] : (parameters.get(keyOf(label)) ?? []);
+    if (label.arguments.length >= maxArguments || logged === null || isObject(logged)) return false;
+    const all = parameters.get(keyOf(label)) ?? [];
     if (label.arguments.length >= all.length) return false;
     return label.arguments.slice(0, isList(logged) ? logged.length : 1).some(({ name }, i) => name !== all[i].name);
   };
