@@ -88,13 +88,12 @@ export function lower(
     outside: loaded.outside,
     namespace: namespaceOf(lowering, size.definitions, config),
   };
-  const names = [...named.keys()];
   const find = (name: string): Definition | null => definitions[named.get(name)?.id ?? -1] ?? null;
   return {
     lowered: {
       program,
       find,
-      names,
+      names: [...named.keys()],
       localNames: new Set([...root.entries].flatMap(([name, { local }]) => (local ? [name] : []))),
       theorems: alwaysTrue(loaded),
       theoremNames: theoremNames(loaded),
