@@ -38,6 +38,7 @@ test.each([
   r`(Keep /\ x > 99) \/ (Keep /\ Step)`,
   r`(Keep /\ Step) \cdot (Flip \cdot (Keep /\ x' = (x + v69) % 40))`,
   r`ENABLED (Keep /\ v69' = 0) /\ Keep /\ Step`,
+  r`(Keep /\ x > 99) \/ \A i \in {1} : Flip`,
   "Again(2)",
   "Keep",
 ])("%s", async (next) => {
