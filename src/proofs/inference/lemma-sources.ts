@@ -173,6 +173,17 @@ export class LemmaSources {
     this.admit();
   }
 
+  /** Runs a search that may add unreachable states to the sample, and then forgets all the states that it has added. */
+  async tentatively<T>(search: () => Promise<T>): Promise<T> {
+    const [reachable, violation] = [new Set(this.sample.states), this.#violation];
+    try {
+      return await search();
+    } finally {
+      this.sample.keep((state) => reachable.has(state));
+      this.#violation = violation;
+    }
+  }
+
   get hasLargerInstance(): boolean {
     return this.#explorers.length > 1;
   }
@@ -180,7 +191,7 @@ export class LemmaSources {
   /** Goes on with the configured instance alone: a protocol may be right for its size only. */
   dropLargerInstance(): void {
     this.#explorers = this.#explorers.slice(0, 1);
-    this.sample.keepConfigured();
+    this.sample.keep(({ constants }) => constants === this.sample.configured);
     this.pool.forgive();
   }
 

@@ -18,6 +18,10 @@ export type Turn =
   | { readonly kind: "inductive" | "progress" }
   | { readonly kind: "stuck"; readonly goal: Lemma | null; readonly after: Row | undefined };
 
+/** What becomes of a lemma that a step breaks. "strengthen": it gets further lemmas. "weaken": the step's second state
+ *  joins the sample, so that a weaker lemma takes its place. Any weaker lemma that is inductive holds in that state. */
+export type Repair = "strengthen" | "weaken";
+
 const progress = { kind: "progress" } as const;
 /** So many known lemmas are offered at once against a counterexample. */
 const offeredAtOnce = 2;
@@ -26,6 +30,7 @@ export class Strengthening {
   readonly #sources: LemmaSources;
   readonly #queries: StepQueries;
   readonly #budget: Budget;
+  readonly #repair: Repair;
   /** The conjuncts that the invariant has in any case, and the obligations that must be proved. */
   readonly #given: readonly Lemma[];
   readonly #required: readonly Obligation[];
@@ -41,7 +46,9 @@ export class Strengthening {
     given: readonly Lemma[],
     required: readonly Obligation[],
     budget: Budget,
+    repair: Repair = "strengthen",
   ) {
+    this.#repair = repair;
     this.#sources = sources;
     this.#queries = queries;
     this.#given = given;
@@ -144,7 +151,13 @@ export class Strengthening {
         this.#supports.set(obligation, await this.#pruned(obligation, outcome.support, offered, needed));
         break;
       }
-      if (goal !== null && goal.source !== "required" && (await this.#doesWithout(goal))) break;
+      const isOptional = goal !== null && goal.source !== "required";
+      if (isOptional && (await this.#doesWithout(goal))) break;
+      if (isOptional && this.#repair === "weaken") {
+        if (outcome.kind === "fails" && outcome.after !== undefined) this.#sources.admitRows([outcome.after]);
+        if (pool.has(goal)) pool.reject(goal);
+        break;
+      }
       const at =
         outcome.kind === "fails" ? { values: outcome.before, next: outcome.after, constants: sample.configured } : null;
       const added = at === null ? [] : await this.#lemmasAgainst({ goal, action, at }, offered);
@@ -152,7 +165,7 @@ export class Strengthening {
       this.#sources.admit();
       await checkpoint(this.#budget.signal);
       if (added.length > 0 || !isWanted() || this.#budget.spent() !== null) continue;
-      if (goal === null || goal.source === "required") return { kind: "stuck", goal, after: at?.next };
+      if (!isOptional) return { kind: "stuck", goal, after: at?.next };
       pool.reject(goal);
     }
     return progress;

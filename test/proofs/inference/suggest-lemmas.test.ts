@@ -254,3 +254,21 @@ test("a theorem of the spec is not suggested as a lemma", async () => {
   const lines = [...finiteTickets, "THEOREM Follows == Safe => \\A n \\in sent : n <= issued"];
   expect(lemmasOf(await runInduct(lines, ["TypeOK", "Safe"]))).toEqual([expect.stringContaining("\\in sent")]);
 });
+
+test("a lemma that would need many others gives way to a weaker one that needs none", async () => {
+  // `alarm` is never set, but the candidate has to say so only at the end of the chain
+  const lines = [
+    "VARIABLES a, b, c, d, e, f, alarm, armed, done",
+    "Init == ~a /\\ ~b /\\ ~c /\\ ~d /\\ ~e /\\ ~f".replaceAll(/~(\w)/g, "$1 = FALSE"),
+    "  /\\ alarm = FALSE /\\ armed = FALSE /\\ done = FALSE",
+    "Shift == ~armed /\\ a' = a /\\ b' = a /\\ c' = b /\\ d' = c /\\ e' = d /\\ f' = e /\\ alarm' = f /\\ UNCHANGED <<armed, done>>",
+    "Arm == ~alarm /\\ armed' = TRUE /\\ UNCHANGED <<a, b, c, d, e, f, alarm, done>>",
+    "Ring == armed /\\ alarm /\\ done' = TRUE /\\ UNCHANGED <<a, b, c, d, e, f, alarm, armed>>",
+    "Next == Shift \\/ Arm \\/ Ring",
+    `TypeOK == ${"a b c d e f alarm armed done".replaceAll(" ", " \\in BOOLEAN /\\ ")} \\in BOOLEAN`,
+    "Safe == ~done",
+  ];
+  const [lemma, ...others] = lemmasOf(await runInduct(lines, ["TypeOK", "Safe"]));
+  expect(others).toEqual([]);
+  expect((await runInduct([...lines, lemma], ["TypeOK", "Safe", "Lemma1"])).verdict.kind).toBe("proved");
+});

@@ -72,6 +72,8 @@ function byComponents(built: Node, other: Node): Node | null {
     const hasLength = other.op === "variable" && count > 1 ? [] : [equal(length(other), constant(count))];
     return and(...hasLength, ...keys.map((key) => equal(apply(other, key), apply(built, key))));
   }
+  // the parameter of an operator such as IsPrefix may become a tuple, whose components make plainer literals
+  if (built.op === "slice" && (other.op === "variable" || other.op === "tuple")) return null;
   if (built.op === "append" || built.op === "slice") return equalSequences(built, other);
   const isEmptySet = fewElements(built)?.length === 0;
   // `votes[n] = {m}` reads better than its two inclusions

@@ -88,9 +88,10 @@ export class Sample {
     return this.#rare.splice(0);
   }
 
-  /** Forgets the states of all other instances. */
-  keepConfigured(): void {
-    const kept = (states: readonly State[]): State[] => states.filter((state) => state.constants === this.configured);
+  /** Forgets all other states. */
+  keep(isKept: (state: State) => boolean): void {
+    const kept = (states: readonly State[]): State[] => states.filter(isKept);
+    for (const state of this.#states) if (!isKept(state)) this.#known.delete(state.hash);
     [this.#states, this.#spread, this.#refuters] = [kept(this.#states), kept(this.#spread), kept(this.#refuters)];
     [this.#added, this.#rare] = [kept(this.#added), kept(this.#rare)];
   }

@@ -115,7 +115,9 @@ function joined([first, ...others]: readonly Clause[]): Clause {
 }
 
 function written({ prefix, literals }: Clause, writer: Writer): Expr {
-  const { bindings, scope } = writer.bind(prefix);
+  // the sets that mention no bound variable come first, so that they share one quantifier
+  const isDependent = ([, set]: Clause["prefix"][number]): number => Number(set.free.length > 0);
+  const { bindings, scope } = writer.bind(prefix.toSorted((a, b) => isDependent(a) - isDependent(b)));
   const premises = literals.slice(0, -1).map((premise) => writer.write(premise, scope));
   const body = implication(premises, writer.write(not(and(...literals.slice(-1))), scope));
   // the sets of one quantifier cannot mention its variables
