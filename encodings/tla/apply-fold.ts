@@ -9,7 +9,6 @@ import { type Context, type Failure, type Machine, derive, isUnsupported, under 
 import { bind } from "./environment.ts";
 import { evaluate } from "./evaluate.ts";
 import { callOperator } from "./names.ts";
-import { omit } from "./omit.ts";
 import { inOrder } from "./operators/choose.ts";
 import { foldSet } from "./operators/fold-set.ts";
 import { arithmetic } from "./operators/integers.ts";
@@ -36,18 +35,12 @@ export function foldInstead(cx: Context, definition: Definition, call: Expr): Sy
   const elements = evaluate(cx, collection);
   const step = (inside: Context, x: Sym, accumulator: Sym): Sym =>
     callOperator(derive(inside, { env: cx.env }), fold.step, [accumulator, x]);
-  const { hiddenErrors } = cx.m;
-  const { length } = hiddenErrors;
-  const value = unlessFailing(cx, call, (trial) => {
+  return unlessFailing(cx, call, (trial) => {
     const start = evaluate(trial, base);
     return fold.over === "set"
       ? foldSet(trial, start, elements, call.span, step, isSum(cx, fold.step, 0))
       : foldSequence(trial, elements, start, call.span, step);
   });
-  // NOTE(applied): the recursion may evaluate the steps in another order, and the first uses are now those of the fold
-  if (hiddenErrors.length > length && machine.feasible([cx.m.terms.any(hiddenErrors.slice(length))], true))
-    omit(machine, "the order of a recursive fold decides whether a partly undefined function is an error", call.span);
-  return value;
 }
 
 /** The same for a `SumRecursion`, under the same conditions. A sum does not depend on the order of its terms, so it needs no
@@ -60,15 +53,14 @@ export function sumInstead(cx: Context, definition: Definition, call: Expr | nul
   return unlessFailing(cx, call ?? definition, (trial) => {
     const cells = inOrder(trial, elementsOf(trial, evaluate(trial, sum.set), span), span);
     let total = evaluate(trial, sum.base);
-    // in the recursion's order, since the first use of a function decides which of its errors are met: NOTE(applied)
-    const terms = (sum.isTermFirst ? cells : cells.toReversed()).flatMap(({ guard, value }) => {
+    // from the last element, as the recursion adds them
+    for (const { guard, value } of cells.toReversed()) {
       const present = under(trial, guard);
-      if (present === null) return [];
+      if (present === null) continue;
       const env = bind(cx.env, sum.element, { kind: "value", value });
-      return [{ guard, present, term: evaluate(derive(present, { env }), sum.term) }];
-    });
-    for (const { guard, present, term } of sum.isTermFirst ? terms.toReversed() : terms)
+      const term = evaluate(derive(present, { env, iteration: env }), sum.term);
       total = merge(cx.m, guard, arithmetic(present, "+", term, total, span), total);
+    }
     return total;
   });
 }

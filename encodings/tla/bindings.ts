@@ -43,7 +43,7 @@ export function forEachBinding(
  *  failure. */
 export function bindVariable(cx: Context, variable: BoundVariable, value: Sym, span: Span): Context {
   const env = bind(cx.env, variable.id, { kind: "value", value });
-  if (variable.tuple === null) return derive(cx, { env });
+  if (variable.tuple === null) return derive(cx, { env, iteration: env });
   const size = variable.tuple.length;
   for (const part of partsOf(listed(cx, value, span))) {
     if (!isFunction(part.value)) fail(cx, part.guard, "kind", span);
@@ -57,7 +57,7 @@ export function bindVariable(cx: Context, variable: BoundVariable, value: Sym, s
       fail(cx, cx.m.terms.and(part.guard, not(isTupleOfSize)), "kind", span);
     }
   }
-  return derive(cx, { env: bindDefinitions(env, variable.tuple, cx) });
+  return derive(cx, { env: bindDefinitions(env, variable.tuple, cx), iteration: env });
 }
 
 const isIndexUpTo = (key: Value | undefined, size: number): boolean =>

@@ -22,11 +22,13 @@ export interface Thunk {
   readonly path: Path; // where it was made: what is computed under it may be used under every path that grew from it
   /** The `Context.unfoldings` where it was made. */
   readonly unfoldings: number;
+  /** The `Context.iteration` where it was made. */
+  readonly iteration: Environment | null;
   readonly memo: ThunkMemo[];
 }
 
 /** The place at which thunks are made. */
-type Site = Pick<Thunk, "path" | "unfoldings">;
+type Site = Pick<Thunk, "path" | "unfoldings" | "iteration">;
 
 export interface ThunkMemo {
   readonly state: StateSym | null;
@@ -99,14 +101,16 @@ export function bindArguments(
   return result;
 }
 
-function bindArgument(argument: Argument, env: Environment | null, { path, unfoldings }: Site): Binding {
+function bindArgument(argument: Argument, env: Environment | null, { path, unfoldings, iteration }: Site): Binding {
   if (argument.kind === "lambda") {
     const { parameters, body } = argument;
     return { kind: "closure", parameters, body, recursive: false, env };
   }
   // what has a value needs no memo, which would get an entry for each next state that an action builds
   const bound = argument.kind === "local" ? lookup(env, argument.id, argument.name) : null;
-  return bound !== null && hasValue(bound) ? bound : { kind: "thunk", expr: argument, env, path, unfoldings, memo: [] };
+  return bound !== null && hasValue(bound)
+    ? bound
+    : { kind: "thunk", expr: argument, env, path, unfoldings, iteration, memo: [] };
 }
 
 /** Binds the definitions of a LET; each may refer to all of them. */
@@ -126,6 +130,7 @@ export function bindDefinitions(
         env,
         path: site.path,
         unfoldings: site.unfoldings,
+        iteration: site.iteration,
         memo: [],
       };
       thunks.push(thunk);

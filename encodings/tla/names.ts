@@ -5,7 +5,6 @@ import { InternalError } from "../../src/base/invariant.ts";
 import type { Span } from "../../src/base/span.ts";
 import type { Argument, Definition, Expr } from "../../src/core/ir/ir.ts";
 import { FALSE, TRUE, type Term, not } from "../../src/solver/term/term-table.ts";
-import { doubt } from "./actions/first-choice.ts";
 import {
   type Computed,
   type Context,
@@ -74,7 +73,11 @@ export function readLocal(cx: Context, e: Extract<Expr, { kind: "local" }>): Sym
  *
  *  TLC caches the result of the first use. So a thunk that was first used as the function of an application keeps that
  *  lazier form, and its deferred errors are not raised later; see NOTE(applied). Only the first use counts, since a
- *  guard may be evaluated twice with the same thunks: as one test, and then branch by branch. */
+ *  guard may be evaluated twice with the same thunks: as one test, and then branch by branch.
+ *
+ *  A lazy use hides no error if it is in a loop that the thunk is outside of. The encoding visits elements in another
+ *  order than TLC, and also those that TLC skips; and a permutation changes TLC's order. The replay decides whether
+ *  such an error is real. */
 function force(use: Context, thunk: Thunk, span: Span): Sym {
   // Under a limit, recursion counts from where the thunk was made, which no memo can change: NOTE(recursion limit).
   const cx = use.machine.limits.unfoldings === Infinity ? use : derive(use, { unfoldings: thunk.unfoldings });
@@ -96,26 +99,16 @@ function force(use: Context, thunk: Thunk, span: Span): Sym {
   }
   const { computed } = usable;
   // where undefined branches are skipped, evaluation continues after an eager use has failed and cached nothing
-  if (!computed.anywhere && (cx.applied || cx.machine.program.skipsUndefined !== true)) {
+  const counts = cx.applied ? cx.iteration === thunk.iteration : cx.machine.program.skipsUndefined !== true;
+  if (!computed.anywhere && counts) {
     const isFirst = cx.m.terms.and(conditionOf(cx), not(otherForm?.usedFirst ?? FALSE));
     usable.usedFirst = cx.m.terms.or(usable.usedFirst, isFirst);
   }
   if (cx.applied || otherForm === null) return used(cx, computed);
   const failureCount = cx.failures.length;
   used(cx, computed);
-  hideErrors(cx, failureCount, otherForm.usedFirst);
+  onlyWhere(cx, failureCount, not(otherForm.usedFirst));
   return otherForm.computed.value;
-}
-
-/** Drops the failures of an eager use where a lazy use came first. A permutation may change which use that is. */
-function hideErrors(cx: Context, failureCount: number, wasLazy: Term): void {
-  const { terms } = cx.m;
-  const hidden = terms.and(wasLazy, terms.any(cx.failures.slice(failureCount).map(({ guard }) => guard)));
-  if (hidden !== FALSE) {
-    doubt(cx, cx.machine.exchanges, hidden);
-    cx.m.hiddenErrors.push(hidden);
-  }
-  onlyWhere(cx, failureCount, not(wasLazy));
 }
 
 /** Returns the condition under which `cx` is evaluated: its own path and those of all its callers. */
@@ -187,5 +180,5 @@ function applyClosure(cx: Context, closure: Closure, args: readonly Argument[], 
 export function callOperator(cx: Context, operator: Argument, values: readonly Sym[]): Sym {
   if (operator.kind !== "lambda") throw new InternalError("an operator was expected", operator.span);
   const env = bindValues(cx.env, operator.parameters, values);
-  return evaluate(derive(cx, { env, depth: cx.depth + 1 }), operator.body);
+  return evaluate(derive(cx, { env, iteration: env, depth: cx.depth + 1 }), operator.body);
 }

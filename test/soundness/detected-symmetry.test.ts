@@ -64,6 +64,7 @@ test.each([
   r`TRUE = \E p \in {A, B} : One(p)`,
   r`One(SetToSeq(P)[1])`,
   r`FoldSet(LAMBDA p, s : s \/ One(p), FALSE, P)`,
+  r`LET g == [i \in 1..2 |-> 1 \div (x - 2 - i)] IN TRUE = \A p \in P : IF f[p] = 1 THEN g[1] = 1 ELSE DOMAIN g # {}`,
   r`ENABLED <<f' = [Mixed EXCEPT ![Chosen] = 2]>>_f`,
 ])("finds the error that only an image has: %s", async (formula) => {
   expect(await searchWithDetection(problemWith(formula))).toBe("evaluation-error");

@@ -66,3 +66,28 @@ test.each([
   expect((await check(model, { engines: ["explore"], workers: 1 })).verdict.kind).toMatch(/holds|proved/);
   expect((await check(model, { engines: ["bounded"], workers: 1 })).verdict.kind).toMatch(bounded);
 });
+
+// The encoding visits the symbolic elements of S as they are written, and also those after the one that decides.
+test.each([
+  "\\A m \\in S : Use(m.v = 1)",
+  "{Use(m.v = 1) : m \\in S} = {TRUE}",
+  "{m \\in S : Use(m.v = 1)} # {}",
+  "[m \\in S |-> Use(m.v = 1)] # <<>>",
+  "(CHOOSE m \\in S : Use(m.v = 1)).v = 2",
+  "(\\E i \\in 1..2 : IF i = 1 THEN x % 2 = 1 \\/ x > 1 ELSE Use(TRUE)) /\\ Use(FALSE)",
+])("the order of the encoding hides no error in %s", async (formula) => {
+  const model = modelOfLines(
+    [
+      "VARIABLE x",
+      "Init == x \\in 0..1000",
+      "Next == x' = x",
+      "S == {[k |-> x, v |-> 1], [k |-> 1 - x, v |-> 2]}",
+      "Inv == LET f == [i \\in 1..2 |-> 1 \\div (2 - i)]",
+      "           Use(isApplied) == IF isApplied THEN f[1] = 1 ELSE DOMAIN f # {}",
+      `       IN x > 0 => TRUE = (${formula})`,
+    ],
+    "INIT Init NEXT Next INVARIANT Inv",
+  );
+  for (const engine of ["explore", "bounded", "proof", "diagrams"] as const)
+    expect((await check(model, { engines: [engine], workers: 1 })).verdict.kind, engine).toBe("evaluation-error");
+});

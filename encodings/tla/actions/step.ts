@@ -78,6 +78,7 @@ export function rootContext(machine: Machine, state: StateSym | null, next: Stat
     depth: 0,
     unfoldings: unfoldingsIn(machine, state),
     applied: false,
+    iteration: null,
     caller: null,
     prefersWitness: null,
   };

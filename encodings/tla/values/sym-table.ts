@@ -33,8 +33,6 @@ export class SymTable {
   unlisted = false;
   /** How many functions have had values that are errors so far, see NOTE(applied). */
   unmade = 0;
-  /** For each use of such a function as a whole, the condition that an earlier application hides those errors. */
-  readonly hiddenErrors: Term[] = [];
   /** Whether a state predicate has added numbers that are cases or bits; see NOTE(integer terms). */
   hasSumOfCases = false;
   /** See NOTE(total functions). */

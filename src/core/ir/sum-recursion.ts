@@ -15,8 +15,6 @@ export interface SumRecursion {
   readonly term: Expr;
   /** The application of the definition within its own body. */
   readonly call: Expr;
-  /** Whether `term` is the left operand of the addition. */
-  readonly isTermFirst: boolean;
 }
 
 const known = new WeakMap<Definition, SumRecursion | null>();
@@ -65,5 +63,5 @@ function recognize({ id, parameters, body }: Definition): SumRecursion | null {
   const [call, term] = [summands.find(isCall), summands.find((e) => !isCall(e))];
   if (call?.kind !== "apply" || term === undefined || term.kind === "lambda" || freeLocals(term).has(set.id))
     return null;
-  return { set, base: body.then, element: element.id, term, call, isTermFirst: summands[0] === term };
+  return { set, base: body.then, element: element.id, term, call };
 }

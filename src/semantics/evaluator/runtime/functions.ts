@@ -22,7 +22,7 @@ import { memberOf, requireAlike } from "./members.ts";
 import { lacksField } from "./partial-record.ts";
 import { isUnlistedFunction } from "./unlisted.ts";
 import { cachedOperation, keep, kept, slotOf } from "./operation-cache.ts";
-import { requireComparable } from "./hidden-errors.ts";
+import { rejectInEveryOrder, requireComparable } from "./hidden-errors.ts";
 import { everyOrder } from "../../../core/value/every-order.ts";
 
 type Concrete = FunctionValue | RecordValue | TupleValue;
@@ -208,6 +208,7 @@ export function functionOnDemand(
     };
     const made = attempt<Value | null>(make, () => null);
     if (made !== null && demand.unmade === unmade) return made;
+    if (!isDomainOfRules(domainSet)) rejectInEveryOrder("a partly undefined function");
     demand.unmade++;
   }
   return new LazyFunction(domainSet, compute);

@@ -3,6 +3,7 @@
 // - quantifiers, ENABLED and membership tests continue after the element that decides them;
 // - comparisons follow NOTE(every-order);
 // - CHOOSE and folds follow NOTE(orders);
+// - a function that hides an error by NOTE(demand) is rejected, since its first use in an image may not apply it;
 // - a \A that assigns variables, and an infinite set or lazy function inside a value, are rejected.
 // The converse does not hold, so such an evaluator throws `Asymmetry` in place of every error.
 import { noSpan } from "../../../base/span.ts";
