@@ -31,11 +31,8 @@ export function defaultOf({ range }: Input): InputValue {
 export const integerTermOf = (integer: OpaqueInteger): IntegerTerm => integer as unknown as IntegerTerm;
 export const opaqueInteger = (term: IntegerTerm): OpaqueInteger => term as unknown as OpaqueInteger;
 
-/** A path keeps a circuit for each move, so the tables start small. */
-const initialNodes = 16;
-
 function smallTable(): SymTable {
-  const terms = new TermTable(initialNodes);
+  const terms = new TermTable();
   return new SymTable(terms, encodingNamed("integers", terms) as unknown as IntegerEncoding<OpaqueInteger>);
 }
 

@@ -45,7 +45,7 @@ export function withGlue(flags: number, glue: number): number {
 
 /** Clause storage. Clauses are only appended; `collect` is where they move. */
 export class ClauseArena {
-  words: Int32Array<ArrayBuffer> = new Int32Array(1 << 12);
+  words: Int32Array<ArrayBuffer> = new Int32Array(256);
   /** Index of the first free word. */
   end = headerSize;
   /** Words of dead clauses and holes. */

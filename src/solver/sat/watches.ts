@@ -16,8 +16,8 @@ const smallestShift = 2;
 
 /** The watch lists of all literals. */
 export class Watches {
-  heads: Int32Array<ArrayBuffer> = new Int32Array(1 << 10);
-  data: Int32Array<ArrayBuffer> = new Int32Array(1 << 12);
+  heads: Int32Array<ArrayBuffer> = new Int32Array(256);
+  data: Int32Array<ArrayBuffer> = new Int32Array(256);
   #end = 0;
   /** By log2 of the size: the first free block (its first word names the next) or -1. */
   readonly #free = new Int32Array(32).fill(-1);

@@ -35,8 +35,8 @@ export class TermTable {
   /** The integer terms whose comparisons are the atoms of this table. */
   readonly integers = new IntegerTable(this);
 
-  /** `capacity`, a power of two, is the number of nodes before the table first grows. */
-  constructor(capacity = 1024) {
+  constructor() {
+    const capacity = 16; // a power of two; small, because a symbolic path makes several tables for each move
     this.#kind = new Uint8Array(capacity);
     this.#a = new Int32Array(capacity);
     this.#b = new Int32Array(capacity);
