@@ -53,6 +53,8 @@ test.each([
   ["Moves", r`[](x = 3 \/ 1 \div (x - 3) < 7 \/ <>(x = 0)) => []<>(x > 0)`, "holds", "unknown"],
   ["Moves", r`<>(1 \div (x - 1) = 7) => <>(x > 0)`, "evaluation-error"],
   ["Moves", r`[](1 \div (3 - x) < 7 => [](x = 0 => <>(x > 0)))`, "evaluation-error"],
+  ["Moves", r`(1 \div x = 7 ~> x = 1) \/ x = 0`, "evaluation-error"],
+  ["Moves", r`[](<>(1 \div (x - 3) = 7) => x < 9)`, "evaluation-error"],
   [r`Moves /\ [](1 \div (x - 3) = 7 => <>(x = 0))`, "[]<>(x > 0)", "evaluation-error"],
 ])("under %s, %s: %s", async (fairness, property, expected, bounded = expected) => {
   const lines = [star, r`Spec == x = 0 /\ [][Next]_x /\ ${fairness}`, `L == ${property}`];

@@ -29,10 +29,19 @@ function predicatesIn(f: Formula, table: FormulaTable): readonly Formula[] {
   return [predicate, ...f.items.filter(({ temporal }) => temporal)].flatMap((item) => predicatesIn(item, table));
 }
 
+/** Returns the predicates of the temporal conjuncts that precede a predicate. The tableau evaluates them even where that
+ *  is false, whereas the monitor tests it first. */
+function beforeGuards(f: Formula, table: FormulaTable): readonly Formula[] {
+  if (f.kind === "always" || f.kind === "eventually") return beforeGuards(f.body, table);
+  if (f.kind !== "and") return [];
+  const guard = f.items.findLastIndex(({ temporal }) => !temporal);
+  return f.items.flatMap((item, i) => (item.temporal && i < guard ? predicatesIn : beforeGuards)(item, table));
+}
+
 /** Returns the predicates of a negated property that its monitor may skip. A monitor with a single condition, and no
  *  other part of the violation, evaluates it everywhere. */
 export function unevaluatedConditions(conditions: Conditions, table: FormulaTable): readonly Formula[] {
-  const predicates = predicatesOf(violationOf(conditions), table);
+  const predicates = [...predicatesOf(violationOf(conditions), table), ...beforeGuards(conditions.rest, table)];
   return predicates.length === 1 && conditions.rest.kind === "true" ? [] : predicates;
 }
 
