@@ -339,7 +339,7 @@ async function searchBehaviours(
     detail: `${names.join(", ")}: liveness is checked without the VIEW, which gives more than ${most} states`,
   });
   const { search, verdict, sample } = await runSearch(tools, settings, reporter, async (one) => {
-    const found = await livenessOf(one).look(most < Infinity ? Infinity : one.expectedStates);
+    const found = await livenessOf(one).look(most < Infinity ? Infinity : one.expectedStates, one.bytes);
     one.hasLasso = livenessOf(one).found !== null;
     return found ?? (one.graph.size > most ? tooMany(livenessOf(one)) : null);
   });

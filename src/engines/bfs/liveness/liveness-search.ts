@@ -16,6 +16,7 @@ import type { Verdict } from "../../../semantics/verdict/verdict.ts";
 import { alternativesOf, type Conditions } from "../../../semantics/temporal/conditions.ts";
 import { type Acceptance, acceptanceOf } from "./acceptance.ts";
 import { findLasso, hasFairCycle } from "./find-lasso.ts";
+import { mayEndEarly } from "./may-end-early.ts";
 import type { Pace } from "./pace.ts";
 import type { NodeLasso } from "../../../semantics/temporal/without-stuttering.ts";
 import { atomsOf, type Formula } from "../../../semantics/temporal/formula.ts";
@@ -102,14 +103,15 @@ export class LivenessSearch {
 
   /** Looks for a violation among the behaviours so far, when the graph has grown enough since the last time: so all looks
    *  together cost little more than the last. Comes back with it some time after it was found. Throws LimitReached.
-   *  `expected` is a forecast of the final size of the graph. */
-  async look(expected: number): Promise<Verdict | null> {
+   *  `expected` is a forecast of the final size of the graph, and `bytes` the memory of the whole search. */
+  async look(expected: number, bytes: number): Promise<Verdict | null> {
     const { size } = this.#graph;
     // how many states wait is known when all states are
     if (size < this.#next || asksForQueue(this.#problem)) return null;
     if (this.found !== null) return this.found;
     // `finish` would follow before a lasso is reported, and search again
-    if (expected === size || Math.max(expected, size) < patience * this.#next) return null;
+    const isEndNear = Math.max(expected, size) < patience * this.#next;
+    if (expected === size || (isEndNear && !mayEndEarly(this.#problem, this.#budget, bytes))) return null;
     this.found = (await this.#judge(false)).find((verdict) => verdict.kind !== "unknown") ?? null;
     this.#next = size * (this.found === null ? growth : patience);
     return null;
@@ -129,7 +131,7 @@ export class LivenessSearch {
         warn(nothingFair(this.#problem, this.names, isCut));
       return evidenceOf([], [cover(idsOf("temporal", this.#problem.liveness), reach)]);
     } catch (error) {
-      if (error instanceof LimitReached) return evidenceOf([error.verdict(depth)]);
+      if (error instanceof LimitReached) return evidenceOf([this.found ?? error.verdict(depth)]);
       throw error;
     }
   }

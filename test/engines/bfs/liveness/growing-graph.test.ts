@@ -1,6 +1,7 @@
 // The liveness check searches the state graph while it grows, so it finds violations in infinite models too.
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { explore } from "../../../../src/engines/bfs/explore.ts";
+import { StateGraph } from "../../../../src/engines/bfs/store/state-graph.ts";
 import type { HelperReply } from "../../../../src/engines/bfs/threads/helper-protocol.ts";
 import type { StartHelper } from "../../../../src/engines/bfs/threads/helpers.ts";
 import { type StepProgress, silentReporter } from "../../../../src/semantics/verdict/report.ts";
@@ -8,6 +9,7 @@ import { type Model, pose } from "../../../../src/frontend/model/index.ts";
 import { memoryHost } from "../../../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../../../src/frontend/model/read-model.ts";
 import { startExploreHelper } from "../../../../src/engines/bfs/threads/start-explore-helper.ts";
+import { Budget } from "../../../../src/runtime/index.ts";
 import { problemOf } from "../../../fuzz/problem-of.ts";
 import { withTuning } from "../../../override-tuning.ts";
 import { told } from "../told.ts";
@@ -120,4 +122,38 @@ test("the search for cycles reports its progress, and waits for a graph that is 
     new Set(["Live 0/2", "Live 1/2"]),
   );
   expect(new Set(reports.map(({ states }) => states?.distinct))).toEqual(new Set([160 ** 2]));
+});
+
+const unfair = square(160).replace(String.raw` /\ WF_<<x, y>>(Next)`, "");
+
+/** Returns the verdict of a search of the square without fairness, which is interrupted once it has so many states. */
+async function interruptedAt(
+  states: number,
+  limits: { timeoutSeconds?: number; memoryBytes?: number },
+): Promise<string> {
+  const stop = new AbortController();
+  const step = (progress: StepProgress): void => void ((progress.states?.distinct ?? 0) >= states && stop.abort());
+  const problem = problemOf(textOf([unfair]), "SPECIFICATION Spec PROPERTY Live CHECK_DEADLOCK FALSE");
+  const limited = { ...options, budget: new Budget({ ...limits, signal: stop.signal }) };
+  const tuning = { progress: 0.001, "scheduler.slice": 0.002 };
+  return told(await withTuning(tuning, () => explore(problem, limited, { ...silentReporter, step })));
+}
+
+test.each([{ timeoutSeconds: 1e4 }, { memoryBytes: 3 << 20 }])("%o postpones no search for cycles", async (limits) => {
+  expect(await interruptedAt(20_000, limits)).toContain("violated Live");
+});
+
+test("nor does a spec that may exit postpone one", async () => {
+  const stop = 'Stop == TLCSet("exit", x + y > 215)';
+  const problem = problemOf(textOf([unfair, stop]), "SPECIFICATION Spec PROPERTY Live CONSTRAINT Stop");
+  expect(told(await explore(problem, options, silentReporter))).toContain("violated Live");
+});
+
+test("a limit in the last search for cycles loses no lasso of an earlier one", async () => {
+  onTestFinished(() => void vi.restoreAllMocks());
+  const close = vi.spyOn(StateGraph.prototype, "close").mockImplementation(() => {
+    vi.spyOn(Budget.prototype, "spent").mockReturnValue("timeout");
+  });
+  expect(await interruptedAt(Infinity, { timeoutSeconds: 1e4 })).toContain("violated Live");
+  expect(close).toHaveBeenCalled();
 });
