@@ -6,6 +6,7 @@ import type { ExploreOptions } from "../../../src/commands/api/explore.ts";
 import { QueueSample } from "../../../src/engines/bfs/audit/queue-sample.ts";
 import { SearchAudit } from "../../../src/engines/bfs/audit/search-audit.ts";
 import { SearchThreads } from "../../../src/engines/bfs/interpreter/search-threads.ts";
+import { group } from "../../../src/engines/bfs/liveness/atom-plan.ts";
 import { BitRows } from "../../../src/engines/bfs/store/bit-rows.ts";
 import { StateGraph } from "../../../src/engines/bfs/store/state-graph.ts";
 import { StateQueue } from "../../../src/engines/bfs/store/state-queue.ts";
@@ -113,7 +114,7 @@ describe.each(["never", "always"] as const)("with compile: %s", (compile) => {
     const { push } = BitRows.prototype;
     // the first bits say which groups are decided, and the next is ENABLED
     vi.spyOn(BitRows.prototype, "push").mockImplementation(function (this: BitRows, words, at) {
-      push.call(this, words.with(at, words[at] & ~4), at);
+      push.call(this, words.with(at, words[at] & ~(1 << Object.keys(group).length)), at);
     });
     await expect(run(tree("PROPERTY Ends"), { compile })).rejects.toThrow("an atom of a temporal formula");
   });
