@@ -25,7 +25,7 @@ export function forEachBinding(
 ): void {
   const sets = bindings.map((binding) => elementsOf(cx, evaluate(cx, binding.set), binding.set.span));
   const descend = (inside: Context, i: number, outerGuard: Term): void => {
-    if (i === bindings.length) return visit(inside, outerGuard);
+    if (i === bindings.length) return visit(inLoopOver(sets, cx, inside), outerGuard);
     for (const cell of sets[i]) {
       const narrowed = under(inside, cell.guard);
       if (narrowed === null) continue;
@@ -38,6 +38,10 @@ export function forEachBinding(
   };
   descend(cx, 0, guard);
 }
+
+/** Returns the context of a loop's body. A loop with at most one pass has no order, so it is no `Context.iteration`. */
+export const inLoopOver = (sets: readonly (readonly unknown[])[], outside: Context, inside: Context): Context =>
+  sets.every((cells) => cells.length <= 1) ? derive(inside, { iteration: outside.iteration }) : inside;
 
 /** Binds a variable, or the names of a tuple pattern, to an element. An element that is not a tuple of that size is a
  *  failure. */

@@ -3,7 +3,7 @@ import { TRUE, type Term } from "../../../src/solver/term/term-table.ts";
 import { compareValues } from "../../../src/core/value/compare.ts";
 import { inOrder } from "./choose.ts";
 import { type Context, derive } from "../context.ts";
-import { bindVariable } from "../bindings.ts";
+import { bindVariable, inLoopOver } from "../bindings.ts";
 import { elementsOf } from "../values/expand.ts";
 import { forEachPossibleCell } from "../values/possible-cells.ts";
 import type { Guarded, Sym } from "../values/sym.ts";
@@ -44,7 +44,7 @@ export function forEachCombination(
     if (i < 0) {
       let there: Context = derive(inside, { failures: [] });
       for (const [k, b] of bindings.entries()) there = bindVariable(there, b.variable, elements[k], b.set.span);
-      return visit(there, sofar);
+      return visit(inLoopOver(domains, cx, there), sofar);
     }
     forEachPossibleCell(inside, domains[i], bindings[i].set.span, (cell, there) =>
       descend(there, i - 1, cx.m.terms.and(sofar, cell.guard), [cell.value, ...elements]),
