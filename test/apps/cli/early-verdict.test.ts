@@ -12,7 +12,7 @@ import type { Terminal } from "../../../src/apps/cli/terminal.ts";
 beforeEach(() => void vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout", "performance"] }));
 afterEach(() => void vi.useRealTimers());
 
-const outcomeOf = (early: string) => ({ early, text: `${early}Checks.\n` }) as Outcome;
+const outcomeOf = (early: string) => ({ early, text: `${early}Checks.\n`, json: {} }) as Outcome;
 
 /** Offers a long counterexample, and ends the run with `last` after a delay. Returns the early and the final output,
  *  separated by "|". */
@@ -72,4 +72,12 @@ test("explain offers the failure before it searches for the choices, and reports
   expect(early).toContain("Failure in state 2");
   expect(outcomeOfAnswer(answer, order, 0).text).toContain(`${early}Choices that force the failure`);
   expect(phases).toEqual(["choices: unrolling step 1 of 1", "choices: solving"]);
+});
+
+test("a proof of induct is printed without a delay", () => {
+  const print = vi.fn();
+  const early = new EarlyVerdict({ print, columns: () => 80 } as unknown as Terminal);
+  early.offer({ ...outcomeOf("Inductive.\n"), json: { command: "induct", verdict: "proved" } } as Outcome);
+  early.end();
+  expect(print.mock.calls).toEqual([["Inductive.\n"]]);
 });
