@@ -137,6 +137,7 @@ test.each<[culprit: string, ...Row]>([
 test.each([
   ["First", "Init", "violated"],
   ["None", null, "holds"],
+  [r`IF Cardinality({i \in Id : i # First}) = 0 THEN First ELSE None`, null, "holds"],
 ])("a VIEW that hides last = %s in Init drops SYMMETRY for %s", async (start, culprit, verdict) => {
   const definitions = [
     `Start == busy = {} /\\ last = ${start}`,
@@ -146,6 +147,28 @@ test.each([
   ];
   const problem = pool(definitions, "CONSTANT Init <- Start VIEW Seen INVARIANT Leads");
   expect(await searchWithAndWithout(problem)).toMatchObject({ culprit, verdict });
+});
+
+/** A token leaves its first holder for good, so `holder` determines `moved` in the reachable states. */
+test.each([
+  ["holder = First", "Init"],
+  [r`holder = First /\ TLCSet(1, 0)`, "Init perhaps"],
+  [r`holder = First /\ \A n \in 1..1000000 : n > 0 /\ ~moved`, "Init perhaps"],
+])("a VIEW that is valid only for the reachable states drops SYMMETRY: %s", async (start, culprit) => {
+  const text = r`---- MODULE Token ----
+EXTENDS Integers, TLC
+CONSTANT Id
+VARIABLES holder, moved
+First == CHOOSE i \in Id : TRUE
+Init == moved = FALSE /\ ${start}
+Next == IF moved THEN UNCHANGED <<holder, moved>> ELSE holder' \in Id \ {holder} /\ moved' = TRUE
+Stays == ~moved
+Seen == holder
+Sym == Permutations(Id)
+====`;
+  const problem = problemOf(text, "CONSTANT Id = {a, b} SYMMETRY Sym INIT Init NEXT Next VIEW Seen INVARIANT Stays");
+  const found = await withTuning({ "symmetry.initialStates.seconds": 0.01 }, () => searchWithAndWithout(problem));
+  expect(found).toMatchObject({ verdict: "violated", culprit });
 });
 
 /** Identifiers that are logged in the order of their use, so that no renaming of a state is reachable. */

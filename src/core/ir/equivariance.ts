@@ -1,4 +1,5 @@
 import type { BuiltinName } from "./builtins.ts";
+import { reaches } from "./reaches.ts";
 
 /** How a built-in operator behaves under a permutation of model values.
  *  - "equivariant": permuted operands give the permuted result.
@@ -94,3 +95,8 @@ export const equivariance = {
 
 /** The operators that need a run-time guard. The tests have a row for each. */
 export type GuardedName = { [N in BuiltinName]: (typeof equivariance)[N] extends "guarded" ? N : never }[BuiltinName];
+
+/** Whether evaluating the expression may involve the order or the names of model values. */
+export const mayDependOnOrder = reaches(
+  (e) => e.kind === "choose" || (e.kind === "builtin" && equivariance[e.operator] === "guarded"),
+);

@@ -19,7 +19,7 @@ import { type Aspect, aspectOf } from "../shared/states/aspect.ts";
 import { asksForQueue, type Facts } from "../shared/states/facts.ts";
 import { needsOneThread } from "../shared/states/needs-one-thread.ts";
 import { asymmetricConstant } from "../shared/symmetry/asymmetric-constant.ts";
-import { asymmetryBehindView } from "./asymmetry-behind-view.ts";
+import { asymmetricInit } from "./asymmetric-init.ts";
 import { nothing, report } from "./report.ts";
 import { afterViolations } from "./violations.ts";
 import { afterSearch, asksOnlyPostcondition } from "../shared/states/after-search.ts";
@@ -195,7 +195,7 @@ async function searchStates(
       symmetry.length === 0
         ? null
         : (asymmetricConstant({ ...problem, liveness: [] }, evaluator, generators, tools.findsHiddenErrors) ??
-          asymmetryBehindView(tools));
+          asymmetricInit(tools, generators));
     if (apart !== null) throw apart;
     // where a property is about the search, the states are those that this one tells apart
     const isWhole = symmetry.length === 0 && (problem.view === null || asksForQueue(problem));

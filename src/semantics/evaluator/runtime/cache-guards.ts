@@ -1,7 +1,7 @@
 // Under SYMMETRY, an evaluation that depends on the order of values is repeated in other orders. A value that was
 // cached in one order would then be wrong, so this file turns off the affected caches.
 import type { Span } from "../../../base/span.ts";
-import { equivariance } from "../../../core/ir/equivariance.ts";
+import { mayDependOnOrder } from "../../../core/ir/equivariance.ts";
 import type { Argument, Program } from "../../../core/ir/ir.ts";
 import { reaches } from "../../../core/ir/reaches.ts";
 
@@ -9,10 +9,6 @@ import { reaches } from "../../../core/ir/reaches.ts";
 export interface CacheGuard {
   isValid: boolean;
 }
-
-const mayDependOnOrder = reaches(
-  (e) => e.kind === "choose" || (e.kind === "builtin" && equivariance[e.operator] === "guarded"),
-);
 
 /**
  * Keeps order-dependent values out of the caches that outlive an evaluation; see NOTE(orders). Once an operator has

@@ -1,0 +1,47 @@
+import { mayHaveOther } from "../../core/ir/effects.ts";
+import { mayDependOnOrder } from "../../core/ir/equivariance.ts";
+import type { Expr } from "../../core/ir/ir.ts";
+import { makeTuple } from "../../core/value/construct.ts";
+import { printValue } from "../../core/value/print.ts";
+import type { Value } from "../../core/value/value.ts";
+import { abandonAfter, spend, ticks, tuning } from "../../runtime/index.ts";
+import { Asymmetry, EvaluationError, type Evaluator } from "../../semantics/evaluator/index.ts";
+import type { SearchTools } from "../shared/states/search-tools.ts";
+import { type Permutation, permute } from "../shared/symmetry/symmetry.ts";
+
+const isUnrepeatable = mayHaveOther(["assert", "outside"]);
+
+/** A VIEW need only be valid for the reachable states, but SYMMETRY applies it to their renamings too. So the two together
+ *  require a symmetric set of initial states, which `boss = CHOOSE n \in Node : TRUE` does not give. Returns null only if
+ *  there is no VIEW, or the set is known to be symmetric. Precondition: `asymmetricConstant` has found nothing. */
+export function asymmetricInit(tools: SearchTools, generators: readonly Permutation[]): Asymmetry | null {
+  const { program, init, view } = tools.problem;
+  if (init === null || view === null || !mayDependOnOrder(program, init)) return null;
+  const undecided = new Asymmetry("Init perhaps", init.span);
+  if (isUnrepeatable(program, init)) return undecided;
+  const endDiversion = tools.divertWarnings(() => {});
+  try {
+    const { seconds } = tuning.symmetry.initialStates;
+    const answer = abandonAfter(seconds, () => isSymmetric(init, tools.evaluator, generators));
+    if (answer === true) return null;
+    return answer === false ? new Asymmetry("Init", init.span) : undecided;
+  } catch (error) {
+    if (error instanceof EvaluationError) return null; // the search reports it
+    throw error;
+  } finally {
+    endDiversion();
+  }
+}
+
+function isSymmetric(init: Expr, evaluator: Evaluator, generators: readonly Permutation[]): boolean {
+  const keyOf = (state: readonly Value[]): string => {
+    spend(ticks.state + state.length * ticks.variable);
+    return printValue(makeTuple(state));
+  };
+  const states: (readonly Value[])[] = [];
+  evaluator.visitInitial(init, (state) => void states.push(state.slice()));
+  const initial = new Set(states.map(keyOf));
+  return states.every((state) =>
+    generators.every((by) => initial.has(keyOf(state.map((value) => permute(value, by))))),
+  );
+}
