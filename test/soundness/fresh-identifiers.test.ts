@@ -152,7 +152,8 @@ test.each([
 /** A token leaves its first holder for good, so `holder` determines `moved` in the reachable states. */
 test.each([
   ["holder = First", "Init"],
-  [r`holder = First /\ TLCSet(1, 0)`, "Init perhaps"],
+  [r`holder = First /\ PrintT(holder)`, "Init"],
+  [r`(\E i \in Id : TLCSet(1, i)) = TRUE /\ holder = TLCGet(1) /\ TLCSet(1, 0)`, "Init perhaps"],
   [r`holder = First /\ \A n \in 1..1000000 : n > 0 /\ ~moved`, "Init perhaps"],
 ])("a VIEW that is valid only for the reachable states drops SYMMETRY: %s", async (start, culprit) => {
   const text = r`---- MODULE Token ----

@@ -170,6 +170,18 @@ test.each<[verdict: string, culprit: string, ...Row]>([
   ],
   ["violated", first, "a register of an assumption", ["ASSUME TLCSet(1, First)", "Inv == Ahead(TLCGet(1))"]],
   ["violated", first, "a register of Init", [r`Init == Start /\ TLCSet(1, First)`, "Inv == Ahead(TLCGet(1))"]],
+  [
+    "violated",
+    "the value of TLCGet(1)",
+    "a quantifier that sets a register in an assumption",
+    [r`ASSUME \E p \in P : TLCSet(1, p)`, "Inv == Ahead(TLCGet(1))"],
+  ],
+  [
+    "violated",
+    "the value of TLCGet(1)",
+    "a quantifier that sets a register in Init",
+    [r`Init == Start /\ (\E p \in P : TLCSet(1, p)) = TRUE`, "Inv == Ahead(TLCGet(1))"],
+  ],
   ["violated", "SetToSeq in 'Inv'", "SetToSeq", ["Inv == Ahead(SetToSeq(P)[1])"]],
   ["violated", "SetToSortSeq in 'Inv'", "a sort with ties", ["Inv == Ahead(SetToSortSeq(P, LAMBDA p, q : FALSE)[1])"]],
   ["violated", "FoldSet in 'Inv'", "a fold", ["Inv == Ahead(FoldSet(LAMBDA p, s : Append(s, p), <<>>, P)[1])"]],
