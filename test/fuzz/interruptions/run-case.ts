@@ -87,8 +87,10 @@ export async function runCase(one: Case): Promise<string> {
   return isOpen(answer) ? "unknown" : "decided";
 }
 
-function limitsOf({ command }: Case, { cut }: Call, { stats, details }: Checked): Options {
-  if (cut === null) return {};
+function limitsOf({ command, options }: Case, { cut }: Call, reference: Checked): Options {
+  const { stats, details } = reference;
+  // the reference stops at its first error, beyond which the model may be infinite
+  if (cut === null) return options.continue === true && !isSuccess(reference) ? { signal: after(10 * maxWork) } : {};
   if (cut.by === "depth" && command === "explore")
     return { depth: Math.floor(cut.share * (details.search?.depth ?? 0)) };
   return { signal: after(2 * cut.share * (stats.workSeconds ?? 0)) };
