@@ -147,6 +147,8 @@ test.each<Row>([
       { ...complete, stats: { ...stats, resumedStates: 4, generated: 112, distinct: 37 } },
     ],
   ]),
+  // this checkpoint lacks the violating state, because SYMMETRY is unsound for the spec
+  ["f5c379f2", "explore Chosen.tla --checkpoint checkpoint-register", { code: 12, depth: 1, replayed: true }],
   // the trace leads through both files of links
   [
     "f5c379f2",

@@ -125,7 +125,7 @@ test.each<[culprit: string, ...Row]>([
     "INVARIANT Busy",
   ],
   ["Fresh", "the spec reads its path", [r`New == Free # {} /\ Len(Trace) < 4 /\ Take(Fresh)`]],
-  ["Fresh", "the step writes a register", [r`New == Free # {} /\ TLCSet(1, Fresh) /\ Take(Fresh)`]],
+  ["Fresh", "the step writes a register", [r`New == Free # {} /\ TLCSet(1, Fresh = None) /\ Take(Fresh)`]],
   ["Fresh", "there is a temporal property", [r`Live == <>(last = None)`], "PROPERTY Live"],
 ])("SYMMETRY is dropped for the CHOOSE in %s if %s", async (name, _, definitions, config = "") => {
   const problem = pool(definitions, config);

@@ -2,6 +2,7 @@
 // operator is TRUE, and records with `fail` the conditions under which TLC would report an error.
 import type { Span } from "../../../src/base/span.ts";
 import type { PredicateName } from "../../../src/core/ir/builtins.ts";
+import { mayHave } from "../../../src/core/ir/effects.ts";
 import type { Expr } from "../../../src/core/ir/ir.ts";
 import { forMembership } from "../../../src/core/ir/lazy-functions.ts";
 import { isSettableKey } from "../../../src/core/ir/register-key.ts";
@@ -70,16 +71,18 @@ export const predicates: { readonly [N in PredicateName]: Rule<Term> } = {
 };
 
 /** Records the failures of an operand whose value is not needed. An unsupported one, such as TLCGet(1) + 1, is skipped,
- *  and gives null. */
+ *  and gives null, unless it has an Assert. */
 function evaluateForErrors(cx: Context, e: Expr): Sym | null {
   try {
     return evaluate(cx, e);
   } catch (error) {
-    if (!isUnsupported(error)) throw error;
+    if (!isUnsupported(error) || mayAssert(cx.machine.program, e)) throw error;
     cx.machine.omitsErrors = true;
     return null;
   }
 }
+
+const mayAssert = mayHave(["assert"]);
 
 /** The condition under which TLCSet accepts the key. */
 function isSettable(cx: Context, key: Sym, span: Span): Term {

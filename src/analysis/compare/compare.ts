@@ -1,11 +1,11 @@
 import { type Budget, tuning } from "../../runtime/index.ts";
 import { chooseEncoding } from "../../../encodings/index.ts";
-import { replay } from "../../semantics/evaluator/index.ts";
+import { createAfterAssumptions, replay } from "../../semantics/evaluator/index.ts";
 import { withoutChecks } from "../../core/ir/checks-of.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { isSolverName } from "../../solver/index.ts";
 import type { Trace } from "../../core/trace/trace.ts";
-import { checkAssumptions, createAfterAssumptions } from "../../semantics/verdict/check-assumptions.ts";
+import { checkAssumptions } from "../../semantics/verdict/check-assumptions.ts";
 import { ReplayRefused } from "../../semantics/verdict/confirm.ts";
 import type { ExploreOptions, ExploreResult } from "../../engines/bfs/explore-options.ts";
 import { type CheckOptions, type Reporter, silentReporter } from "../../semantics/verdict/report.ts";

@@ -1,7 +1,12 @@
 import { every, LimitReached } from "../../runtime/index.ts";
 import { invariant } from "../../base/invariant.ts";
-import { EvaluationError, type Evaluator, Judge, type Tell } from "../../semantics/evaluator/index.ts";
-import { createAfterAssumptions } from "../../semantics/verdict/check-assumptions.ts";
+import {
+  createAfterAssumptions,
+  EvaluationError,
+  type Evaluator,
+  Judge,
+  type Tell,
+} from "../../semantics/evaluator/index.ts";
 import type { Expr, Problem } from "../../core/ir/ir.ts";
 import type { ActionLabel, Trace, TraceState } from "../../core/trace/trace.ts";
 import type { Value } from "../../core/value/value.ts";

@@ -1,5 +1,4 @@
-import { type Evaluator, EvaluationError, Judge } from "../../semantics/evaluator/index.ts";
-import { createAfterAssumptions } from "../../semantics/verdict/check-assumptions.ts";
+import { createAfterAssumptions, type Evaluator, EvaluationError, Judge } from "../../semantics/evaluator/index.ts";
 import type { Expr, Problem } from "../../core/ir/ir.ts";
 import type { Value } from "../../core/value/value.ts";
 import { Budget } from "../../runtime/index.ts";

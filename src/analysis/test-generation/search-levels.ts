@@ -1,4 +1,4 @@
-import { createAfterAssumptions } from "../../semantics/verdict/check-assumptions.ts";
+import { createAfterAssumptions } from "../../semantics/evaluator/index.ts";
 import type { Reporter } from "../../semantics/verdict/report.ts";
 import { abandonAfter, checkpoint, type Limit, spend, stopwatch, tuning, workwatch } from "../../runtime/index.ts";
 import { type Arrival, traverseGraph } from "../../engines/shared/states/traverse-graph.ts";

@@ -9,7 +9,7 @@ import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import type { Trace } from "../../core/trace/index.ts";
 import { inLanguageOf } from "../../core/trace/quint-notation.ts";
-import { createLevelled, EvaluationError } from "../../semantics/evaluator/index.ts";
+import { createBeforeAssumptions, EvaluationError } from "../../semantics/evaluator/index.ts";
 import { replayTrace } from "../../semantics/replay/index.ts";
 import { wrongWith } from "../../semantics/verdict/check-assumptions.ts";
 import type { Verdict } from "../../semantics/verdict/verdict.ts";
@@ -163,7 +163,7 @@ function* takeSteps(
 
 /** Finds a false ASSUME. One that cannot be evaluated, as over an infinite set, does not keep a user from stepping. */
 function falseAssumption({ program }: Problem): Extract<Verdict, { kind: "assumption" }> | null {
-  const { evaluator } = createLevelled(program);
+  const { evaluator } = createBeforeAssumptions(program);
   for (const assumption of program.assumptions) {
     const diagnostic = wrongWith(assumption, evaluator);
     if (diagnostic?.code === "E534") return { kind: "assumption", name: assumption.name, diagnostic };

@@ -7,7 +7,7 @@ import type { Check, Expr, Problem } from "../../core/ir/ir.ts";
 import type { Wrong } from "../../core/ir/wrong.ts";
 import { type Trace, unrolled } from "../../core/trace/index.ts";
 import { makeRecord, makeTuple } from "../../core/value/index.ts";
-import { createLevelled, replay } from "../../semantics/evaluator/index.ts";
+import { createAfterAssumptions, replay } from "../../semantics/evaluator/index.ts";
 import { fitTrace, replayTrace } from "../../semantics/replay/index.ts";
 import { checkAssumptions } from "../../semantics/verdict/check-assumptions.ts";
 import { errorVerdict } from "../../semantics/verdict/error-verdict.ts";
@@ -152,8 +152,7 @@ function replayClaims(problem: Problem, verdict: Counterexample, claims: readonl
     const isViolated = lasso.violations.some(({ property }) => property === verdict.property);
     return isViolated ? null : failure(`the behaviour does not violate ${verdict.property}`, false);
   }
-  const { evaluator, atLevel } = createLevelled(problem.program, { deadlock: problem.checkDeadlock });
-  checkAssumptions(problem, evaluator); // they may set registers
+  const { evaluator, atLevel } = createAfterAssumptions(problem.program, { deadlock: problem.checkDeadlock });
   // Before the first state, only Init can fail.
   const possible = claims.filter(
     (claim) => trace.states.length > 0 || (claim.kind === "evaluation-error" && claim.check === null),

@@ -2,7 +2,7 @@
 import type { Checked, LemmaTest } from "../answer/index.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
 import type { Check, NamedExpr, Problem } from "../../core/ir/ir.ts";
-import { createLevelled } from "../../semantics/evaluator/index.ts";
+import { createBeforeAssumptions } from "../../semantics/evaluator/index.ts";
 import { wrongWith } from "../../semantics/verdict/check-assumptions.ts";
 import { constraintsOf } from "../../semantics/verdict/restriction.ts";
 import { isCounterexample, type Restriction, isComplete } from "../../semantics/verdict/verdict.ts";
@@ -51,7 +51,7 @@ function withinActionConstraints(problem: Problem): Problem {
  *  set registers. */
 function withEvaluableAssumptions(problem: Problem): Problem {
   const { program, checkDeadlock } = problem;
-  const { evaluator } = createLevelled(program, { deadlock: checkDeadlock });
+  const { evaluator } = createBeforeAssumptions(program, { deadlock: checkDeadlock });
   const assumptions = program.assumptions.filter((assumption) => wrongWith(assumption, evaluator) === null);
   if (assumptions.length === program.assumptions.length) return problem;
   return { ...problem, program: { ...program, assumptions } };

@@ -1,6 +1,7 @@
 // The one classification of what a built-in operator reads or does besides computing a value from its arguments.
 import { behaviourName, builtin, type BuiltinName, type builtins } from "./builtins.ts";
-import type { Argument } from "./ir.ts";
+import type { Argument, Program } from "./ir.ts";
+import { evaluatedParts } from "./reachable.ts";
 import { reaches } from "./reaches.ts";
 import { isPropertyKey } from "./system-property.ts";
 
@@ -63,6 +64,12 @@ export function effectOf(e: Argument): Effect | null {
   if (e.operator === "TLCGet" && isPropertyKey(key)) return "property";
   // the key of a register is a number, or a string that starts with "s:"
   return typeof key !== "string" || key.startsWith("s:") ? "register" : (byKey.get(key) ?? "other");
+}
+
+/** Values that are only printed or stored do not influence the result. */
+export function influencingParts(e: Argument, program: Program): readonly Argument[] {
+  if (e.kind === "builtin" && ["PrintT", "TLCSet", "WriteFile"].includes(e.operator)) return [];
+  return e.kind === "builtin" && e.operator === "Print" ? e.arguments.slice(1) : evaluatedParts(e, program);
 }
 
 type Test = ReturnType<typeof reaches>;

@@ -19,7 +19,7 @@ import { type Aspect, aspectOf } from "../shared/states/aspect.ts";
 import { asksForQueue, type Facts } from "../shared/states/facts.ts";
 import { needsOneThread } from "../shared/states/needs-one-thread.ts";
 import { asymmetricConstant } from "../shared/symmetry/asymmetric-constant.ts";
-import { asymmetricInit } from "./asymmetric-start.ts";
+import { asymmetricInit } from "./asymmetric-init.ts";
 import { nothing, report } from "./report.ts";
 import { afterViolations } from "./violations.ts";
 import { afterSearch, asksOnlyPostcondition } from "../shared/states/after-search.ts";

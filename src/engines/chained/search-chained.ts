@@ -4,7 +4,6 @@ import { chooseEncoding } from "../../../encodings/index.ts";
 import { plural } from "../../base/format-count.ts";
 import type { Expr, Problem } from "../../core/ir/ir.ts";
 import { splitActions } from "../../core/ir/split-actions.ts";
-import { createLevelled } from "../../semantics/evaluator/index.ts";
 import { isUnsupported, type Machine } from "../../../encodings/tla/index.ts";
 import { Assertions } from "../../../encodings/unrolling/assertions.ts";
 import { createMachine, mostComposites } from "../../../encodings/unrolling/create-machine.ts";
@@ -38,8 +37,8 @@ export interface ChainedOptions {
  *  shortest one. Without one the verdict is `unknown`, since queries are cut off and unsupported parts are left out.
  *  Precondition: the spec uses no registers, statistics or random values, so a replay repeats each evaluation. */
 export async function searchChained(problem: Problem, options: ChainedOptions, reporter: Reporter): Promise<Evidence> {
-  const { program, init, next, checkDeadlock } = problem;
-  const failedAssumption = checkAssumptions(problem, createLevelled(program, { deadlock: checkDeadlock }).evaluator);
+  const { program, init, next } = problem;
+  const failedAssumption = checkAssumptions(problem);
   if (failedAssumption !== null) return chainedResult(failedAssumption);
   if (init === null || next === null)
     return { ...evidenceOf([], [noBehaviours(problem)]), depth: -1, engine: "chained", solver: "none" };

@@ -3,10 +3,12 @@
 import type { Problem } from "../../core/ir/ir.ts";
 import type { Trace } from "../../core/trace/trace.ts";
 import { StateMap } from "../../core/value/state-map.ts";
-import { createLevelled, EvaluationError } from "../../semantics/evaluator/index.ts";
+import { createAfterAssumptions, EvaluationError } from "../../semantics/evaluator/index.ts";
 import { randomFrom } from "../../semantics/evaluator/runtime/random.ts";
 import { type Lasso, lassoEvaluator, NoMeaning } from "../../semantics/lasso/evaluate-lasso.ts";
 import { confirmLasso } from "../../semantics/lasso/index.ts";
+import { NotCheckable } from "../../semantics/temporal/quantifier-scopes.ts";
+import { requireConstantRegisters } from "../../semantics/temporal/require-constant-registers.ts";
 import type { Verdict } from "../../semantics/verdict/verdict.ts";
 import type { State } from "../shared/states/expander.ts";
 
@@ -18,12 +20,14 @@ export function lassoTest(
   seed: number,
 ): (walk: readonly State[], labelled: () => Trace) => Verdict | null {
   if (problem.liveness.length === 0) return () => null;
-  const { evaluator, atLevel } = createLevelled(problem.program, { seed });
+  const { evaluator, atLevel } = createAfterAssumptions(problem.program, { seed });
   const satisfies = lassoEvaluator(problem.program, evaluator, atLevel);
+  const formulas = [...problem.fairness, ...problem.liveness.map(({ expr }) => expr)];
   const random = randomFrom(seed);
   return (walk, labelled) => {
     const stuttering = (loop: number): Lasso => ({ states: walk.slice(0, loop + 1), loop });
     try {
+      for (const e of formulas) requireConstantRegisters(problem.program, e);
       const lassos = [stuttering(Math.floor(random() * walk.length)), longestCycle(walk), stuttering(walk.length - 1)];
       for (const lasso of lassos) {
         if (!problem.fairness.every((condition) => satisfies(lasso, condition))) continue;
@@ -33,7 +37,8 @@ export function lassoTest(
       }
       return null;
     } catch (error) {
-      if (!(error instanceof EvaluationError || error instanceof NoMeaning)) throw error;
+      if (!(error instanceof EvaluationError || error instanceof NoMeaning || error instanceof NotCheckable))
+        throw error;
       const detail = `a temporal formula cannot be evaluated on a walk: ${error.message}`;
       return { kind: "unknown", depth: -1, reason: "incomplete", detail };
     }

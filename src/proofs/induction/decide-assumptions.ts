@@ -1,7 +1,12 @@
 import { call } from "../../core/ir/build.ts";
 import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
 import { isInfiniteValue } from "../../semantics/evaluator/evaluation-error.ts";
-import { createLevelled, evaluationDiagnostic, isUnlistable } from "../../semantics/evaluator/index.ts";
+import {
+  createBeforeAssumptions,
+  createLevelled,
+  evaluationDiagnostic,
+  isUnlistable,
+} from "../../semantics/evaluator/index.ts";
 import { NotLifted } from "../../../encodings/first-order/lifted.ts";
 import { SizeQuestions } from "../../../encodings/first-order/size-questions.ts";
 import { splitConjuncts } from "../../semantics/problem/split-conjuncts.ts";
@@ -26,7 +31,7 @@ const needsSolver = (d: Diagnostic): boolean => isUnlistable(d) || isInfiniteVal
  *  unchecked ones: assumptions about configured constants are never its hypotheses. */
 export async function decideAssumptions(problem: Problem, budget: Budget, cache?: ResultCache): Promise<Assumptions> {
   const { program, checkDeadlock } = problem;
-  const { evaluator } = createLevelled(program, { deadlock: checkDeadlock });
+  const { evaluator } = createBeforeAssumptions(program, { deadlock: checkDeadlock });
   createModelValues(program);
   const unchecked = new Set<NamedExpr>();
   for (const assumption of program.assumptions) {

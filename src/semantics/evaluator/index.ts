@@ -7,7 +7,14 @@ export type { Registers } from "./runtime/machine.ts";
 export { createEvaluator, type Evaluator, type EvaluatorOptions, type Successor } from "./evaluator.ts";
 export { EvaluationError, isAssertion, isAbandoned, isUndefinedValue, isUnlistable } from "./evaluation-error.ts";
 export { evaluationCatalogue, evaluationDiagnostic } from "./catalogue.ts";
-export { createLevelled, type Levelled, type Moment } from "./levelled.ts";
+export {
+  createAfterAssumptions,
+  createBeforeAssumptions,
+  createLevelled,
+  type Levelled,
+  type Moment,
+  setConstantRegisters,
+} from "./levelled.ts";
 export { searchConfig } from "./search-config.ts";
 export { Judge, type Tell, truthOf } from "./judge.ts";
 export { replay } from "./replay.ts";

@@ -1,5 +1,9 @@
+import { isChangingRegister } from "../../core/ir/changing-registers.ts";
+import { writesRegister } from "../../core/ir/effects.ts";
 import type { Program } from "../../core/ir/ir.ts";
+import { EvaluationError } from "./evaluation-error.ts";
 import { createEvaluator, type Evaluator, type EvaluatorOptions } from "./evaluator.ts";
+import type { Registers } from "./runtime/machine.ts";
 import { type SearchConfig, searchConfig } from "./search-config.ts";
 
 /**
@@ -19,13 +23,39 @@ export interface Moment {
   readonly queue?: number;
 }
 
-/** Creates an evaluator whose level can be set. Each has its own registers (TLCSet).
+type LevelledOptions = Omit<EvaluatorOptions, "statistic"> & Pick<SearchConfig, "deadlock">;
+
+/** Creates an evaluator whose level can be set. Each has its own registers (TLCSet), and starts with those that only
+ *  ASSUMEs write.
  *
  *  By default the argument of `atLevel` is the level itself. With `momentOf`, it is the number of a state, from 1, and
  *  `momentOf` returns the level and the queue length that the search had there. */
 export function createLevelled(
   program: Program,
-  options: Omit<EvaluatorOptions, "statistic"> & Pick<SearchConfig, "deadlock"> = {},
+  options: LevelledOptions = {},
+  momentOf?: (state: number) => Moment,
+): Levelled {
+  const levelled = createBeforeAssumptions(program, options, momentOf);
+  setConstantRegisters(levelled.evaluator, program, options);
+  return levelled;
+}
+
+/** Like `createLevelled`, with all registers that the ASSUMEs set. It is for a caller that evaluates the spec from Init
+ *  on, or reads no changing register. */
+export function createAfterAssumptions(
+  program: Program,
+  options: LevelledOptions = {},
+  momentOf?: (state: number) => Moment,
+): Levelled {
+  const levelled = createBeforeAssumptions(program, options, momentOf);
+  for (const [name, register] of assumedRegisters(program, options)) levelled.evaluator.registers.set(name, register);
+  return levelled;
+}
+
+/** Like `createLevelled`, with no register set. It is for a caller that evaluates the ASSUMEs, which may test that. */
+export function createBeforeAssumptions(
+  program: Program,
+  options: LevelledOptions = {},
   momentOf: (state: number) => Moment = (level) => ({ level }),
 ): Levelled {
   let current = 0;
@@ -43,4 +73,26 @@ export function createLevelled(
       current = level;
     },
   };
+}
+
+/** Gives an evaluator the registers that only ASSUMEs write. */
+export function setConstantRegisters(evaluator: Evaluator, program: Program, options: LevelledOptions = {}): void {
+  for (const [name, register] of assumedRegisters(program, options))
+    if (!isChangingRegister(program, register.key)) evaluator.registers.set(name, register);
+}
+
+/** Evaluates the ASSUMEs that write registers. It uses an evaluator of its own, so that no caller's output, probes or
+ *  guards see them. */
+function assumedRegisters(program: Program, { seed, deadlock }: LevelledOptions): Registers {
+  const writers = program.assumptions.filter(({ expr }) => writesRegister(program, expr));
+  if (writers.length === 0) return new Map();
+  const { evaluator } = createBeforeAssumptions(program, { seed, deadlock });
+  for (const { expr } of writers) {
+    try {
+      evaluator.constant(expr);
+    } catch (error) {
+      if (!(error instanceof EvaluationError)) throw error; // `checkAssumptions` reports it
+    }
+  }
+  return evaluator.registers;
 }

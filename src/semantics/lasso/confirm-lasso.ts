@@ -1,4 +1,5 @@
-import { createLevelled, EvaluationError, type Evaluator, type Moment } from "../evaluator/index.ts";
+import { createAfterAssumptions, EvaluationError, type Evaluator, type Moment } from "../evaluator/index.ts";
+import { readsChangingRegister } from "../../core/ir/changing-registers.ts";
 import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
 import type { Trace } from "../../core/trace/trace.ts";
 import { mayNeedStuttering, stutteringReason } from "../temporal/needs-stuttering.ts";
@@ -22,17 +23,24 @@ export function confirmLasso(
   const { program } = problem;
   const loop = trace.loop ?? trace.states.length - 1;
   const momentOf = moments && ((state: number): Moment => moments[state - 1] ?? moments[loop]);
-  const { evaluator, atLevel } = createLevelled(program, { seed }, momentOf && ((n) => ({ level: momentOf(n).level })));
+  const { evaluator, atLevel } = createAfterAssumptions(
+    program,
+    { seed },
+    momentOf && ((n) => ({ level: momentOf(n).level })),
+  );
   const unknown = (reason: string): Unknown =>
     unknownVerdict(`a counterexample to ${property.name} could not be confirmed: ${reason}`, 0);
   const refuse = (why: string): Verdict => {
     if (mayHaveStuttered(problem, property, evaluator)) return { ...unknown(stutteringReason), cause: "formula" };
+    // the replay evaluates the spec in another order than the search
+    if (program.definitions.some(({ body }) => readsChangingRegister(program, body)))
+      return unknown("the spec reads a register that the search writes");
     throw disagreement(property, trace, why);
   };
   const judgement = judgeLasso(problem, evaluator, trace, atLevel);
   if (judgement.kind === "rejected") return refuse(judgement.reason);
   if (judgement.kind === "undecided") return unknown(judgement.reason);
-  const judge = createLevelled(program, { seed }, momentOf);
+  const judge = createAfterAssumptions(program, { seed }, momentOf);
   const truth = truthOverLasso(problem, judge.evaluator, trace, property.expr, judge.atLevel);
   if (truth.kind === "true") return refuse("the behaviour satisfies the property");
   if (truth.kind === "undecided") return unknown(truth.reason);

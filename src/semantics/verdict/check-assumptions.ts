@@ -2,8 +2,7 @@ import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import { evaluationDiagnostic } from "../evaluator/catalogue.ts";
 import { EvaluationError } from "../evaluator/evaluation-error.ts";
 import { type Evaluator, createEvaluator } from "../evaluator/evaluator.ts";
-import { writesRegister } from "../../core/ir/effects.ts";
-import { createLevelled, type Levelled } from "../evaluator/levelled.ts";
+import { createBeforeAssumptions } from "../evaluator/levelled.ts";
 import type { NamedExpr, Problem, Argument, Expr, Program } from "../../core/ir/ir.ts";
 import { printValue } from "../../core/value/print.ts";
 import { limitVerdict } from "./limit-verdict.ts";
@@ -16,7 +15,7 @@ import { reachable } from "../../core/ir/reachable.ts";
  *  fixes the order of the model values. */
 export function checkAssumptions(
   problem: Problem,
-  evaluator: Evaluator = createLevelled(problem.program, { deadlock: problem.checkDeadlock }).evaluator,
+  evaluator: Evaluator = createBeforeAssumptions(problem.program, { deadlock: problem.checkDeadlock }).evaluator,
 ): Verdict | null {
   createModelValues(problem.program);
   for (const assumption of problem.program.assumptions) {
@@ -25,14 +24,6 @@ export function checkAssumptions(
     return limitVerdict(diagnostic, -1) ?? { kind: "assumption", name: assumption.name, diagnostic };
   }
   return null;
-}
-
-/** Like `createLevelled`, with the registers that the ASSUMEs set. Precondition: the ASSUMEs hold. */
-export function createAfterAssumptions(program: Program, options?: Parameters<typeof createLevelled>[1]): Levelled {
-  const levelled = createLevelled(program, options);
-  for (const assumption of program.assumptions)
-    if (writesRegister(program, assumption.expr)) wrongWith(assumption, levelled.evaluator);
-  return levelled;
 }
 
 /** Returns why the assumption is not TRUE; null if it is. */

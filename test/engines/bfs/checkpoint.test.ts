@@ -75,6 +75,17 @@ test.each([
   expect(fs.readdirSync(folder)).toEqual(["notes.queue"]);
 });
 
+test.each([
+  ["TLCSet(1, TLCGet(1) \\cup {{count[n] : n \\in Node}})", false],
+  ["Low \\/ TLCSet(1, TLCGet(1) \\cup {last})", true],
+])("a register that a resumed search fills by %s drops SYMMETRY: %s", async (write, isDropped) => {
+  const config = `CONSTANT ${nodes(3)} INIT Init NEXT Next SYMMETRY Symmetry INVARIANT Write`;
+  const model = modelOfLines([...counters, `Write == ${write}`], config);
+  const resumed = await resume(model, await savedAt(model, 2));
+  expect(resumed.warnings.some(({ code }) => code === "W607")).toBe(isDropped);
+  expect(resultOf(resumed)).toEqual(resultOf(await explore(model, { workers: 1 })));
+});
+
 test("a search that is interrupted again and again, within levels, loses nothing", async () => {
   const [model, checkpointFolder] = [shift(20_000, "INVARIANT Sparse"), scratchFolder()];
   const options = { checkpointFolder, continue: true, workers: 1 };

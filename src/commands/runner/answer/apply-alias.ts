@@ -1,4 +1,9 @@
-import { createEvaluator, EvaluationError, type Evaluator } from "../../../semantics/evaluator/index.ts";
+import {
+  createEvaluator,
+  EvaluationError,
+  type Evaluator,
+  setConstantRegisters,
+} from "../../../semantics/evaluator/index.ts";
 import { behaviourValue } from "../../../engines/shared/states/facts.ts";
 import { historyVariable } from "../../../frontend/config/trace-invariants.ts";
 import { behaviourName } from "../../../core/ir/builtins.ts";
@@ -27,6 +32,7 @@ export function aliasOf(problem: Problem): (trace: Trace) => Trace {
     statistic: (name) =>
       name === "level" ? level : name === behaviourName ? behaviourValue(variables, states.slice(0, level)) : undefined,
   });
+  setConstantRegisters(evaluator, problem.program);
   const apply = (trace: Trace): Trace => {
     states = trace.states.map((s) => s.values);
     const records = trace.states.map((state, i) => {

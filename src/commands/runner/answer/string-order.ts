@@ -72,6 +72,7 @@ const reversal: Interchange = {
   comparedOrders: null,
   keepsValues: true,
   moves: hasString,
+  changes: () => false,
   firsts: (values) => variants(0, reversedOrder(values)[0], (a, b) => a === b),
   orders: (values) => variants([...values.keys()], reversedOrder(values), (a, b) => a.every((n, i) => n === b[i])),
 };

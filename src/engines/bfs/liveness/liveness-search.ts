@@ -1,6 +1,6 @@
 import { IntList } from "../../../base/int-list.ts";
 import type { Diagnostic } from "../../../core/diagnostic/diagnostic.ts";
-import { createLevelled, EvaluationError, type Levelled } from "../../../semantics/evaluator/index.ts";
+import { createAfterAssumptions, EvaluationError, type Levelled } from "../../../semantics/evaluator/index.ts";
 import type { NamedExpr, Problem } from "../../../core/ir/ir.ts";
 import type { ActionLabel, Trace, TraceState } from "../../../core/trace/trace.ts";
 import type { Value } from "../../../core/value/value.ts";
@@ -99,7 +99,7 @@ export class LivenessSearch {
     this.#problem = problem;
     this.#graph = graph;
     this.#moments = new Moments(graph);
-    this.#levelled = createLevelled(problem.program, { seed }, (state) => this.#moments.of(state - 1));
+    this.#levelled = createAfterAssumptions(problem.program, { seed }, (state) => this.#moments.of(state - 1));
     this.#budget = budget;
     this.#seed = seed;
     const { evaluator, atLevel } = this.#levelled;

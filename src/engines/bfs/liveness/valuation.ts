@@ -1,6 +1,7 @@
 import { InternalError, invariant } from "../../../base/invariant.ts";
 import { type Budget, spend, ticks } from "../../../runtime/index.ts";
 import { EvaluationError, evaluationDiagnostic, type Evaluator } from "../../../semantics/evaluator/index.ts";
+import { readsChangingRegister } from "../../../core/ir/changing-registers.ts";
 import type { Expr } from "../../../core/ir/ir.ts";
 import { printValue } from "../../../core/value/print.ts";
 import type { Value } from "../../../core/value/value.ts";
@@ -176,6 +177,15 @@ export class Valuation {
     spend(ticks.state);
     const { expr, change } = this.#atoms[atom];
     if (change !== null && target === node) return false;
+    if (readsChangingRegister(this.#plan.formulas.problem.program, expr)) {
+      const construct = "a register that is written outside the ASSUMEs";
+      throw new AtomFails(
+        new EvaluationError(evaluationDiagnostic("E532", { construct }, expr.span)),
+        node,
+        target,
+        expr,
+      );
+    }
     if (this.#loadedSource !== node) this.#graph.read(node, this.#source);
     this.#loadedSource = node;
     if (target !== null && this.#loadedTarget !== target) {

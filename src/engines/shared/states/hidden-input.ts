@@ -1,6 +1,6 @@
 // Syntactic tests for what a spec reads besides its variables: random values, the level, registers, the clock or
 // statistics.
-import { type Effect, effectOf, mayDraw, mayHave, writesRegister } from "../../../core/ir/effects.ts";
+import { type Effect, effectOf, influencingParts, mayDraw, mayHave, writesRegister } from "../../../core/ir/effects.ts";
 import { checksOf, withoutChecks } from "../../../core/ir/checks-of.ts";
 import type { Argument, Check, Expr, Problem, Program } from "../../../core/ir/ir.ts";
 import { evaluatedParts } from "../../../core/ir/reachable.ts";
@@ -98,12 +98,6 @@ const inputs: Readonly<Record<Effect, Input | null>> = {
 function inputOf(e: Argument): Input | null {
   const effect = e === levelOfFirstSteps ? null : effectOf(e);
   return effect === null ? null : inputs[effect];
-}
-
-/** Values that are only printed or stored do not influence the result. */
-function influencingParts(e: Argument, program: Program): readonly Argument[] {
-  if (e.kind === "builtin" && ["PrintT", "TLCSet", "WriteFile"].includes(e.operator)) return [];
-  return e.kind === "builtin" && e.operator === "Print" ? e.arguments.slice(1) : evaluatedParts(e, program);
 }
 
 const reads = (input: Input): ReturnType<typeof reaches> => reaches((e) => inputOf(e) === input, influencingParts);

@@ -9,9 +9,7 @@ import { reaches } from "../../../core/ir/reaches.ts";
 import { throughNames } from "../../../core/ir/through-names.ts";
 import { returnsPlainData } from "../../../core/outside/index.ts";
 import { modelType } from "../../../core/value/construct.ts";
-import { equalValues } from "../../../core/value/compare.ts";
-import type { Value } from "../../../core/value/value.ts";
-import { type Permutation, permute } from "./symmetry.ts";
+import { isFixedBy, type Permutation } from "./symmetry.ts";
 
 /** The static analysis behind all symmetry reduction: returns the first part of the problem that is not invariant under
  *  `group`, or null. A search may skip permuted behaviours only if this returns null and no run-time guard fires (see
@@ -31,11 +29,10 @@ export function asymmetricConstant(
   const analysis = new Analysis(problem.program);
   const cache = new Map<DefId, Asymmetry | null>();
   const visiting = new Set<DefId>();
-  const isFixed = (value: Value): boolean => group.every((p) => equalValues(permute(value, p), value));
   const isFixedAsWhole = (e: Expr): boolean => {
     if (!analysis.isConstant(e) || (onlyEnumerations && !isEnumeration(problem.program, e))) return false;
     try {
-      return isFixed(evaluator.constant(e));
+      return isFixedBy(group, evaluator.constant(e));
     } catch (error) {
       if (error instanceof EvaluationError) return false;
       throw error;
@@ -43,7 +40,7 @@ export function asymmetricConstant(
   };
   // `name` says in the message where a literal occurs
   const findIn = (e: Argument, name: string): Asymmetry | null => {
-    if (e.kind === "literal") return isFixed(e.value) ? null : new Asymmetry(name, e.span);
+    if (e.kind === "literal") return isFixedBy(group, e.value) ? null : new Asymmetry(name, e.span);
     let found = e.kind === "apply" ? findInDefinition(e.definition) : null;
     if (e.kind === "builtin" && !allowsSymmetry(e))
       found = new Asymmetry(e.operator === "OutsideValue" ? name : e.operator, e.span);

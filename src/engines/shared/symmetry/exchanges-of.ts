@@ -2,11 +2,10 @@ import { noSpan } from "../../../base/span.ts";
 import { Asymmetry, createEvaluator, EvaluationError, type Interchange } from "../../../semantics/evaluator/index.ts";
 import type { Check, Problem } from "../../../core/ir/ir.ts";
 import type { Exchange } from "../../../../encodings/tla/index.ts";
-import { equalValues } from "../../../core/value/compare.ts";
 import type { ModelValue, Value } from "../../../core/value/value.ts";
 import { asymmetricConstant } from "./asymmetric-constant.ts";
 import { interchangeOf } from "./group-interchange.ts";
-import { type Permutation, permute } from "./symmetry.ts";
+import { isFixedBy, type Permutation } from "./symmetry.ts";
 import { interchangeable } from "./interchangeable.ts";
 import { NotCheckable } from "../../../semantics/temporal/quantifier-scopes.ts";
 import { Translator } from "../../../semantics/temporal/translate.ts";
@@ -31,7 +30,7 @@ export function exchangesOf(problem: Problem): readonly Exchange[] {
       const swaps = others.map((v) => swap(first, v));
       const interchange = interchangeOf(swaps);
       if (interchange === undefined || !expandsSymmetrically(problem, interchange)) return [];
-      const changes = (value: Value): boolean => swaps.some((s) => !equalValues(permute(value, s), value));
+      const changes = (value: Value): boolean => !isFixedBy(swaps, value);
       return [{ values, moves: (value) => interchange.moves(value), changes }];
     });
 }
@@ -55,6 +54,7 @@ function expandsSymmetrically({ program, liveness, fairness }: Problem, group: I
   const interchange: Interchange = {
     comparedOrders: null,
     moves: (value) => group.moves(value),
+    changes: (value) => group.changes(value),
     firsts: (values) => ({ all: [...values.keys()], indexes: [] }),
     orders: () => {
       throw new Asymmetry("the fold over a set", noSpan);

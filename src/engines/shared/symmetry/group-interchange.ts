@@ -5,7 +5,7 @@ import type { ModelValue, Value } from "../../../core/value/value.ts";
 import { modelValue } from "../../../core/value/construct.ts";
 import { hashOf, sameState } from "../../../core/value/state-map.ts";
 import { spend, ticks, tuning } from "../../../runtime/index.ts";
-import { type Permutation, permute } from "./symmetry.ts";
+import { isFixedBy, type Permutation, permute } from "./symmetry.ts";
 import { type Swaps, twinsIn } from "./twins.ts";
 import { somePart } from "../../../core/value/apply.ts";
 
@@ -57,6 +57,10 @@ class GroupInterchange implements Interchange {
     const found = this.#containsMoved(value);
     this.#moves.set(value, found);
     return found;
+  }
+
+  changes(value: Value): boolean {
+    return this.moves(value) && !isFixedBy(this.#group, value);
   }
 
   /**

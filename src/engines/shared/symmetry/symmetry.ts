@@ -1,6 +1,7 @@
 import { evaluationDiagnostic } from "../../../semantics/evaluator/catalogue.ts";
 import { createEvaluator, EvaluationError } from "../../../semantics/evaluator/index.ts";
 import type { NamedExpr, Problem } from "../../../core/ir/ir.ts";
+import { equalValues } from "../../../core/value/compare.ts";
 import { domainList, isFunction, rangeList } from "../../../core/value/apply.ts";
 import {
   functionOfSorted,
@@ -97,6 +98,10 @@ export function permute(value: Value, by: Permutation): Value {
     }
   }
 }
+
+/** Whether none of the permutations changes the value. */
+export const isFixedBy = (permutations: readonly Permutation[], value: Value): boolean =>
+  permutations.every((by) => equalValues(permute(value, by), value));
 
 function permuteAll(list: readonly Value[], by: Permutation): readonly Value[] {
   spend(list.length * ticks.element);

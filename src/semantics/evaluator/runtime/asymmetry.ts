@@ -32,8 +32,10 @@ export interface Interchange {
   readonly findsHiddenErrors?: boolean;
   /** Present if NOTE(twins) applies. The state must not change while the result is in use. */
   readonly twinsIn?: ((state: readonly Value[]) => Twins) | undefined;
-  /** Whether some permutation changes the value. */
+  /** Whether some permutation changes the value or a part of it. */
   moves(value: Value): boolean;
+  /** Whether some permutation changes the value as a whole. None changes the set of all permuted values. */
+  changes(value: Value): boolean;
   /** Returns, for each order, the position of the value that comes first. `values` is in the real order. */
   firsts(values: readonly Value[]): Variants<number>;
   /** Returns, for each order, the positions of the values when they are sorted. `values` is in the real order. */

@@ -458,7 +458,10 @@ export class Machine {
     if (!isExit && !isRegisterKey(key)) return true;
     if (this.#isAtStartUp) failConstruct("E532", "TLCSet", site); // TLC has no registers yet
     this.writes++;
-    this.registers.set(printValue(key), { key, value: requireListed(value) });
+    const listed = requireListed(value);
+    // `\E n \in Node : TLCSet(1, n)` singles out a value without any CHOOSE
+    if (this.interchange?.changes(listed) === true) this.refuse("TLCSet", site);
+    this.registers.set(printValue(key), { key, value: listed });
     return true;
   }
 

@@ -1,13 +1,10 @@
-// Conditions of symmetry reduction on what the assumptions and Init leave behind.
 import { mayHaveOther, mayReadRegister } from "../../core/ir/effects.ts";
 import { mayDependOnOrder } from "../../core/ir/equivariance.ts";
 import type { Expr } from "../../core/ir/ir.ts";
-import { equalValues } from "../../core/value/compare.ts";
 import { StateMap } from "../../core/value/state-map.ts";
 import type { Value } from "../../core/value/value.ts";
 import { abandonAfter, spend, ticks, tuning } from "../../runtime/index.ts";
 import { Asymmetry, EvaluationError, type Evaluator } from "../../semantics/evaluator/index.ts";
-import { searchedExpressions } from "../shared/states/aspect.ts";
 import type { SearchTools } from "../shared/states/search-tools.ts";
 import { type Permutation, permute } from "../shared/symmetry/symmetry.ts";
 
@@ -45,16 +42,4 @@ function isSymmetric(init: Expr, evaluator: Evaluator, generators: readonly Perm
   const isInitial = (state: readonly Value[], by: Permutation): boolean =>
     initial.get(state.map((value) => permute(value, by))) === true;
   return [...initial.entries()].every(([state]) => generators.every((by) => isInitial(state, by)));
-}
-
-/** A register that is set before the first step acts as a constant, and `\E n \in Node : TLCSet(1, n)` singles out a value
- *  without any CHOOSE. Precondition: the evaluator has just enumerated the initial states. */
-export function asymmetricRegister({ problem, evaluator, symmetry }: SearchTools): Asymmetry | null {
-  if (symmetry.length === 0 || evaluator.registers.size === 0) return null;
-  const reader = searchedExpressions({ ...problem, init: null }).find((e) => mayReadRegister(problem.program, e));
-  if (reader === undefined) return null;
-  for (const [key, { value }] of evaluator.registers)
-    if (symmetry.some((by) => !equalValues(permute(value, by), value)))
-      return new Asymmetry(`the value of TLCGet(${key})`, problem.symmetry?.span ?? reader.span);
-  return null;
 }

@@ -1,0 +1,40 @@
+// A register that only ASSUMEs write is a constant. Any other is called changing: its value depends on what has been
+// evaluated before, so only the evaluator of the search knows it.
+import type { Value } from "../value/value.ts";
+import { effectOf, influencingParts } from "./effects.ts";
+import type { Argument, Program } from "./ir.ts";
+import { perProgram } from "./per-program.ts";
+import { evaluatedParts, reachable } from "./reachable.ts";
+import { reaches } from "./reaches.ts";
+import { throughNames } from "./through-names.ts";
+
+/** The key of a TLCGet or TLCSet; null if it is computed, and so may be any. */
+function keyOf(program: Program, e: Argument): Value | null {
+  const first = e.kind === "builtin" ? e.arguments[0] : undefined;
+  const key = first === undefined || first.kind === "lambda" ? undefined : throughNames(program, first);
+  return key?.kind === "literal" && key.value !== "all" && key.value !== "all:named" ? key.value : null;
+}
+
+/** The keys that are written by the definitions that no ASSUME uses. This needs no problem, since a search may be given
+ *  only some of the checks. */
+const writtenKeys = perProgram((program): readonly (Value | null)[] => {
+  const partsOf = (e: Argument): Argument[] => [...reachable(e, (part) => evaluatedParts(part, program))];
+  const assumed = new Set(program.assumptions.flatMap(({ expr }) => partsOf(expr)));
+  const others = program.definitions.map(({ body }) => body).filter((body) => !assumed.has(body));
+  const writes = others.filter((body) => mayWrite(program, body)).flatMap((body) => partsOf(body).filter(isWrite));
+  return [...new Set(writes.map((e) => keyOf(program, e)))];
+});
+
+const isWrite = (e: Argument): boolean => effectOf(e) === "write-register";
+const mayWrite = reaches(isWrite);
+
+/** Whether the register may be changing. Null stands for any register. */
+export const isChangingRegister = (program: Program, key: Value | null): boolean =>
+  writtenKeys(program).some((written) => written === null || key === null || written === key);
+
+/** Whether the value of an expression may depend on a changing register. */
+export const readsChangingRegister = reaches((e, program) => {
+  const isRead = e.kind === "builtin" && (e.operator === "TLCGet" || e.operator === "TLCGetOrDefault");
+  const effect = isRead ? effectOf(e) : null;
+  return (effect === "register" || effect === "other") && isChangingRegister(program, keyOf(program, e));
+}, influencingParts);

@@ -1,0 +1,92 @@
+// A register that an ASSUME sets has its value wherever the spec is evaluated, and not only in the search.
+import { expect, test } from "vitest";
+import { check, explore, induct } from "../../src/commands/api/index.ts";
+import { lassoTest } from "../../src/engines/simulation/walk-lassos.ts";
+import { replayTrace } from "../../src/semantics/replay/replay-trace.ts";
+import { modelOfLines } from "./model-of-lines.ts";
+
+const r = String.raw;
+
+const clock = (property: string, effect = "TRUE") =>
+  modelOfLines(
+    [
+      "VARIABLE x",
+      r`ASSUME TLCGetOrDefault(1, "free") = "free" /\ TLCSet(1, 3) /\ TLCSet(2, 0)`,
+      r`Next == x' = (x + 1) % (TLCGet(1) + 1) /\ ${effect}`,
+      r`Spec == x = 0 /\ [][Next]_x /\ WF_x(Next)`,
+      `Live == ${property}`,
+    ],
+    "SPECIFICATION Spec PROPERTY Live",
+  );
+
+const count = "TLCSet(2, TLCGet(2) + 1)";
+
+test.each([
+  ["[]<>(x = TLCGet(1))", "TRUE", "holds"],
+  ["[]<>(x = TLCGetOrDefault(1, 7) + 0 * x)", "TRUE", "holds"],
+  ["<>[](x = TLCGet(1))", "TRUE", "violated"],
+  ["<>[](x = 3)", "TRUE", "violated"],
+  ["<>[](x = 3)", count, "violated"],
+  ["[]<>(x = TLCGet(1))", count, "holds"],
+  ["[]<>(x = 3)", "IF x > TLCGet(2) THEN TLCSet(2, x) ELSE TRUE", "holds"],
+  ["<>[](x = 3)", "IF x > TLCGet(2) THEN TLCSet(2, x) ELSE TRUE", "violated"],
+  [r`[]<>(x = 3 \/ JavaTime < 0)`, count, "holds"],
+  ["[]<>(x < TLCGet(2))", count, "unknown"],
+])("%s, if Next has the conjunct %s: %s", async (property, effect, kind) => {
+  const model = clock(property, effect);
+  expect((await explore(model, { workers: 1 })).verdict.kind).toBe(kind);
+  expect((await check(model, { workers: 1 })).verdict.kind).toBe(kind);
+});
+
+test.each([
+  ["[]<>(x = TLCGet(1))", "TRUE", undefined],
+  ["[]<>(x < TLCGet(2))", count, "unknown"],
+])("a walk of a simulation for %s, if Next has the conjunct %s: %s", async (property, effect, kind) => {
+  const { problem } = await explore(clock(property, effect), { workers: 1 });
+  const walk = [[0], [1], [2], [3], [0]];
+  expect(lassoTest(problem ?? expect.unreachable(), 1)(walk, expect.unreachable)?.kind).toBe(kind);
+});
+
+test.each([
+  ["a check writes what the property reads", "INVARIANT Keep VIEW View", "WF_x(Next)", "<>(TLCGet(1) = 2)"],
+  ["a check writes what fairness reads", "INVARIANT Keep", r`WF_x(x <= TLCGet(1) /\ Next)`, "<>(x = 2)"],
+  ["the replay lacks what a check writes", "INVARIANT Keep ACTION_CONSTRAINT Kept", "WF_x(Next)", "<>(x = 3)"],
+])("a temporal property is undecided if %s", async (_, config, fairness, property) => {
+  const lines = [
+    "VARIABLE x",
+    "ASSUME TLCSet(1, 0)",
+    r`Next == x < 2 /\ x' = x + 1`,
+    r`Spec == x = 0 /\ [][Next]_x /\ ${fairness}`,
+    "Keep == TLCSet(1, x)",
+    "Kept == TLCGet(1) = x",
+    "View == x",
+    `Live == ${property}`,
+  ];
+  const model = modelOfLines(lines, `SPECIFICATION Spec PROPERTY Live CHECK_DEADLOCK FALSE ${config}`);
+  expect((await explore(model, { workers: 1 })).verdict.kind).toBe("unknown");
+});
+
+test("a replay does not take the first value of a changing register for its value in a later state", async () => {
+  const lines = ["VARIABLE x", "ASSUME TLCSet(2, 0)", "Init == x = 0", `Next == x' = x + 1 /\\ ${count}`];
+  const model = modelOfLines([...lines, "Inv == TLCGet(2) < 2"], "INIT Init NEXT Next INVARIANT Inv");
+  const { verdict, problem } = await explore(model, { workers: 1 });
+  expect(verdict.kind).toBe("violated");
+  expect(problem && "trace" in verdict && replayTrace(problem, verdict.trace).kind).not.toBe("accepted");
+});
+
+test("a trace whose steps read the register replays", async () => {
+  const model = clock("<>[](x = 3)");
+  const { verdict, problem } = await explore(model, { workers: 1 });
+  expect(problem && "trace" in verdict && replayTrace(problem, verdict.trace).kind).toBe("accepted");
+});
+
+test.each([
+  [count, "proved"],
+  ['TLCSet(2, Assert(x < 50 + TLCGet(2), "too large"))', "unknown"],
+])("induction for the invariant %s: %s", async (invariant, kind) => {
+  const model = modelOfLines(
+    ["VARIABLE x", "ASSUME TLCSet(2, 0)", "Init == x = 0", "Next == x' = x + 1", `Inv == ${invariant}`],
+    "INIT Init NEXT Next INVARIANT Inv",
+  );
+  expect((await induct(model, { candidate: ["Inv"], workers: 1 })).verdict.kind).toBe(kind);
+});
