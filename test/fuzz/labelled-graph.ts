@@ -109,17 +109,18 @@ export function valuationOf(graph: LabelledGraph): { readonly stateGraph: StateG
     stateGraph.endLevel();
   }
   for (const words of edges) stateGraph.connect(words);
-  // an atom's number stands for its expression, and a node's for its state
+  // a literal with an atom's number stands for its expression, and a node's for its state
   const atoms = bits.map((_, atom) => ({
-    expr: atom,
+    expr: { kind: "literal", value: atom },
     ofStep: isStepAtom(atom),
     change: isStepAtom(atom) && graph.isGuarded ? "some" : null,
   }));
   const evaluator = {
-    state: (atom: number, [at]: readonly number[]) => graph.truth(atom, at, at),
-    step: (atom: number, [from]: readonly number[], [to]: readonly number[]) => graph.truth(atom, from, to),
+    state: (atom: { value: number }, [at]: readonly number[]) => graph.truth(atom.value, at, at),
+    step: (atom: { value: number }, [from]: readonly number[], [to]: readonly number[]) =>
+      graph.truth(atom.value, from, to),
   };
-  const plan = { bits, formulas: { translator: { atoms } } } as unknown as AtomPlan;
+  const plan = { bits, formulas: { problem: { program: {} }, translator: { atoms } } } as unknown as AtomPlan;
   return { stateGraph, valuation: new Valuation(stateGraph, plan, evaluator as unknown as Evaluator, () => {}) };
 }
 

@@ -1,6 +1,7 @@
 // A register that an ASSUME sets has its value wherever the spec is evaluated, and not only in the search.
 import { expect, test } from "vitest";
 import { check, explore, induct } from "../../src/commands/api/index.ts";
+import { aliasOf } from "../../src/commands/runner/answer/apply-alias.ts";
 import { lassoTest } from "../../src/engines/simulation/walk-lassos.ts";
 import { replayTrace } from "../../src/semantics/replay/replay-trace.ts";
 import { modelOfLines } from "./model-of-lines.ts";
@@ -72,6 +73,19 @@ test("a replay does not take the first value of a changing register for its valu
   const { verdict, problem } = await explore(model, { workers: 1 });
   expect(verdict.kind).toBe("violated");
   expect(problem && "trace" in verdict && replayTrace(problem, verdict.trace).kind).not.toBe("accepted");
+});
+
+test("an ALIAS reads the register", async () => {
+  const lines = [
+    "VARIABLE x",
+    "ASSUME TLCSet(1, 5)",
+    "Init == x = 1",
+    "Next == FALSE",
+    "Shown == [sum |-> x + TLCGet(1)]",
+  ];
+  const { verdict, problem } = await explore(modelOfLines(lines, "INIT Init NEXT Next ALIAS Shown"), { workers: 1 });
+  const shown = problem && "trace" in verdict && aliasOf(problem)(verdict.trace);
+  expect(shown).toMatchObject({ variables: ["sum"], states: [{ values: [6] }] });
 });
 
 test("a trace whose steps read the register replays", async () => {
