@@ -3,7 +3,7 @@
 // the way.
 // Start reading at `evaluator.ts`, then `compile/expr.ts` and `compile/action.ts`; `runtime/` is what generated code
 // calls. `judge.ts` says what is wrong with a state or a step.
-export type { Registers } from "./runtime/machine.ts";
+export type { Registers } from "./runtime/surroundings.ts";
 export { createEvaluator, type Evaluator, type EvaluatorOptions, type Successor } from "./evaluator.ts";
 export { EvaluationError, isAssertion, isAbandoned, isUndefinedValue, isUnlistable } from "./evaluation-error.ts";
 export { evaluationCatalogue, evaluationDiagnostic } from "./catalogue.ts";

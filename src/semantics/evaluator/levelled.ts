@@ -3,7 +3,7 @@ import { writesRegister } from "../../core/ir/effects.ts";
 import type { Program } from "../../core/ir/ir.ts";
 import { EvaluationError } from "./evaluation-error.ts";
 import { createEvaluator, type Evaluator, type EvaluatorOptions } from "./evaluator.ts";
-import type { Registers } from "./runtime/machine.ts";
+import type { Registers } from "./runtime/surroundings.ts";
 import { type SearchConfig, searchConfig } from "./search-config.ts";
 
 /**

@@ -1,6 +1,5 @@
 import { invariant } from "../../../base/invariant.ts";
 import type { Span } from "../../../base/span.ts";
-import type { Diagnostic } from "../../../core/diagnostic/diagnostic.ts";
 import { behaviourName } from "../../../core/ir/builtins.ts";
 import { systemProperty } from "../../../core/ir/system-property.ts";
 import type { LocalId, Expr, Program, VariableId } from "../../../core/ir/ir.ts";
@@ -23,6 +22,7 @@ import { randomElement, randomSetOfSubsets, randomSubset } from "./random-choice
 import { randomFrom } from "./random.ts";
 import type { ReadObserver } from "./read-observer.ts";
 import type { Sampler } from "./sampler.ts";
+import type { Registers, Surroundings } from "./surroundings.ts";
 import { evaluated, requireListed } from "./unlisted.ts";
 import type { OrderComparison } from "./order-comparison.ts";
 import type { Pins } from "./pins.ts";
@@ -40,27 +40,6 @@ interface RegisterCache<T> {
   (): T;
   readonly peek: () => T | undefined;
   readonly asConjunct: () => T;
-}
-
-/** What TLCSet has kept, by the text of its key. */
-export type Registers = Map<string, { readonly key: Value; readonly value: Value }>;
-
-/** What the operators of module TLC reach outside the state. */
-export interface Surroundings {
-  /** Text of Print and PrintT. */
-  readonly print: (text: string) => void;
-  /** False while an evaluation repeats an earlier one, whose files are written already. */
-  readonly writesFiles: () => boolean;
-  readonly warn: (warning: Diagnostic) => void;
-  readonly seed: number;
-  /** Added to what is drawn from, for walks that are to differ. */
-  readonly salt: () => number;
-  /** Called whenever a random operator draws a number. */
-  readonly onDraw?: (() => void) | undefined;
-  /** Seconds since 1970, for JavaTime. */
-  readonly now: () => number;
-  /** TLCGet of a name that the engine knows ("level", "distinct", ...): undefined where it has no value. */
-  readonly statistic: (name: string, registers: Registers) => Value | undefined;
 }
 
 /** Thrown by generated code when ENABLED has found a successor, where it cannot return. */

@@ -1,0 +1,23 @@
+import type { Diagnostic } from "../../../core/diagnostic/diagnostic.ts";
+import type { Value } from "../../../core/value/value.ts";
+
+/** What TLCSet has kept, by the text of its key. */
+export type Registers = Map<string, { readonly key: Value; readonly value: Value }>;
+
+/** What the operators of module TLC reach outside the state. */
+export interface Surroundings {
+  /** Text of Print and PrintT. */
+  readonly print: (text: string) => void;
+  /** False while an evaluation repeats an earlier one, whose files are written already. */
+  readonly writesFiles: () => boolean;
+  readonly warn: (warning: Diagnostic) => void;
+  readonly seed: number;
+  /** Added to what is drawn from, for walks that are to differ. */
+  readonly salt: () => number;
+  /** Called whenever a random operator draws a number. */
+  readonly onDraw?: (() => void) | undefined;
+  /** Seconds since 1970, for JavaTime. */
+  readonly now: () => number;
+  /** TLCGet of a name that the engine knows ("level", "distinct", ...): undefined where it has no value. */
+  readonly statistic: (name: string, registers: Registers) => Value | undefined;
+}
