@@ -1,10 +1,10 @@
 import type { Diagnostic } from "../../../core/diagnostic/diagnostic.ts";
 import type { Value } from "../../../core/value/value.ts";
 
-/** What TLCSet has kept, by the text of its key. */
+/** The registers that TLCSet has written, indexed by the printed key. */
 export type Registers = Map<string, { readonly key: Value; readonly value: Value }>;
 
-/** What the operators of module TLC reach outside the state. */
+/** The environment of the operators of module TLC: output, randomness, the clock and statistics. */
 export interface Surroundings {
   /** Text of Print and PrintT. */
   readonly print: (text: string) => void;
