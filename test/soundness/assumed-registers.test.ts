@@ -88,6 +88,26 @@ test("an ALIAS reads the register", async () => {
   expect(shown).toMatchObject({ variables: ["sum"], states: [{ values: [6] }] });
 });
 
+test.each(["RandomElement(1..1000)", 'TLCGet("config").seed'])(
+  "an ALIAS shows the search's value of a register that holds %s",
+  async (value) => {
+    const lines = [
+      "VARIABLE x",
+      `ASSUME TLCSet(1, ${value})`,
+      "Init == x = TLCGet(1)",
+      "Next == FALSE",
+      "Shown == [stored |-> TLCGet(1)]",
+    ];
+    const model = modelOfLines(lines, "INIT Init NEXT Next ALIAS Shown");
+    for (const options of [{}, { seed: 7 }]) {
+      const { verdict, shown } = await explore(model, { workers: 1, ...options });
+      if (!("trace" in verdict)) expect.unreachable();
+      const { values } = verdict.trace.states[0];
+      expect(shown(verdict.trace)).toMatchObject({ variables: ["stored"], states: [{ values }] });
+    }
+  },
+);
+
 test("a trace whose steps read the register replays", async () => {
   const model = clock("<>[](x = 3)");
   const { verdict, problem } = await explore(model, { workers: 1 });

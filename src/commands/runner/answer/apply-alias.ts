@@ -15,8 +15,9 @@ import { remember } from "../../../base/remember.ts";
 /** The function that turns a trace into the one that ALIAS asks for: each state becomes the record that the alias has
  *  there (and in the next state; the last is followed by the state that the loop begins with, or by itself), its fields
  *  the variables. A trace is left as it is where the problem has no alias, or where the alias has no value, no record,
- *  or not the same fields everywhere: a counterexample is never lost to its presentation. */
-export function aliasOf(problem: Problem): (trace: Trace) => Trace {
+ *  or not the same fields everywhere: a counterexample is never lost to its presentation. `seed` is the
+ *  run's, since an ASSUME may store a random value in a register. */
+export function aliasOf(problem: Problem, seed?: number): (trace: Trace) => Trace {
   const { alias } = problem;
   if (alias === null) return (trace) => trace;
   let level = 0;
@@ -32,7 +33,7 @@ export function aliasOf(problem: Problem): (trace: Trace) => Trace {
     statistic: (name) =>
       name === "level" ? level : name === behaviourName ? behaviourValue(variables, states.slice(0, level)) : undefined,
   });
-  setConstantRegisters(evaluator, problem.program);
+  setConstantRegisters(evaluator, problem.program, { seed, deadlock: problem.checkDeadlock });
   const apply = (trace: Trace): Trace => {
     states = trace.states.map((s) => s.values);
     const records = trace.states.map((state, i) => {
