@@ -128,6 +128,8 @@ test("jobs in any order give the exit code of check", async () => {
     if (code === exitCodes.unknown.code && merged.warnings.some((warning) => warning.code === "W752")) return false;
     // a part may skip the action at which `check` reaches a limit, and so get to the fault
     if (expected === exitCodes.unknown.code && "trace" in merged.verdict) return false;
+    // the search of a job ends at the bound, but that of `check` may finish beyond it, and evaluate the POSTCONDITION
+    if (code === exitCodes.unknown.code && fault.post !== undefined && length !== undefined) return false;
     expect(code, `${files["M.tla"]}\n${files["M.cfg"]}\n${headline(merged.verdict)}`).toBe(expected);
     return expected !== exitCodes.unknown.code;
   });
