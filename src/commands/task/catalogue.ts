@@ -221,6 +221,10 @@ export const runCatalogue = {
     text: (p: { instance: string; error: string }) => `with ${p.instance}: ${p.error}`,
     hint: "this error does not replay on the configured model, which may or may not have it; check the instance to see its trace",
   },
+  W791: {
+    text: (p: { name: string }) => `${p.name} ran out of its budget, and might have given a proof`,
+    hint: "name a type invariant after --inv that gives each variable its smallest set",
+  },
 } as const satisfies Catalogue;
 
 export const runDiagnostic = diagnosticsOf(runCatalogue);

@@ -107,8 +107,11 @@ function faultIn(answer: Checked, reference: Checked, one: Case, call: Call): st
       code === "E781" ? one.calls.some(({ seed }) => rateOf("file", seed) > 0) : message.includes("beyond the bound");
     return isRefusal || (one.command !== "explore" && code !== "E780") ? null : `${code}: ${message}`;
   }
-  if (one.command === "induct")
-    return isOpen(answer) || verdict.kind === reference.verdict.kind ? null : "another verdict";
+  if (one.command === "induct") {
+    // with wider types, the same candidate may have a true counterexample to induction
+    const hasOtherTypes = [answer, reference].some((each) => each.warnings.some(({ code }) => code === "W791"));
+    return isOpen(answer) || hasOtherTypes || verdict.kind === reference.verdict.kind ? null : "another verdict";
+  }
   if (verdict.kind === "unknown" && one.command === "explore" && !isDisturbed) return "no answer, without a cause";
   // the other engines see the states that a VIEW hides
   if (one.command !== "explore" && pose(one.subject.read(), {}).problem?.view != null) return null;

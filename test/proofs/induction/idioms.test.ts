@@ -5,6 +5,7 @@ import { toJson, toText } from "../../../src/commands/report/index.ts";
 import { placeOf } from "../../../src/commands/report/place-of.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
 import { induct, memoryHost } from "../../../src/index.ts";
+import { withTuning } from "../../override-tuning.ts";
 
 const r = String.raw;
 
@@ -88,6 +89,21 @@ Next == full' = ~full /\ slot' = IF full THEN -1 ELSE [id |-> 0]
 Inv == full \in BOOLEAN /\ (full => slot.id = 0)`);
   expect(answer.warnings.map(({ code }) => code)).toContain("W789");
   expect(textOf(answer)).toContain("Inv does not constrain slot");
+});
+
+test("a failure says if the inference of finite types was cut short", async () => {
+  const copy = r`VARIABLES x, y
+Init == x = 0 /\ y = 0
+Next == x' = y /\ y' = (y + 1) % 12
+Inv == x \in 0..11`;
+  const resultOf = async (text: string, types: number) => {
+    const { verdict, warnings } = await withTuning({ "budgets.types": types }, () => inductionOf(text));
+    return [verdict.kind, warnings.some(({ code }) => code === "W791")];
+  };
+  expect(await resultOf(copy, 1)).toEqual(["proved", false]);
+  expect(await resultOf(copy, 0.001)).toEqual(["violated", true]);
+  expect(await resultOf(copy.replace("0..11", "0..1"), 1)).toEqual(["violated", false]);
+  expect(await resultOf(copy.replace("0..11", "Nat"), 0.001)).toEqual(["proved", false]);
 });
 
 test("a refusal has its place, and is announced before the search for counterexamples", async () => {
