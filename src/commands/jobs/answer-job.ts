@@ -59,10 +59,17 @@ async function runStrategy(
     const timeoutSeconds = Math.max(0.001, deadline.left() ?? 0);
     const answer = await runRow(strategies[job.engine], part, { ...options, timeoutSeconds });
     const { request } = part;
-    if (!failsByRestriction(part, { ...job, request }, answer)) {
+    if (!failsByRestriction(part, { ...job, request }, answer) && !stopsWithin(request.first?.length ?? 0, answer)) {
       const evidence = infinityAsLimit(answer);
       return evidence === answer ? answer : answerOf(evidence);
     }
     part = { ...part, request: { ...request, first: request.first?.slice(0, -1) } };
   }
+}
+
+/** Whether a search has found no error, and has stopped at an expression in one of its first `steps`. The restriction
+ *  evaluates an action as a test, where `\E n \in Nat` may be a limit although it is none in Next. */
+function stopsWithin(steps: number, { verdict }: Checked): boolean {
+  if (verdict.kind !== "unknown" || verdict.reason !== "incomplete" || verdict.span === undefined) return false;
+  return steps > 0 && verdict.depth < steps;
 }

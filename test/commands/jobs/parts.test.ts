@@ -96,6 +96,28 @@ Next == Some \\/ None
   expect(verdictOf(joinAnswers(answers))).toMatchObject({ kind: "holds", complete: true });
 });
 
+test.each([
+  ["{<<>>}", "TRUE", { kind: "holds", depth: 3 }],
+  // the search leaves out long sequences, and so completes no depth
+  ["Seq({1})", "y = 0", { kind: "violated" }],
+])("a part whose restriction reaches a limit searches without it, from %s", async (set, invariant, expected) => {
+  const text = String.raw`---- MODULE M ----
+EXTENDS Integers, Sequences
+VARIABLES x, y, s
+Init == x = 0 /\ y = 0 /\ s \in ${set}
+Up == x' = x + 1 /\ UNCHANGED <<y, s>>
+Pick == x = 0 /\ x' = 10 /\ s' = s /\ \E n \in Nat : y' = n % 2
+Next == Up \/ Pick
+Inv == x = 11 => ${invariant}
+====`;
+  const model = readModel({ spec: "M.tla", invariants: ["Inv"] }, memoryHost({ "M.tla": text }));
+  const options = { timeoutSeconds: 60, length: 3 };
+  const parts = splitterOf(model)(newJob({ bundle: "", request: model.request, engine: "bounded", options }));
+  expect(parts.map(({ request }) => request.first)).toEqual([["Up"], ["Pick"]]);
+  const answers = await Promise.all(parts.map((job) => runAndSend(job, { ...model, request: job.request })));
+  expect(verdictOf(joinAnswers(answers))).toMatchObject(expected);
+});
+
 test("a job's id covers all that its answer depends on, and a job survives serialization", () => {
   const { hash } = bundleOf(readModel({ spec: "specs/small/Counter.tla" }, diskHost()));
   const job = newJob({
