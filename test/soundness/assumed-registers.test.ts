@@ -89,7 +89,7 @@ test("an ALIAS reads the register", async () => {
 });
 
 test.each(["RandomElement(1..1000)", 'TLCGet("config").seed'])(
-  "an ALIAS shows the search's value of a register that holds %s",
+  "an ALIAS is not applied to a register that holds %s, which depends on the seed",
   async (value) => {
     const lines = [
       "VARIABLE x",
@@ -99,12 +99,9 @@ test.each(["RandomElement(1..1000)", 'TLCGet("config").seed'])(
       "Shown == [stored |-> TLCGet(1)]",
     ];
     const model = modelOfLines(lines, "INIT Init NEXT Next ALIAS Shown");
-    for (const options of [{}, { seed: 7 }]) {
-      const { verdict, shown } = await explore(model, { workers: 1, ...options });
-      if (!("trace" in verdict)) expect.unreachable();
-      const { values } = verdict.trace.states[0];
-      expect(shown(verdict.trace)).toMatchObject({ variables: ["stored"], states: [{ values }] });
-    }
+    const { verdict, shown } = await explore(model, { workers: 1, seed: 7 });
+    if (!("trace" in verdict)) expect.unreachable();
+    expect(shown(verdict.trace)).toEqual(verdict.trace);
   },
 );
 

@@ -16,7 +16,6 @@ export type EngineOptions = Pick<Run, "budget" | "now"> & { readonly profiler?: 
 export interface Run {
   readonly advice: AdviceLevel;
   readonly crossCheck: boolean;
-  readonly seed: number;
   /** Other engines work on the same problem, so this one may leave obligations undecided. */
   readonly isPartial: boolean;
   readonly reporter: Reporter;
@@ -43,7 +42,6 @@ export function begin(options: Options): Run {
   return {
     advice: options.advice ?? "full",
     crossCheck: options.crossCheck ?? true,
-    seed: options.seed ?? 1,
     isPartial: options.besideOthers === true,
     reporter: reporterOf(options),
     budget,

@@ -7,7 +7,8 @@ import {
 import { behaviourValue } from "../../../engines/shared/states/facts.ts";
 import { historyVariable } from "../../../frontend/config/trace-invariants.ts";
 import { behaviourName } from "../../../core/ir/builtins.ts";
-import type { Problem } from "../../../core/ir/ir.ts";
+import { mayHave, writesRegister } from "../../../core/ir/effects.ts";
+import type { Problem, Program } from "../../../core/ir/ir.ts";
 import type { Trace } from "../../../core/trace/index.ts";
 import type { Value } from "../../../core/value/value.ts";
 import { remember } from "../../../base/remember.ts";
@@ -15,9 +16,8 @@ import { remember } from "../../../base/remember.ts";
 /** The function that turns a trace into the one that ALIAS asks for: each state becomes the record that the alias has
  *  there (and in the next state; the last is followed by the state that the loop begins with, or by itself), its fields
  *  the variables. A trace is left as it is where the problem has no alias, or where the alias has no value, no record,
- *  or not the same fields everywhere: a counterexample is never lost to its presentation. `seed` is the
- *  run's, since an ASSUME may store a random value in a register. */
-export function aliasOf(problem: Problem, seed?: number): (trace: Trace) => Trace {
+ *  or not the same fields everywhere: a counterexample is never lost to its presentation. */
+export function aliasOf(problem: Problem): (trace: Trace) => Trace {
   const { alias } = problem;
   if (alias === null) return (trace) => trace;
   let level = 0;
@@ -33,7 +33,7 @@ export function aliasOf(problem: Problem, seed?: number): (trace: Trace) => Trac
     statistic: (name) =>
       name === "level" ? level : name === behaviourName ? behaviourValue(variables, states.slice(0, level)) : undefined,
   });
-  setConstantRegisters(evaluator, problem.program, { seed, deadlock: problem.checkDeadlock });
+  if (!storesSeededValue(problem.program)) setConstantRegisters(evaluator, problem.program);
   const apply = (trace: Trace): Trace => {
     states = trace.states.map((s) => s.values);
     const records = trace.states.map((state, i) => {
@@ -50,6 +50,12 @@ export function aliasOf(problem: Problem, seed?: number): (trace: Trace) => Trac
   };
   return remember(apply, new WeakMap<Trace, Trace>()); // an alias may append to a file
 }
+
+const dependsOnSeed = mayHave(["random", "config"]);
+
+/** Whether an ASSUME may fill a register from the seed. Threads and jobs have their own, and a trace does not say which. */
+const storesSeededValue = (program: Program): boolean =>
+  program.assumptions.some(({ expr }) => writesRegister(program, expr) && dependsOnSeed(program, expr));
 
 function rename(trace: Trace, records: readonly (Value | null)[]): Trace | null {
   const [first] = records;

@@ -48,7 +48,7 @@ export function checked(
     covered: hasStarted && command !== "induct" ? [...covered, onlyAssumptions(assumptionsOf(problem))] : covered,
     warnings: [...diagnostics, ...caveats(command, model, problem, verdictOf(evidence)), ...warnings],
     stats: run.measured(stats),
-    shown: aliasOf(problem, run.seed),
+    shown: aliasOf(problem),
     details: { ...details, ...(untaken && { untaken }) },
   };
   if (command === "export") return answerOf(known);
