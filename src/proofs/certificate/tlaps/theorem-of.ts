@@ -3,7 +3,7 @@ import { type TheoremModule, theoremModule } from "./theorem-module.ts";
 import { claimedIntegers, claimedSets } from "../../../../encodings/first-order/claimed-sets.ts";
 import { counterpartIn } from "../../../../encodings/first-order/free-sets.ts";
 import { type Evidence, proofIn } from "../../../semantics/verdict/evidence.ts";
-import { createEvaluator } from "../../../semantics/evaluator/index.ts";
+import { createEvaluator, EvaluationError } from "../../../semantics/evaluator/index.ts";
 import { checksOf } from "../../../core/ir/checks-of.ts";
 import type { NamedExpr, Problem } from "../../../core/ir/ir.ts";
 import type { Model } from "../../../frontend/model/index.ts";
@@ -30,7 +30,12 @@ export function theoremOf(
 ): TheoremModule | null {
   if (init === null || next === null || open.length === 0) return null;
   const names = implied.flatMap(({ name }) => (name === invariant ? [] : [name]));
-  return theoremModule(model, { init, next, invariant, implied: names, open }, createEvaluator(program));
+  try {
+    return theoremModule(model, { init, next, invariant, implied: names, open }, createEvaluator(program));
+  } catch (error) {
+    if (error instanceof EvaluationError) return null; // a configured name has no value that the proof could assume
+    throw error;
+  }
 }
 
 /** Returns the TLAPS proof, as `theoremOf` does, for the invariant of a certificate that `prove` found. */

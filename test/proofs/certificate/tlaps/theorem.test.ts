@@ -123,3 +123,23 @@ Spec == E!Spec
   );
   expect(withTheorem.diagnostics.filter((d) => d.severity === "error")).toEqual([]);
 });
+
+test.each([
+  ["Init <- Empty", "Init == s = Node\nEmpty == s = {}\nLOCAL Next == Add"],
+  ["Next <- Add", "LOCAL Init == s = {}\nLOCAL Next == FALSE"],
+  ["Init <- Empty", "LOCAL Init == s = Node\nLOCAL Empty == s = {}\nNext == Add"],
+])("a proof stands if %s replaces a definition that is not constant (%#)", async (entry, definitions) => {
+  const text = String.raw`---- MODULE Join ----
+CONSTANT Node
+VARIABLE s
+Add == \E n \in Node : s' = s \union {n}
+${definitions}
+Inv == s \subseteq Node
+====`;
+  const host = memoryHost({
+    "Join.tla": text,
+    "Join.cfg": `INIT Init NEXT Next INVARIANT Inv CONSTANTS Node = {a, b} ${entry}`,
+  });
+  const answer = await prove(readModel({ spec: "Join.tla" }, host), { workers: 1 });
+  expect(answer.verdict).toMatchObject({ kind: "proved", anySize: expect.anything() });
+});
