@@ -113,10 +113,15 @@ test("no setting contradicts the explicit search with the defaults, on random sp
     decided += await judgeAnswers(read, set, n, (answer, context) => {
       // the states at a bound are not expanded, so an error in a step from them is not covered
       const depth = expected === null ? Infinity : expected.steps + (expected.kind === "invariant" ? 0 : 1);
+      const { search } = answer.details;
       if (errorOf(answer) !== null) expect(expected, context).not.toBeNull();
       else if (expected !== null) expect(coveredBy(answer), context).toBeLessThan(depth);
-      else if (answer.details.search?.whole === true)
-        expect(answer.details.search.distinct, context).toBe(reference.details.search?.distinct);
+      else if (search?.whole === true) {
+        // under a detected symmetry, a state stands for up to one state for each permutation
+        const all = reference.details.search?.distinct;
+        expect(all, context).toBeGreaterThanOrEqual(search.distinct);
+        expect(all, context).toBeLessThanOrEqual(search.distinct * (search.detectedPermutations ?? 1));
+      }
     });
   });
   await fc.assert(property, { numRuns, endOnFailure: true });
