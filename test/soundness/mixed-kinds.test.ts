@@ -91,3 +91,21 @@ test("a function of integers that is not a tuple is in no product, as in TLC", a
   expect((await explore(model, { workers: 1 })).verdict.kind).toBe("holds");
   expect((await induct(model, { candidate: ["Inv"], workers: 1 })).verdict.kind).toBe("proved");
 });
+
+test.each([
+  ["x", { kind: "holds", depth: 3 }],
+  ["9", { kind: "unknown" }],
+])("a step that can be neither tested nor enumerated refutes no encoding: x' = %s", async (value, expected) => {
+  const lines = [
+    "VARIABLES x, y",
+    r`Init == x = 0 /\ y = 0`,
+    r`Up == y' = 0 /\ (\E n \in Nat : n > x) /\ x' = (x + 1) % 3`,
+    r`Clear == y' = "none" /\ x' = ${value}`,
+    r`Next == Up \/ Clear`,
+    "Inv == x < 9",
+  ];
+  const model = modelOfLines(lines, "INIT Init NEXT Next INVARIANT Inv CHECK_DEADLOCK FALSE");
+  const { verdict, warnings } = await check(model, { engines: ["bounded"], length: 3, workers: 1 });
+  expect(verdict).toMatchObject(expected);
+  expect(warnings.map(({ code }) => code)).not.toContain("W717");
+});

@@ -158,8 +158,7 @@ class Replay {
     const truth = this.#truth(() => this.#evaluator.state(init, this.#values(0), tried));
     if (truth === true) return null;
     // Init may assign values that it cannot compare, as in `x = 1 \/ x = "a"`
-    const isIncomparable =
-      typeof truth !== "boolean" && truth.diagnostic.limit !== true && !isUnlistable(truth.diagnostic);
+    const isIncomparable = typeof truth !== "boolean" && !isLimit(truth);
     const refused = refuseOnTheWay(0, "the first state is not an initial state", truth, tried);
     if (!isIncomparable) return refused;
     let isWhole = true;
@@ -168,7 +167,8 @@ class Replay {
       isWhole =
         abandonAfter(tuning.budgets.initialReplay, () => [this.#evaluator.visitInitial(init, visit)]) !== undefined;
     };
-    return this.#isVisited(0, seek) ? null : { ...refused, undecided: refused.undecided || !isWhole };
+    const visited = this.#isVisited(0, seek);
+    return visited === true ? null : { ...refused, undecided: refused.undecided || !isWhole || isLimit(visited) };
   }
 
   /** Evaluates Next over the two states; where that fails, looks whether the search for successors comes by the second
@@ -183,21 +183,24 @@ class Replay {
     const truth = this.#truth(() => this.#evaluator.step(next, this.#values(i - 1), this.#values(i), tried));
     if (truth === true) return null;
     const successors = (visit: Visit): void => this.#evaluator.visitSuccessors(next, this.#values(i - 1), visit);
-    if (typeof truth !== "boolean" && this.#isVisited(i, successors)) return null;
+    const visited = typeof truth !== "boolean" && this.#isVisited(i, successors);
+    if (visited === true) return null;
     const reason = `the step from state ${i} to state ${i + 1} is not a step of the next-state relation`;
-    return refuseOnTheWay(i, reason, truth, tried);
+    const refused = refuseOnTheWay(i, reason, truth, tried);
+    return { ...refused, undecided: refused.undecided || isLimit(visited) };
   }
 
-  #isVisited(i: number, enumerate: (visit: Visit) => void): boolean {
+  /** Whether the enumeration visits state `i`, or the error that ends it before. */
+  #isVisited(i: number, enumerate: (visit: Visit) => void): Truth {
     let found = false;
     const wanted = this.#values(i);
-    this.#truth(() => {
+    const truth = this.#truth(() => {
       enumerate((values) => {
         found ||= values.every((v, j) => equalValues(v, wanted[j]));
       });
-      return true;
+      return found;
     });
-    return found;
+    return found || truth;
   }
 
   /** A state that is not the last has to be one that is expanded. */
@@ -314,7 +317,9 @@ function refuseOnTheWay(step: number, reason: string, truth: Truth, tried: reado
 
 /** `tried`: what stood for the elements of infinite sets. */
 function refuse(step: number, reason: string, truth?: Truth, tried: readonly Value[] = []): Refusal {
-  const diagnostic = truth instanceof EvaluationError ? truth.diagnostic : null;
-  const isLimit = diagnostic !== null && (diagnostic.limit === true || isUnlistable(diagnostic));
-  return { ok: false, step, reason, undecided: isLimit || isPartial(tried) };
+  return { ok: false, step, reason, undecided: isLimit(truth) || isPartial(tried) };
 }
+
+/** Whether an evaluation has ended at a limit of this evaluator, and not at an error of the spec. */
+const isLimit = (truth: Truth | undefined): boolean =>
+  truth instanceof EvaluationError && (truth.diagnostic.limit === true || isUnlistable(truth.diagnostic));
