@@ -17,14 +17,14 @@ runs:
       run: |
         if ! command -v node > /dev/null; then
           echo "missing=true" >> "$GITHUB_OUTPUT"
-        elif ! node -e 'const [a, b] = process.versions.node.split("."); process.exit(a * 100 + +b >= 2019 ? 0 : 1)'; then
-          npm install --prefix "$RUNNER_TEMP/talus-node" node@22 npm@10
+        elif ! node -e 'process.exit(parseInt(process.versions.node) >= 26 ? 0 : 1)'; then
+          npm install --prefix "$RUNNER_TEMP/talus-node" node@26 npm@11
           echo "prefix=$(cd "$RUNNER_TEMP/talus-node/node_modules/.bin" && pwd):" >> "$GITHUB_OUTPUT"
         fi
     - uses: actions/setup-node@v6
       if: steps.node.outputs.missing == 'true'
       with:
-        node-version: 22
+        node-version: 26
         package-manager-cache: false
     # A key can be saved only once, so each use of the action has its own. It restores the last run of the same job.
     - name: Name the cache

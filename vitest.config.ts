@@ -65,8 +65,6 @@ const modes: Readonly<Record<string, { include: string[]; exclude?: string[] }>>
   growth: { include: ["bench/performance/growth/*.test.ts"] },
 };
 
-const isNode20 = process.versions.node.startsWith("20.");
-
 /** Node loads `src` itself: under vitest's loader every use of an import calls a getter, which slows the engines.
  *  `--mode debug` keeps that loader, for watching files and for exact lines in stack traces. Node's module
  *  namespaces are immutable, so a test can spy on a method but not on an export. */
@@ -77,10 +75,8 @@ const nativeSources = {
     new URL("test/native-sources.js", import.meta.url).href,
     // as in the command: optimizing early costs more than short runs gain
     "--wasm-tiering-budget=50000000",
-    ...(isNode20 ? ["--interrupt-budget=500000"] : []),
-    // The command gives the engines a stack of 64 MB. Later versions of Node have larger frames, and their default stack
-    // may end before `Limits.recursion` does.
-    ...(isNode20 ? [] : ["--stack-size=1500"]),
+    // The command gives the engines a stack of 64 MB. Node's default stack may end before `Limits.recursion` does.
+    "--stack-size=1500",
   ],
 };
 
@@ -107,6 +103,6 @@ export default defineConfig(({ mode }) => ({
     maxWorkers: mode === "quick" ? Math.min(3, availableParallelism()) : 3,
     isolate: false, // importing the source again for each file takes longer than most tests
     ...(mode === "debug" ? {} : nativeSources),
-    experimental: { fsModuleCache: true },
+    fsModuleCache: true,
   },
 }));

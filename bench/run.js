@@ -30,7 +30,7 @@ async function compile(name) {
     bundle: true,
     format: "esm",
     platform: "node",
-    target: "node20",
+    target: "node26",
     external: ["z3-solver", "bullmq", "ioredis"],
     loader: { ".tla": "text" },
     // a script finds the checkout from its own source

@@ -1,7 +1,7 @@
 // Node's module hook for the sources that vitest does not load itself (`vitest.config.ts`).
 import { createHash, randomUUID } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
-import nodeModule from "node:module";
+import { registerHooks } from "node:module";
 import { isMainThread } from "node:worker_threads";
 import { transformSync, version } from "esbuild";
 
@@ -10,18 +10,18 @@ const loaders = { ts: "ts", tla: "text" };
 const cache = new URL("../node_modules/.cache/native-sources/", import.meta.url);
 mkdirSync(cache, { recursive: true });
 
-/** Chevrotain's entry imports over 600 files of lodash; its own bundle is one file. */
+/** Chevrotain's entry imports dozens of files; its own bundle is one file. */
 const chevrotain = new URL("../node_modules/chevrotain/lib/chevrotain.mjs", import.meta.url).href;
 
 /** A source names another by its path, so Node need not ask the file system about each of thousands of imports. */
-export function resolve(specifier, context, next) {
+function resolve(specifier, context, next) {
   if (!context.parentURL?.endsWith(".ts")) return next(specifier, context);
   if (specifier === "chevrotain") return { url: chevrotain, format: "module", shortCircuit: true };
   if (!/^\.\.?\/.*\.(?:ts|tla)$/.test(specifier)) return next(specifier, context);
   return { url: new URL(specifier, context.parentURL).href, shortCircuit: true };
 }
 
-export function load(url, context, next) {
+function load(url, context, next) {
   const loader = loaders[url.slice(url.lastIndexOf(".") + 1)];
   if (loader === undefined) return next(url, context);
   const source = compiled(readFileSync(new URL(url), "utf8"), { loader, format: "esm", sourcefile: url });
@@ -40,6 +40,4 @@ function compiled(text, options) {
   return code;
 }
 
-// Node 20 has only `register`, which runs the hooks in a thread of their own. Later versions deprecate it.
-if (isMainThread && nodeModule.registerHooks !== undefined) nodeModule.registerHooks({ resolve, load });
-else if (isMainThread) nodeModule.register(import.meta.url);
+if (isMainThread) registerHooks({ resolve, load });

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { seed } from "./long-checks.ts";
 
 fc.configureGlobal({ seed, endOnFailure: process.env.TALUS_SHRINK === "off" });

@@ -8,7 +8,7 @@ jobs:
     runs-on: ubuntu-latest
     # `.ci/run` installs Debian's packages, as root. `--init` reaps the processes that tests kill.
     container:
-      image: node:20-bookworm
+      image: node:26-bookworm
       options: --init --shm-size=1g
     timeout-minutes: 60
     steps:

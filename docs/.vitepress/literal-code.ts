@@ -1,4 +1,4 @@
-import type MarkdownIt from "markdown-it";
+import type { MarkdownIt } from "markdown-it";
 
 /** Keeps Vue from reading `{{` in inline code, as in the set `{{1}, {2}}`, as an interpolation. VitePress does this
  *  only for code blocks. */

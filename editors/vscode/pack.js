@@ -66,7 +66,7 @@ if (process.argv[1] === fileURLToPath(import.meta.url)) {
   const file = resolve(process.argv[2] ?? join(root, "talus.vsix"));
   await stage(folder);
   // fetched when it runs, so that `npm ci` stays small
-  const packer = ["--yes", "@vscode/vsce@3.9.2", "package", "--no-dependencies", "--allow-missing-repository"];
+  const packer = ["--yes", "@vscode/vsce@4.1.1", "package", "--no-dependencies", "--allow-missing-repository"];
   execFileSync("npx", [...packer, "--out", file], {
     cwd: folder,
     stdio: "inherit",

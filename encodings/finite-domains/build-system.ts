@@ -83,7 +83,7 @@ export async function buildSystem(
       const { name } = problem.program.variables[steadiestVariable(history, shapes)];
       return unbounded(name, growsWithoutEnd(name), goesOn);
     };
-    for (const first = terms.size; ; ) {
+    for (const first = terms.size; ;) {
       const { initial, shapes, history, nextTerms }: Growth = growth;
       if (await stop(history.length)) return { kind: "stopped" };
       const before = terms.size;

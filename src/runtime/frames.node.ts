@@ -12,7 +12,7 @@ export function writeFrame(pipe: number, message: unknown): void {
   const body = serialize(message);
   const frame = Buffer.concat([Buffer.alloc(headerBytes), body]);
   frame.writeUInt32LE(body.length);
-  for (let written = 0; written < frame.length; ) written += writeSync(pipe, frame, written);
+  for (let written = 0; written < frame.length;) written += writeSync(pipe, frame, written);
 }
 
 /** Returns a function that consumes the chunks of a stream, and calls `receive` for each complete frame. */

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { Unsupported, encodingNames, encodingNamed, type Range } from "../../encodings/index.ts";
 import { createSolver } from "../../src/solver/index.ts";
@@ -59,8 +59,8 @@ describe.each(Object.keys(subjects))("%s", (name) => {
     expect(compared).toBeGreaterThan(0);
   });
 
-  test.each(operations)("$name is exact on wide ranges and constants", ({ encoded, meant, defined }) => {
-    fc.assert(
+  test.each(operations)("$name is exact on wide ranges and constants", async ({ encoded, meant, defined }) => {
+    await fc.assert(
       fc.property(interval(1n << 70n), interval(1n << 40n), fc.nat(), fc.nat(), fc.boolean(), (p, q, m, n, fixed) => {
         const { encoding, assignment } = subject();
         const x = p[0] + ((BigInt(m) * 0x9e3779b97f4an) % (p[1] - p[0] + 1n));
@@ -86,8 +86,8 @@ describe.each(Object.keys(subjects))("%s", (name) => {
     );
   });
 
-  test("less and equal are comparisons of the values", () => {
-    fc.assert(
+  test("less and equal are comparisons of the values", async () => {
+    await fc.assert(
       fc.property(
         interval(20n),
         interval(20n),

@@ -1,5 +1,5 @@
 // All commands agree on the actions of a Next that nests them at random, and agree with an interpreter of that nesting.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { assert, expect, test } from "vitest";
 import { check, follow, memoryHost, readModel, step, tests } from "../../src/index.ts";
 import { isLong } from "../long-checks.ts";
@@ -160,4 +160,4 @@ test("an operator that is nested within itself does not hide the actions inside"
 });
 
 test("every name that a trace prints is known to trace, step, --witness, --coverage and gen-tests", () =>
-  fc.assert(fc.asyncProperty(term, fc.boolean(), compare), { numRuns: isLong ? 400 : 25 }));
+  fc.assert(fc.property(term, fc.boolean(), compare), { numRuns: isLong ? 400 : 25 }));

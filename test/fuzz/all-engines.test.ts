@@ -1,6 +1,6 @@
 // Differential test of `check`, which runs all engines as a portfolio, against `explore`, a breadth-first search. On
 // random specs, both must find an error after the same number of steps, or none.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { type Checked, engineNames } from "../../src/commands/answer/index.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
@@ -22,7 +22,7 @@ const stepsToError = ({ verdict }: Checked): number | null =>
 
 test("the portfolio agrees with the explicit search on random specs", async () => {
   await fc.assert(
-    fc.asyncProperty(specWithInvariant, async (spec) => {
+    fc.property(specWithInvariant, async (spec) => {
       const model = readModel({ spec: "Spec.tla" }, memoryHost({ "Spec.tla": spec, "Spec.cfg": config }));
       const explicit = await explore(model);
       fc.pre(explicit.details.search?.whole === true || "trace" in explicit.verdict); // otherwise it hit a limit

@@ -1,7 +1,7 @@
 // A law of the symbolic evaluator: no fact that it asserts removes a state. Each real behaviour must extend to a model of
 // the unrolling, also after the invariant and the next step have been encoded in its last state. In the random specs,
 // x is sometimes "closed", and then the expressions in the untaken branches have no value.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { lostPath, pathsIn, Probe, sampleWith, Walker } from "../../src/engines/shared/cross-check/index.ts";
 import { hashable } from "../../src/engines/shared/cross-check/walker.ts";
@@ -181,7 +181,7 @@ const numRuns = isLong ? 100 : 4;
 
 test.each(families)("real behaviours satisfy all asserted facts: $name", async (family) => {
   let admitted = 0;
-  const law = fc.asyncProperty(specsOf(family), async (text) => {
+  const law = fc.property(specsOf(family), async (text) => {
     admitted += await admittedStates(text, family.limits);
   });
   // each family draws other specs from one seed

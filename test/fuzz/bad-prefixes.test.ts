@@ -1,6 +1,6 @@
 // Differential test of the bounded search for bad prefixes. The explicit search decides the property, and finds the
 // shortest bad prefix as a violated invariant of the spec with a monitor, which is written here for each form.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { check, explore } from "../../src/index.ts";
 import { replayTrace } from "../../src/semantics/replay/index.ts";
@@ -50,7 +50,7 @@ const specs = fc.record({
 
 test("the bounded search reports a bad prefix exactly if it has a fair continuation", async () => {
   const outcomes = new Set<string>();
-  const trial = fc.asyncProperty(specs, async ({ actions, guardOfC, property, closing, others, constraint }) => {
+  const trial = fc.property(specs, async ({ actions, guardOfC, property, closing, others, constraint }) => {
     const behaviours = [
       "vars == <<x, y>>",
       ...actions.map((body, i) => `${"ABCD"[i]} == ${body}`),

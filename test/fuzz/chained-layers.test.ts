@@ -1,6 +1,6 @@
 // Differential test of the chained engine, a bounded symbolic search, against a naive breadth-first search. On random
 // specs, it must report an error within the bound exactly if there is one, and that error must be real.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Check, Problem } from "../../src/core/ir/ir.ts";
 import { printValue, type Value } from "../../src/core/value/index.ts";
@@ -61,7 +61,7 @@ test.each([
   ["", specsWithChecks, runs],
   [" of messages", messageSpecs, runs / 4],
 ])("chained layers find an error of random specs%s exactly if a naive search does", async (_, specs, numRuns) => {
-  const property = fc.asyncProperty(
+  const property = fc.property(
     specs,
     fc.record({ bound: fc.constantFrom(3, 4, 2, 1), deadlock: fc.boolean(), isMinimized: fc.boolean() }),
     async ({ spec, config }, { bound, deadlock, isMinimized }) => {

@@ -1,6 +1,6 @@
 // On random models, the compiled search must give the interpreter's verdict, trace, warnings and counts. It is forced from
 // the first state, and every state is compared with the explicit evaluator.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Problem } from "../../src/core/ir/ir.ts";
 import type { Disk } from "../../src/engines/bfs/disk/disk.ts";
@@ -85,7 +85,7 @@ const workerCounts = fc.oneof(
 test.each(Object.entries(sources))("the compiled search equals the interpreter on %s", async (_, source) => {
   let byKernel = 0;
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       source,
       workerCounts,
       fc.constantFrom(2, 2048),

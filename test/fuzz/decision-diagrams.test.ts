@@ -1,6 +1,6 @@
 // Differential test of the decision diagrams against the explicit search. Small budgets make even these specs widen
 // their domains, defer gates and stop saturation early.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { isCounterexample } from "../../src/semantics/verdict/verdict.ts";
 import { diagrams, explore } from "../commands/portfolio/alone.ts";

@@ -1,7 +1,7 @@
 // Tests that the bounded search loses no deep state. Its "step window" optimization only takes effect from the third
 // step on, and the random walks of its cross-check rarely meet one given state. So each spec here has an error in
 // exactly one deep state, which the bounded search must find at the right depth with the cross-check turned off.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { explicitLayers } from "../../src/analysis/compare/explicit-layers.ts";
 import { printValue } from "../../src/core/value/print.ts";

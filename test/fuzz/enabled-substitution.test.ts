@@ -1,6 +1,6 @@
 // ENABLED of random actions of a module, under random substitutions, against its definition: some pair of next values
 // makes the action true in the module itself.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { Budget } from "../../src/runtime/index.ts";
 import { checkBounded, explore } from "../with-verdict.ts";
@@ -98,7 +98,7 @@ function enabledIn(a: string, [x, z]: readonly [string, string]): readonly strin
 
 test("ENABLED of an instance is what its definition says", async () => {
   await fc.assert(
-    fc.asyncProperty(action, fc.tuple(replacement, replacement), async (a, replaced) => {
+    fc.property(action, fc.tuple(replacement, replacement), async (a, replaced) => {
       const expected = enabledIn(a, replaced);
       const spec = [
         "---- MODULE Spec ----",

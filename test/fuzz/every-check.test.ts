@@ -1,5 +1,5 @@
 // Differential test of `keepGoing` and `witnesses` against a plain enumeration of a random graph.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { engineNames } from "../../src/commands/answer/index.ts";
 import { check, type CheckOptions } from "../../src/commands/api/check.ts";

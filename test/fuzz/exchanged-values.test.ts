@@ -1,6 +1,6 @@
 // Symmetry breaking in the bounded search changes no verdict. The search detects interchangeable model values by
 // itself, here among N = {a, b, c}, and then tries only some of them. CHOOSE and named values can make that unsound.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { Budget } from "../../src/runtime/index.ts";
 import { exchangesOf } from "../../src/engines/shared/symmetry/exchanges-of.ts";
@@ -192,7 +192,7 @@ async function boundedVerdict(spec: string, maxErrors: number, nodes = "{a, b, c
 
 test("random specs over three symmetric nodes have the same verdict with and without symmetry breaking", async () => {
   await fc.assert(
-    fc.asyncProperty(fc.array(action, { minLength: 1, maxLength: 3 }), invariant, async (actions, inv) => {
+    fc.property(fc.array(action, { minLength: 1, maxLength: 3 }), invariant, async (actions, inv) => {
       const spec = specOf(actions.join(" \\/ "), inv);
       expect(await boundedVerdict(spec, 1), spec).toBe(await boundedVerdict(spec, 2));
     }),
@@ -203,16 +203,11 @@ test("random specs over three symmetric nodes have the same verdict with and wit
 test("so do random specs whose nodes are integers, which may meet the numbers in f", async () => {
   const confused = fc.constantFrom("TRUE", "TRUE", "TRUE", "n # 2", "f[n] # m", "n \\in 2..3", "f # <<1, 0, 0>>");
   await fc.assert(
-    fc.asyncProperty(
-      fc.array(action, { minLength: 1, maxLength: 3 }),
-      confused,
-      invariant,
-      async (actions, test, inv) => {
-        const next = [...actions, `\\E n, m \\in N : ${test} /\\ ${move} /\\ ${keep}`].join(" \\/ ");
-        const spec = specOf(next, inv);
-        expect(await boundedVerdict(spec, 1, "{1, 2, 3}"), spec).toBe(await boundedVerdict(spec, 2, "{1, 2, 3}"));
-      },
-    ),
+    fc.property(fc.array(action, { minLength: 1, maxLength: 3 }), confused, invariant, async (actions, test, inv) => {
+      const next = [...actions, `\\E n, m \\in N : ${test} /\\ ${move} /\\ ${keep}`].join(" \\/ ");
+      const spec = specOf(next, inv);
+      expect(await boundedVerdict(spec, 1, "{1, 2, 3}"), spec).toBe(await boundedVerdict(spec, 2, "{1, 2, 3}"));
+    }),
     { numRuns: runs },
   );
 }, 3_600_000);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 type Kind = "int" | "bool" | "set" | "seq" | "fun" | "record" | "mixed";
 

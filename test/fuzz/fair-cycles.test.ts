@@ -1,6 +1,6 @@
 // Differential test of liveness on decision diagrams against the explicit search. Small budgets make even these specs
 // defer gates, interrupt closures and collect garbage.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterEach, expect, test, vi } from "vitest";
 import type { Checked } from "../../src/commands/answer/index.ts";
 import { remember } from "../../src/base/remember.ts";
@@ -57,7 +57,7 @@ const agree = (actual: string, expected: string): boolean =>
 
 test("on random specs with fairness, diagrams and the explicit search agree", async () => {
   const counts = { violated: 0, onlyIfWeak: 0, onlyOutside: 0, all: 0 };
-  const property = fc.asyncProperty(fairSpecs, tunings, async (spec, tuning) => {
+  const property = fc.property(fairSpecs, tunings, async (spec, tuning) => {
     const model = modelOf(spec);
     const [expected, actual] = [await explored(model), await byDiagrams(model, tuning)];
     if (!agree(actual, expected)) expect(actual).toBe(expected);
@@ -121,7 +121,7 @@ const faults: Readonly<Record<string, () => unknown>> = {
     }),
 };
 
-const fixedCases = fc.sample(fairSpecs, { seed: 1, numRuns: 300 });
+const fixedCases = await fc.sample(fairSpecs, { seed: 1, numRuns: 300 });
 const expectedOf = remember((spec: FairSpec) => explored(modelOf(spec)));
 
 test.each(Object.keys(faults))("the comparison notices %s", async (fault) => {

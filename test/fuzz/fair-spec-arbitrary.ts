@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 /** A spec with a property. Its strong fairness can be weakened, and its constraints lifted. */
 export interface FairSpec {

@@ -1,5 +1,5 @@
 // Random expressions and states for the fuzzers of the first-order encoding with arithmetic.
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 export type Grammar = Readonly<Record<string, readonly string[]>>;
 

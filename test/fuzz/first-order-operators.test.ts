@@ -1,7 +1,7 @@
 // Differential test of the first-order encoding with arithmetic, which proves invariants for unbounded data, against
 // the explicit evaluator. For a random expression in a random state, the solver must never prove a wrong value. The
 // state is given by types and constraints, so that the encoding sees unbounded sets and sequences, not their values.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, expect, test } from "vitest";
 import type { Expr } from "../../src/core/ir/ir.ts";
 import { call, literal } from "../../src/core/ir/build.ts";
@@ -56,7 +56,7 @@ function compared(state: string, text: string) {
 test("the encoding admits the evaluator's value, and its errors", async () => {
   const outcomes = new Set<string>();
   const expressions = fc.constantFrom("I", "I", "B", "S", "Q").chain((sort) => expression(sort, 2));
-  const property = fc.asyncProperty(states, expressions, async (state, text) => {
+  const property = fc.property(states, expressions, async (state, text) => {
     const { value, proves } = compared(state, text);
     if (value === null) {
       outcomes.add("error");

@@ -1,7 +1,7 @@
 // The law of the first-order encoding: every concrete step extends to a model of all axioms of the query, in which the
 // claim has its real value. The actions have branches that are not taken and cannot be evaluated, and the claims read
 // what these branches assign.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, expect, test } from "vitest";
 import { isState } from "../../src/proofs/induction/cross-check-first-order.ts";
 import { call, junction, literal } from "../../src/core/ir/build.ts";
@@ -164,7 +164,7 @@ async function check(action: string, claim: string, starts: readonly string[], c
 test("every step extends to a model of the axioms", async () => {
   const counts: Record<string, number> = {};
   const starts = fc.array(states, { minLength: 2, maxLength: 2 });
-  const property = fc.asyncProperty(actions, starts, ({ action, claim }, from) => check(action, claim, from, counts));
+  const property = fc.property(actions, starts, ({ action, claim }, from) => check(action, claim, from, counts));
   await fc.assert(property, { numRuns: isLong ? 600 : 40, endOnFailure: true });
   expect(Object.keys(counts).sort()).toEqual(["error in the action", "error in the claim", "step"]);
 });
@@ -173,7 +173,7 @@ test("every step extends to a model of the axioms", async () => {
 test("an undefined value is never counted", async () => {
   const counts: Record<string, number> = {};
   const empty = "n = 0 /\\ s = {} /\\ small = {} /\\ q = <<>> /\\ msgs = {}";
-  const property = fc.asyncProperty(expression("W", 1, grammar), states, (sets, start) =>
+  const property = fc.property(expression("W", 1, grammar), states, (sets, start) =>
     check(`out' = Cardinality(${sets})`, "out", [empty, start], counts),
   );
   await fc.assert(property, { numRuns: isLong ? 100 : 12, endOnFailure: true });

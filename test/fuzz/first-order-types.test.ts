@@ -1,6 +1,6 @@
 // Differential test of the first-order encoding with arithmetic against enumeration. A and B are random types, built
 // from images and filters over a set D. If the encoding proves that Init implies `x \in B`, enumeration must agree.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, expect, test } from "vitest";
 import { createEvaluator } from "../../src/semantics/evaluator/index.ts";
 import { NotLifted } from "../../encodings/first-order/lifted.ts";
@@ -50,7 +50,7 @@ function holdsByEnumeration({ program, init, checks }: Problem): boolean {
 
 test("a type is proved to lie within another only if it does", async () => {
   const outcomes = new Set<boolean>();
-  const property = fc.asyncProperty(
+  const property = fc.property(
     wrapper,
     pairs,
     fc.option(pairs, { freq: 2 }), // null makes B equal to A

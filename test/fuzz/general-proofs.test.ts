@@ -1,6 +1,6 @@
 // `prove` can generalize a proof to sets of any size. For random quorum protocols, each such claim is checked by
 // explicit searches at other sizes.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { explore, prove, readModel } from "../../src/index.ts";
 import { isLong } from "../long-checks.ts";
@@ -85,7 +85,7 @@ const modelOf = (text: string, config: string): ReturnType<typeof readModel> => 
 test("a proof for any size holds at small sizes", async () => {
   const confirmed = new Set<string>(); // proofs that a complete search at another size has confirmed
   await fc.assert(
-    fc.asyncProperty(protocol, fc.constantFrom(false, false, true), async (text, deadlock) => {
+    fc.property(protocol, fc.constantFrom(false, false, true), async (text, deadlock) => {
       const { verdict } = await prove(await modelOf(text, configOf(3, 2, deadlock)), {
         timeoutSeconds: 60,
         workers: 1,

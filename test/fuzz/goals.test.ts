@@ -1,5 +1,5 @@
 // Differential test of premises and actions against a plain enumeration of a random graph.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { assert, expect, test } from "vitest";
 import { actionGoals, GoalTable, premisesOf, searchGoals } from "../../src/analysis/goals/index.ts";
 import { check } from "../../src/commands/api/check.ts";

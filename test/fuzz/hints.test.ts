@@ -1,5 +1,5 @@
 // Gives each spec the hints of its mutants and of an unrelated spec. No result may contradict the run without hints.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { type Checked, isCounterexample, isSuccess } from "../../src/commands/answer/index.ts";
 import { hintsInMemory } from "../../src/commands/api/hint-stores.ts";
@@ -41,7 +41,7 @@ const stepsOf = ({ verdict }: Checked): number =>
 
 test("hints contradict no result", async () => {
   const seen = { hits: 0, successes: 0 };
-  const property = fc.asyncProperty(inputs, async ({ own, unrelated, mutants, deadlock, keepGoing, length }) => {
+  const property = fc.property(inputs, async ({ own, unrelated, mutants, deadlock, keepGoing, length }) => {
     const hints = hintsInMemory();
     const walks = { hints, walks: 10, length: 10, workers: 1, minimize: "none" } as const;
     await simulate(modelOf(unrelated.spec, unrelated.config, true), walks);
@@ -72,7 +72,7 @@ test("hints contradict no result", async () => {
 test("hints respect an edit that cuts off their counterexample", async () => {
   let repairs = 0;
   const invariants = fc.constantFrom("x < 2", "Len(q) < 2", "s # P", "f[q2] + x + Len(q) < 3");
-  const property = fc.asyncProperty(specArbitrary(), invariants, async (spec, invariant) => {
+  const property = fc.property(specArbitrary(), invariants, async (spec, invariant) => {
     const modelWith = (definitions: string, config: string): Model =>
       modelOf(spec.replace(/====$/, `Inv == ${invariant}\n${definitions}\n====`), `INVARIANT Inv ${config}`, false);
     const store = hintsInMemory();

@@ -1,6 +1,6 @@
 // Differential test of comparisons between values of different kinds. The variable `wide` of `agreement.ts` is a wide
 // integer, so the values that contain it stay symbolic. Both evaluators must fail in the same states.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { check, explore } from "../../src/index.ts";
 import { isLong } from "../long-checks.ts";
@@ -85,7 +85,9 @@ test.each([
 test("the bounded search finds a type error in a spec over a wide integer if the explicit search does", async () => {
   const updates = oneOf(r`s \union {$1} ;; s \ {$1} ;; IF $1 \in s THEN {} ELSE s ;; IF s = {$1} THEN {} ELSE s
     DOMAIN [[e \in s |-> 0] EXCEPT ![$1] = 1] ;; DOMAIN (($1 :> 0) @@ [e \in s |-> 0])`);
-  for (const [steps, operands] of fc.sample(fc.tuple(three(updates), values(1)), isLong ? 300 : 12)) {
+  for (const [steps, operands] of await fc.sample(fc.tuple(three(updates), values(1)), {
+    numRuns: isLong ? 300 : 12,
+  })) {
     const texts = [r`{$1}`, ...steps.slice(1)].map((step, i) => r`n = ${i} /\ s' = ${filled(step, [operands[i]])}`);
     const modelUpTo = (high: number) =>
       modelOfLines(

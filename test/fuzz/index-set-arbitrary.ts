@@ -1,6 +1,6 @@
 // Random specs whose variables are functions over a set Node. Depending on that set, such a function is stored as a
 // record, a tuple or a general function, and an engine must treat all three alike.
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 /** Domains for functions in a state: strings that are or are not valid field names, numbers, and model values. */
 const indexSets = [

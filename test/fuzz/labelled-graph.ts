@@ -1,5 +1,5 @@
 // State graphs and temporal formulas without a spec. The atoms are numbers: the state atoms, and then as many step atoms.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Value } from "../../src/core/value/value.ts";
 import { type AtomBit, type AtomPlan, group } from "../../src/engines/bfs/liveness/atom-plan.ts";
 import { Valuation } from "../../src/engines/bfs/liveness/valuation.ts";

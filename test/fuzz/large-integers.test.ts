@@ -1,7 +1,7 @@
 // Differential test of the solvers' integer arithmetic against the explicit evaluator, near the limits of machine
 // numbers. For a random expression over x and y, the evaluator's value, or its error, must be the only one that the
 // solver allows.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, onTestFinished, test } from "vitest";
 import { noSpan } from "../../src/base/span.ts";
 import { makeInteger } from "../../src/core/value/construct.ts";
@@ -62,7 +62,7 @@ test.each([
   { timeout: 120_000 * scale },
   async ({ method, exponents, depth, runs }) => {
     const number = near(exponents);
-    const cases = fc.sample(fc.tuple(expression(number, depth), number, number), runs * scale);
+    const cases = await fc.sample(fc.tuple(expression(number, depth), number, number), { numRuns: runs * scale });
     const definitions = cases.map(([text], i) => `E${i} == ${text}`).join("\n");
     const { program } = problemOf(
       `---- MODULE Spec ----\nEXTENDS Integers, FiniteSets\nVARIABLES x, y\n${definitions}

@@ -1,6 +1,6 @@
 // Tests the soundness of parameterized verification. If the first-order encoding proves an invariant of a random spec
 // inductive for any number of nodes, the ordinary induction check must confirm that at each small size.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, expect, test } from "vitest";
 import { Budget } from "../../src/runtime/index.ts";
 import { holdForAll } from "../../src/proofs/sizes/hold-for-all.ts";
@@ -207,7 +207,7 @@ test.each([
 test("an invariant that is proved for all sizes is inductive at small sizes", async () => {
   let inductive = 0;
   await fc.assert(
-    fc.asyncProperty(spec, pick("", '"'), async (text, quote) => {
+    fc.property(spec, pick("", '"'), async (text, quote) => {
       for (const resized of [1, 2]) {
         if (!(await isProvedForAllSizes(text, resized, quote))) continue;
         inductive++;
@@ -283,7 +283,7 @@ ${clauses.map((c) => `       /\\ ${c}`).join("\n")}
 test("an election that is proved for all sizes is inductive at small sizes", async () => {
   let proofs = 0;
   await fc.assert(
-    fc.asyncProperty(election, async (text) => {
+    fc.property(election, async (text) => {
       if (!(await isProvedForAllSizes(text, 1))) return;
       proofs++;
       for (let nodes = 1; nodes <= maxNodes; nodes++) expect(await isInductive(text, nodes, 1)).toBe(true);
@@ -384,7 +384,7 @@ test.each([
       return induct(readModel({ spec: "Spec.tla" }, host), { candidate: ["Inv"], workers: 1, maxSize: 1, advice });
     };
     await fc.assert(
-      fc.asyncProperty(mixedSpec(nodes, facts), async (text) => {
+      fc.property(mixedSpec(nodes, facts), async (text) => {
         const { verdict } = await inductionAt(text, own, "full");
         expect(["proved", "violated", "evaluation-error", "unknown"]).toContain(verdict.kind);
         const anySize = verdict.kind === "proved" ? verdict.anySize : undefined;

@@ -1,6 +1,6 @@
 // Specs that store lazy sets in a variable, and use them in later steps. The sets depend on the state and may be
 // empty, so their elements have guards.
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 /** Sets whose elements can be compared with each other. `$` is a set of numbers, and `size` maps an element `e` to one. */
 interface Family {

@@ -1,6 +1,6 @@
 // The breadth-first search can "learn" steps: it caches the result of an action by the parts of the state that the
 // action read. On random models, it must find the same state graph with and without that cache.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Problem } from "../../src/core/ir/ir.ts";
 import { actions, checks, failingActions, modelWith, setActions } from "../engines/bfs/learned/forms.ts";
@@ -15,7 +15,7 @@ test("combinations of actions and checks have the same state graph with and with
   const someChecks = fc.subarray([...checks], { maxLength: 2 });
   let learned = 0;
   await fc.assert(
-    fc.asyncProperty(someActions, someChecks, async (chosenActions, chosenChecks) => {
+    fc.property(someActions, someChecks, async (chosenActions, chosenChecks) => {
       const { problem, text } = modelWith(chosenActions, chosenChecks);
       learned += (await expectSameSearch(problem, { depth: 6 }, text)).learned;
     }),
@@ -27,7 +27,7 @@ test("combinations of actions and checks have the same state graph with and with
 test("models of all kinds of values and actions have the same state graph with and without learning", async () => {
   let learned = 0;
   await fc.assert(
-    fc.asyncProperty(models(), async ({ spec, config }) => {
+    fc.property(models(), async ({ spec, config }) => {
       let problem: Problem;
       try {
         problem = problemOf(spec, config);

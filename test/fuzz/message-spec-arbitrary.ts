@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 /** Random small specs whose servers send each other records, in a set and in a bag: fields that depend on the state, so
  *  that messages have many possible values most of which no behaviour has. */

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect } from "vitest";
 
 /**
@@ -12,7 +12,7 @@ export async function mostlyDecided<T>(
 ) {
   let decided = 0;
   await fc.assert(
-    fc.asyncProperty(inputs, async (input) => {
+    fc.property(inputs, async (input) => {
       if (await check(input)) decided++;
     }),
     { numRuns },

@@ -1,6 +1,6 @@
 // Each random spec declares SYMMETRY over N, but may single out one of its model values somewhere. The engines must
 // notice that, and give the same verdict as a search without symmetry reduction.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { boundedVerdict, explicitVerdict } from "../soundness/search-verdicts.ts";
 import { problemOf } from "./problem-of.ts";
@@ -57,7 +57,7 @@ SPECIFICATION Spec INVARIANT Inv PROPERTY Live SYMMETRY Group CHECK_DEADLOCK FAL
 test("symmetry reduction changes no verdict of specs that name model values", async () => {
   const seen = new Set<string>();
   await fc.assert(
-    fc.asyncProperty(spec, async (text) => {
+    fc.property(spec, async (text) => {
       const problem = problemOf(text, config);
       const expected = await explicitVerdict({ ...problem, symmetry: null });
       seen.add(expected);

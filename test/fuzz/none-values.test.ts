@@ -1,6 +1,6 @@
 // `prove` and `induct` against the explicit search, on specs whose variables start with a value for "none", and whose
 // Init, Next and constraints may be undefined. Neither command may crash, or contradict the search.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { type Checked, explore, induct, type Model, prove } from "../../src/index.ts";
 import { isLong } from "../long-checks.ts";
@@ -75,7 +75,7 @@ test("prove agrees with the explicit search", async () => {
   withoutGeneralizing();
   let proofs = 0;
   await fc.assert(
-    fc.asyncProperty(inputs, async (input) => {
+    fc.property(inputs, async (input) => {
       const { strategies } = input;
       const model = modelFor(input, ["Mutex"]);
       const answer = await prove(model, { workers, ...(strategies && { strategies }) });
@@ -94,7 +94,7 @@ test("induct proves only invariants, and calls a lemma false only if the search 
   withoutGeneralizing();
   let failures = 0;
   await fc.assert(
-    fc.asyncProperty(inputs, async (input) => {
+    fc.property(inputs, async (input) => {
       const candidate = ["Types", ...input.lemmas];
       const model = modelFor(input, candidate);
       const answer = await induct(model, { candidate, safety: [], length: input.length, workers });

@@ -1,6 +1,6 @@
 // Differential test of the checks that `prove` marks as proved, also in its partial results, against a plain
 // enumeration of a random graph. Some of its Inits assume the invariants, and some runs search for an error first.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { type Checked, prove } from "../../src/index.ts";
 import { isLong } from "../long-checks.ts";
@@ -71,7 +71,7 @@ test("a check that is marked as proved holds, and one that is marked as violated
   withoutGeneralizing();
   let partialProofs = 0;
   await fc.assert(
-    fc.asyncProperty(inputs, async (input) => {
+    fc.property(inputs, async (input) => {
       const failing = failingChecks(input);
       for (const { verdict, obligations = [] } of await answersFor(input)) {
         const named = (status: string): readonly string[] =>

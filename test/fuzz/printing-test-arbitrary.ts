@@ -1,6 +1,6 @@
 // Actions with the debugging idiom `condition \/ PrintT(..)`. Whether it prints, and how many successors it generates,
 // depends on whether the explicit evaluator knows that all variables are assigned.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { model } from "../engines/bfs/compiled/models.ts";
 
 const r = String.raw;

@@ -1,6 +1,6 @@
 // The search for fair cycles on random graphs and formulas, against two references: a stored product whose components come
 // from its transitive closure, and the definition of the temporal operators on lassos.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { acceptanceOf } from "../../src/engines/bfs/liveness/acceptance.ts";
 import { findLasso, hasFairCycle } from "../../src/engines/bfs/liveness/find-lasso.ts";
@@ -93,7 +93,7 @@ const table = new FormulaTable();
 test("a lasso is found exactly if the product has a fair cycle, and no fair cycle is nearer", async () => {
   const seen = { holds: 0, stutters: 0, cycles: 0, longerTableauCycles: 0, onlyStrong: 0 };
   const numRuns = isLong ? 30_000 : 1000;
-  const property = fc.asyncProperty(labelledGraphs, conjunctsIn(table), async (graph, conjuncts) => {
+  const property = fc.property(labelledGraphs, conjunctsIn(table), async (graph, conjuncts) => {
     const conditions = conditionsOf(conjuncts, table);
     const { stateGraph, valuation } = valuationOf(graph);
     const product = new Product(stateGraph, new Tableau(conditions.rest, isStepAtom), valuation);
@@ -139,7 +139,7 @@ test("a graph in files has the lasso of the graph in memory, however far apart i
   const gaps = fc.constantFrom(...Array<number>(30).fill(0), 31, 31, 400);
   // without room, it trims for as long as that helps
   const rooms = fc.constantFrom(0, Infinity);
-  const property = fc.asyncProperty(labelledGraphs, conjunctsIn(table), gaps, rooms, async (graph, all, gap, room) => {
+  const property = fc.property(labelledGraphs, conjunctsIn(table), gaps, rooms, async (graph, all, gap, room) => {
     const conditions = conditionsOf(all, table);
     const [spread, placeOf] = withGaps(graph, gap);
     const { lasso, isFair } = await lassoIn(graph, conditions, null);

@@ -1,5 +1,5 @@
 // NOTE(by fields) on random lemmas: it changes neither their value nor their errors.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { lemmaEncodings } from "../encodings/lemma-encodings.ts";
 import { isLong } from "../long-checks.ts";
@@ -52,7 +52,7 @@ function quantified(names: readonly string[], binders: number, depth: number): f
 
 test("a random lemma has the same value and errors in both encodings", async () => {
   await fc.assert(
-    fc.asyncProperty(formula([], 2, 3), async (lemma) => {
+    fc.property(formula([], 2, 3), async (lemma) => {
       expect(await (await lemmaEncodings(lemma)).differences(), lemma).toEqual([]);
     }),
     { numRuns: isLong ? 500 : 10, endOnFailure: true },
@@ -92,7 +92,7 @@ const symmetricLemma = fc
 test("under symmetry breaking, a random lemma has the verdict of the explicit search", async () => {
   const nodes = fc.constantFrom("Values", "1..3");
   await fc.assert(
-    fc.asyncProperty(symmetricLemma, nodes, fc.boolean(), async (lemma, set, mayBeFalse) => {
+    fc.property(symmetricLemma, nodes, fc.boolean(), async (lemma, set, mayBeFalse) => {
       // only the last states count, so that all failures have the same depth
       const spec = String.raw`---- MODULE Spec ----
 EXTENDS Integers, FiniteSets

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { Budget } from "../../src/runtime/index.ts";
 import { compareEngines, pointsOf } from "../../src/analysis/compare/index.ts";
@@ -93,7 +93,7 @@ function told(verdict: Verdict): string {
 test("what explore says of random temporal properties is what enumerating short behaviours says", async () => {
   const seen = { holds: 0, violated: 0 };
   await fc.assert(
-    fc.asyncProperty(temporalArbitrary(), async ({ spec, config }) => {
+    fc.property(temporalArbitrary(), async ({ spec, config }) => {
       const problem = problemOf(spec, config);
       const { verdict } = await explore(problem, options, silentReporter);
       const found = bruteForce(problem, propertyOf(problem));
@@ -127,7 +127,7 @@ function unlessAnAction(spec: string, config: string): Problem | null {
 test("no engine passes a property with action parameters that a short behaviour violates", async () => {
   let violated = 0;
   await fc.assert(
-    fc.asyncProperty(withActionParameters(), async ({ spec, config }) => {
+    fc.property(withActionParameters(), async ({ spec, config }) => {
       const problem = unlessAnAction(spec, config);
       if (problem === null || bruteForce(problem, propertyOf(problem), true) === null) return;
       violated++;
@@ -157,7 +157,7 @@ const bounded = {
 test("check and explore agree on random temporal properties, and accept each other's counterexamples", async () => {
   let accepted = 0;
   await fc.assert(
-    fc.asyncProperty(temporalArbitrary(), async ({ spec, config }) => {
+    fc.property(temporalArbitrary(), async ({ spec, config }) => {
       const comparison = await compareEngines(problemOf(spec, config), bounded, silentReporter);
       const points = pointsOf(comparison);
       const open = points.filter((p) => p.agree === false || Object.values(p.said).includes("cannot tell"));

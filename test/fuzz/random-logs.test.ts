@@ -1,6 +1,6 @@
 // Differential test of trace validation against enumeration. A random walk of a random spec is logged with gaps, and
 // sometimes corrupted. `Follower` must reject the log at the same line as a naive search does.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { Follower, followInterleaved, HybridFollower } from "../../src/analysis/trace-validation/index.ts";
 import { createEvaluator } from "../../src/semantics/evaluator/index.ts";
@@ -92,49 +92,45 @@ test("the first impossible line of a random log is found", async () => {
   let rejected = 0;
   let accepted = 0;
   await fc.assert(
-    fc.asyncProperty(
-      specArbitrary(),
-      fc.array(fc.nat(1000), { minLength: 20, maxLength: 40 }),
-      async (spec, choices) => {
-        const problem = problemOf(spec, config);
-        let lines: readonly Logged[];
-        let expected: number;
-        let isPossible: boolean;
-        const missing = choices[0] % 2;
-        try {
-          lines = walkOf(problem, choices);
-          expected = firstImpossible(problem, lines, missing);
-          isPossible = interleavings(...halvesOf(lines)).some((order) => firstImpossible(problem, order, missing) < 0);
-        } catch {
-          return; // something in the spec cannot be evaluated
-        }
-        const names = problem.program.variables.map((v) => v.name);
-        const log = lines.map(({ action, values }, i) => {
-          const fields = Object.fromEntries([...values].map(([v, value]) => [names[v], jsonOf(value)]));
-          return new LineReader(names).read({ action, ...fields }, { file: "", line: i + 1 }) as LogLine;
-        });
-        const firstRejected = (follower: Follower): number =>
-          log.findIndex((line) => follower.accepts(line).kind !== "accepted");
-        const text = `${spec}\n${JSON.stringify(
-          lines.map((l) => [l.action, ...[...l.values].map(([v, x]) => `${names[v]}=${printValue(x)}`)]),
-          null,
-          1,
-        )}`;
-        const found = firstRejected(new Follower(problem, { unlogged: missing }));
-        expect(found, text).toBe(expected);
-        // a follower that keeps only two states may give up, but must not accept an impossible log
-        if (firstRejected(new Follower(problem, { unlogged: missing, width: 2 })) < 0) expect(found, text).toBe(-1);
-        // split into two logs without clocks, it is accepted exactly if some interleaving is possible
-        const together = new HybridFollower(problem, { unlogged: missing, kept: Infinity });
-        const halves = halvesOf(log).map((half) => half.map((line) => ({ line, clock: null })).values());
-        const { answer } = await followInterleaved(together, halves, async () => false, {
-          breadthFirst: choices[1] % 2 === 0,
-        });
-        expect(answer?.kind, text).toBe(isPossible ? "accepted" : "refused");
-        if (found < 0) accepted++;
-        else rejected++;
-      },
-    ),
+    fc.property(specArbitrary(), fc.array(fc.nat(1000), { minLength: 20, maxLength: 40 }), async (spec, choices) => {
+      const problem = problemOf(spec, config);
+      let lines: readonly Logged[];
+      let expected: number;
+      let isPossible: boolean;
+      const missing = choices[0] % 2;
+      try {
+        lines = walkOf(problem, choices);
+        expected = firstImpossible(problem, lines, missing);
+        isPossible = interleavings(...halvesOf(lines)).some((order) => firstImpossible(problem, order, missing) < 0);
+      } catch {
+        return; // something in the spec cannot be evaluated
+      }
+      const names = problem.program.variables.map((v) => v.name);
+      const log = lines.map(({ action, values }, i) => {
+        const fields = Object.fromEntries([...values].map(([v, value]) => [names[v], jsonOf(value)]));
+        return new LineReader(names).read({ action, ...fields }, { file: "", line: i + 1 }) as LogLine;
+      });
+      const firstRejected = (follower: Follower): number =>
+        log.findIndex((line) => follower.accepts(line).kind !== "accepted");
+      const text = `${spec}\n${JSON.stringify(
+        lines.map((l) => [l.action, ...[...l.values].map(([v, x]) => `${names[v]}=${printValue(x)}`)]),
+        null,
+        1,
+      )}`;
+      const found = firstRejected(new Follower(problem, { unlogged: missing }));
+      expect(found, text).toBe(expected);
+      // a follower that keeps only two states may give up, but must not accept an impossible log
+      if (firstRejected(new Follower(problem, { unlogged: missing, width: 2 })) < 0) expect(found, text).toBe(-1);
+      // split into two logs without clocks, it is accepted exactly if some interleaving is possible
+      const together = new HybridFollower(problem, { unlogged: missing, kept: Infinity });
+      const halves = halvesOf(log).map((half) => half.map((line) => ({ line, clock: null })).values());
+      const { answer } = await followInterleaved(together, halves, async () => false, {
+        breadthFirst: choices[1] % 2 === 0,
+      });
+      expect(answer?.kind, text).toBe(isPossible ? "accepted" : "refused");
+      if (found < 0) accepted++;
+      else rejected++;
+    }),
     { numRuns: runs },
   );
   expect(Math.min(rejected, accepted)).toBeGreaterThan(3);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { Budget } from "../../src/runtime/index.ts";
 import { type Layer, symbolicLayers } from "../../encodings/unrolling/symbolic-states.ts";
@@ -43,7 +43,7 @@ test.each([
   "random specs%s have the same states at each depth in both engines",
   async (_, arbitrary, settings) => {
     await fc.assert(
-      fc.asyncProperty(arbitrary, async (spec) => {
+      fc.property(arbitrary, async (spec) => {
         const problem = problemOf(spec, config);
         expect(lines(await symbolicLayers(problem, depth, 2000, settings)), spec).toEqual(
           lines(explicitLayers(problem, depth, 2000)),
@@ -115,7 +115,7 @@ test.each([
       now: () => 0,
     };
     await fc.assert(
-      fc.asyncProperty(specs, fc.boolean(), async (spec, deadlock) => {
+      fc.property(specs, fc.boolean(), async (spec, deadlock) => {
         const problem = problemOf(
           spec,
           `${config}INVARIANT Inv\nPROPERTY Step\nCHECK_DEADLOCK ${deadlock ? "TRUE" : "FALSE"}\n`,

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 /** Ways in which a variable is given its value by another name. */
 const operators = [

@@ -1,6 +1,6 @@
 // Differential test of `split`, `run-job` and `merge` against `check`. Each spec has at most one fault, so its exit code
 // does not depend on which engine or job answers first.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { type EngineName, exitCodeOf, exitCodes, headline } from "../../src/commands/answer/index.ts";
 import { check } from "../../src/commands/api/check.ts";
@@ -117,7 +117,7 @@ test("jobs in any order give the exit code of check", async () => {
     let turn = 0;
     const pick = (names: readonly string[]): string => names[order[turn++ % order.length] % names.length];
     for (let i = 0; i < timeouts; i++) folder.subdivide(pick(folder.open()));
-    for (const left = new Set(folder.open()); left.size > 0; ) {
+    for (const left = new Set(folder.open()); left.size > 0;) {
       const name = pick([...left]);
       left.delete(name);
       await folder.run(name);

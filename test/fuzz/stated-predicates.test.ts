@@ -1,6 +1,6 @@
 // Differential test of Houdini, which looks for an inductive invariant among the spec's own predicates. On random specs
 // with random predicates, each verdict that it reaches must agree with a breadth-first search.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { explore } from "../../src/index.ts";
 import { pose } from "../../src/frontend/model/index.ts";
@@ -71,7 +71,7 @@ Inv == x # -1
 test("a Houdini proof from the spec's own predicates agrees with enumeration", async () => {
   let proofs = 0;
   await fc.assert(
-    fc.asyncProperty(spec, fc.boolean(), pick("", "CONSTRAINT Small\n"), async (text, deadlock, constraint) => {
+    fc.property(spec, fc.boolean(), pick("", "CONSTRAINT Small\n"), async (text, deadlock, constraint) => {
       const config = `INIT Init\nNEXT Next\nINVARIANT Inv\n${constraint}CHECK_DEADLOCK ${deadlock ? "TRUE" : "FALSE"}\n`;
       const texts: Readonly<Record<string, string>> = { "Spec.tla": text, "Spec.cfg": config };
       const model = readModel({ spec: "Spec.tla" }, { read: (path) => texts[path] ?? null });

@@ -1,6 +1,6 @@
 // Differential test of the symbolic encoding of sets, bags and functions whose elements are symbolic integers. After
 // three random steps, it must reach exactly the states that the explicit evaluator reaches.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { printValue, type Value } from "../../src/core/value/index.ts";
 import { createEvaluator } from "../../src/semantics/evaluator/index.ts";
@@ -40,7 +40,7 @@ test("sets, bags and functions of symbolic integers reach the right states", {
   timeout: numRuns * 20_000,
 }, async () => {
   const action = fc.tuple(fc.constantFrom(...setUpdates), fc.constantFrom(...functionUpdates));
-  for (const actions of fc.sample(fc.tuple(action, action), numRuns)) {
+  for (const actions of await fc.sample(fc.tuple(action, action), { numRuns })) {
     const body = actions.map(([s, f]) => `(s' = (${s}) /\\ f' = (${f}))`).join(" \\/ ");
     // Both specs only allow n = 1 and n = 2, but the wide range makes the encoding keep n symbolic.
     const [narrow, wide] = [2, 20_000].map((high) =>

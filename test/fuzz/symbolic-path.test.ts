@@ -1,6 +1,6 @@
 // Differential tests of symbolic paths against enumeration, on random specs. Observations are partial, so most variables
 // stay hidden.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import {
   emptyPath,
@@ -82,9 +82,9 @@ function randomMove(problem: Problem, pair: Pair, seen: readonly State[], pick: 
   return { move, states: pair.states.filter((state) => [...values].every(([id, v]) => equalValues(state[id], v))) };
 }
 
-test("a path is possible exactly if enumeration leaves a state, also after going back", () => {
+test("a path is possible exactly if enumeration leaves a state, also after going back", async () => {
   const counts = { possible: 0, impossible: 0, unknown: 0 };
-  fc.assert(
+  await fc.assert(
     fc.property(cases, ([spec, choices]) => {
       const [problem, pick] = [problemOf(spec, config), picker(choices)];
       const pairs: Pair[] = [{ path: emptyPath(problem.program), states: [], length: 0 }];
@@ -152,7 +152,7 @@ const verdictOf = (answer: LineAnswer): string =>
 test("a log has the same verdicts on the path, with bound arguments and by enumeration", async () => {
   const counts = new Map<string, number>();
   await fc.assert(
-    fc.asyncProperty(cases, async ([spec, choices]) => {
+    fc.property(cases, async ([spec, choices]) => {
       const [problem, pick] = [problemOf(spec, config), picker(choices)];
       const options = { unlogged: pick(3) === 0 ? 1 : 0 };
       let log: readonly LogLine[];

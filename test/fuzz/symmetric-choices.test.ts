@@ -1,7 +1,7 @@
 // CHOOSE can distinguish symmetric model values, which makes SYMMETRY unsound. The search must keep the reduction where
 // a choice is harmless, and drop it otherwise. Each random spec is searched with and without SYMMETRY. Its variables
 // are a count f for each node in P, a node `turn`, and a bit x.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Problem } from "../../src/core/ir/ir.ts";
 import { equalValues, makeSet, makeTuple, printValue, type Value } from "../../src/core/value/index.ts";
@@ -144,7 +144,7 @@ Group == ${symmetry}
 test("SYMMETRY changes no verdict of specs with CHOOSE, and loses no orbit", async () => {
   const seen = new Set<string>();
   await fc.assert(
-    fc.asyncProperty(part, part, group, async (one, other, symmetry) => {
+    fc.property(part, part, group, async (one, other, symmetry) => {
       const { spec, config } = modelOf({ ...one, ...other }, symmetry);
       const { verdict, culprit } = await searchWithAndWithout(problemOf(spec, config), `${spec}\n${config}`);
       await expectSameSearch(problemOf(spec, config), {}, `${spec}\n${config}`);
@@ -264,7 +264,7 @@ async function expectSymmetricSteps(problem: Problem, message: string): Promise<
 test("SYMMETRY changes no verdict of specs that take fresh identifiers, and loses no orbit", async () => {
   const seen = new Set<string>();
   await fc.assert(
-    fc.asyncProperty(poolSpec, poolCheck, fc.boolean(), async (start, [check, section], checksDeadlock) => {
+    fc.property(poolSpec, poolCheck, fc.boolean(), async (start, [check, section], checksDeadlock) => {
       const spec = `${start}\nCheck == ${check}\n====`;
       const config = `CONSTANTS P = {a, b, c} Fixed = c None = None INIT Init NEXT Next SYMMETRY Group
 CHECK_DEADLOCK ${checksDeadlock ? "TRUE" : "FALSE"} ${section === "" ? "" : `${section} Check`}`;
@@ -305,7 +305,7 @@ const failing = fc.oneof<fc.Arbitrary<Partial<typeof plain>>[]>(
 test("a detected symmetry changes no verdict, and hides no evaluation error", async () => {
   const seen = new Set<string>();
   await fc.assert(
-    fc.asyncProperty(fc.oneof(part, failing), async (parts) => {
+    fc.property(fc.oneof(part, failing), async (parts) => {
       const { spec, config } = modelOf(parts, "{}");
       const outcome = await searchWithDetection(problemOf(spec, config), `${spec}\n${config}`);
       seen.add(outcome);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 /** A random small spec with fairness and a property about whole behaviours, as texts. */
 export interface TemporalSpec {

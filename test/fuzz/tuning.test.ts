@@ -1,6 +1,6 @@
 // Tuning cannot change the truth: with random constants a command may lose an answer, but never gives a wrong one, and
 // no strategy crashes. Extreme values take small models down the paths that otherwise only large ones reach.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Checked } from "../../src/commands/answer/index.ts";
 import { check } from "../../src/commands/api/check.ts";
@@ -86,7 +86,7 @@ const coveredBy = ({ verdict }: Checked): number =>
 
 test("no setting falsifies the known verdict of a model", async () => {
   let decided = 0;
-  const property = fc.asyncProperty(settings, tinyModel, layouts(false), workerCounts, async (set, tiny, layout, n) => {
+  const property = fc.property(settings, tinyModel, layouts(false), workerCounts, async (set, tiny, layout, n) => {
     const { request, files } = layOut(tiny, layout);
     const read = (): Model => readModel(request, memoryHost(files));
     decided += await judgeAnswers(read, set, n, (answer, context) => {
@@ -104,7 +104,7 @@ const invariants = fc.constantFrom("TRUE", "x < 2", "Len(q) < 2", "s # P", "Card
 
 test("no setting contradicts the explicit search with the defaults, on random specs", async () => {
   let decided = 0;
-  const property = fc.asyncProperty(settings, specArbitrary(), invariants, workerCounts, async (set, text, inv, n) => {
+  const property = fc.property(settings, specArbitrary(), invariants, workerCounts, async (set, text, inv, n) => {
     const files = { "Spec.tla": text.replace(/====$/, `Inv == ${inv}\n====`), "Spec.cfg": config };
     const read = (): Model => readModel({ spec: "Spec.tla" }, memoryHost(files));
     const reference = await explore(read(), limits(1));

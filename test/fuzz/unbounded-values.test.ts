@@ -1,7 +1,7 @@
 // Tests the bounded search on values that the explicit evaluator cannot enumerate: functions on Nat, STRING, CHOOSE
 // from a huge set, and random operators. Each random spec has a finite "twin" with the same shortest counterexample,
 // which the explicit evaluator searches instead.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { printValue } from "../../src/core/value/print.ts";
 import { checkBounded } from "../with-verdict.ts";
@@ -139,7 +139,7 @@ test.each(families)("$name", async ({ sets, twin, init, actions, invariants }) =
     fc.constantFrom(...invariants),
   );
   let decided = 0;
-  for (const [set, chosen, invariant] of fc.sample(specs, numRuns)) {
+  for (const [set, chosen, invariant] of await fc.sample(specs, { numRuns })) {
     const versions = chosen.map((action) => action.split(" | "));
     const own = versions.map(([action]) => action);
     const finite = versions.map(([action, inTwin = action]) => inTwin);

@@ -1,7 +1,7 @@
 // With `skipsUndefined`, a search goes on past undefined values such as `<<2, 1>>[0]`, instead of stopping at the first
 // as TLC does. The bounded and the explicit search must then agree, and a verdict other than "undefined" must hold
 // whatever the undefined value is.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Problem } from "../../src/core/ir/ir.ts";
 import type { Value } from "../../src/core/value/index.ts";
@@ -145,7 +145,7 @@ const valuesForUndefined = [0, 1, 2];
 
 test("both evaluators skip the same steps, and what they conclude holds whatever the undefined value is", async () => {
   const findings = new Set<Finding>();
-  const agrees = fc.asyncProperty(partialSpecs(), async (spec) => {
+  const agrees = fc.property(partialSpecs(), async (spec) => {
     const problem = skipping(problemWith(spec, null));
     const found = findingOf(await search(problem));
     findings.add(found);
@@ -159,7 +159,7 @@ test("both evaluators skip the same steps, and what they conclude holds whatever
 
 test("a search that chooses undefined values freely succeeds only if every value does", async () => {
   let successes = 0;
-  const isRight = fc.asyncProperty(partialSpecs(), async ({ text }) => {
+  const isRight = fc.property(partialSpecs(), async ({ text }) => {
     const spec = { text, deadlock: false };
     const { verdict } = await search(skipping(problemWith(spec, null)), { choosesUndefined: true });
     fc.pre(verdict.kind === "holds"); // only a success counts as a run

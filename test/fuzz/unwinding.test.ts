@@ -1,7 +1,7 @@
 // The symbolic evaluator cannot enumerate a set such as `1..n` if the static range of n is too wide. It unwinds the set
 // up to a limit instead, and orders its elements symbolically. For random expressions over such sets, it must agree
 // with the explicit evaluator in every state, errors included.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { disagreementIn } from "./agreement.ts";
 import { problemOf } from "./problem-of.ts";
@@ -56,7 +56,7 @@ const numRuns = isLong ? 12 : 3;
 
 test.each(forms)("both evaluators agree on %s", { timeout: numRuns * 60_000 }, async (form) => {
   const set = fc.constantFrom(...sets);
-  for (const [s, t] of fc.sample(fc.tuple(set, set), /\b[ST]\b/.test(form) ? numRuns : 1)) {
+  for (const [s, t] of await fc.sample(fc.tuple(set, set), { numRuns: /\b[ST]\b/.test(form) ? numRuns : 1 })) {
     const out = form.replaceAll(/\bS\b/g, `(${s})`).replaceAll(/\bT\b/g, `(${t})`);
     const problem = problemOf(spec(out), "INIT Init NEXT Next INVARIANT Shown");
     expect(await disagreementIn(problem, { unwinding: 5, unfoldings: 8 }, "mixed"), out).toBeNull();

@@ -1,6 +1,6 @@
 // A formula gets the same answer as a witness and as _POSSIBLE, which is that of an enumeration, and the invariant
 // keeps the answer that it has without the goal. The counter `n` makes the model infinite.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { type Checked, exitCodeOf } from "../../src/commands/answer/index.ts";
 import { check, type CheckOptions } from "../../src/commands/api/check.ts";

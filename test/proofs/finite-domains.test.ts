@@ -52,7 +52,7 @@ async function compareSteps(spec: Proving): Promise<number> {
       for (const { term, about } of system.bad)
         expect((await solver.check([...here, term, ...(about === "step" ? system.step : [])])).kind).toBe("unsat");
       const found: string[] = [];
-      for (const query = [...here, ...system.step, ...system.kept]; ; ) {
+      for (const query = [...here, ...system.step, ...system.kept]; ;) {
         const answer = await solver.check(query);
         if (answer.kind !== "sat") break;
         const { model } = answer;

@@ -2,7 +2,7 @@
 // a path from an export: `T.f` is a field, `T[k]` the variant of kind k, `T<0>` a type argument, `f(0)` a parameter
 // and `f()` a result.
 import { join } from "node:path";
-import { API, type Checker, type Signature, SignatureKind, SymbolFlags, type Type } from "typescript/unstable/sync";
+import { API, type Checker, type Signature, SignatureKind, SymbolFlags, type Type } from "typescript/sync";
 import type { Build, Fact } from "./facts.ts";
 
 /** Fields that hold the checker's own representations. They must exist; their contents may change. */
@@ -23,7 +23,7 @@ export function typeFacts({ root }: Build): readonly Fact[] {
   const api = new API({ cwd: root });
   try {
     const [{ program, checker }] = api
-      .updateSnapshot({ openProjects: [join(root, "tsconfig.types.json")] })
+      .createSnapshot({ openProjects: [join(root, "tsconfig.types.json")] })
       .getProjects();
     const exported = ["index", "browser"].flatMap((entry) => {
       const file = present(program.getSourceFile(join(root, `src/${entry}.ts`)));

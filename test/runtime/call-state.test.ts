@@ -3,7 +3,7 @@ import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { buildSync } from "esbuild";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, inject, test } from "vitest";
 import { check, evaluate, explore, follow, memoryHost, readModel, toText } from "../../src/index.ts";
 import { module } from "../apps/cli/talus.ts";
@@ -82,13 +82,13 @@ function processRunner(): (names: readonly string[]) => readonly unknown[] {
   };
 }
 
-test("calls in any order give the answers, traces and work of fresh processes", () => {
+test("calls in any order give the answers, traces and work of fresh processes", async () => {
   const resultsOf = processRunner();
   const names = Object.keys(calls);
   const fresh = new Map(names.map((name) => [name, resultsOf([name])[0]]));
   expect(fresh.get("messages")).toMatchObject({ verdict: "holds", exactWork: expect.any(Number) });
   expect(fresh.get("reads the environment")).toMatchObject({ verdict: "violated" });
-  const order = fc.sample(fc.shuffledSubarray(names, { minLength: names.length }), { seed, numRuns: 2 }).flat();
+  const order = (await fc.sample(fc.shuffledSubarray(names, { minLength: names.length }), { seed, numRuns: 2 })).flat();
   for (const [i, result] of resultsOf(order).entries())
     expect(result, order.slice(0, i + 1).join("; ")).toEqual(fresh.get(order[i]));
 });

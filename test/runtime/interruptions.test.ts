@@ -15,5 +15,5 @@ test("a point fires at its rate, and never without a seed", async () => {
 const scope: Scope = { commands: ["explore"], workers: [1], size: 4, corpus: [] };
 
 test.for(Array.from({ length: 40 }, (_, i) => i))("case %i has the answer of an undisturbed search", async (i) => {
-  await runCase(drawCase(i, scope));
+  await runCase(await drawCase(i, scope));
 });

@@ -1,5 +1,5 @@
 // The scheduler orders events by counted work, not by wall time.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Listener, Running } from "../../src/runtime/executor.ts";
 import { Budget, checkpoint, linkedSignal, spend, ticksPerSecond, workwatch } from "../../src/runtime/index.ts";
@@ -39,7 +39,7 @@ test("events and the end of a run do not depend on the speed of the workers, or 
     speeds: fc.tuple(hundredths(40), hundredths(40)),
   });
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.array(task, { minLength: 2, maxLength: 4 }),
       fc.integer({ min: 1, max: 4 }),
       async (tasks, workers) => {

@@ -2,7 +2,7 @@
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, inject, onTestFinished, test, vi } from "vitest";
 import { readIndependentModel } from "../../src/frontend/model/read-model.ts";
 import { check, explore, memoryHost, toJson } from "../../src/index.ts";
@@ -59,7 +59,7 @@ test("reused workers give the answers and the work of new ones, in any order", a
   }
   expect([fresh.get("a before b").verdict, fresh.get("b before a").verdict]).toEqual(["holds", "violated"]);
   const ofFreshCalls = started();
-  for (const order of fc.sample(fc.shuffledSubarray(names, { minLength: names.length }), { seed, numRuns: 3 }))
+  for (const order of await fc.sample(fc.shuffledSubarray(names, { minLength: names.length }), { seed, numRuns: 3 }))
     for (const name of order) expect(await answerOf(name), name).toEqual(fresh.get(name));
   expect(started() - ofFreshCalls).toBeLessThan(2 * ofFreshCalls);
 });

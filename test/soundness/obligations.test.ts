@@ -11,7 +11,6 @@ import { counterModel, splitAndMerge } from "./counter-model.ts";
 import { Disagreement } from "../../src/engines/shared/cross-check/disagreement.ts";
 import { answerToText } from "../../src/commands/jobs/answer-text.ts";
 import { unanswered } from "../../src/commands/jobs/index.ts";
-import { groupBy } from "../../src/base/group-by.ts";
 import { scopeOf } from "../../src/commands/api/scope.ts";
 
 const definitions = `CONSTANT N
@@ -39,7 +38,7 @@ const summarize = (answer: Checked): string =>
 /** Joins the rows of the checks into a line, in which those with the same result are grouped. */
 function rowsOf(text: string): string {
   const rows = [...text.matchAll(/^ {2}[✓≤✗?-] (.+?) {2,}(.+)$/gm)];
-  const groups = groupBy(rows, ([, , result]) => result);
+  const groups = Map.groupBy(rows, ([, , result]) => result);
   return [...groups].map(([result, group]) => `${group.map(([, name]) => name).join(", ")}: ${result}`).join("; ");
 }
 

@@ -23,6 +23,7 @@ function parsePage(text: string): Page {
     links: tokens
       .flatMap((token) => token.children ?? [])
       .flatMap((token) => token.attrGet("href") ?? token.attrGet("src") ?? [])
+      .map(String)
       .filter((link) => !/^[a-z]+:/.test(link))
       .map(decodeURI),
     anchors: tokens

@@ -49,8 +49,7 @@ export async function instrument(
   folder: string,
 ): Promise<{ readonly files: Instrumented["files"]; readonly mutants: readonly Mutant[] }> {
   const entry = join(folder, "node_modules/@stryker-mutator/instrumenter/dist/src/index.js");
-  // version 10 needs Node 22
-  if (!existsSync(entry)) outputOf(["npm", "install", "--prefix", folder, "@stryker-mutator/instrumenter@9.6.1"]);
+  if (!existsSync(entry)) outputOf(["npm", "install", "--prefix", folder, "@stryker-mutator/instrumenter@10.3.0"]);
   const { Instrumenter } = await import(pathToFileURL(entry).href);
   const logger = { debug() {}, info() {}, warn: console.warn, isDebugEnabled: () => false };
   const { files, mutants }: Instrumented = await new Instrumenter(logger).instrument(

@@ -16,7 +16,7 @@ export async function killAndResume(root: string, args: readonly string[]): Prom
   const finished: Measured[] = [];
   let whileSaving = 0;
   try {
-    for (let killed = 0; killed < kills && finished.length < kills; ) {
+    for (let killed = 0; killed < kills && finished.length < kills;) {
       const run = await killedRun(root, saving, folder, interval, killed % 2 === 1);
       if (run.report === null) killed++;
       else finished.push(run);

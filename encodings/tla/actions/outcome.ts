@@ -12,7 +12,7 @@ import type { SymTable } from "../values/sym-table.ts";
 import type { Range } from "../../../src/solver/term/range.ts";
 import type { Chooser } from "../../../src/core/ir/positive-binders.ts";
 import { isHuge } from "../operators/intervals.ts";
-import { append, groupBy } from "../../../src/base/group-by.ts";
+import { append } from "../../../src/base/append.ts";
 
 /** The action that an outcome belongs to, with guarded arguments. */
 export interface LabelSym {
@@ -157,7 +157,7 @@ export function selectors(m: SymTable, inputs: Inputs, outcomes: readonly Outcom
 
 /** One outcome in place of several that assign the same variables: which of them it is becomes an input. */
 export function joinOutcomes(cx: Context, inputs: Inputs, outcomes: readonly Outcome[]): readonly Outcome[] {
-  const groups = groupBy(outcomes, (o) => o.values.map((v) => (v === null ? "0" : "1")).join(""));
+  const groups = Map.groupBy(outcomes, (o) => o.values.map((v) => (v === null ? "0" : "1")).join(""));
   return [...groups.values()].map((group) => (group.length === 1 ? group[0] : joinGroup(cx, inputs, group)));
 }
 

@@ -9,7 +9,6 @@
 // Precondition: the cells are constant records, and evaluating the body has no effect and makes no free choice. Then
 // the members of a class have the same value and the same failures. The failures are met in TLC's order, cell by cell.
 // A permutation changes that order, so under symmetry breaking the body must have no failure.
-import { groupBy } from "../../../src/base/group-by.ts";
 import { remember } from "../../../src/base/remember.ts";
 import { hasEffect } from "../../../src/core/ir/effects.ts";
 import { type Fields, fieldsRead } from "../../../src/core/ir/fields-read.ts";
@@ -137,7 +136,7 @@ function keyOf({ m }: Context, sym: Sym, fields: Fields): string {
 
 function classesOf(cx: Context, cells: readonly Guarded<Sym>[], fields: Fields): Classes {
   const keys = cells.map(({ value }) => keyOf(cx, value, fields));
-  const members = groupBy([...cells.keys()], (i) => keys[i]);
+  const members = Map.groupBy([...cells.keys()], (i) => keys[i]);
   const classes = new Map(
     [...members].map(([key, own]) => [
       key,

@@ -7,7 +7,6 @@ import { isFunction, isSet, partsOf } from "./parts.ts";
 import { shapeOf } from "./rich-records.ts";
 import type { Sym } from "./sym.ts";
 import type { SymTable } from "./sym-table.ts";
-import { groupBy } from "../../../src/base/group-by.ts";
 
 /** Returns, for each record shape, the maximum number of cells of that shape in one set or function domain of `state`.
  *  It looks into the values of functions, but not into the elements of sets. */
@@ -15,7 +14,7 @@ export function countRecords(m: SymTable, state: StateSym): ReadonlyMap<string, 
   const maxCells = new Map<string, number>();
   const seen = new Set<Sym>();
   const count = (elements: readonly Sym[]): void => {
-    for (const [shape, { length }] of groupBy(elements, (element) => shapeOf(m, element)))
+    for (const [shape, { length }] of Map.groupBy(elements, (element) => shapeOf(m, element)))
       if (shape !== null) maxCells.set(shape, Math.max(maxCells.get(shape) ?? 0, length));
   };
   const visit = (sym: Sym | null): void => {

@@ -20,7 +20,7 @@ import { emptyPath } from "../path.ts";
 import { richShapeOf } from "./rich-records.ts";
 import { extended, type Row } from "./rows.ts";
 import type { FunctionCell, Guarded, Lazy, PlainSym, Sym } from "./sym.ts";
-import { append } from "../../../src/base/group-by.ts";
+import { append } from "../../../src/base/append.ts";
 
 /** A set of the given cells. A value that is not ground is listed into ground cells where it may be few values only,
  *  so that sets over small universes are rows of bits with keys. Elements that occur twice share a cell. Elements of

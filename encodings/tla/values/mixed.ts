@@ -13,7 +13,6 @@ import { IncomparableRecords, shapeOf } from "./rich-records.ts";
 import type { SymTable } from "./sym-table.ts";
 import type { Span } from "../../../src/base/span.ts";
 import type { Ground, Guarded, Sym } from "./sym.ts";
-import { groupBy } from "../../../src/base/group-by.ts";
 import { remember } from "../../../src/base/remember.ts";
 
 /** What the values at one place inside of others are: their sorts, and what is inside of them. */
@@ -81,7 +80,7 @@ const groundCellsOf = remember((cells: readonly Guarded<Sym>[]) => {
 
 /** Searches for `x` by bisection. Incomparable cells agree with it up to the mismatch, so they are its neighbours. */
 function meetsIncomparable(x: Ground, cells: readonly Guarded<Ground>[]): boolean {
-  for (let low = 0, high = cells.length; low < high; ) {
+  for (let low = 0, high = cells.length; low < high;) {
     const middle = (low + high) >> 1;
     const { value } = cells[middle];
     if (refuses(value.value, x.value)) return true;
@@ -101,7 +100,7 @@ export function requireAlikeSymbolic(m: SymTable, cells: readonly Guarded<Sym>[]
 /** Returns the groups in which a cell that is not ground may be incomparable with another: the cells of one shape, and
  *  those without a shape. Records of different shapes are unequal without an error. */
 function mixedGroups(m: SymTable, cells: readonly Guarded<Sym>[]): readonly (readonly (readonly Guarded<Sym>[])[])[] {
-  const groups = groupBy(cells, ({ value }) => shapeOf(m, value));
+  const groups = Map.groupBy(cells, ({ value }) => shapeOf(m, value));
   return [...groups]
     .map(([shape, group]) => [group, shape === null ? [] : (groups.get(null) ?? [])])
     .filter((parts) => {

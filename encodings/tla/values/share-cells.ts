@@ -4,7 +4,7 @@ import type { Guarded, Sym } from "./sym.ts";
 import type { SymTable } from "./sym-table.ts";
 import { mergeAll } from "./merge.ts";
 import { richShapeOf } from "./rich-records.ts";
-import { append } from "../../../src/base/group-by.ts";
+import { append } from "../../../src/base/append.ts";
 
 /** A group of cells that will become one. They have the same form, and no branch has two of them. */
 interface Slot {

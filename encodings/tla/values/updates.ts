@@ -2,7 +2,6 @@
 // it in one more update, which applies where its condition `when` holds.
 import type { Guarded, Pointwise, PointwiseForm } from "./sym.ts";
 import type { SymTable } from "./sym-table.ts";
-import { groupBy } from "../../../src/base/group-by.ts";
 
 type Update = Extract<PointwiseForm, { kind: "except" }>;
 
@@ -33,7 +32,7 @@ export function sharedLength(histories: readonly (readonly Pointwise[])[]): numb
 export function joinUpdates(m: SymTable, parts: readonly Guarded<Pointwise>[]): readonly Guarded<Pointwise>[] {
   // the histories, by their constructor
   const histories = parts.map(({ guard, value }) => ({ guard, value: historyOf(value) }));
-  const groups = groupBy(histories, ({ value }) => value[0]);
+  const groups = Map.groupBy(histories, ({ value }) => value[0]);
   return [...groups.values()].map((group) => {
     const guard = m.terms.any(group.map((part) => part.guard));
     const shared = sharedLength(group.map(({ value }) => value));

@@ -1,5 +1,4 @@
 // Explains why `x \in S` or `X \subseteq S` is false, by descending into the value and the set's definition together.
-import { groupBy } from "../../base/group-by.ts";
 import { boundTo, type Part, unfold } from "../../frontend/config/part.ts";
 import type { Argument, Expr } from "../../core/ir/ir.ts";
 import { inReadingOrder, readablePlace, readableValue, shorten } from "../../core/trace/index.ts";
@@ -162,7 +161,7 @@ function inComponents(
     const [component, set] = [applyFunction(value, key), setAt(key)];
     return component === undefined || set === undefined ? [] : [{ key, component, set }];
   });
-  const wrong = [...groupBy(components, ({ set }) => set)].flatMap(([set, those]) => {
+  const wrong = [...Map.groupBy(components, ({ set }) => set)].flatMap(([set, those]) => {
     const [first] = without(
       scene,
       set,

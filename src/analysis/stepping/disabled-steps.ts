@@ -1,5 +1,4 @@
 // Finds the guards that keep actions from extending a behaviour.
-import { groupBy } from "../../base/group-by.ts";
 import type { Sources } from "../../core/diagnostic/index.ts";
 import type { Expr, Problem, Program } from "../../core/ir/ir.ts";
 import type { Trace } from "../../core/trace/index.ts";
@@ -72,7 +71,7 @@ function disabledIn(
     const labels = inner.length === 0 ? [label] : inner.map(({ name }) => ({ ...label, name, arguments: [] }));
     found.push(...labels.filter(isWanted).flatMap((one) => disabledAction(scene, part, one) ?? []));
   });
-  return [...groupBy(found, ({ name }) => name).values()].map((same) => ({
+  return [...Map.groupBy(found, ({ name }) => name).values()].map((same) => ({
     ...same.reduce((a, b) => (b.passed > a.passed ? b : a)),
     choices: same.length,
   }));

@@ -1,4 +1,3 @@
-import { groupBy } from "../../base/group-by.ts";
 import { invariant } from "../../base/invariant.ts";
 import { noSpan } from "../../base/span.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
@@ -95,10 +94,10 @@ export function choicesOf(
       last === undefined ? null : nameSteps(problem, { variables, states: [last, state] }).states[1].action;
     return { step: action === null ? "Init" : readableAction(action), action, state, outside: outside(state) };
   });
-  const ordered = [...groupBy(choices, ({ action }) => action?.name).values()].flatMap((same) =>
+  const ordered = [...Map.groupBy(choices, ({ action }) => action?.name).values()].flatMap((same) =>
     same.sort(byArguments),
   );
-  return [...groupBy(ordered, ({ step }) => step).values()].flatMap((same) =>
+  return [...Map.groupBy(ordered, ({ step }) => step).values()].flatMap((same) =>
     same.length === 1 ? same : same.map((choice, i) => ({ ...choice, step: `${choice.step}#${i + 1}` })),
   );
 }

@@ -95,7 +95,7 @@ function* within<T>({ budget, workSeconds = Infinity }: PathLimits, solving: Sol
     budget?.check(0);
     if (worked() > workSeconds) throw new Undecided("the formula is too large");
   };
-  for (let decision: Decision = "unknown"; ; ) {
+  for (let decision: Decision = "unknown"; ;) {
     check();
     const stop = observeWork(check);
     let step: ReturnType<Solving<T>["next"]>;
@@ -114,7 +114,7 @@ type Outcome = Exclude<SymbolicPath, UnknownPath> | Doubt;
 /** Repeats the encoding while a higher limit of NOTE(unwinding) may help. */
 function* withRisingLimits(base: PossiblePath, moves: readonly Move[]): Solving<Outcome> {
   const { witness } = base;
-  for (let limits = noUnwinding; ; ) {
+  for (let limits = noUnwinding; ;) {
     const extension = new Extension(base, (witness?.index ?? -1) + 1, witness?.length ?? 0, limits);
     let unsupported: Error | null = null;
     try {

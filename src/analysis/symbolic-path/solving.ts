@@ -34,7 +34,7 @@ export function valuationOf(circuit: Circuit, terms: readonly Term[], model: Ass
 
 /** Runs a computation without Z3. A query whose refutation needs unbounded arithmetic is then undecided. */
 export function solveSync<T>(solving: Solving<T>): T {
-  for (let step = solving.next(); ; ) {
+  for (let step = solving.next(); ;) {
     if (step.done === true) return step.value;
     const { circuit, conjuncts } = step.value;
     const answer = new BitSolver(circuit.m.terms, conjuncts, "exact").check(TRUE, tuning.paths.conflicts.synchronous);
@@ -59,7 +59,7 @@ export class PathSolver {
 
   /** `first` is for a caller that has started the computation itself. */
   async run<T>(solving: Solving<T>, budget?: Budget, first?: IteratorResult<HardQuery, T>): Promise<T> {
-    for (let step = first ?? solving.next(); ; ) {
+    for (let step = first ?? solving.next(); ;) {
       if (step.done === true) return step.value;
       const query = step.value;
       const decision = this.#queue.then(() => this.#decide(query, budget));

@@ -33,7 +33,7 @@ export async function buildSuite(generation: Generation, size: SuiteSize): Promi
     covers: tracker.coveredBy(steps, () => false),
   }));
   while (suite.addBestOf(candidates)) if (budget.due) await checkpoint(budget.signal);
-  for (let failures = 0; failures < tuning.tests.suite.tries && suite.wantsWalks; ) {
+  for (let failures = 0; failures < tuning.tests.suite.tries && suite.wantsWalks;) {
     failures = suite.addWalk() ? 0 : failures + 1;
     if (budget.due) await checkpoint(budget.signal);
   }
@@ -117,7 +117,7 @@ class Suite {
   #extended(start: readonly Edge[], room: number): readonly Edge[] {
     const { lookahead, continuations } = tuning.tests.suite;
     const steps: Edge[] = [];
-    for (let more: readonly Edge[] | undefined = start; more !== undefined; ) {
+    for (let more: readonly Edge[] | undefined = start; more !== undefined;) {
       for (const edge of more) steps.push(this.#take(edge));
       const { to } = steps[steps.length - 1];
       const walks = Array.from({ length: continuations }, () =>
@@ -145,7 +145,7 @@ class Suite {
     const maxSteps = Math.min(room, length < Infinity ? length : walkLength);
     const steps: Edge[] = [];
     let useful = 0;
-    for (let failures = 0; steps.length < maxSteps && failures < tries; ) {
+    for (let failures = 0; steps.length < maxSteps && failures < tries;) {
       const from = steps.at(-1)?.to ?? start;
       const options = Array.from({ length: tries }, () => this.#walk(from, 1)).flat();
       const moving = options.filter(({ to }) => !sameState(from.values, to.values));

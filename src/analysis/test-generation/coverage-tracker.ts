@@ -1,4 +1,4 @@
-import { append, groupBy } from "../../base/group-by.ts";
+import { append } from "../../base/append.ts";
 import { EvaluationError } from "../../semantics/evaluator/index.ts";
 import { type Action, keyOf, labelActions, listActions, wrapperLabels } from "../../semantics/actions/index.ts";
 import { actionGoal, type Goal as Formula, premisesOf } from "../goals/index.ts";
@@ -128,7 +128,7 @@ export class CoverageTracker {
     const lastLabels = (steps: readonly Edge[]): string =>
       String(steps.slice(this.#criterion === "pairs" ? -2 : -1).map(({ action }) => keyOf(action)));
     const nearestFirst = inner.sort(([, a], [, b]) => a.length - b.length);
-    const nearest = [...groupBy(nearestFirst, ([, steps]) => lastLabels(steps)).values()].map(([[goal]]) => goal);
+    const nearest = [...Map.groupBy(nearestFirst, ([, steps]) => lastLabels(steps)).values()].map(([[goal]]) => goal);
     return new Set([...this.goals.filter((goal) => this.#isLabel(goal)), ...nearest]);
   }
 

@@ -1,6 +1,5 @@
 // Tests whether a step covers a branch or a formula. A step of the breadth-first search gets an exact answer. For an
 // observed step, each wide set stands for the values that the step has chosen.
-import { groupBy } from "../../base/group-by.ts";
 import type { Expr, Program } from "../../core/ir/ir.ts";
 import { makeTuple } from "../../core/value/index.ts";
 import { hashOf, sameState, StateMap } from "../../core/value/state-map.ts";
@@ -35,7 +34,7 @@ export function branchTest({ goal, without }: Branch, next: Expr): StepTest {
     }
     exact ??= createAfterAssumptions(without);
     if (last?.from !== from)
-      last = { from, byHash: groupBy(successorsBy(exact, from), ({ values }) => hashOf(values)) };
+      last = { from, byHash: Map.groupBy(successorsBy(exact, from), ({ values }) => hashOf(values)) };
     return last.byHash.get(hashOf(to.values)) ?? [];
   };
   const disappears: StepTest = (edge) => {

@@ -25,7 +25,7 @@ import { fitsLabel, isProcess, misfitsOfState } from "./fits.ts";
 import { type LineSteps, lineSteps } from "./line-steps.ts";
 import { nearestStates } from "./nearest-states.ts";
 import { type FollowContext, type Refusal, refusalOf } from "./refusal.ts";
-import { append } from "../../base/group-by.ts";
+import { append } from "../../base/append.ts";
 
 export interface FollowOptions {
   /** The maximum number of unlogged steps before each line. Default 0. */

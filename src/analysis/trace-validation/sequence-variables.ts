@@ -1,7 +1,7 @@
 import type { BuiltinName } from "../../core/ir/builtins.ts";
 import type { Argument, LocalId, Problem, Program, VariableId } from "../../core/ir/ir.ts";
 import { evaluatedParts, reachable } from "../../core/ir/reachable.ts";
-import { append } from "../../base/group-by.ts";
+import { append } from "../../base/append.ts";
 
 const sequenceOperators: readonly BuiltinName[] = ["Append", "Head", "Len", "SelectSeq", "SubSeq", "Tail"];
 

@@ -1,5 +1,4 @@
 import { basename, dirname } from "node:path";
-import { groupBy } from "../../base/group-by.ts";
 import { terminalText } from "../../core/diagnostic/terminal-text.ts";
 import { newInductionSession } from "../cli/induction-session.ts";
 import { noteVerdict } from "../cli/note-verdict.ts";
@@ -167,7 +166,7 @@ function shortNames(files: readonly OutFile[]): readonly Pick<OutFile, "name">[]
   if (files.length <= maxListedFiles) return files;
   const stemOf = ({ name }: OutFile): string => name.replace(/\d+\.[a-z.]+$/, "");
   const traces = files.filter(({ name }) => /\d\.itf\.json$/.test(name));
-  const byStem = groupBy(traces, stemOf);
+  const byStem = Map.groupBy(traces, stemOf);
   const isOfTrace = (file: OutFile): boolean => byStem.has(stemOf(file));
   const patterns = [...byStem].map(([stem, group]) => {
     const numbers = group.map(({ name }) => Number.parseInt(name.slice(stem.length), 10));

@@ -1,6 +1,5 @@
 // The forms in which clients of TLC, such as the VS Code extension, recognize a location in a module.
 import { resolve } from "node:path";
-import { groupBy } from "../../base/group-by.ts";
 import type { Span } from "../../base/span.ts";
 import { type Diagnostic, positionOf } from "../../core/diagnostic/index.ts";
 import { actionPlace, locateAction } from "../../core/trace/print-trace.ts";
@@ -21,7 +20,7 @@ function sanyErrors({ diagnostics }: Model): readonly Diagnostic[] {
  *  module's path in an earlier line. With `-tool`, a syntax error has the form of the others, which gives it a range. */
 export function sanyReport(model: Model, isTool: boolean): string {
   const isSyntax = ({ code }: Diagnostic): boolean => !isTool && code.startsWith("E1");
-  const lines = [...groupBy(sanyErrors(model), ({ span }) => span.file)].flatMap(([file, errors]) => [
+  const lines = [...Map.groupBy(sanyErrors(model), ({ span }) => span.file)].flatMap(([file, errors]) => [
     `Parsing file ${resolve(file)}`,
     ...errors.filter(isSyntax).map((error) => syntaxErrorText(error, model)),
     ...semanticErrorLines(

@@ -72,7 +72,7 @@ export function tokenize(text: string): readonly (readonly Token[])[] {
   const state: ScanState = { depth: 0, algorithmDepth: 0 };
   return text.split(/\r\n?|\n/).map((line) => {
     const tokens: { text: string; readonly kind: TokenKind | null }[] = [];
-    for (let start = 0; start < line.length; ) {
+    for (let start = 0; start < line.length;) {
       const token = nextToken(line, start, state);
       const last = tokens.at(-1);
       if (last?.kind === token.kind) last.text += token.text;

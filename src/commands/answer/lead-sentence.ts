@@ -1,7 +1,6 @@
 import type { Obligation } from "../../semantics/verdict/obligation.ts";
 import type { Checked } from "./answer.ts";
 import { exception, headline, steps, whyUnknown, type Wording } from "./headline.ts";
-import { groupBy } from "../../base/group-by.ts";
 
 /** More checks with one result are counted instead of named. */
 const maxNames = 3;
@@ -26,7 +25,7 @@ export function leadSentence({ verdict, others, details, obligations = [] }: Che
     return headline({ ...verdict, reason: "incomplete", detail: reasons });
   if (wording.isListed === true) return `Unknown: ${reasons}.${exception(verdict)}`;
   const open = checks.filter((one) => !decided.includes(one) && !reasons.split(/[\s,;:]+/).includes(one.name));
-  const groups = groupBy([...decided, ...open], (one) => predicate(one, 1));
+  const groups = Map.groupBy([...decided, ...open], (one) => predicate(one, 1));
   const clauses = [...groups.values()].map(
     (group) => `${subject(group, required)} ${predicate(group[0], group.length)}`,
   );

@@ -1,4 +1,3 @@
-import { groupBy } from "../../base/group-by.ts";
 import { evaluable, type Obligation, unfinished } from "../../proofs/induction/obligation.ts";
 
 /** The result of an induction for one conjunct of the candidate or of a safety property. */
@@ -30,7 +29,7 @@ export function lemmaRows(obligations: readonly Obligation[]): readonly LemmaRow
   const lacksInit = obligations.some((o) => isMissing(o) && o.kind === "initiation");
   const listed = obligations.filter((o) => o.reason !== unfinished && o.isPlaceholder !== true);
   const actions = new Set(listed.filter(isStep).map(placeOf));
-  return [...groupBy(listed, ({ conjunct }) => conjunct.name)].map(([name, own]): LemmaRow => {
+  return [...Map.groupBy(listed, ({ conjunct }) => conjunct.name)].map(([name, own]): LemmaRow => {
     const places = (test: (o: Obligation) => boolean): readonly (string | null)[] => [
       ...new Set(own.filter(test).map(placeOf)),
     ];

@@ -139,7 +139,7 @@ function* takeSteps(
       errors: [verdict.diagnostic],
     };
   let trace = start;
-  for (let taken = 0; ; ) {
+  for (let taken = 0; ;) {
     const text = steps.at(taken);
     let position: Visit = { model, problem, trace, enabled: [] };
     try {

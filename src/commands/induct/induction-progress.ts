@@ -1,4 +1,3 @@
-import { groupBy } from "../../base/group-by.ts";
 import { splitNext } from "../../core/ir/split-next.ts";
 import {
   answered,
@@ -66,7 +65,7 @@ export class InductionProgress {
 
   /** Adds what is known about the groups of obligations that a pass has not reached. */
   completed(posed: readonly Obligation[]): readonly Obligation[] {
-    const earlier = groupBy(this.#all, keyOf);
+    const earlier = Map.groupBy(this.#all, keyOf);
     const groups = new Set(posed.map(groupOf));
     const orEarlier = (o: Obligation): Obligation => {
       const same = o.reason === notReached ? earlier.get(keyOf(o)) : undefined;

@@ -1,4 +1,3 @@
-import { groupBy } from "../../base/group-by.ts";
 import { exactText, isFunction, rangeList, type SetValue, type Value } from "../../core/value/index.ts";
 import type { StateType, Variant } from "../../frontend/types/state-type.ts";
 import { isOfVariant, typeOf } from "../../proofs/inference/types/type-of.ts";
@@ -33,7 +32,7 @@ export function splitVariants(type: StateType, values: readonly Value[], named: 
       isMixed(variant) && field.every(({ kind }) => kind === "finite") ? [i] : [],
     );
     for (const tag of tags) {
-      const groups = [...groupBy(own, (record) => exactText(partsOf(record)[tag])).values()];
+      const groups = [...Map.groupBy(own, (record) => exactText(partsOf(record)[tag])).values()];
       const split = groups.flatMap((group) => typeOf(group, named).map((one) => withSplitFields(one, group)));
       if (split.every((one) => one.kind === "record" && !isMixed(one))) return split;
     }

@@ -1,5 +1,4 @@
 import type { LemmaTest } from "../answer/index.ts";
-import { groupBy } from "../../base/group-by.ts";
 import { withGreatestWitness } from "../../proofs/induction/greatest-witness.ts";
 import type { Obligation } from "../../proofs/induction/obligation.ts";
 import type { ResultCache, Entry } from "../../proofs/induction/result-cache.ts";
@@ -47,7 +46,7 @@ export async function testFailingLemmas(
   const safetyConjuncts = safety.flatMap((property) => splitConjuncts(problem.program, property));
   const ofSafety = new Set(safetyConjuncts.map(({ name }) => name));
   const hasActionConstraint = checksOf(problem, "restriction", "step").length > 0;
-  for (const [isWithin, group] of groupBy(open, ({ name }) => hasActionConstraint && !ofSafety.has(name))) {
+  for (const [isWithin, group] of Map.groupBy(open, ({ name }) => hasActionConstraint && !ofSafety.has(name))) {
     for (const test of await testNewLemmas(problem, group, tester, { workSeconds, isWithin }, cache))
       tests.set(test.lemma.name, test);
   }
@@ -80,7 +79,10 @@ export async function testSampledLemmas(
   const kept = refutingBehaviours(problem, cache);
   const walks = [...kept, ...sampleOf(problem).walks.map(statesWithin)];
   const sampled = new Map<string, LemmaTest>();
-  for (const [name, [{ kind, conjunct: lemma }]] of groupBy(obligations.filter(isOfLemma), (o) => o.conjunct.name)) {
+  for (const [name, [{ kind, conjunct: lemma }]] of Map.groupBy(
+    obligations.filter(isOfLemma),
+    (o) => o.conjunct.name,
+  )) {
     if (kind === "initiation") continue;
     const check = { ...lemma, role: "required", about: "state" } as const;
     const refutationsIn = (walk: readonly TraceState[]): readonly { states: typeof walk; claim: Wrong }[] => {

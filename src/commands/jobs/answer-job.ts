@@ -55,7 +55,7 @@ async function runStrategy(
   options: Options,
 ): Promise<Checked> {
   const deadline = deadlineIn(job.options.timeoutSeconds);
-  for (let part = model; ; ) {
+  for (let part = model; ;) {
     const timeoutSeconds = Math.max(0.001, deadline.left() ?? 0);
     const answer = await runRow(strategies[job.engine], part, { ...options, timeoutSeconds });
     const { request } = part;
@@ -68,7 +68,7 @@ async function runStrategy(
 }
 
 /** Whether a search has found no error, and has stopped at an expression in one of its first `steps`. The restriction
- *  evaluates an action as a test, where `\E n \in Nat` may be a limit although it is none in Next. */
+ *  evaluates an action as a test, where `\E n \in Nat` may reach a limit that Next does not. */
 function stopsWithin(steps: number, { verdict }: Checked): boolean {
   if (verdict.kind !== "unknown" || verdict.reason !== "incomplete" || verdict.span === undefined) return false;
   return steps > 0 && verdict.depth < steps;

@@ -1,4 +1,3 @@
-import { groupBy } from "../../base/group-by.ts";
 import type { Induction } from "../answer/answer.ts";
 import { type Obligation, unfinished } from "../../proofs/induction/obligation.ts";
 
@@ -19,8 +18,8 @@ export function proofTable({ obligations }: Induction): ProofTable<Obligation> {
   const listed = obligations.filter(({ reason }) => reason !== unfinished);
   const inTable = listed.filter((obligation) => !isOutsideTable(obligation));
   const actions = [...new Set([null, ...inTable.map(actionOf)])];
-  const rows = [...groupBy(inTable, ({ conjunct }) => conjunct.name)].map(([lemma, ofLemma]) => {
-    const cells = groupBy(ofLemma, actionOf);
+  const rows = [...Map.groupBy(inTable, ({ conjunct }) => conjunct.name)].map(([lemma, ofLemma]) => {
+    const cells = Map.groupBy(ofLemma, actionOf);
     return { lemma, cells: actions.map((action) => cells.get(action) ?? []) };
   });
   return { columns: actions.map((action) => action ?? "Init"), rows, others: listed.filter(isOutsideTable) };

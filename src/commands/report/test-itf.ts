@@ -1,6 +1,5 @@
 import type { Passage } from "../../analysis/test-generation/outcome-probes.ts";
 import type { TestBehaviour } from "../../analysis/test-generation/index.ts";
-import { groupBy } from "../../base/group-by.ts";
 import type { Span } from "../../base/span.ts";
 import { metaOf, withPortableMeta } from "../../core/trace/portable-itf.ts";
 import { actionText, type ItfTrace, toItf, valueToItf } from "../../core/trace/index.ts";
@@ -18,7 +17,7 @@ export function testItf({ trace, paths, routes }: TestBehaviour, model: Model): 
   const itf = model.request.portableItf === true ? withPortableMeta(plain) : plain;
   const points = model.quint?.decisionPoints ?? [];
   if (routes === undefined || points.length === 0) return itf;
-  const bySpan = groupBy(points, ({ span }) => keyOf(span));
+  const bySpan = Map.groupBy(points, ({ span }) => keyOf(span));
   const pointsAt: PointsAt = (span) => bySpan.get(keyOf(span)) ?? [];
   const unpicked = points.flatMap((point) => (point.kind === "nondet" ? [[point.name, none]] : []));
   const states = itf.states.map((state, i) => ({

@@ -3,7 +3,6 @@ import type { Suite, Tested } from "./suite.ts";
 import { failingRun } from "./suite-text.ts";
 import { escapeXml } from "../../base/escape.ts";
 import { fileOf } from "./expectation.ts";
-import { groupBy } from "../../base/group-by.ts";
 
 /** Renders the suite as JUnit XML: a test suite for each folder, and a test case for each model. */
 export function junitXml({ models }: Suite): string {
@@ -13,7 +12,7 @@ export function junitXml({ models }: Suite): string {
     const results = `failures="${countOf("failed")}" errors="${countOf("unknown")}" skipped="${countOf("skipped")}"`;
     return `tests="${list.length}" ${results} time="${seconds}"`;
   };
-  const suites = [...groupBy(models, folderName)].flatMap(([folder, inFolder]) => [
+  const suites = [...Map.groupBy(models, folderName)].flatMap(([folder, inFolder]) => [
     `  <testsuite name="${escapeXml(folder)}" ${counts(inFolder)}>`,
     ...inFolder.map(testCase),
     "  </testsuite>",

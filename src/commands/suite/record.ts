@@ -7,7 +7,6 @@ import type { Found } from "./found.ts";
 import { expectationFile, isObject } from "./read-expectations.ts";
 import type { Suite, Tested } from "./suite.ts";
 import { formatVersions } from "../../base/stored-formats.ts";
-import { groupBy } from "../../base/group-by.ts";
 import { reachedPremises } from "./recorded-premises.ts";
 
 /** A `talus.json`, updated with the results of a run. */
@@ -44,7 +43,7 @@ export function recordedFiles({ models, expectations }: Suite): readonly Recorde
     const enclosing = [...known.keys()].filter((path) => contains(folderOf(path), model.config));
     return enclosing.sort((a, b) => posix.resolve(b).length - posix.resolve(a).length).at(0) ?? expectationFile;
   };
-  return [...groupBy(models.filter(isRecordable), fileFor)].flatMap(([path, inFile]) => {
+  return [...Map.groupBy(models.filter(isRecordable), fileFor)].flatMap(([path, inFile]) => {
     const file = recordedFile(path, known.get(path) ?? null, inFile);
     return file.changed.length === 0 ? [] : [file];
   });

@@ -2,7 +2,6 @@
 // later excluded within that depth.
 import type { GoalResult } from "../../analysis/goals/index.ts";
 import type { Checked, ListedGoal } from "../answer/index.ts";
-import { groupBy } from "../../base/group-by.ts";
 import { ownValue } from "../../base/own-value.ts";
 
 /** The result of each premise, by its key. */
@@ -14,7 +13,7 @@ export type RecordedPremises = Readonly<Record<string, number>>;
 /** Returns the premises by keys such as `Safe: x > 0`, which survive edits elsewhere. A repeated one gets a number. */
 export function keyedPremises({ details: { goals = [] } }: Checked): readonly (readonly [string, ListedGoal])[] {
   const premises = goals.filter(({ kind }) => kind === "premise");
-  return [...groupBy(premises, ({ name, text }) => `${name}: ${text}`)].flatMap(([key, group]) =>
+  return [...Map.groupBy(premises, ({ name, text }) => `${name}: ${text}`)].flatMap(([key, group]) =>
     group.map((goal, i) => [i === 0 ? key : `${key} (${i + 1})`, goal] as const),
   );
 }

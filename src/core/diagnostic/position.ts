@@ -22,7 +22,7 @@ export function positionOf(text: string, offset: number): Position {
 export function lineIndexOf(text: string, at: number): number {
   const starts = lineStarts(text);
   let line = 0; // the last whose start is not after the offset
-  for (let end = starts.length; line + 1 < end; ) {
+  for (let end = starts.length; line + 1 < end;) {
     const middle = (line + end) >> 1;
     if (starts[middle] <= at) line = middle;
     else end = middle;

@@ -140,7 +140,7 @@ class LayerSearch {
     this.#encode(enter);
     // a behaviour needs at most a layer for each step
     const layerLimit = Math.min(maxLayers, this.#options.maxSteps);
-    for (let stopReason = layerLimit === 0 ? lastLayer : null; ; ) {
+    for (let stopReason = layerLimit === 0 ? lastLayer : null; ;) {
       const isWhole = stopReason !== tooLarge && this.#layers > 0;
       const layerTargets = this.#encode(() => chain.targets(isWhole));
       const workBeforeQuery = worked();

@@ -1,6 +1,5 @@
 // Finds the states of a diagram that have an error, and a path to one of them.
 import { invariant } from "../../base/invariant.ts";
-import { groupBy } from "../../base/group-by.ts";
 import { remember } from "../../base/remember.ts";
 import { TRUE } from "../../solver/term/term-table.ts";
 import { findPath } from "./find-path.ts";
@@ -26,7 +25,7 @@ export function findError(sets: StateSets, root: number, checksDeadlock: boolean
 function deadlockFilter(sets: StateSets): ErrorFilter {
   const { nodes, order, relations } = sets;
   const guards = relations.circuit.transitions.map((transition) => relations.test({ term: TRUE, transition }));
-  const guardsAt = groupBy(new Set(guards), ({ position }) => position);
+  const guardsAt = Map.groupBy(new Set(guards), ({ position }) => position);
   const disabling = (node: number, position: number): number =>
     (guardsAt.get(position) ?? []).reduce((rest, guard) => sets.minus(rest, sets.image(rest, guard)), node);
   const deadlocked: ErrorFilter = remember((node: number) => {

@@ -105,7 +105,7 @@ function totalSpan(order: Order, edges: readonly Edge[]): number {
 /** A local search for the least total span, which moves one slot at a time. */
 function shortened(start: Order, edges: readonly Edge[]): Order {
   const worked = workwatch();
-  for (let order = start; ; ) {
+  for (let order = start; ;) {
     const before = order;
     for (const slot of before) {
       if (worked() > tuning.diagrams.orders.shortening) return order;

@@ -89,7 +89,7 @@ async function checkSafety(
   const steps = new ConcreteSteps(problem, seed, limits.maxEnumerated);
   const rounds = search(steps, view, limits);
   try {
-    for (let latest: Reachability | undefined; ; ) {
+    for (let latest: Reachability | undefined; ;) {
       const { done, value } = resume(rounds, budget, () => latest?.best.sets.bytes ?? 0);
       if (done === true) {
         if (latest === undefined || value.findings.length > 0 || problem.liveness.length === 0)
@@ -126,7 +126,7 @@ function* search(steps: ConcreteSteps, view: NamedExpr | null, limits: Limits): 
   if (initial.states.length === 0 || problem.next === null) return unknown("the model has no behaviour to search");
   const worked = workwatch();
   const reachability = new Reachability(steps, initial.states, limits);
-  for (let checkAt: number = tuning.diagrams.firstCheck; ; ) {
+  for (let checkAt: number = tuning.diagrams.firstCheck; ;) {
     reachability.round();
     yield reachability;
     if (!reachability.hasOrder) continue;

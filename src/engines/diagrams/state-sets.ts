@@ -1,4 +1,3 @@
-import { groupBy } from "../../base/group-by.ts";
 import { remember } from "../../base/remember.ts";
 import { spend, ticks } from "../../runtime/index.ts";
 import type { Slot } from "../../../encodings/finite-domains/domains.ts";
@@ -43,7 +42,7 @@ export class StateSets {
     if (position === this.order.length) return ONE;
     spend(vectors.length * ticks.element);
     const { id, labels } = this.order[position];
-    const groups = groupBy(vectors, (vector) => vector[id] ?? 0);
+    const groups = Map.groupBy(vectors, (vector) => vector[id] ?? 0);
     return this.nodes.make(position, labels.length, (value) => this.of(groups.get(value) ?? [], position + 1));
   }
 

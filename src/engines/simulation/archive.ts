@@ -73,7 +73,7 @@ export class Archive<Entry extends { readonly depth: number }> {
       if (cells.push(cell) <= tuning.guided.firstCells) this.breakthroughs++;
       if (cells.length <= tuning.guided.growth.smallGroup) this.coarseCells++;
       this.discovered++;
-      for (this.size++; this.size > this.#maxCells; ) this.#shrink();
+      for (this.size++; this.size > this.#maxCells;) this.#shrink();
     }
   }
 

@@ -88,7 +88,7 @@ export class Minimizer {
     const prefixes = prefixesOf(found.path);
     if (prefixes.length < 2) return;
     this.#accept(this.#execute(prefixes[0], withoutLoops(prefixes)));
-    for (let size = Math.max(1, depthOf(this.best) >> 1); size > 0; ) {
+    for (let size = Math.max(1, depthOf(this.best) >> 1); size > 0;) {
       const depth = depthOf(this.best);
       for (let at = depth - size; at >= 0; at = Math.min(at, depthOf(this.best)) - size) {
         const all = prefixesOf(this.best.path);
@@ -157,7 +157,7 @@ function withoutLoops(prefixes: readonly Path[]): readonly Step[] {
   const hashes = prefixes.slice(0, -1).map(({ state }) => state.reduce<number>((h, v) => mix(h, hashValue(v)), 0));
   const lastVisit = new Map(hashes.map((hash, i) => [hash, i]));
   const steps: Step[] = [];
-  for (let at = 0; at < hashes.length; ) {
+  for (let at = 0; at < hashes.length;) {
     at = (lastVisit.get(hashes[at]) ?? at) + 1;
     steps.push(prefixes[at]);
   }

@@ -42,7 +42,7 @@ export class StateSample {
   /** Takes walks for about so many work seconds, or until the sample has `maxStates`. */
   grow(seconds: number, maxStates: number): void {
     const limit = seconds * ticksPerSecond;
-    for (let ticksLeft = limit; ticksLeft > 0 && this.states.length < maxStates && !this.isExhausted; ) {
+    for (let ticksLeft = limit; ticksLeft > 0 && this.states.length < maxStates && !this.isExhausted;) {
       this.#idleWalks++;
       const started = ticksSpent();
       const result = abandonAfter(limit / ticksPerSecond, () => this.#walk());

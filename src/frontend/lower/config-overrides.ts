@@ -11,7 +11,6 @@ import { canonicalName } from "./operator-names.ts";
 import { ConstantOverrides, type Override } from "./overrides.ts";
 import { innermost, type InstanceSite, type ModuleSymbol, signatureOf } from "./symbol.ts";
 import { atomsIn } from "../../core/value/apply.ts";
-import { groupBy } from "../../base/group-by.ts";
 
 type Assignments = Pick<Config, "constants" | "replacements">;
 type Case = Extract<Override, { kind: "value" }>["cases"][number];
@@ -123,7 +122,7 @@ export function modelValuesOf(config: Assignments): readonly string[] {
 
 /** Assignments to one constant together: `Op(a) = 1` and `Op(b) = 2` are one table. */
 function grouped(constants: Assignments["constants"]): Iterable<Assignments["constants"]> {
-  return groupBy(constants, ({ module, name }) => `${module?.text ?? ""} ${name.text}`).values();
+  return Map.groupBy(constants, ({ module, name }) => `${module?.text ?? ""} ${name.text}`).values();
 }
 
 /** The symbols that the config means: several where extended modules declare one constant each under the same name. */

@@ -60,7 +60,7 @@ async function* decode(file: FileHandle, size: number): AsyncGenerator<string, v
 }
 
 async function* bytesOf(file: FileHandle, size: number): AsyncGenerator<Uint8Array, void> {
-  for (let position = 0; position < size; ) {
+  for (let position = 0; position < size;) {
     const { buffer, bytesRead } = await file.read({ position });
     if (bytesRead === 0) throw new Error("it was truncated while being read");
     yield buffer.subarray(0, Math.min(bytesRead, size - position));

@@ -52,7 +52,7 @@ const nonBlocking: number = process.platform === "win32" ? 0 : constants.O_NONBL
 function readUpTo(file: number, maxBytes: number, expected: number): Uint8Array | null {
   if (expected > maxBytes) return null;
   let bytes = Buffer.allocUnsafe(Math.max(expected + 1, 4096));
-  for (let length = 0; ; ) {
+  for (let length = 0; ;) {
     const bytesRead = readSync(file, bytes, length, bytes.length - length, null);
     length += bytesRead;
     if (length > maxBytes) return null;

@@ -103,7 +103,7 @@ export function rewrite(block: Block, change: (token: Token, index: number) => B
  */
 function anchorOf(block: Block, index: number): number {
   const { column } = block[index];
-  for (let start = index; start > 0; ) {
+  for (let start = index; start > 0;) {
     const end = start;
     while (start > 0 && block[start - 1].row === block[end - 1].row) start--;
     if (block[start].column > column) continue;

@@ -40,7 +40,7 @@ function endOfModule(text: string, moduleStart: number, offset: number): number 
   const outside = /---- *MODULE\b/g;
   const inModule = /---- *MODULE\b|={4,}|\(\*|\\\*.*|"(?:[^"\\\r\n]|\\.)*"?/g;
   const inComment = /\(\*|\*\)/g;
-  for (let at = moduleStart, modules = 0, comments = 0; ; ) {
+  for (let at = moduleStart, modules = 0, comments = 0; ;) {
     const marks = comments > 0 ? inComment : modules > 0 ? inModule : outside;
     marks.lastIndex = at;
     const mark = marks.exec(text)?.[0];

@@ -26,7 +26,7 @@ export function printed(
   /** Finds the last token that begins at or before an offset, by binary search. */
   const tokenIndexAt = (offset: number): number => {
     let low = 0;
-    for (let high = block.length; low + 1 < high; ) {
+    for (let high = block.length; low + 1 < high;) {
       const middle = (low + high) >> 1;
       if (offsetOf(block[middle]) <= offset) low = middle;
       else high = middle;

@@ -7,7 +7,6 @@ import { plusCalDiagnostic } from "./catalogue.ts";
 import { Refusal } from "./reader.ts";
 import type { Step } from "./steps.ts";
 import type { Assignment, Statement } from "./tree.ts";
-import { groupBy } from "../../base/group-by.ts";
 
 /** The context for translating the statements of one process or procedure. */
 export interface StepContext {
@@ -179,7 +178,7 @@ function writeAssignments(
   context: StepContext,
   span: Span,
 ): WrittenStatement {
-  const byName = groupBy(sortedByName(assignments), ({ variable }) => variable.text);
+  const byName = Map.groupBy(sortedByName(assignments), ({ variable }) => variable.text);
   const conjuncts = [...byName].map(([name, parts]) => {
     if (before.has(name) || (parts.length > 1 && parts.some(({ part }) => part.length === 0)))
       throw new Refusal(plusCalDiagnostic("E154", { name }, parts[parts.length - 1].variable.span));

@@ -52,7 +52,7 @@ export function spread(
   const none: PassedArguments = new Map();
   const isReached = (e: QuintExpr): boolean =>
     inputsOf(e, binders, flows(e) ? passed : none).some((input) => found.has(input));
-  for (let size = 0; size < found.size; ) {
+  for (let size = 0; size < found.size;) {
     size = found.size;
     for (const e of uses.keys()) if (!found.has(e) && isReached(e)) found.add(e);
   }

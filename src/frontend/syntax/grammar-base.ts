@@ -44,7 +44,7 @@ export abstract class GrammarBase extends EmbeddedActionsParser {
   constructor(validate: boolean) {
     super([...grammarTokens], {
       maxLookahead: 1,
-      lookaheadStrategy: lazyLookahead(),
+      lookaheadStrategy: lazyLookahead(() => this.LA(1).tokenTypeIdx),
       skipValidations: !validate,
       recoveryEnabled: false,
       errorMessageProvider,

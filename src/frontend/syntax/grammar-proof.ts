@@ -135,28 +135,28 @@ export abstract class ProofGrammar extends DefinitionGrammar {
   private readonly proof: Rule<Proof> = this.RULE("proof", () => {
     this.ACTION(() => this.levels.push());
     this.OPTION(() => this.CONSUME(t.Proof));
-    const proof = this.OR<Proof>([
+    const proof = this.OR([
       {
-        ALT: () => {
+        ALT: (): Proof => {
           this.CONSUME(t.By);
           const facts = this.SUBRULE(this.facts);
           return { kind: "terminal", facts };
         },
       },
       {
-        ALT: () => {
+        ALT: (): Proof => {
           this.CONSUME(t.Obvious);
           return { kind: "terminal", facts: null };
         },
       },
       {
-        ALT: () => {
+        ALT: (): Proof => {
           this.CONSUME(t.Omitted);
           return { kind: "terminal", facts: null };
         },
       },
       {
-        ALT: () => {
+        ALT: (): Proof => {
           const first = this.LA(1);
           const steps: ProofStep[] = [];
           const done = (): boolean => steps.at(-1)?.body.kind === "qed";
@@ -240,16 +240,16 @@ export abstract class ProofGrammar extends DefinitionGrammar {
   });
 
   private readonly stepBody: Rule<StepBody> = this.RULE("stepBody", () =>
-    this.OR<StepBody>({
+    this.OR({
       DEF: [
         {
-          ALT: () => {
+          ALT: (): StepBody => {
             this.CONSUME(t.Qed);
             return { kind: "qed" };
           },
         },
         {
-          ALT: () => {
+          ALT: (): StepBody => {
             const hide = this.OR2([
               {
                 ALT: () => {
@@ -269,13 +269,13 @@ export abstract class ProofGrammar extends DefinitionGrammar {
           },
         },
         {
-          ALT: () => {
+          ALT: (): StepBody => {
             const instance = this.SUBRULE(this.instance);
             return { kind: "instance", instance };
           },
         },
         {
-          ALT: () => {
+          ALT: (): StepBody => {
             const units: LetUnit[] = [];
             this.OPTION(() => this.CONSUME(t.Define));
             this.AT_LEAST_ONE(() => {
@@ -285,21 +285,21 @@ export abstract class ProofGrammar extends DefinitionGrammar {
           },
         },
         {
-          ALT: () => {
+          ALT: (): StepBody => {
             this.CONSUME(t.Have);
             const body = this.SUBRULE(this.expression);
             return { kind: "have", body };
           },
         },
         {
-          ALT: () => {
+          ALT: (): StepBody => {
             this.CONSUME(t.Take);
             const bindings = this.SUBRULE(this.namesOrBounds);
             return { kind: "take", bindings };
           },
         },
         {
-          ALT: () => {
+          ALT: (): StepBody => {
             this.CONSUME(t.Witness);
             const values = this.SUBRULE(this.expressions);
             return { kind: "witness", values };
@@ -312,10 +312,10 @@ export abstract class ProofGrammar extends DefinitionGrammar {
   );
 
   private readonly goal: Rule<StepBody> = this.RULE("goal", () =>
-    this.OR<StepBody>({
+    this.OR({
       DEF: [
         {
-          ALT: () => {
+          ALT: (): StepBody => {
             this.CONSUME(t.Pick);
             const bindings = this.SUBRULE(this.namesOrBounds);
             this.CONSUME(t.Colon);
@@ -324,14 +324,14 @@ export abstract class ProofGrammar extends DefinitionGrammar {
           },
         },
         {
-          ALT: () => {
+          ALT: (): StepBody => {
             this.CONSUME(t.Case);
             const body = this.SUBRULE2(this.expression);
             return { kind: "case", body };
           },
         },
         {
-          ALT: () => {
+          ALT: (): StepBody => {
             let suffices = false;
             this.OPTION(() => {
               this.CONSUME(t.Suffices);

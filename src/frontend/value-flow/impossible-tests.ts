@@ -38,7 +38,7 @@ export function impossibleTests(
     for (const { expr, name } of liveness) walk(expr, null, name);
     for (const e of [...fairness, ...others]) walk(e, null, null);
     // apply the assignments until no variable gains a possible value
-    for (let hasGrown = true; hasGrown; ) {
+    for (let hasGrown = true; hasGrown;) {
       hasGrown = false;
       for (const { variable, flow } of sites.assignments) if (interpreter.assign(variable, flow())) hasGrown = true;
     }

@@ -208,7 +208,7 @@ export class Interpreter {
   #fold(e: Node<"builtin">, scope: FlowScope | null): Flow {
     const [operator] = e.arguments;
     if (operator.kind !== "lambda") return anyValue;
-    for (let result = this.#argument(e, 1, scope); ; ) {
+    for (let result = this.#argument(e, 1, scope); ;) {
       const before = result;
       const inner = this.bindLambda(e, 0, operator, scope, () => before);
       result = join(before, this.flowOf(operator.body, inner));

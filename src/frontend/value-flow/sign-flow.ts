@@ -38,7 +38,7 @@ export class SignFlow {
       for (const [i, { id }] of (parameters ?? []).entries()) this.#addMeaning(id, e.arguments[i]);
     }
     const innermostFirst = expressions.toReversed();
-    for (let size = -1; size < this.#size; ) {
+    for (let size = -1; size < this.#size;) {
       size = this.#size;
       for (const e of innermostFirst) {
         if (this.#hasSign(e)) this.#signed.add(e);

@@ -1,4 +1,4 @@
-import { append } from "../../base/group-by.ts";
+import { append } from "../../base/append.ts";
 import type { Expr, Program } from "../../core/ir/ir.ts";
 import { reaches } from "../../core/ir/reaches.ts";
 import type { Machine } from "../../../encodings/tla/index.ts";

@@ -24,7 +24,7 @@ export function unneededLemmas(
   for (const conjunct of conjuncts) if (!isRemovable(conjunct)) unneeded.delete(conjunct.name);
   // A lemma is needed if it is in the support of a safety obligation, or of the consecution of a needed conjunct. An
   // unknown support counts as all lemmas. Repeat until nothing changes.
-  for (let before = Infinity; unneeded.size < before; ) {
+  for (let before = Infinity; unneeded.size < before;) {
     before = unneeded.size;
     for (const { kind, conjunct, support = [...unneeded] } of obligations)
       if (kind === "safety" || (kind === "consecution" && !unneeded.has(conjunct.name)))

@@ -10,7 +10,6 @@ import {
 import { type Budget, tuning, workwatch } from "../../runtime/index.ts";
 import type { Answer, Solver } from "../../solver/solver.ts";
 import { FALSE, not, type Term } from "../../solver/term/term-table.ts";
-import { groupBy } from "../../base/group-by.ts";
 import { autoSolver } from "../../solver/auto-solver.ts";
 import { isInfinite } from "../induction/candidate-states.ts";
 import { columnOf } from "../induction/induction.ts";
@@ -44,7 +43,7 @@ export function formulasOf({ machine, current, next, initial, steps }: IntegerSy
 
 /** Returns the steps of each action. Those without a label count as Next. */
 export function actionsOf({ m: { terms } }: Machine, { labels }: Step): StepFormulas["actions"] {
-  const guards = groupBy(labels, ({ value }) => columnOf(value));
+  const guards = Map.groupBy(labels, ({ value }) => columnOf(value));
   const actions = new Map([...guards].map(([name, own]) => [name, terms.any(own.map(({ guard }) => guard))]));
   return actions.set("Next", terms.or(actions.get("Next") ?? FALSE, not(terms.any([...actions.values()]))));
 }

@@ -81,7 +81,7 @@ export class Strengthening {
     const obligationsOf = (lemma: Lemma): readonly Obligation[] =>
       lemma.source === "required" ? this.#required.filter(({ goal }) => goal === lemma) : this.#obligationsOf(lemma);
     let kept = [...this.#given, ...this.lemmas()];
-    for (let length = Infinity; kept.length < length; ) {
+    for (let length = Infinity; kept.length < length;) {
       ({ length } = kept);
       const isProved = (one: Obligation): boolean =>
         this.supportOf(one)?.every((lemma) => kept.includes(lemma)) === true;

@@ -13,7 +13,6 @@ import { allStates, cover, idsOf, strongest } from "../../semantics/verdict/cove
 import { withOmissions } from "../../semantics/verdict/evidence.ts";
 import { evaluation } from "../../semantics/verdict/obligation.ts";
 import { constraintsOf } from "../../semantics/verdict/restriction.ts";
-import { groupBy } from "../../base/group-by.ts";
 
 /** A report that includes the temporal properties, and their certificates. */
 export interface WithBehaviours {
@@ -130,7 +129,7 @@ const cutShort = unknownVerdict("the run was cut short");
 
 /** Returns one omission for each distinct reason, naming the properties that it affects. */
 function omissionsOf(undecided: ReadonlyMap<string, Unknown>): readonly Omission[] {
-  const byReason = groupBy(undecided, ([, { reason, detail }]) => `${reason} ${detail}`);
+  const byReason = Map.groupBy(undecided, ([, { reason, detail }]) => `${reason} ${detail}`);
   return [...byReason.values()].map((list) => {
     const [[, { reason, cause, detail, span }]] = list;
     const checks = list.map(([name]) => name);

@@ -97,7 +97,7 @@ class LemmaProof {
     let reason = "no type invariant was found";
     for (const typesFor of this.#typeSources()) {
       const outliers: Row[] = [];
-      for (let types = typesFor(outliers); types !== null && this.#budget.spent() === null; ) {
+      for (let types = typesFor(outliers); types !== null && this.#budget.spent() === null;) {
         const ended = await this.#search(types);
         if (ended === null || "covered" in ended) return ended;
         reason = ended.kind === "failed" ? ended.reason : "the types are not inductive";

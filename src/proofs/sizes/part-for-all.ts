@@ -65,7 +65,7 @@ async function houdini(
   isOver: () => boolean,
 ): Promise<readonly NamedExpr[] | null> {
   let kept = claims;
-  for (let countBefore = Infinity; kept.length < countBefore; ) {
+  for (let countBefore = Infinity; kept.length < countBefore;) {
     countBefore = kept.length;
     for (const { expr } of actions) {
       if (isOver() || kept.length === 0) return null;

@@ -1,4 +1,3 @@
-import { groupBy } from "../../base/group-by.ts";
 import { literal } from "../../core/ir/build.ts";
 import type { Expr, Program } from "../../core/ir/ir.ts";
 import type { ActionNode } from "./action-node.ts";
@@ -11,7 +10,7 @@ import { actionTree, type Call, isCall } from "./action-tree.ts";
 export function withCallersAsLabels(program: Program, next: Expr): Program {
   const isDirect = ({ path }: Call): boolean => path.every((node) => isCall(node) || splits(node));
   const labels = actionTree(program, next).calls.filter(isDirect);
-  const uses = groupBy(labels, ({ definition }) => definition);
+  const uses = Map.groupBy(labels, ({ definition }) => definition);
   const isShared = ({ definition }: Call): boolean => new Set(uses.get(definition)?.map(({ expr }) => expr)).size > 1;
   const callers = new Set(
     labels

@@ -1,4 +1,3 @@
-import { groupBy } from "../../base/group-by.ts";
 import { remember } from "../../base/remember.ts";
 import { noSpan, type Span } from "../../base/span.ts";
 import type { Definition, Expr, Problem, Program } from "../../core/ir/ir.ts";
@@ -87,7 +86,7 @@ const keyOfCall = ({ definition }: Call): string => definitionKey(definition);
 
 const actionsOf = remember((tree: ActionTree): readonly Action[] => {
   const named = [...namedCalls(tree).values()];
-  const callsByKey = groupBy(tree.calls, keyOfCall);
+  const callsByKey = Map.groupBy(tree.calls, keyOfCall);
   const hidden = new Set(tree.hidden.map(definitionKey));
   const choosers = new Set(named.flatMap(({ call }) => call.parent?.path.filter(isCall).map(keyOfCall) ?? []));
   const labels = labelsOf(tree);
@@ -104,7 +103,7 @@ const actionsOf = remember((tree: ActionTree): readonly Action[] => {
     isAlsoHelper:
       hidden.has(key) || (callsByKey.get(key) ?? []).some((call) => namedCalls(tree).get(call)?.isInnermost !== true),
   });
-  const innermost = groupBy(
+  const innermost = Map.groupBy(
     named.filter(({ isInnermost }) => isInnermost),
     ({ call }) => keyOfCall(call),
   );

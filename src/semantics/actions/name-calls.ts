@@ -1,6 +1,5 @@
 // Decides which calls of the tree name a step. Every call that may label a step does. Below a label, TLA+ does not
 // distinguish an action, such as `RequestVote`, from a helper, such as `Send`, so a heuristic does.
-import { groupBy } from "../../base/group-by.ts";
 import { remember } from "../../base/remember.ts";
 import { children } from "../../core/ir/children.ts";
 import type { DefId, Definition, LocalId, Program } from "../../core/ir/ir.ts";
@@ -67,7 +66,7 @@ class CallNamer {
         this.#callers.set(id, (this.#callers.get(id) ?? 0) + 1);
       }
     }
-    this.#namesakes = groupBy([...this.#callers.keys()], (id) => unqualified(program.definitions[id].name));
+    this.#namesakes = Map.groupBy([...this.#callers.keys()], (id) => unqualified(program.definitions[id].name));
     this.#labels = new Set(calls.filter(({ isOpen }) => isOpen).map(({ definition }) => definitionKey(definition)));
     const position = {
       isAlternative: true,

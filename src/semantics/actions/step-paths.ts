@@ -1,4 +1,3 @@
-import { groupBy } from "../../base/group-by.ts";
 import { remember } from "../../base/remember.ts";
 import { call, literal, variable } from "../../core/ir/build.ts";
 import type { Expr, Problem, Program } from "../../core/ir/ir.ts";
@@ -95,7 +94,7 @@ export class StepPaths {
    *  may omit those that lack the expected arguments. */
   labelsAmong(calls: readonly Call[]): (step: Step, expected?: Expected) => Iterable<ActionLabel> {
     // two definitions may end at one node, as in `Some == \E n \in S : One(n)`
-    const groups = groupBy(calls, ({ definition }) => definition).values();
+    const groups = Map.groupBy(calls, ({ definition }) => definition).values();
     const routes = [...groups].map((group) => routeToCalls(this.#tree, group));
     const search = this.#search.bind(this);
     return function* (step, expected) {

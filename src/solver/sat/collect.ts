@@ -62,7 +62,7 @@ function forEachReason(state: State, visit: (words: Int32Array, clause: number) 
 
 function cleanLong(state: State): void {
   const { arena } = state;
-  for (let clause = headerSize; clause < arena.end; ) {
+  for (let clause = headerSize; clause < arena.end;) {
     const size = arena.words[clause];
     if (size < 0) {
       clause++;

@@ -5,7 +5,7 @@ import { cacheEntries, type FunctionTable } from "./cache-entries.ts";
 /** A compiled module, opaque to us; it can be posted to workers. */
 export type WasmModule = Brand<object, "WasmModule">;
 
-/** The part of the global `WebAssembly` that we use; the types of Node and of ES2023 leave it out. */
+/** The part of the global `WebAssembly` that we use; the types of Node and of ES2024 leave it out. */
 declare const WebAssembly: {
   compile(bytes: Uint8Array): Promise<WasmModule>;
   instantiate(module: WasmModule, imports: unknown): Promise<{ exports: { __indirect_function_table: FunctionTable } }>;

@@ -91,7 +91,7 @@ export class Z3Session {
   #define(packet: Int32Array, constants: readonly string[]): void {
     const c = this.#context;
     const z3 = this.#z3;
-    for (let at = 0; at < packet.length; ) {
+    for (let at = 0; at < packet.length;) {
       const code = packet[at];
       if (code >= op.le && !this.#arithmetic) this.#toArithmetic();
       let ast: number;

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { Budget } from "../../../src/runtime/index.ts";
 import { explainCounterexample } from "../../../src/analysis/explain/index.ts";
@@ -98,7 +98,7 @@ const claimed = fc
 test("what is said of counterexamples of random specs is so", async () => {
   let judgedOnes = 0;
   await fc.assert(
-    fc.asyncProperty(claimed, fc.boolean(), async (spec, deadlock) => {
+    fc.property(claimed, fc.boolean(), async (spec, deadlock) => {
       const wrong = await wrongWith(
         problemOf(spec, `${config}INVARIANT Inv\nPROPERTY Step\nCHECK_DEADLOCK ${deadlock ? "TRUE" : "FALSE"}\n`),
         3,

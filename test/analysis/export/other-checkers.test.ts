@@ -2,7 +2,7 @@ import { execFileSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { problemOf } from "../../fuzz/problem-of.ts";
 import { specArbitrary } from "../../fuzz/spec-arbitrary.ts";
@@ -77,7 +77,7 @@ for (const { name, ask, tooHard } of checkers) {
     `${name} answers as enumeration does on random specs`,
     async () => {
       await fc.assert(
-        fc.asyncProperty(
+        fc.property(
           specArbitrary(),
           fc.constantFrom(
             "x + y < 5",

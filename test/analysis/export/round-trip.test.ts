@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { createEvaluator } from "../../../src/semantics/evaluator/evaluator.ts";
 import { checksOf } from "../../../src/core/ir/checks-of.ts";
@@ -250,7 +250,7 @@ test.each(Object.entries(sources))(
 test("random runs of circuits of random specs go through their states only", async () => {
   const ticks = { taken: 0 };
   await fc.assert(
-    fc.asyncProperty(specArbitrary(), fc.integer({ min: 1, max: 2 ** 30 }), async (text, seed) => {
+    fc.property(specArbitrary(), fc.integer({ min: 1, max: 2 ** 30 }), async (text, seed) => {
       const config = `${behaviour}CONSTRAINT Bound\nCONSTANTS P = {p1, p2}\n p1 = p1\n p2 = p2\n N = N\nCHECK_DEADLOCK FALSE\n`;
       const spec = text.replace(/^CONSTANTS? /m, (head) => `${head}p1, p2, `);
       const reading = await read({ spec, config });

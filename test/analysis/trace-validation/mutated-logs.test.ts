@@ -1,5 +1,5 @@
 // Trace validation against a brute-force oracle, on valid logs with one changed field.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { validate } from "./validate.ts";
 import { isLong } from "../../long-checks.ts";
@@ -117,7 +117,7 @@ function mutate(line: Line, choose: Choose): Line {
 
 test("a log with one changed field has the verdict of a brute-force search", async () => {
   const verdicts = new Set<number>();
-  const property = fc.asyncProperty(fc.gen(), async (generate) => {
+  const property = fc.property(fc.gen(), async (generate) => {
     const choose: Choose = (options) => options[generate(fc.nat, { max: options.length - 1 })];
     const [components, write] = choose(formats);
     const valid = validLines(choose, components);

@@ -285,13 +285,10 @@ test.each<[name: string, send: () => ReturnType<typeof post>, status: number, te
   expect(await send()).toEqual({ status, text: expect.stringContaining(text) }),
 );
 
-// Node has zstd since 22.15
-const { zstdCompressSync }: { gzipSync: unknown; zstdCompressSync?: (text: string) => Buffer } = zlib;
-
-test("a request with zstd has the same limits, or is rejected", async () => {
-  const bodies = [health, health.padEnd(2 ** 24 + 1)].map((text) => zstdCompressSync?.(text) ?? health);
+test("a request with zstd has the same limits", async () => {
+  const bodies = [health, health.padEnd(2 ** 24 + 1)].map((text) => zlib.zstdCompressSync(text));
   const responses = await Promise.all([...bodies, health].map((body) => post(body, { "content-encoding": "zstd" })));
-  expect(responses.map(({ status }) => status)).toEqual(zstdCompressSync ? [200, 413, 400] : [415, 415, 415]);
+  expect(responses.map(({ status }) => status)).toEqual([200, 413, 400]);
 });
 
 test.each([

@@ -1,6 +1,6 @@
 // Fuzzes the language server with random edits and requests.
 import { readFileSync } from "node:fs";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import {
   DidChangeTextDocumentNotification,
@@ -114,7 +114,7 @@ test(`the server survives ${edits} random edits, with requests in any order`, { 
     const isRefusal = error instanceof ResponseError && error.code === ErrorCodes.InvalidRequest; // as of a rename
     if (!isRefusal) errors.push(`${request}: ${error}`);
   };
-  for (const [i, edit] of fc.sample(step, edits).entries()) {
+  for (const [i, edit] of (await fc.sample(step, { numRuns: edits })).entries()) {
     const index = edit.file % documents.length;
     const document = documents[index];
     const change = changeOf(edit, document, specs[index].text);

@@ -1,5 +1,5 @@
 // Splitting a search by its first actions loses no state, error or deadlock.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { explicitLayers } from "../../../src/analysis/compare/explicit-layers.ts";
 import { type Layer, symbolicLayers } from "../../../encodings/unrolling/symbolic-states.ts";
@@ -48,7 +48,7 @@ test.each([
   "the parts of random specs%s, split by first actions, reach the same states as the whole",
   async (_, arbitrary, checkDeadlock) => {
     await fc.assert(
-      fc.asyncProperty(arbitrary, async (spec) => {
+      fc.property(arbitrary, async (spec) => {
         const problem = problemOf(spec, `${config}CHECK_DEADLOCK ${checkDeadlock ? "TRUE" : "FALSE"}\n`);
         const whole = summarize([explicitLayers(problem, depth, maxStates)], checkDeadlock);
         for (const steps of [1, 2]) {

@@ -1,5 +1,5 @@
 // Memoized reachability in the IR, also through recursive operators.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Argument, Program } from "../../../src/core/ir/ir.ts";
 import { mentionedVariables } from "../../../src/core/ir/mentioned-variables.ts";
@@ -71,7 +71,7 @@ test("the caller chooses the edges: only the branches of an IF", () => {
 });
 
 /** Operators call one another at random, and some prime x. The oracle is a search without memoization. */
-test("the memoized search agrees with a plain one on random call graphs", () => {
+test("the memoized search agrees with a plain one on random call graphs", async () => {
   const operatorCount = 8;
   const operatorIndex = fc.nat(operatorCount - 1);
   const operator = fc.record({
@@ -82,7 +82,7 @@ test("the memoized search agrees with a plain one on random call graphs", () => 
   const callGraph = fc.array(operator, { minLength: operatorCount, maxLength: operatorCount });
   const plain = (program: Program, e: Argument): boolean =>
     [...reachable(e, (x) => evaluatedParts(x, program))].some((x) => x.kind === "prime");
-  fc.assert(
+  await fc.assert(
     fc.property(callGraph, operatorIndex, (operators, start) => {
       const lines = operators.map(({ calls, isPrimed, isEquationLast }, i) => {
         const parts = calls.map((to) => `Op${to}(n)`);

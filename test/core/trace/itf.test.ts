@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import Ajv2020 from "ajv/dist/2020.js";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { fromItf, toItf } from "../../../src/core/trace/index.ts";
 import {
@@ -77,8 +77,8 @@ const values = fc.letrec<{ value: Value }>((tie) => ({
   ),
 })).value;
 
-test("every value is written by the schema and read back", () => {
-  fc.assert(
+test("every value is written by the schema and read back", async () => {
+  await fc.assert(
     fc.property(values, (value) => void check(value)),
     { numRuns: 300 },
   );

@@ -1,5 +1,5 @@
 // The compact form of traces.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { packTrace, printTrace, type Trace, unpackTrace } from "../../../src/core/trace/index.ts";
 import { equalValues } from "../../../src/core/value/index.ts";
@@ -21,8 +21,8 @@ const { value } = fc.letrec<{ value: Value }>((tie) => ({
   ),
 }));
 
-test("packing and unpacking preserves a trace", () => {
-  fc.assert(
+test("packing and unpacking preserves a trace", async () => {
+  await fc.assert(
     fc.property(fc.array(value, { minLength: 1, maxLength: 6 }), (values) => {
       const trace = traceOf(...values);
       const read = roundTrip(trace);

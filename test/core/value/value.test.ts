@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import {
   compareValues,
@@ -86,8 +86,8 @@ const anyValue: fc.Arbitrary<Value> = fc.letrec<{ value: Value }>((tie) => ({
 })).value;
 
 describe("order, equality and hashes agree", () => {
-  test("one total order", () => {
-    fc.assert(
+  test("one total order", async () => {
+    await fc.assert(
       fc.property(anyValue, anyValue, anyValue, (a, b, c) => {
         expect(Math.sign(compareValues(a, b))).toBe(-Math.sign(compareValues(b, a)) + 0);
         expect(compareValues(a, b) === 0).toBe(equalValues(a, b));
@@ -96,8 +96,8 @@ describe("order, equality and hashes agree", () => {
       { numRuns: 2000 },
     );
   });
-  test("equal values have one text and one hash", () => {
-    fc.assert(
+  test("equal values have one text and one hash", async () => {
+    await fc.assert(
       fc.property(fc.clone(fc.array(anyValue, { maxLength: 3 }), 2), ([some, copies]) => {
         const [a, b] = [makeSet(some), makeSet(copies.toReversed())];
         expect(equalValues(a, b)).toBe(true);
@@ -107,8 +107,8 @@ describe("order, equality and hashes agree", () => {
       { numRuns: 2000 },
     );
   });
-  test("a function gives back what it was made from", () => {
-    fc.assert(
+  test("a function gives back what it was made from", async () => {
+    await fc.assert(
       fc.property(fc.array(fc.tuple(anyValue, scalar)), (pairs) => {
         const f = makeFunction(pairs);
         for (const [key] of pairs)

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { BitRows } from "../../../src/engines/bfs/store/bit-rows.ts";
 import { EdgeTable } from "../../../src/engines/bfs/store/edge-table.ts";

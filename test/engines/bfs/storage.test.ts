@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { ByteReader, ByteWriter } from "../../../src/engines/bfs/store/byte-writer.ts";
 import { FingerprintSet } from "../../../src/engines/bfs/store/fingerprint-set.ts";
@@ -51,8 +51,8 @@ function readAll(batches: readonly Batch[], codec: StateCodec, width: number): r
   });
 }
 
-test("a state that was written reads the same, in the thread that wrote it and in another", () => {
-  fc.assert(
+test("a state that was written reads the same, in the thread that wrote it and in another", async () => {
+  await fc.assert(
     fc.property(states, (list) => {
       const writing = new StateCodec(0, 2);
       const reading = new StateCodec(1, 2);

@@ -1,6 +1,6 @@
 // SYMMETRY in the explicit search: it is kept where it is sound, and dropped with a warning where the spec tells the
 // values apart.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { functionOfSorted, makeTuple, modelValue, setOfSorted } from "../../../src/core/value/construct.ts";
 import type { Value } from "../../../src/core/value/value.ts";
@@ -208,7 +208,7 @@ const formula = fc
 test("a search with symmetry finds an error where one without it does, after as many steps", async () => {
   let reduced = 0;
   await fc.assert(
-    fc.asyncProperty(formula, predicate, element, async (invariant, guard, next) => {
+    fc.property(formula, predicate, element, async (invariant, guard, next) => {
       const definitions = [
         "Chosen(S) == IF S = {} THEN None ELSE CHOOSE p \\in S : TRUE",
         "At(p) == IF p \\in P THEN f[p] ELSE 3",

@@ -1,5 +1,5 @@
 // Counterexamples that need "no element of a wide interval fits", which has no witness.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { pose } from "../../../src/frontend/model/index.ts";
 import { check } from "../../../src/index.ts";
@@ -45,7 +45,7 @@ test("any other guard leaves the trace unconfirmed, and names the quantifier", a
   expect(warnings).toMatchObject([{ code: "W618", message: expect.stringContaining("level = 2000000000"), span }]);
 });
 
-test("narrowing changes neither the successors nor the errors", () => {
+test("narrowing changes neither the successors nor the errors", async () => {
   const term = fc.constantFrom(
     "d",
     "x",
@@ -64,7 +64,7 @@ test("narrowing changes neither the successors nor the errors", () => {
     fc.tuple(term, term).map((terms) => terms.join(" + ")),
   );
   const guard = fc.tuple(side, fc.constantFrom("=", "#", "<", ">", "<=", ">="), side).map((parts) => parts.join(" "));
-  for (const guards of fc.sample(fc.array(guard, { minLength: 1, maxLength: 3 }), 40)) {
+  for (const guards of await fc.sample(fc.array(guard, { minLength: 1, maxLength: 3 }), { numRuns: 40 })) {
     const next = r`Next == \E d \in (-9000)..9000 : ${guards.join(r` /\ `)} /\ d * d < 400 /\ x' = d`;
     const { problem, diagnostics } = pose(modelOfLines(["VARIABLE x", "Init == x = 0", next], "INIT Init NEXT Next"));
     const { program } = problem ?? expect.unreachable(`${next}: ${diagnostics[0].message}`);

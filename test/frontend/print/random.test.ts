@@ -1,5 +1,5 @@
 // Random expressions survive printing and parsing.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Expr, Program } from "../../../src/core/ir/ir.ts";
 import { printValue } from "../../../src/core/value/index.ts";
@@ -45,7 +45,7 @@ function texts(forms: readonly string[], depth: number): fc.Arbitrary<string> {
   });
 }
 
-test("printing and parsing changes no expression, at any width", () => {
+test("printing and parsing changes no expression, at any width", async () => {
   const all = [constantForms, constantForms, actionForms.split("; "), temporalForms.split("; ")];
   const bodies = fc.array(fc.oneof(...all.map((forms) => texts(forms, 4))), { minLength: 20, maxLength: 20 });
   const Inner = "EXTENDS Integers\nCONSTANT C\nOp(v1) == v1 + C\nZero == 0\na %% b == a";
@@ -57,7 +57,7 @@ a \prec b == b
 a^+ == a
 I(c) == INSTANCE Inner WITH C <- c
 LOCAL Hidden(v1) == \E v2 \in v1 : v2`;
-  fc.assert(
+  await fc.assert(
     fc.property(bodies, widths, (sources, width) => {
       const model = modelOf({ Spec: [head, ...sources.map((text, i) => `D${i} == ${text}`)].join("\n"), Inner });
       const exprs = sources.flatMap((_, i) => model.lowered?.find(`D${i}`)?.body ?? []);
@@ -83,8 +83,8 @@ function valuesOf(program: Program, init: Expr, e: Expr): readonly string[] {
     });
 }
 
-test("an expression keeps its value when the operators and instances that it uses are inlined", () => {
-  fc.assert(
+test("an expression keeps its value when the operators and instances that it uses are inlined", async () => {
+  await fc.assert(
     fc.property(expressionModels(), widths, ({ spec, config }, width) => {
       // make the generated spec's helper operators and instances LOCAL, so that the printer must inline them
       const hidden = spec.replace(

@@ -51,7 +51,7 @@ async function ownValue({ modules, table }: Untyped): Promise<string> {
 
 test(`${count} random module graphs agree with Quint's evaluator, seed ${seed}`, async () => {
   const random = seededRandom(seed);
-  for (let i = 0; i < count; ) {
+  for (let i = 0; i < count;) {
     const text = randomModules(random);
     const parsed = parseModules(text);
     // Quint sees a cycle if the constant of an instance comes from another instance of the same module

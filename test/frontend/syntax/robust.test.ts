@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { parse } from "../../../src/frontend/syntax/index.ts";
 
@@ -27,7 +27,7 @@ const pieces = text.split(/(\s+|\b)/);
 test("the sample is right", () => expect(parse(text, "test").diagnostics).toEqual([]));
 
 /** Whatever a text looks like, parsing ends, and every diagnostic points into the text. */
-test("damaged texts give diagnostics, never exceptions", () => {
+test("damaged texts give diagnostics, never exceptions", async () => {
   const damage = fc.record({
     at: fc.nat(pieces.length - 1),
     count: fc.integer({ min: 0, max: 3 }),
@@ -47,7 +47,7 @@ test("damaged texts give diagnostics, never exceptions", () => {
       "---- MODULE B ----",
     ),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(damage, { minLength: 1, maxLength: 3 }), (damages) => {
       const damaged = [...pieces];
       for (const { at, count, insert } of damages) damaged.splice(at, count, insert);

@@ -1,6 +1,6 @@
 // Swarm testing (Groce et al., ISSTA 2012): each case leaves out many kinds of interruption, since one kind often ends
 // the mechanism in which another would find a fault.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Options } from "../../../src/commands/task/options.ts";
 import { type InterruptionPoint, interruptionPoints, rateOf } from "../../../src/runtime/interruptions.ts";
 import type { Overrides } from "../../override-tuning.ts";
@@ -85,10 +85,9 @@ const cuts = fc.record({
 const stairs: readonly Call["cut"][] = Array.from({ length: 7 }, (_, i) => ({ by: "depth", share: (i + 1) / 8 }));
 
 /** Returns the case with this number. Those with an odd number have temporal properties. */
-export function drawCase(number: number, { commands, workers, size, corpus }: Scope): Case {
-  let draws = 0;
-  const draw = <T>(arbitrary: fc.Arbitrary<T>): T =>
-    fc.sample(fc.noBias(arbitrary), { seed: Math.imul(number, 0x9e3779b1) + 7919 * draws++, numRuns: 2 })[1];
+export async function drawCase(number: number, { commands, workers, size, corpus }: Scope): Promise<Case> {
+  const [, generate] = await fc.sample(fc.noBias(fc.gen()), { seed: Math.imul(number, 0x9e3779b1), numRuns: 2 });
+  const draw = <T>(arbitrary: fc.Arbitrary<T>): T => generate(() => arbitrary);
   const oneOf = <T>(...values: readonly T[]): T => draw(fc.constantFrom(...values));
   const isTemporal = number % 2 === 1;
   const candidates =

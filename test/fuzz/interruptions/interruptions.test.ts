@@ -19,7 +19,7 @@ const cases = isLong ? 300 : 40;
 const outcomes: string[] = [];
 
 test.for(Array.from({ length: cases }, (_, i) => i))("case %i", async (i, { annotate }) => {
-  const one = drawCase(1000 * seed + i, scope);
+  const one = await drawCase(1000 * seed + i, scope);
   outcomes.push(await runCase(one));
   await annotate(`${one.command}: ${outcomes.at(-1)}`);
 });

@@ -1,7 +1,7 @@
 // The models of the fuzzer: generated ones and those of a corpus, with and without temporal properties.
 import { existsSync, readdirSync } from "node:fs";
 import { dirname, join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { remember } from "../../../src/base/remember.ts";
 import { diskHost } from "../../../src/frontend/model/disk-host.ts";
 import { type Model, pose } from "../../../src/frontend/model/index.ts";

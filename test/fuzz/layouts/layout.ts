@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 /**
  * How a `TinyModel` is spread over modules, its configuration and options. None of these choices changes its meaning.

@@ -1,7 +1,7 @@
 // The verdict of a model does not depend on its layout: instances, LOCAL names, overrides and options. Each random
 // model has a known error, or none. Every command must find it in a random layout, and must give as strong an answer as
 // in the plain layout. TALUS_LAYOUTS sets the number of runs.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { runProcessSync } from "../../../bench/run-process.ts";
 import { tlcCommand } from "../../../bench/tlc-jar.ts";
@@ -68,7 +68,7 @@ test("no layout of a model changes or weakens its verdict", async () => {
     crossCheck: fc.constantFrom(false, false, false, true),
   });
   await fc.assert(
-    fc.asyncProperty(inputs, async ({ model: tiny, layout, strategies: randomStrategies, crossCheck }) => {
+    fc.property(inputs, async ({ model: tiny, layout, strategies: randomStrategies, crossCheck }) => {
       const laidOut = layOut(tiny, layout);
       const plain = layOut(tiny, plainLayout);
       const read = ({ request, files }: LaidOut): Model => readModel(request, memoryHost(files));
@@ -109,10 +109,11 @@ const tlcExitCodes = { none: 0, deadlock: 11, invariant: 12, "action property": 
 
 testWithTlc("TLC and Talus give every layout the expected verdict", {
   recording: new URL("tlc-answers.jsonl", import.meta.url),
-  inputs: () =>
-    fc
-      .sample(fc.tuple(tinyModel, layouts(true)), Number(TALUS_LAYOUTS ?? (isLong ? 60 : 12)))
-      .map(([tiny, layout]) => ({ ...layOut(tiny, layout), error: tiny.error })),
+  inputs: async () => {
+    const numRuns = Number(TALUS_LAYOUTS ?? (isLong ? 60 : 12));
+    const drawn = await fc.sample(fc.tuple(tinyModel, layouts(true)), { numRuns });
+    return drawn.map(([tiny, layout]) => ({ ...layOut(tiny, layout), error: tiny.error }));
+  },
   askTlc: ({ files }, jar) => runProcessSync([...tlcCommand(jar), "Root.tla"], { cwd: temporaryFolder(files) }).exit,
   async judge(laidOut, exit) {
     const answer = await explore(readModel(laidOut.request, memoryHost(laidOut.files)), { workers: 1 });

@@ -1,6 +1,6 @@
 // Layout changes no answer. All forms of a random protocol agree in their verdicts, untaken actions and goals, and each
 // claim for other sizes is compared with complete searches at those sizes.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Checked } from "../../../src/commands/answer/index.ts";
 import { check, explore, prove } from "../../../src/index.ts";
@@ -89,7 +89,7 @@ test.each<[string, Partial<Protocol>, boolean]>([
 ])("layout changes no answer for a protocol with %s", { timeout: 3_600_000 }, async (_, parts, isClaimed) => {
   const family = protocols.map((protocol) => ({ ...protocol, ...parts }));
   await fc.assert(
-    fc.asyncProperty(family, async (protocol) => {
+    fc.property(family, async (protocol) => {
       const { faults, searches } = await compareForms(protocol);
       expect(faults).toEqual([]);
       if (isClaimed) expect(searches).toBeGreaterThan(0);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 /** A counter from 0 to N with at most one error, so the right verdict is known by construction. */
 export interface TinyModel {

@@ -1,6 +1,6 @@
 // Generates tiny specs that combine VIEW, SYMMETRY, constraints, TLC's registers and a POSTCONDITION. Each part is
 // given twice: as TLA+ text for the checker, and as a function for the naive search in `reference-search.ts`.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect } from "vitest";
 
 /** A state of the generated spec. `owners` is a sorted subset of `nodes`. */

@@ -1,6 +1,6 @@
 // Differential test of the breadth-first search against a naive one, on random combinations of the features that change
 // a search. Verdicts, trace lengths and state counts must be equal. The naive search is checked against TLC.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { runTlc } from "../../../src/analysis/tlc/run-tlc.ts";
 import type { Problem } from "../../../src/core/ir/ir.ts";
@@ -81,7 +81,7 @@ test("combinations of VIEW, constraints, SYMMETRY, registers and threads agree w
     verdicts.add(verdict);
     if (isShared) parallelRuns++;
   };
-  await fc.assert(fc.asyncProperty(combinations, agrees), { numRuns: isLong ? 10_000 : 250 });
+  await fc.assert(fc.property(combinations, agrees), { numRuns: isLong ? 10_000 : 250 });
   // the test is not vacuous: every verdict has occurred, and several searches really used threads
   expect([...verdicts].sort()).toEqual(["Invariant", "Post", "Property", "deadlock", "exit", "holds"]);
   expect(parallelRuns).toBeGreaterThan(5);
@@ -103,7 +103,7 @@ test("under a VIEW, threads change no verdict, trace, count or coverage, also af
     if (report.details.search.isShared) parallelRuns++;
   };
   const maxViolations = fc.constantFrom(undefined, 2, 100);
-  const property = fc.asyncProperty(sharedViews, fc.boolean(), maxViolations, agrees);
+  const property = fc.property(sharedViews, fc.boolean(), maxViolations, agrees);
   await fc.assert(property, { numRuns: isLong ? 5_000 : 80 });
   expect(parallelRuns).toBeGreaterThan(30);
 });
@@ -129,7 +129,7 @@ const tlcVerdicts: Readonly<Record<string, string>> = {
 
 testWithTlc("the naive search agrees with TLC", {
   recording: new URL("tlc-answers.jsonl", import.meta.url),
-  inputs: () => fc.sample(combinations, isLong ? 100 : 16),
+  inputs: () => fc.sample(combinations, { numRuns: isLong ? 100 : 16 }),
   async askTlc(combination: Combination, jar) {
     const files = new Map(Object.entries(prepare(combination).files));
     const settings = { jar, java: "java", milliseconds: null, signal: plainOptions.budget.signal };

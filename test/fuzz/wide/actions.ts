@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { type Kind, expressions } from "./expressions.ts";
 import { form, type Text } from "./form.ts";
 

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { form, type Text } from "./form.ts";
 
 /** Kinds of values: integers, booleans, processes (model values), strings, sets of integers and of processes,

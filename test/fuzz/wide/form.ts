@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 /** Texts with holes: `?i` stands for a bound variable of kind i, if there is one around it; `!x` for the state variable
  *  x, if the spec has it. */

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { action, primed, variables } from "./actions.ts";
 import { expressions } from "./expressions.ts";
 import type { Text } from "./form.ts";

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { Budget } from "../../../src/runtime/index.ts";
 import { compareEngines } from "../../../src/analysis/compare/compare.ts";
@@ -57,7 +57,7 @@ async function disagreement(
 
 test("engines agree on models of all kinds of values and actions", async () => {
   await fc.assert(
-    fc.asyncProperty(models(), async ({ spec, config }) => {
+    fc.property(models(), async ({ spec, config }) => {
       expect(await disagreement(spec, config)).toBe(null);
     }),
     { numRuns: isLong ? 5000 : 60 },
@@ -82,7 +82,7 @@ test("encodings and solvers agree with enumeration", async () => {
     { encoding: "mixed", solver: "portfolio" },
   ];
   await fc.assert(
-    fc.asyncProperty(models(), fc.constantFrom(...ways), async ({ spec, config }, way) => {
+    fc.property(models(), fc.constantFrom(...ways), async ({ spec, config }, way) => {
       expect(await disagreement(spec, config, way)).toBe(null);
     }),
     { numRuns: isLong ? 500 : 8 },

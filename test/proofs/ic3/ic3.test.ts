@@ -1,5 +1,5 @@
 // IC3 on transition systems: its cache of steps, and lemmas that arrive late.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { Minimizer } from "../../../src/proofs/certificate/invariant/minimize.ts";
 import type { Problem } from "../../../src/core/ir/ir.ts";
@@ -74,14 +74,14 @@ test("lemmas that arrive during the search shorten it", async () => {
   expect(helped.progress().queries).toBeLessThan(alone.progress().queries / 2);
 });
 
-test("the cache answers as a list of the latest steps does", () => {
+test("the cache answers as a list of the latest steps does", async () => {
   const bits = 6;
   const state = fc.nat(2 ** bits - 1);
   const cubes = fc.uniqueArray(fc.tuple(fc.nat(bits - 1), fc.boolean()), { minLength: 1, selector: ([bit]) => bit });
   const operation = fc.record({ from: state, to: state, pairs: cubes, level: fc.nat(4), excludes: fc.boolean() });
   const valuesOf = (n: number) => (bit: number) => ((n >> bit) & 1) === 1;
   const capacity = 32 * tuning.ic3.cachedBlocks;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(operation, { minLength: 80, maxLength: 120 }), fc.boolean(), (operations, isNearlyFull) => {
       const cache = new StepCache(bits);
       let steps: { from: number; to: number; level: number }[] = [];

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { pose } from "../../../src/frontend/model/index.ts";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
@@ -69,7 +69,7 @@ const problems = fc
 test("a proof is found exactly where enumeration finds nothing bad", async () => {
   const answers = { proved: 0, inductive: 0, bad: 0, unknown: 0 };
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       problems,
       fc.constantFrom([byNext], [byReachable], byBothInTurn),
       fc.constantFrom(0, 1, 3),
@@ -104,7 +104,7 @@ test("a proof is found exactly where enumeration finds nothing bad", async () =>
 test("a proof that speaks of the guards of actions is found where enumeration finds nothing bad", async () => {
   const answers = new Map<string, number>();
   await fc.assert(
-    fc.asyncProperty(problems, async ({ spec, config }) => {
+    fc.property(problems, async ({ spec, config }) => {
       const model = readModel({ spec: "Spec.tla" }, memoryHost({ "Spec.tla": spec, "Spec.cfg": config }));
       const { problem } = pose(model);
       if (problem === null) return expect.unreachable(spec);
@@ -124,7 +124,7 @@ test("a proof that speaks of the guards of actions is found where enumeration fi
 test("functions over named sets are proved where enumeration finds nothing bad", async () => {
   const answers = new Map<string, number>();
   await fc.assert(
-    fc.asyncProperty(indexSetArbitrary(), fc.constantFrom(0, 1), async ({ spec, config }, induction) => {
+    fc.property(indexSetArbitrary(), fc.constantFrom(0, 1), async ({ spec, config }, induction) => {
       const { problem, prove, recheck } = provingOf(spec, config);
       const expected = enumerate(problem, 4000);
       if (expected.kind === "large") return;
@@ -155,7 +155,7 @@ const samplings = fc.constantFrom<Overrides>(
 test("clauses from sampled states are a proof where enumeration finds nothing bad", async () => {
   const answers = new Map<string, number>();
   await fc.assert(
-    fc.asyncProperty(fc.oneof(problems, indexSetArbitrary()), samplings, async ({ spec, config }, sampling) => {
+    fc.property(fc.oneof(problems, indexSetArbitrary()), samplings, async ({ spec, config }, sampling) => {
       const model = readModel({ spec: "Spec.tla" }, memoryHost({ "Spec.tla": spec, "Spec.cfg": config }));
       const { problem } = pose(model);
       if (problem === null) return expect.unreachable(spec);

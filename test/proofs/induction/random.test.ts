@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { Budget } from "../../../src/runtime/index.ts";
 import { leftToOthers, type Share } from "../../../src/proofs/induction/obligation.ts";
@@ -125,7 +125,7 @@ function reportOf(problem: Problem, perAction: boolean, share: Share = { rest: 0
 test("random candidates are inductive exactly where enumeration of their states says so", async () => {
   const answers = { yes: 0, no: 0 };
   await fc.assert(
-    fc.asyncProperty(candidates, fc.boolean(), async ({ spec, config }, perAction) => {
+    fc.property(candidates, fc.boolean(), async ({ spec, config }, perAction) => {
       const problem = problemOf(spec, config);
       const report = await reportOf(problem, perAction);
       const expected = isInductive(problem);
@@ -146,7 +146,7 @@ test("shares of the obligations are the whole together", async () => {
   const plain = ({ obligations }: InductReport) =>
     obligations.map(({ seconds, counterexamples, ...o }) => ({ ...o, found: counterexamples.length }));
   await fc.assert(
-    fc.asyncProperty(candidates, fc.integer({ min: 2, max: 5 }), async ({ spec, config }, of) => {
+    fc.property(candidates, fc.integer({ min: 2, max: 5 }), async ({ spec, config }, of) => {
       const problem = problemOf(spec, config);
       const whole = plain(await reportOf(problem, true));
       const shares: (typeof whole)[] = [];

@@ -1,5 +1,5 @@
 // The liveness-to-safety reduction on random specs.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
@@ -18,7 +18,7 @@ test.each([
   async ({ specs, runs }) => {
     const answers = { proved: 0, violated: 0, unknown: 0 };
     await fc.assert(
-      fc.asyncProperty(specs, async ({ spec, config }) => {
+      fc.property(specs, async ({ spec, config }) => {
         const model = readModel({ spec: "Spec.tla" }, memoryHost({ "Spec.tla": spec, "Spec.cfg": config }));
         const { verdict, details } = await prove(model, { besideOthers: true }); // skips the search for other sizes
         if (verdict.kind === "unknown") {

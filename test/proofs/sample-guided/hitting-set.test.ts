@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { hittingSet } from "../../../src/proofs/circuits/sample-guided/hitting-set.ts";
 
@@ -10,8 +10,8 @@ const instances = fc.record({
 const subsets = Array.from({ length: 2 ** elements.length }, (_, n) => elements.filter((i) => (n >> i) & 1));
 const hitsAll = (chosen: readonly number[], sets: number[][]) => sets.every((s) => s.some((i) => chosen.includes(i)));
 
-test("with enough nodes, no hitting set is cheaper", () => {
-  fc.assert(
+test("with enough nodes, no hitting set is cheaper", async () => {
+  await fc.assert(
     fc.property(instances, ({ sets, costs }) => {
       const costOf = (chosen: readonly number[]) => chosen.reduce((sum, i) => sum + costs[i], 0);
       const found = hittingSet(sets, costs, Infinity);
@@ -21,8 +21,8 @@ test("with enough nodes, no hitting set is cheaper", () => {
   );
 });
 
-test("with none, the result still hits all sets, and needs each of its elements", () => {
-  fc.assert(
+test("with none, the result still hits all sets, and needs each of its elements", async () => {
+  await fc.assert(
     fc.property(instances, ({ sets, costs }) => {
       const found = hittingSet(sets, costs, 0);
       expect(hitsAll(found, sets)).toBe(true);

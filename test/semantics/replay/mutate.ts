@@ -1,13 +1,13 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Trace } from "../../../src/core/trace/trace.ts";
 import { makeFunction, makeRecord, makeSet, makeTuple, modelValue, type Value } from "../../../src/core/value/index.ts";
 
 /** The trace with one value changed, at any depth, in one variable of one state. */
 export function mutatedArbitrary(trace: Trace): fc.Arbitrary<Trace> {
   return fc
-    .tuple(fc.nat(trace.states.length - 1), fc.nat(trace.variables.length - 1), fc.infiniteStream(fc.nat(97)))
+    .tuple(fc.nat(trace.states.length - 1), fc.nat(trace.variables.length - 1), fc.iterator(fc.nat(97)))
     .map(([state, variable, choices]) => {
-      const choose = (n: number): number => choices.next().value % n;
+      const choose = (n: number): number => (choices.next().value ?? 0) % n;
       const states = trace.states.map((s, i) =>
         i === state ? { ...s, values: s.values.map((v, j) => (j === variable ? mutate(v, choose) : v)) } : s,
       );

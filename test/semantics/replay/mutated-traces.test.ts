@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { enumerate } from "../../../src/analysis/compare/index.ts";
 import { replayTrace } from "../../../src/semantics/replay/index.ts";
@@ -51,14 +51,14 @@ function isBehaviour(problem: Problem, trace: Trace): boolean {
 
 test.each(rows)(
   "%s, %s: one changed value makes the trace none of the spec's",
-  (spec, config, depth) => {
+  async (spec, config, depth) => {
     const problem = specProblem(spec, config);
     const trace = counterexample(problem, depth);
     expect(trace.states).toHaveLength(depth + 1);
     expect(replayTrace(problem, trace).kind).toBe("accepted");
     const runs = isLong ? 1000 : spec.startsWith("small/") ? 16 : 5;
     let rejected = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(mutatedArbitrary(trace), (mutated) => {
         const replayed = replayTrace(problem, mutated);
         const text = printTrace(mutated, { color: false, sources: new Map() });

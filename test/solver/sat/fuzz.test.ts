@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { bruteForce } from "./oracle.ts";
 import { CheckedSat } from "./checked.ts";
@@ -37,8 +37,8 @@ const options: fc.Arbitrary<Options> = fc.record({
   intervals: fc.constantFrom(1, 0.01, 0.001),
 });
 
-test("random sequences of clauses and questions agree with trying all assignments", () => {
-  fc.assert(
+test("random sequences of clauses and questions agree with trying all assignments", async () => {
+  await fc.assert(
     fc.property(options, fc.array(step, { minLength: 2, maxLength: 12 }), (chosen, steps) => {
       const solver = new CheckedSat(variables, chosen);
       for (const next of steps) {

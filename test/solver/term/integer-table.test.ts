@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { Evaluator } from "../../../src/solver/term/evaluate.ts";
 import type { IntegerTerm } from "../../../src/solver/term/integer-table.ts";
@@ -40,8 +40,8 @@ describe("IntegerTable folds", () => {
   test.each(rows)("%s", (_, actual, expected) => expect(actual).toBe(expected));
 });
 
-test("integer terms mean what their operations say, whatever was simplified", () => {
-  fc.assert(
+test("integer terms mean what their operations say, whatever was simplified", async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 1, max: 1_000_000 }), (seed) => {
       const random = randomSource(seed);
       const table = new TermTable();

@@ -1,7 +1,7 @@
 // The checks that an HTTP request must pass before the explorer sees its body.
 import type { IncomingMessage } from "node:http";
 import { promisify } from "node:util";
-import * as zlib from "node:zlib";
+import { gunzip, zstdDecompress } from "node:zlib";
 import { tuning } from "../../../runtime/tuning.ts";
 
 /** A request that gets no JSON-RPC response. Clients repeat a call after 429 and 5xx, so no status is one of those. */
@@ -12,13 +12,11 @@ export interface Rejection {
 
 type Decoder = (body: Buffer, options: { readonly maxOutputLength: number }) => Promise<Buffer>;
 
-/** Node has zstd since 22.15. */
-function decoderOf(encoding: string): Decoder | undefined {
-  if (encoding === "identity") return async (body) => body;
-  const { gunzip, zstdDecompress }: { gunzip: typeof zlib.gunzip; zstdDecompress?: typeof zlib.gunzip } = zlib;
-  const decode = encoding === "gzip" ? gunzip : encoding === "zstd" ? zstdDecompress : undefined;
-  return decode && promisify(decode);
-}
+const decoders: ReadonlyMap<string, Decoder> = new Map<string, Decoder>([
+  ["identity", async (body) => body],
+  ["gzip", promisify(gunzip)],
+  ["zstd", promisify(zstdDecompress)],
+]);
 
 /** Returns the body of a call. A web page can reach loopback, but it sends `Origin`, cannot send JSON without a preflight,
  *  and has its own name as `Host` after DNS rebinding. With `isPublic`, clients may use any name. */
@@ -31,7 +29,7 @@ export async function readRequest(request: IncomingMessage, isPublic: boolean): 
   if (request.method !== "POST") return { status: 405, reason: "a call is a POST request" };
   if (!/^application\/json(-rpc)?\s*(;|$)/i.test(type))
     return { status: 415, reason: "the content type must be application/json" };
-  const decode = decoderOf(encoding.toLowerCase());
+  const decode = decoders.get(encoding.toLowerCase());
   if (decode === undefined) return { status: 415, reason: "the content encoding is not supported; use gzip" };
   const { maxBodyMegabytes } = tuning.supervisor.explorer;
   const maxOutputLength = maxBodyMegabytes * 2 ** 20;

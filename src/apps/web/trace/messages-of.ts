@@ -1,6 +1,5 @@
 // Recovers the messages of a trace from records that have a sender and a receiver field. messages-by-action.ts
 // finds the others.
-import { groupBy } from "../../../base/group-by.ts";
 import { equalValues, printValue, type RecordValue, type Value } from "../../../core/value/index.ts";
 import { receiverField, senderField, type Trace } from "../../../core/trace/index.ts";
 import { type Actors, actorsOf } from "./actors-of.ts";
@@ -45,7 +44,7 @@ function hasBothEnds({ fields }: RecordValue): boolean {
  *  wins, since `target` and `origin` are more often data than `to` and `from`. */
 function commonField(records: readonly RecordValue[], names: RegExp): string {
   const matching = records.flatMap(({ fields }) => fields.filter((field) => names.test(field)));
-  const counted = [...groupBy(matching, (field) => field)].map(([field, uses]) => ({ field, count: uses.length }));
+  const counted = [...Map.groupBy(matching, (field) => field)].map(([field, uses]) => ({ field, count: uses.length }));
   return counted.sort((a, b) => b.count - a.count || a.field.length - b.field.length).at(0)?.field ?? "";
 }
 

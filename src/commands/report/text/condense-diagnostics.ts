@@ -1,4 +1,3 @@
-import { groupBy } from "../../../base/group-by.ts";
 import { noSpan } from "../../../base/span.ts";
 import { describePlace, type Diagnostic, sortDiagnostics, type Sources } from "../../../core/diagnostic/index.ts";
 import { missingConfigCodes } from "../../../frontend/model/overrides-of.ts";
@@ -14,7 +13,7 @@ export function condenseDiagnostics(diagnostics: readonly Diagnostic[], sources:
     one.severity === "error" || one.related?.length
       ? String(sorted.indexOf(one))
       : JSON.stringify([one.code, one.message, one.hint]);
-  return [...groupBy(sorted, keyOf).values()].map(([first, ...others]) => {
+  return [...Map.groupBy(sorted, keyOf).values()].map(([first, ...others]) => {
     const places = others.map(({ span }) => describePlace(span, sources)).filter((place) => place !== "");
     if (places.length === 0) return first;
     const more = places.length > maxPlaces ? ` and ${places.length - maxPlaces} more` : "";

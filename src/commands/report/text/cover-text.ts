@@ -1,6 +1,5 @@
 import { plural } from "../../../base/format-count.ts";
 import { paintFor } from "../../../core/diagnostic/index.ts";
-import { groupBy } from "../../../base/group-by.ts";
 import type { CoverGoal, Missing } from "../../../analysis/test-generation/index.ts";
 import { readableAction } from "../../../core/trace/index.ts";
 import type { Covered } from "../../answer/answer.ts";
@@ -58,7 +57,7 @@ function missingLines(answer: Covered, style: Style): readonly string[] {
     const reasons = missed.why === null || goal === "pairs" ? [] : disabledLines(missed.why, layout, explained);
     return [name, ...reasons].map((line) => `  ${line}`);
   };
-  const groups = groupBy(missing.slice(0, shownMissing), (missed) => statusOfUncovered(answer, missed));
+  const groups = Map.groupBy(missing.slice(0, shownMissing), (missed) => statusOfUncovered(answer, missed));
   const more = missing.length > shownMissing ? [`  and ${missing.length - shownMissing} more`] : [];
   const { strong } = paintFor(style.color);
   const listed = [...groups].flatMap(([status, goals]) => [

@@ -1,6 +1,5 @@
 // The rows of a failed induction: first what the actions do to each lemma, and at the end what to do about the broken ones.
 import { formatCount } from "../../../base/format-count.ts";
-import { groupBy } from "../../../base/group-by.ts";
 import { remember } from "../../../base/remember.ts";
 import { fileAndLine, paintFor } from "../../../core/diagnostic/index.ts";
 import { isCounterexample } from "../../../semantics/verdict/verdict.ts";
@@ -47,7 +46,7 @@ export function rowLines(
   const partsOf = remember((stem: string) => conjunctsUnder(stem, answer));
   const isWhole = (row: LemmaRow): boolean =>
     partsOf(stemOf(row))?.every((name) => results.get(name) === resultOf(row)) === true;
-  const named = [...groupBy(shown, keyOf).values()].map((group) => {
+  const named = [...Map.groupBy(shown, keyOf).values()].map((group) => {
     const nameOf = (row: LemmaRow): string => {
       if (isFine(row) && isWhole(row)) return stemOf(row);
       return isFine(row) && group.length > 1 && stemOf(row) === "@types" ? "other @types" : subjectOf(row);
@@ -131,7 +130,7 @@ export function closingRows(
   const marks = { false: "failed", true: "weak", unrefuted: "weak", untested: "open" } as const;
   const isFalse = (test: LemmaTest): number => Number(test.status === "false");
   const withoutName = (test: LemmaTest): string => (isFalse(test) ? test.lemma.name : lemmaSentence(test, [""]));
-  const groups = groupBy(
+  const groups = Map.groupBy(
     lemmaTests.toSorted((a, b) => isFalse(b) - isFalse(a)),
     withoutName,
   );

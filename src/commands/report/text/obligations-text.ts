@@ -1,6 +1,5 @@
 import { absurd } from "../../../base/invariant.ts";
 import type { Obligation } from "../../../semantics/verdict/obligation.ts";
-import { groupBy } from "../../../base/group-by.ts";
 import { steps } from "../../answer/headline.ts";
 import { type Mark, markedRow } from "./marks.ts";
 import type { Style } from "./style.ts";
@@ -27,7 +26,9 @@ export function obligationRows(
   const isCrowded = sorted.filter(({ kind }) => kind !== "assumption").length > maxRows;
   const sharesRow = ({ kind, result }: Obligation): boolean =>
     style.verbose !== true && (isCrowded || kind === "assumption" || result.status === "unchecked");
-  const groups = groupBy(sorted, (one) => (sharesRow(one) ? markOf(one) + resultOf(one) : String(sorted.indexOf(one))));
+  const groups = Map.groupBy(sorted, (one) =>
+    sharesRow(one) ? markOf(one) + resultOf(one) : String(sorted.indexOf(one)),
+  );
   const rows = [...groups.values()].map((group) => ({ first: group[0], names: listed(namesOf(group, obligations)) }));
   const width = Math.max(0, ...rows.map(({ names }) => names.length).filter((length) => length <= maxNameWidth));
   return rows.map(({ first, names }) => markedRow(markOf(first), `${names.padEnd(width)}  ${resultOf(first)}`, style));

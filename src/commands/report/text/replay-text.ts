@@ -6,7 +6,6 @@ import { assumedSentence, steps } from "../../answer/headline.ts";
 import type { Style } from "./style.ts";
 import { traceText } from "./trace-text.ts";
 import { noSpan } from "../../../base/span.ts";
-import { groupBy } from "../../../base/group-by.ts";
 
 type SourcedStyle = Style & { readonly sources: Sources };
 
@@ -122,7 +121,7 @@ export function violationLines(
   isInduction: boolean,
 ): readonly string[] {
   const paint = paintFor(context.color);
-  return [...groupBy(violations, (v) => v.property)].flatMap(([property, ofProperty]) => {
+  return [...Map.groupBy(violations, (v) => v.property)].flatMap(([property, ofProperty]) => {
     const [first] = ofProperty;
     const kind = first.of === "invariant" ? "Invariant" : "Property";
     const subject = isInduction ? "Conjunct" : kind;

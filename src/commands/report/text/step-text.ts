@@ -3,7 +3,6 @@ import type { Choice } from "../../../analysis/stepping/index.ts";
 import type { Stepped } from "../../answer/answer.ts";
 import type { Stop } from "../../answer/stepped.ts";
 import { formatCount, plural } from "../../../base/format-count.ts";
-import { groupBy } from "../../../base/group-by.ts";
 import { changesAt, printTrace, readableEquation, type Trace } from "../../../core/trace/index.ts";
 import { equalValues } from "../../../core/value/index.ts";
 import { printState } from "../../../core/trace/print-trace.ts";
@@ -43,7 +42,7 @@ export function stepSections(answer: Stepped, options: TextOptions): readonly Se
 /** Actions that fail for the same reason, such as all handlers of an empty set of messages, share its lines. */
 function guardLines(actions: Stepped["disabled"], layout: Layout): readonly string[] {
   const blocks = actions.map((action) => disabledLines(action, layout, new Set()));
-  const byReason = groupBy(blocks, (lines) => lines.slice(1).join("\n"));
+  const byReason = Map.groupBy(blocks, (lines) => lines.slice(1).join("\n"));
   return [...byReason.values()].flatMap((same) => [...same.map(([title]) => title), ...same[0].slice(1)]);
 }
 
@@ -136,7 +135,7 @@ function choiceLines(
 
 /** Shares the rows among the actions. Each gets at least one. */
 function fewOfEachAction(choices: readonly Choice[]): readonly Choice[] {
-  const actions = [...groupBy(choices, ({ action }) => action?.name).values()];
+  const actions = [...Map.groupBy(choices, ({ action }) => action?.name).values()];
   for (let count = maxRows; ; count--) {
     const shown = actions.flatMap((steps) => steps.slice(0, count));
     if (shown.length <= maxRows || count === 1) return shown;

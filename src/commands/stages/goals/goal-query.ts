@@ -2,7 +2,6 @@
 // excludes it. So any engine can decide goals, on a problem that has the same behaviours and only those checks.
 import { type GoalTable, problemOfGoals } from "../../../analysis/goals/index.ts";
 import type { Checked } from "../../answer/index.ts";
-import { groupBy } from "../../../base/group-by.ts";
 import type { Check, Program } from "../../../core/ir/ir.ts";
 import type { Value } from "../../../core/value/value.ts";
 import { strongest } from "../../../semantics/verdict/coverage.ts";
@@ -42,7 +41,7 @@ export function goalModel(scope: Model, { problem }: GoalTable, open: readonly C
     onlyBehaviours: true,
   };
   const checks = distinct.map((check) => ({ ...check, name: nameOf(check) }));
-  const checksByGoal = [...groupBy(open, ({ name }) => name)];
+  const checksByGoal = [...Map.groupBy(open, ({ name }) => name)];
   return {
     model: { ...scope, request, problem: problemOfGoals(problem, checks) },
     isPrinted,

@@ -1,4 +1,3 @@
-import { groupBy } from "../../../base/group-by.ts";
 import type { Problem } from "../../../core/ir/ir.ts";
 import { type HintSearch, searchHints } from "../../../engines/simulation/hints/search-hints.ts";
 import { hasResumableLassos } from "../../../engines/simulation/is-resumable.ts";
@@ -46,7 +45,7 @@ async function* findings(problem: Problem, hints: Hints, { seed, ...limits }: Li
 
   const behaviours = aspectOf(problem, "behaviours");
   if (!hasResumableLassos(behaviours)) return;
-  for (const [property, conjuncts] of groupBy(problem.liveness, ({ name }) => name)) {
+  for (const [property, conjuncts] of Map.groupBy(problem.liveness, ({ name }) => name)) {
     const lassos = hints.traces.filter(({ kind, name }) => kind === "lasso" && name === property);
     if (lassos.length === 0) continue;
     const own = toolsOf(behaviours);

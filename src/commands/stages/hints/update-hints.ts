@@ -1,6 +1,5 @@
 import type { BlockedTrace, Changes, GoalName } from "../../answer/changes.ts";
 import type { Checked } from "../../answer/index.ts";
-import { groupBy } from "../../../base/group-by.ts";
 import type { Problem } from "../../../core/ir/ir.ts";
 import type { HintPath } from "../../../core/trace/hint-path.ts";
 import type { Obligation } from "../../../semantics/verdict/obligation.ts";
@@ -123,7 +122,7 @@ const keyOf = ({ kind, name, text }: Omit<GoalName, "kind"> & { readonly kind: s
 
 /** Keeps the first item for each key. */
 const distinct = <T>(items: readonly T[], key: (item: T) => string | null): readonly T[] =>
-  [...groupBy(items, key).values()].map(([first]) => first);
+  [...Map.groupBy(items, key).values()].map(([first]) => first);
 
 /** Alternates between the lists, so that a short run does not displace the paths of a long one. */
 const interleave = <T>(a: readonly T[], b: readonly T[]): readonly T[] => [

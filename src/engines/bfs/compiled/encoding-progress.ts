@@ -1,6 +1,5 @@
 // NOTE(set-up): the forecast of an encoding decides how much the race lends. A set-up that is nearly finished gets more
 // time, whatever it has cost. One that chases new values gets less work, since its circuit would be stale at once.
-import { groupBy } from "../../../base/group-by.ts";
 import { tuning } from "../../../runtime/index.ts";
 import type { Obstacle } from "../../shared/states/counters.ts";
 import type { Instances } from "./circuit/circuit-request.ts";
@@ -49,7 +48,7 @@ export class EncodingProgress {
       this.#growth = this.stall = null;
       return;
     }
-    const byVariable = [...groupBy(late, ({ slot }) => slot.variable)];
+    const byVariable = [...Map.groupBy(late, ({ slot }) => slot.variable)];
     const [[{ name, span }]] = byVariable.sort(([, a], [, b]) => b.length - a.length);
     const reason = `${name} keeps taking new values, so compiling makes no progress`;
     this.#growth = { reason, span, remedy: "bound the counters and identifiers in it" };

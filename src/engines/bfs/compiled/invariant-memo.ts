@@ -71,7 +71,7 @@ export class InvariantMemo {
   rememberAll(differences: Uint16Array): number {
     let misses = 0;
     this.reset();
-    for (let at = 0; at < differences.length; ) {
+    for (let at = 0; at < differences.length;) {
       at = this.advance(differences, at);
       if (this.hasHeld) continue;
       this.remember();

@@ -193,7 +193,7 @@ export class Rounds {
   async #decide(from: number, to: number): Promise<void> {
     const { threads, store } = this.#parts;
     const { set } = store;
-    for (let isFull = true; isFull; ) {
+    for (let isFull = true; isFull;) {
       await threads.run({ kind: "decide", count: set.owners, from, to });
       isFull = set.needsRoom;
       while (set.needsRoom) await this.#makeRoom();

@@ -58,7 +58,7 @@ export class DiskFolder implements Disk {
     const name = this.#create(kind, (descriptor, claim) => {
       for (const part of parts) {
         claim(part.length);
-        for (let done = 0; done < part.length; ) done += fs.writeSync(descriptor, part, done);
+        for (let done = 0; done < part.length;) done += fs.writeSync(descriptor, part, done);
         hash.update(part);
       }
     });

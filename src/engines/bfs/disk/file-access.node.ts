@@ -44,14 +44,14 @@ export function openFile(path: string, flags: "r" | "r+" = "r"): OpenFile {
   const descriptor = withDiskErrors(path, () => fs.openSync(path, flags));
   return {
     read(into, bytes, position) {
-      for (let done = 0; done < bytes; ) {
+      for (let done = 0; done < bytes;) {
         const count = withDiskErrors(path, () => fs.readSync(descriptor, into, done, bytes - done, position + done));
         if (count === 0) throw new DiskFailure(`${path} is damaged`);
         done += count;
       }
     },
     write(words, position) {
-      for (let done = 0; done < words.byteLength; )
+      for (let done = 0; done < words.byteLength;)
         done += withDiskErrors(path, () =>
           fs.writeSync(descriptor, words, done, words.byteLength - done, position + done),
         );
@@ -66,7 +66,7 @@ export function fillFile(path: string, parts: Iterable<Uint8Array>): string {
   withDiskErrors(path, () =>
     withFile(path, "r+", (descriptor) => {
       for (const part of parts) {
-        for (let done = 0; done < part.length; ) done += fs.writeSync(descriptor, part, done);
+        for (let done = 0; done < part.length;) done += fs.writeSync(descriptor, part, done);
         hash.update(part);
       }
     }),

@@ -258,7 +258,7 @@ function lastInRead(starts: Float64Array, buckets: Int32Array, found: Uint8Array
 /** A binary search among the sorted fingerprints with the indices from `from`, and before `to`. */
 function isAmong(words: Uint32Array, from: number, to: number, low: number, high: number): boolean {
   let at = from;
-  for (let end = to; at < end; ) {
+  for (let end = to; at < end;) {
     const middle = (at + end) >>> 1;
     if (words[2 * middle + 1] < high) at = middle + 1;
     else end = middle;

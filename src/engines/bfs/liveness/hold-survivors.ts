@@ -25,7 +25,7 @@ const stackBytes = 24;
 export async function holdSurvivors(open: OpenVertices, pace: Pace): Promise<void> {
   const { graph } = open;
   let bytes = 0;
-  for (let before = Infinity; ; ) {
+  for (let before = Infinity; ;) {
     const { vertices, edges } = await trim(open, pace);
     if (open.isAnswered()) return;
     bytes = graph.steps.bytesToHold(edges);

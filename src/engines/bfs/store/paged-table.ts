@@ -102,7 +102,7 @@ export class PagedTable {
   }
 
   *#wordsBetween(start: number, end: number): Generator<Uint8Array> {
-    for (let at = start; at < end; ) {
+    for (let at = start; at < end;) {
       const page = this.pageOf(Math.floor(at / this.#pageWords) * pageRows);
       const offset = at % this.#pageWords;
       const words = Math.min(end - at, this.#pageWords - offset);

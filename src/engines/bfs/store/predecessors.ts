@@ -47,7 +47,7 @@ export class Predecessors {
   }
 
   append(links: Uint8Array): void {
-    for (let done = 0; done < links.length; ) {
+    for (let done = 0; done < links.length;) {
       const at = this.bytes % pageBytes;
       if (at === 0) this.#pages.push(new Uint8Array(pageBytes));
       const part = links.subarray(done, done + pageBytes - at);
@@ -76,7 +76,7 @@ export class Predecessors {
   /** Returns the first word of each fingerprint on the path from an initial state to the state at `position`. */
   pathTo(position: number, disk?: Disk): readonly number[] {
     const path: number[] = [];
-    for (let at = position; at >= 0; ) {
+    for (let at = position; at >= 0;) {
       const link = this.#linkAt(at * linkBytes - this.#spilledBytes, disk);
       path.push(link.word());
       link.word();

@@ -132,7 +132,7 @@ export class StateGraph {
     if (this.edges + words.length > maxGraphIndex) throw new LimitReached("memory");
     const { firstEdges, stateBits } = this;
     const { targets, bits } = this.steps;
-    for (let at = 0; at < words.length; ) {
+    for (let at = 0; at < words.length;) {
       const node = firstEdges.length;
       const first = targets.length;
       firstEdges.push(first);

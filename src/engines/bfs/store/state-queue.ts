@@ -112,6 +112,6 @@ export function* partsOf(batches: readonly QueuedBatch[]): Generator<Uint8Array>
 
 /** Yields the batches of a queue file. */
 export function* batchesIn(file: Uint8Array): Generator<QueuedBatch> {
-  for (const reader = new ByteReader(file, 0); reader.at < file.length; )
+  for (const reader = new ByteReader(file, 0); reader.at < file.length;)
     yield { first: reader.position(), count: reader.count(), bytes: reader.block() };
 }

@@ -25,7 +25,7 @@ export async function checkLiveness(
 ): Promise<Evidence> {
   const { budget } = run;
   const finish = async <T>(phase: string, stage: Pausable<T>): Promise<T> => {
-    for (run.report(phase); ; ) {
+    for (run.report(phase); ;) {
       const { done, value } = resume(stage, budget, () => search.space.bytes);
       if (done === true) return value;
       if (!budget.due) continue;

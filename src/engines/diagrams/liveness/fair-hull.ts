@@ -63,7 +63,7 @@ export function* fairHull(
   acceptance: Acceptance,
 ): Pausable<readonly Edge[]> {
   let edges = given;
-  for (let isStable = false; !isStable && region.some((set) => set !== ZERO); ) {
+  for (let isStable = false; !isStable && region.some((set) => set !== ZERO);) {
     const before = edges;
     isStable = true;
     for (const promise of acceptance.promises) if (yield* narrow(space, region, edges, promise)) isStable = false;

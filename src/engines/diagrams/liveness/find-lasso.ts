@@ -63,7 +63,7 @@ function* fairCycle(
     space.linksOf(wanted(edges)).some((link) => walk.slice(1).some((to, i) => relates(sets, link, walk[i], to)));
   const isExempt = (point: Point, { exempt }: Requirement): boolean =>
     space.linksOf(exempt).some((link) => relates(sets, link, point, point));
-  for (let end = first; ; ) {
+  for (let end = first; ;) {
     let walk: readonly Point[] = [end];
     for (const requirement of pursued) {
       if (isMet(walk, requirement)) continue;

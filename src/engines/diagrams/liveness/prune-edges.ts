@@ -1,6 +1,5 @@
 // Most steps of most specs lie on no cycle: a message is never unsent, and a phase never undone. The fixpoint would
 // remove their states layer by layer; ranks remove the steps at once.
-import { groupBy } from "../../../base/group-by.ts";
 import { spend, ticks } from "../../../runtime/index.ts";
 import { FALSE, type Term, TRUE } from "../../../solver/term/term-table.ts";
 import type { Transition } from "../circuit.ts";
@@ -14,7 +13,7 @@ import type { Edge, Pausable, Workspace } from "./workspace.ts";
 /** Drops steps that lie on no cycle within the region, until ranks show no more. Returns `given` if there are none. */
 export function* pruneEdges(space: Workspace, region: number[], given: readonly Edge[]): Pausable<readonly Edge[]> {
   const isInside = ({ from, to }: Edge): boolean => region[from] !== ZERO && region[to] !== ZERO;
-  for (let edges = given.every(isInside) ? given : given.filter(isInside); ; ) {
+  for (let edges = given.every(isInside) ? given : given.filter(isInside); ;) {
     const changes = new SlotChanges(space.sets);
     const isTaken = edges.map((edge) => changes.add(region[edge.from], space.relationOf(edge)));
     const ranks = changes.ranks();
@@ -102,7 +101,7 @@ function keepsRanks(sets: StateSets, transition: Transition | null, positions: r
     const slot = sets.order[position];
     const [before, after] = [state.guardsOf(slot), transition?.writes.get(slot)];
     if (after === undefined) return TRUE;
-    const classes = [...groupBy(slot.labels.keys(), (value) => ranks[position][value]).values()];
+    const classes = [...Map.groupBy(slot.labels.keys(), (value) => ranks[position][value]).values()];
     const isAmong = (guards: readonly Term[], values: readonly number[]): Term =>
       terms.any(values.map((value) => guards[value]));
     return terms.any(classes.map((values) => terms.and(isAmong(before, values), isAmong(after, values))));

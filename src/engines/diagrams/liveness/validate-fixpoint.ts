@@ -1,6 +1,5 @@
 // Validates each step that removes states or edges from the search for a fair cycle, so that saturation, the operations
 // on sets and the computation of ranks need not be trusted. These tests only read diagrams, and throw `InternalError`.
-import { groupBy } from "../../../base/group-by.ts";
 import { invariant } from "../../../base/invariant.ts";
 import { spend, ticks } from "../../../runtime/index.ts";
 import type { Region } from "../find-path.ts";
@@ -23,7 +22,7 @@ export function validateClosure(
   within: Region,
 ): void {
   const open = edges.filter(({ from, to }) => source[from] !== ZERO && target[to] !== within[to]);
-  for (const group of groupBy(open, ({ from, to }) => `${from} ${to}`).values()) {
+  for (const group of Map.groupBy(open, ({ from, to }) => `${from} ${to}`).values()) {
     const [{ from, to }] = group;
     const steps = group.map((edge) => space.relationOf(edge));
     invariant(

@@ -108,7 +108,7 @@ export class ConcreteSteps implements Visitor {
     const worked = workwatch();
     let state: State | undefined;
     let weights = new Map<number, number>();
-    for (let end = min; worked() < end; ) {
+    for (let end = min; worked() < end;) {
       if (state === undefined || random() * tuning.domains.walkLength < 1) {
         state = starts[Math.floor(random() * starts.length)];
         weights = new Map();

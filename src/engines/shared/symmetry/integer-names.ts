@@ -1,5 +1,4 @@
 import type { Exchange, IntegerNames } from "../../../../encodings/tla/index.ts";
-import { groupBy } from "../../../base/group-by.ts";
 import { hasEffect } from "../../../core/ir/effects.ts";
 import { freeLocals } from "../../../core/ir/free-locals.ts";
 import type { Check, Expr, LocalId, Problem, Program } from "../../../core/ir/ir.ts";
@@ -53,7 +52,7 @@ function groupsOf(sources: readonly Source[]): readonly (readonly number[])[] {
   const sets = evaluated.filter((set) => set !== null);
   const integers = [...new Set(sets.flat())].sort((a, b) => a - b);
   if (sets.length < evaluated.length || integers.length > maxNames) return [];
-  const classes = groupBy(integers, (integer) => sets.map((set) => Number(set.includes(integer))).join(""));
+  const classes = Map.groupBy(integers, (integer) => sets.map((set) => Number(set.includes(integer))).join(""));
   return [...classes.values()].filter((group) => group.length > 1);
 }
 

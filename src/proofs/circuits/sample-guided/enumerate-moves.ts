@@ -1,4 +1,3 @@
-import { groupBy } from "../../../base/group-by.ts";
 import { not, type Term } from "../../../solver/term/term-table.ts";
 import { Clauses } from "../../../../encodings/finite-domains/clauses.ts";
 import type { TransitionSystem } from "../../../../encodings/finite-domains/transition-system.ts";
@@ -9,7 +8,7 @@ export function* enumerateMoves(system: TransitionSystem, moves: Moves): Generat
   const { table, inputs, step, labels } = system;
   const clauses = new Clauses(system);
   for (const t of [...inputs, ...step]) clauses.cnf.assert(t);
-  const actions = [...groupBy(labels, ({ value }) => value?.name).values()];
+  const actions = [...Map.groupBy(labels, ({ value }) => value?.name).values()];
   const open = new Set(actions.map((branches) => clauses.literal(table.any(branches.map(({ guard }) => guard)))));
   const variables = moves.inputs.map((node) => clauses.literal((2 * node) as Term));
   while (open.size > 0)

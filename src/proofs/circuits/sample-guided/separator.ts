@@ -1,4 +1,3 @@
-import { groupBy } from "../../../base/group-by.ts";
 import { tuning } from "../../../runtime/index.ts";
 import { Clauses } from "../../../../encodings/finite-domains/clauses.ts";
 import {
@@ -43,7 +42,7 @@ export class Separator {
     do for (let v = 1; v <= sat.variables; v++) sat.setPhase(v, random() < 0.5);
     while (this.#sampleInitial([]) !== null && sample.size < tuning.samples.initialStates);
     // the bits of one value share their path
-    const places = groupBy(system.bits.keys(), (bit) => {
+    const places = Map.groupBy(system.bits.keys(), (bit) => {
       const { fact, path } = system.bits[bit];
       return fact.kind === "equals" || fact.kind === "composite" ? path : bit;
     });
@@ -59,7 +58,7 @@ export class Separator {
     // for each refuter, the candidates that exclude it
     const sets: (readonly number[])[] = [];
     const differencesOf = this.#refuters.differences(candidates);
-    for (let chosen: readonly number[] = []; ; ) {
+    for (let chosen: readonly number[] = []; ;) {
       const cube = sortCube(chosen.map((i) => candidates[i]));
       let found = this.#refuters.find(cube, refuters);
       if (found.length === 0) found = this.#witnesses(cube, nearest).map((witness) => this.#addRefuter(witness));

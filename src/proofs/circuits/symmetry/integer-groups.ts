@@ -1,6 +1,5 @@
 // Guesses which integers only name processes. The same 1 may be an acceptor in one place and a ballot in another, so
 // they are exchanged by their inferred sort. Only IC3 may use such a guess, since its certificate is validated.
-import { groupBy } from "../../../base/group-by.ts";
 import type { Expr, NamedExpr, Problem } from "../../../core/ir/ir.ts";
 import { domainList, makeFunction, makeSet, rangeList, type Value } from "../../../core/value/index.ts";
 import type { StateBit } from "../../../../encodings/finite-domains/transition-system.ts";
@@ -41,14 +40,14 @@ export function integerGroups(
       imageOf(roots, record)(bit.fact.otherwise.value, "scalar", bit, bit.path.length);
     return found;
   });
-  const matches = [...groupBy(uses.flat(), ({ sort }) => sort.root)].flatMap(([sort, own]) => {
+  const matches = [...Map.groupBy(uses.flat(), ({ sort }) => sort.root)].flatMap(([sort, own]) => {
     const free = new Set<Value>(own.map(({ integer }) => integer));
     for (const { integer, isNamed } of own) if (isNamed) free.delete(integer);
     const set = sets.find(([, { elements }]) => elements.length === free.size && elements.every((v) => free.has(v)));
     return set === undefined || sort.isOrdered ? [] : [{ sort, group: set[1].elements }];
   });
   // Sorts with the same values move together, because the inference may have missed a link between them.
-  return [...groupBy(matches, ({ group }) => group)].map(([group, own]) => {
+  return [...Map.groupBy(matches, ({ group }) => group)].map(([group, own]) => {
     const moves = ({ root }: Sort): boolean => own.some(({ sort }) => sort === root);
     return {
       group,

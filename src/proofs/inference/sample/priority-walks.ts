@@ -21,7 +21,7 @@ export function priorityWalk(sample: Sample, start: State): readonly State[] {
   const visited = new Set([start.hash]);
   const path: State[] = [];
   let priorities = random.below(2 ** 30);
-  for (let state = start; path.length < tuning.lemmas.length; ) {
+  for (let state = start; path.length < tuning.lemmas.length;) {
     if (random.below(phaseLength) === 0) priorities = random.below(2 ** 30);
     let [best, bestScore] = [state, -Infinity];
     for (const next of successorsOf(state)) {

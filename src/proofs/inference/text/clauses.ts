@@ -1,7 +1,7 @@
 // Lemmas as people write them. The search keeps a lemma as the states that it excludes, such as
 // `\E m \in msgs : m.type = "ack" /\ \E n \in Node : m.to = n /\ done[n] # TRUE`. A certificate says
 // `\A m \in msgs, n \in Node : m.type = "ack" /\ m.to = n => done[n]`, and joins the lemmas with one premise.
-import { append } from "../../../base/group-by.ts";
+import { append } from "../../../base/append.ts";
 import { freeLocals } from "../../../core/ir/free-locals.ts";
 import { bind, implication } from "../../../core/ir/build.ts";
 import type { Expr } from "../../../core/ir/ir.ts";

@@ -25,7 +25,7 @@ export function symmetricShapes(
     .map((group) => group.slice(1).map((v, i): Swap => new Map<Value, Value>().set(group[i], v).set(v, group[i])))
     .filter((generators) => grownVariables(initial, generators.reduce(joinImage, initial)).length === 0)
     .flat();
-  for (let current = shapes; totalBits(current) <= tuning.domains.limits.bits; ) {
+  for (let current = shapes; totalBits(current) <= tuning.domains.limits.bits;) {
     const wider = swaps.reduce(
       (all, swap) => (totalBits(all) > tuning.domains.limits.bits ? all : joinImage(all, swap)),
       current,

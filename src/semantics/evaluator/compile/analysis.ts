@@ -89,7 +89,7 @@ export class Analysis {
     const { definitions } = this.program;
     for (const { id } of definitions) this.#primed.set(id, noLocals);
     const candidates = definitions.filter((d) => d.parameters.length > 0 && this.mentionsPrime(d.body));
-    for (let changed = true; changed; ) {
+    for (let changed = true; changed;) {
       changed = false;
       for (const { id, parameters, body } of candidates) {
         const used = this.usedUnderPrime(body);

@@ -34,7 +34,7 @@ export const heldFunctions = perProgram((program): HeldFunctions => {
     }
   };
   const bindings = boundExpressions(program);
-  for (let changed = true; changed; ) {
+  for (let changed = true; changed;) {
     changed = false;
     for (const [id, e] of bindings) {
       if (locals.has(id) || !mayHoldFunction(e)) continue;

@@ -25,7 +25,7 @@ export const reboundByEnabled = perProgram((program): Rebound => {
     e.kind === "enabled" ? [] : evaluatedParts(e, program);
   const readsNext = (e: Argument): boolean =>
     e.kind === "local" || e.kind === "apply-local" ? locals.has(e.id) : e.kind !== "enabled" && isPrimed(e);
-  for (let size = 0; size < used.size + locals.size; ) {
+  for (let size = 0; size < used.size + locals.size;) {
     size = used.size + locals.size;
     for (const [id, e] of boundExpressions(program)) {
       if (!used.has(id)) continue;

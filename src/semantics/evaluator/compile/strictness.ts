@@ -17,7 +17,7 @@ export function strictParameters(program: Program): ReadonlySet<LocalId> {
   // evaluating it early could move it across a TLCSet
   for (const [id, e] of boundExpressions(program)) if (strict.has(id) && usesRegister(program, e)) strict.delete(id);
   const lets = new Map(owners.flatMap((o) => o.lets));
-  for (let changed = true; changed; ) {
+  for (let changed = true; changed;) {
     changed = false;
     for (const { ids, body } of owners) {
       const left = ids.filter((id) => strict.has(id));

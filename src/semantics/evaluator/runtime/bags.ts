@@ -63,7 +63,7 @@ function inStep(a: Bag, b: Bag, site: Site, look: (element: Value, inA?: Value, 
   const [copies, others] = [rangeList(a), rangeList(b)];
   requireComparable(left, right);
   comparing(site, () => {
-    for (let i = 0, j = 0; i < left.length || j < right.length; ) {
+    for (let i = 0, j = 0; i < left.length || j < right.length;) {
       const order = i === left.length ? 1 : j === right.length ? -1 : strictCompare(left[i], right[j]);
       if (order < 0) look(left[i], copies[i++]);
       else if (order > 0) look(right[j], undefined, others[j++]);

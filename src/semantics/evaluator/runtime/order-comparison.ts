@@ -1,6 +1,5 @@
 // Decides at run time whether SYMMETRY is sound for an evaluation that uses CHOOSE or another operator that depends on
 // the order of values.
-import { groupBy } from "../../../base/group-by.ts";
 import type { Span } from "../../../base/span.ts";
 import { StateMap } from "../../../core/value/state-map.ts";
 import type { Value } from "../../../core/value/value.ts";
@@ -126,7 +125,7 @@ export class OrderComparison {
     if (span === evaluation.culprit) throw new Asymmetry(construct, span);
     if (evaluation.members === null) return;
     spend(evaluation.members.length * ticks.permutedEntry);
-    const [own, ...others] = groupBy(evaluation.members, (member) => indexes[member]).values();
+    const [own, ...others] = Map.groupBy(evaluation.members, (member) => indexes[member]).values();
     evaluation.members = own;
     for (const members of others) evaluation.pending.push({ members, choice: { construct, span } });
   }

@@ -1,5 +1,5 @@
 // Sorting by signatures must give exactly the classes that trying all permutations gives.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import {
   makeFunction,
@@ -60,13 +60,13 @@ const { value: anyValue } = fc.letrec<{ value: Value }>((tie) => ({
   ),
 }));
 
-test("states that share parts have one fingerprint exactly if they are symmetric", () => {
+test("states that share parts have one fingerprint exactly if they are symmetric", async () => {
   const group = [new Map(), ...generateGroup([cycles([a, b]), cycles([a, b, c]), cycles([d, e])]).elements];
   const hash = new SortedHash([points.slice(0, 3), [d, e]]);
   const classOf = (state: Value[]) => group.map((p) => printValue(permute(makeTuple(state), p))).sort()[0];
   const partition = (keys: string[]) => keys.map((key) => keys.indexOf(key));
   const permutations = [...group, cycles([a, d]), cycles([e, f])];
-  fc.assert(
+  await fc.assert(
     fc.property(anyValue, anyValue, anyValue, (x, y, z) => {
       const states = permutations.flatMap((p) => [x, z, permute(x, p)].map((first) => [first, permute(y, p)]));
       expect(partition(states.map((state) => fingerprintOf(hash, state)))).toEqual(partition(states.map(classOf)));

@@ -1,5 +1,5 @@
 // Permutation groups, and fingerprints that are invariant under them.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import {
   makeFunction,
@@ -32,8 +32,8 @@ function orbitOf(value: Value, permutations: readonly Permutation[]): readonly s
   return [...found.keys()].sort();
 }
 
-test("a group has each product of its generators once", () => {
-  fc.assert(
+test("a group has each product of its generators once", async () => {
+  await fc.assert(
     fc.property(anyGenerators, (given) => {
       const { elements, generators } = generateGroup(given);
       const all = makeTuple(points);
@@ -54,8 +54,8 @@ const { value: anyValue } = fc.letrec<{ value: Value }>((tie) => ({
   ),
 }));
 
-test("two states have one fingerprint exactly if the group maps one to the other", () => {
-  fc.assert(
+test("two states have one fingerprint exactly if the group maps one to the other", async () => {
+  await fc.assert(
     fc.property(anyGenerators, anyValue, anyValue, anyPermutation, (given, a, b, permutation) => {
       const hash = new SymmetricHash([identity, ...generateGroup(given).elements]);
       const other = [a, b].map((value) => permute(value, permutation));

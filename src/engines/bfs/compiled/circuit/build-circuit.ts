@@ -91,7 +91,7 @@ export function buildInvariantCircuit(given: CircuitRequest): Int32Array | Obsta
   const problem = { ...given.problem, checks: checksOf(given.problem, "required", "state"), checkDeadlock: false };
   if (unsupportedConstruct(problem) !== null) return { reason: "the interpreter could not cross-check an invariant" };
   const request = { ...given, problem, atoms: null, interpreted: new Set<Check>() };
-  for (const parts = encodeStateChecks(request); request.interpreted.size === 0; ) {
+  for (const parts = encodeStateChecks(request); request.interpreted.size === 0;) {
     const part = parts.next();
     if (part.done === true && request.interpreted.size === 0)
       return assemble(request, 0, { steps: part.value, checks: part.value, atoms: [] });

@@ -1,7 +1,7 @@
 // Arranges steps and traps under the tests of their paths. The states of a batch are alike, so most guards are false in
 // all its lanes, and the kernel skips whatever is under them.
 import type { Path } from "../../../../../encodings/tla/path.ts";
-import { append } from "../../../../base/group-by.ts";
+import { append } from "../../../../base/append.ts";
 import { FALSE, type Term, type TermTable } from "../../../../solver/term/term-table.ts";
 import type { GuardedStep } from "./encode-steps.ts";
 import type { Trap } from "./list-steps.ts";

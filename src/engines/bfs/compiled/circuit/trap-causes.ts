@@ -1,6 +1,5 @@
 // Attributes trapped states to places in the spec. Most traps only need a newer circuit, and most refusals are in branches
 // that no state takes, so only both together tell the user what to change.
-import { groupBy } from "../../../../base/group-by.ts";
 import { tuning } from "../../../../runtime/index.ts";
 import type { Term } from "../../../../solver/term/term-table.ts";
 import type { Obstacle } from "../../../shared/states/counters.ts";
@@ -29,7 +28,7 @@ export function trapCauses(request: CircuitRequest, encoder: Encoder, refusals: 
   const { terms } = encoder.machine.m;
   const sample = new Witnesses(terms, encoder.state, request.features, request.trapped);
   const shareOf = (some: readonly Refusal[]): number => sample.shareOf(some.map(({ when }) => when));
-  const places = groupBy(refusals, ({ obstacle: { reason, span } }) => `${reason} ${span?.file} ${span?.start}`);
+  const places = Map.groupBy(refusals, ({ obstacle: { reason, span } }) => `${reason} ${span?.file} ${span?.start}`);
   const share = shareOf(refusals);
   const frequent = [...places.values()]
     .map((same) => ({ obstacle: same[0].obstacle, own: shareOf(same) }))

@@ -77,7 +77,7 @@ export class Witnesses {
 
   /** Uses a stack of its own, since terms can be deeper than that of JavaScript. */
   #valuesOf(root: number): Int32Array {
-    for (const stack = [root]; ; ) {
+    for (const stack = [root]; ;) {
       const known = this.#values.get(root);
       if (known !== undefined) return known;
       const node = stack[stack.length - 1];

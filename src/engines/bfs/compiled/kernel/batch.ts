@@ -73,7 +73,7 @@ export function countSteps(lane: u32, state: u32): void {
   const witnessesStart = witnesses.start;
   let count: u32 = 0;
   let checksum: u64 = 0;
-  for (let offset = firstStepOf(lane); offset !== 0; ) {
+  for (let offset = firstStepOf(lane); offset !== 0;) {
     const step = changetype<Step>(records + offset);
     const action = word(step.instruction, stepAction);
     const ways: u32 = step.ways;

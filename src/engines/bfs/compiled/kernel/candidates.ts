@@ -127,7 +127,7 @@ function nextPredecessor(state: usize): usize {
 function addSuccessors(lane: u32, parent: u32): void {
   const records = recordsAt();
   const predecessor = exactHash;
-  for (let offset = firstStepOf(lane); offset !== 0; ) {
+  for (let offset = firstStepOf(lane); offset !== 0;) {
     const step = changetype<Step>(records + offset);
     offset = step.next;
     if (excludesAll) {
@@ -152,7 +152,7 @@ function isRepeated(hash: u64): bool {
 function addEdges(lane: u32, source: u32): void {
   const records = recordsAt();
   const from = flips.start + flips.used;
-  for (let offset = isTrapped(source) ? 0 : firstStepOf(lane); offset !== 0; ) {
+  for (let offset = isTrapped(source) ? 0 : firstStepOf(lane); offset !== 0;) {
     const step = changetype<Step>(records + offset);
     offset = step.next;
     if (!step.isExcluded && step.difference !== 0)

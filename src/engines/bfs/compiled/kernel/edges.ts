@@ -79,7 +79,7 @@ function writeAtoms(group: u32, lane: u32, state: u32): void {
   const from: u32 = state === 0 ? 0 : word(sourceAt(state - 1), sourceEnd);
   const to = word(sourceAt(state), sourceEnd);
   setBit(bits, group);
-  for (let offset = firstStepOf(lane); offset !== 0; ) {
+  for (let offset = firstStepOf(lane); offset !== 0;) {
     const step = changetype<Step>(records + offset);
     const bit = word(step.instruction, stepAction);
     const difference = step.difference;

@@ -22,7 +22,7 @@ export function run(program: usize, count: u32): void {
   writePrefix(liveLanes, count);
   memory.fill(trappedLanes, 0, registerBytes);
   memory.fill(excludedLanes, 0, registerBytes);
-  for (let at = program; word(at, 0) !== endOp; ) {
+  for (let at = program; word(at, 0) !== endOp;) {
     const opcode = word(at, 0);
     if (opcode === gatesOp) at = evaluateGates(at + 8, word(at, 1));
     else if (opcode === stepOp) at = recordSteps(at);

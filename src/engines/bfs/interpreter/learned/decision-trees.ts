@@ -65,7 +65,7 @@ export class DecisionTrees {
     // `links[at]` is the reference to the current node, in the roots or in an edge; the next word is its slot
     let links: Int32Array = this.#roots;
     let at = 2 * tree;
-    for (let next = 0; links[at] >= 0; ) {
+    for (let next = 0; links[at] >= 0;) {
       if (links[at] === 0) {
         while (next < reads.length && tested.has(reads[next])) next++;
         links[at] = next === reads.length ? -1 - result : ++this.#nodeCount;

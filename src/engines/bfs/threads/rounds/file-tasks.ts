@@ -49,7 +49,7 @@ export class PendingFiles implements FileSink {
     const pending = this.#pending;
     while (pending.length > 0) {
       const files: FilePhase["files"][number][] = [];
-      for (let start = 0; files.length < pending.length; ) {
+      for (let start = 0; files.length < pending.length;) {
         const { file, parts, space } = pending[files.length];
         if (start + space > this.#memory.byteLength) break;
         this.#copy(parts, start);

@@ -112,7 +112,7 @@ export class OrderedCommit {
     const reader = new BatchReader();
     const degrees = new Int32Array(count);
     for (const batch of candidates.batches) {
-      for (reader.open(batch); reader.left > 0; ) {
+      for (reader.open(batch); reader.left > 0;) {
         reader.next();
         const low = links.word();
         const high = links.word();

@@ -89,7 +89,7 @@ function nested(
   const areLinked = (x: Variable, y: Variable): boolean =>
     needs(x).includes(y) || needs(y).includes(x) || literals.some(({ free }) => free.includes(x) && free.includes(y));
   const quantified: Node[] = [];
-  for (let rest = variables; rest.length > 0; ) {
+  for (let rest = variables; rest.length > 0;) {
     const group = [rest[0]];
     for (const x of group) group.push(...rest.filter((y) => !group.includes(y) && areLinked(x, y)));
     rest = rest.filter((x) => !group.includes(x));
