@@ -88,22 +88,33 @@ test("an ALIAS reads the register", async () => {
   expect(shown).toMatchObject({ variables: ["sum"], states: [{ values: [6] }] });
 });
 
-test.each(["RandomElement(1..1000)", 'TLCGet("config").seed'])(
-  "an ALIAS is not applied to a register that holds %s, which depends on the seed",
-  async (value) => {
-    const lines = [
-      "VARIABLE x",
-      `ASSUME TLCSet(1, ${value})`,
-      "Init == x = TLCGet(1)",
-      "Next == FALSE",
-      "Shown == [stored |-> TLCGet(1)]",
-    ];
-    const model = modelOfLines(lines, "INIT Init NEXT Next ALIAS Shown");
-    const { verdict, shown } = await explore(model, { workers: 1, seed: 7 });
-    if (!("trace" in verdict)) expect.unreachable();
-    expect(shown(verdict.trace)).toEqual(verdict.trace);
-  },
-);
+/** Returns the trace of a deadlock in the first state, and what an ALIAS with the field `shown` makes of it. */
+async function withAlias(definition: string, initial: string, shown: string) {
+  const lines = ["VARIABLE x", 'Key == "config"', definition, `Init == x = ${initial}`, "Next == FALSE"];
+  const model = modelOfLines([...lines, `Shown == [shown |-> ${shown}]`], "INIT Init NEXT Next ALIAS Shown");
+  const answer = await explore(model, { workers: 1, seed: 7 });
+  if (!("trace" in answer.verdict)) expect.unreachable();
+  return { trace: answer.verdict.trace, aliased: answer.shown(answer.verdict.trace) };
+}
+
+test.each([
+  ["ASSUME TLCSet(1, RandomElement(1..1000))", "TLCGet(1)", "TLCGet(1)"],
+  ["ASSUME TLCSet(1, RandomElement(1..1000))", "TLCGet(1)", "TLCGetOrDefault(1, -1)"],
+  ['ASSUME TLCSet(1, TLCGet("config").seed)', "TLCGet(1)", "TLCGet(1)"],
+  ["ASSUME TLCSet(1, TLCGet(Key).seed)", "TLCGet(1)", "TLCGet(1)"],
+  ["Drawn == RandomElement(1..1000)", "Drawn", "Drawn"],
+])("after %s and x = %s, an ALIAS does not show %s, which depends on the seed", async (definition, initial, shown) => {
+  const { trace, aliased } = await withAlias(definition, initial, shown);
+  expect(aliased).toEqual(trace);
+});
+
+test.each([
+  ["ASSUME TLCSet(1, RandomElement(1..1000))", "x + 1", 2],
+  ["Step == x' = RandomElement({x})", "ENABLED Step", true],
+])("after %s, an ALIAS shows %s", async (definition, shown, value) => {
+  const { aliased } = await withAlias(definition, "1", shown);
+  expect(aliased).toMatchObject({ variables: ["shown"], states: [{ values: [value] }] });
+});
 
 test("a trace whose steps read the register replays", async () => {
   const model = clock("<>[](x = 3)");

@@ -7,8 +7,10 @@ import {
 import { behaviourValue } from "../../../engines/shared/states/facts.ts";
 import { historyVariable } from "../../../frontend/config/trace-invariants.ts";
 import { behaviourName } from "../../../core/ir/builtins.ts";
-import { mayHave, writesRegister } from "../../../core/ir/effects.ts";
-import type { Problem, Program } from "../../../core/ir/ir.ts";
+import { isDrawnOnce, mayDraw, mayHave, mayReadRegister, writesRegister } from "../../../core/ir/effects.ts";
+import type { Expr, Problem, Program } from "../../../core/ir/ir.ts";
+import { mentionedVariables } from "../../../core/ir/mentioned-variables.ts";
+import { reaches } from "../../../core/ir/reaches.ts";
 import type { Trace } from "../../../core/trace/index.ts";
 import type { Value } from "../../../core/value/value.ts";
 import { remember } from "../../../base/remember.ts";
@@ -19,7 +21,7 @@ import { remember } from "../../../base/remember.ts";
  *  or not the same fields everywhere: a counterexample is never lost to its presentation. */
 export function aliasOf(problem: Problem): (trace: Trace) => Trace {
   const { alias } = problem;
-  if (alias === null) return (trace) => trace;
+  if (alias === null || readsSeededValue(problem.program, alias.expr)) return (trace) => trace;
   let level = 0;
   let states: readonly (readonly Value[])[] = [];
   const names = problem.program.variables.map((v) => v.name);
@@ -33,7 +35,7 @@ export function aliasOf(problem: Problem): (trace: Trace) => Trace {
     statistic: (name) =>
       name === "level" ? level : name === behaviourName ? behaviourValue(variables, states.slice(0, level)) : undefined,
   });
-  if (!storesSeededValue(problem.program)) setConstantRegisters(evaluator, problem.program);
+  setConstantRegisters(evaluator, problem.program);
   const apply = (trace: Trace): Trace => {
     states = trace.states.map((s) => s.values);
     const records = trace.states.map((state, i) => {
@@ -51,11 +53,21 @@ export function aliasOf(problem: Problem): (trace: Trace) => Trace {
   return remember(apply, new WeakMap<Trace, Trace>()); // an alias may append to a file
 }
 
-const dependsOnSeed = mayHave(["random", "config"]);
+/** The effect "other" includes a computed key, which may be "config". */
+const dependsOnSeed = mayHave(["random", "config", "other"]);
 
-/** Whether an ASSUME may fill a register from the seed. Threads and jobs have their own, and a trace does not say which. */
-const storesSeededValue = (program: Program): boolean =>
-  program.assumptions.some(({ expr }) => writesRegister(program, expr) && dependsOnSeed(program, expr));
+const readsRandomConstant = reaches(
+  (e, program) => isDrawnOnce(program, e) && mayDraw(program, e) && mentionedVariables(program, e).size === 0,
+);
+
+/** Whether the alias may read a constant or a register that the search has drawn from its seed. Threads and jobs have
+ *  their own seeds, and a trace does not say which, so the alias would show another value. */
+function readsSeededValue(program: Program, alias: Expr): boolean {
+  const storesOne = program.assumptions.some(
+    ({ expr }) => writesRegister(program, expr) && dependsOnSeed(program, expr),
+  );
+  return (storesOne && mayReadRegister(program, alias)) || readsRandomConstant(program, alias);
+}
 
 function rename(trace: Trace, records: readonly (Value | null)[]): Trace | null {
   const [first] = records;
