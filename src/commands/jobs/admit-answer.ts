@@ -27,14 +27,16 @@ export function admitAnswer(
 ): Admitted {
   const isAccepted = build === buildId || acceptOtherBuilds;
   const isTrusted = isAccepted || (build === null && job.build === undefined);
-  // A replay that can neither confirm nor refute the error is tolerated only from a trusted build.
-  const failure = replayAnswer(model, job, stored).find(({ undecided }) => !undecided || !isTrusted);
+  // A replay that can neither confirm nor refute the error is tolerated only from a trusted build (W757).
+  const failures = replayAnswer(model, job, stored);
+  const failure = failures.find(({ undecided }) => !undecided || !isTrusted);
   if (failure !== undefined)
     return {
       answer: unanswered("incomplete", "a job's counterexample does not replay"),
       warning: jobDiagnostic("W754", { name, reason: failure.reason }, noSpan),
     };
   const answer = withFirstError(model, job, stored);
+  if (failures.length > 0) return { answer, warning: jobDiagnostic("W757", { name }, noSpan) };
   if (isAccepted) return { answer };
   if (isTrusted) return { answer, warning: jobDiagnostic("W755", {}, noSpan) };
   const warning = jobDiagnostic("W753", { other: build ?? "unidentified", own: buildId }, noSpan);

@@ -42,6 +42,10 @@ export const jobCatalogue = {
     text: (p: { url: string; reason: string }) => `the queue became unavailable: ${p.url}: ${p.reason}`,
     hint: "the check was finished locally",
   },
+  W757: {
+    text: (p: { name: string }) => `the error of ${p.name} is reported as stored, because a replay cannot decide it`,
+    hint: "run the job again if the file of its answer may have been changed",
+  },
 } as const satisfies Catalogue;
 
 export const jobDiagnostic = diagnosticsOf(jobCatalogue);

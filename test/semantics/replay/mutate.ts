@@ -5,7 +5,11 @@ import { makeFunction, makeRecord, makeSet, makeTuple, modelValue, type Value } 
 /** The trace with one value changed, at any depth, in one variable of one state. */
 export function mutatedArbitrary(trace: Trace): fc.Arbitrary<Trace> {
   return fc
-    .tuple(fc.nat(trace.states.length - 1), fc.nat(trace.variables.length - 1), fc.iterator(fc.nat(97)))
+    .tuple(
+      fc.nat(trace.states.length - 1),
+      fc.nat(trace.variables.length - 1),
+      fc.iterator(fc.nat(97), { minLength: Infinity }),
+    )
     .map(([state, variable, choices]) => {
       const choose = (n: number): number => (choices.next().value ?? 0) % n;
       const states = trace.states.map((s, i) =>
