@@ -73,7 +73,7 @@ const nativeSources = {
   execArgv: [
     "--import",
     new URL("test/native-sources.js", import.meta.url).href,
-    // as in the command: optimizing early costs more than short runs gain
+    // optimizing early costs more than short runs gain
     "--wasm-tiering-budget=50000000",
     // The command gives the engines a stack of 64 MB. Node's default stack may end before `Limits.recursion` does.
     "--stack-size=1500",

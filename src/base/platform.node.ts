@@ -178,7 +178,7 @@ export function userName(system: System = thisSystem): string {
   return attempt(system.userName) ?? String(system.userId() ?? "user");
 }
 
-/** Returns the number of threads that can run at once. Node 20 ignores the processor quota of a container. */
+/** Returns the number of threads that can run at once, within the processor quota of a container. */
 export function processors(system: System = thisSystem): number {
   return Math.min(system.processors(), ...processorQuotas(system));
 }

@@ -2,10 +2,7 @@
 // them is a file of one line that calls `loadEntry`.
 import { createRequire } from "node:module";
 import { fileURLToPath } from "node:url";
-import { setFlagsFromString } from "node:v8";
-import { getEnvironmentData, setEnvironmentData } from "node:worker_threads";
 import { compileCached } from "./code-cache.node.ts";
-import { v8FlagsKey } from "./v8-flags.ts";
 
 /** Defined by `build.js`. */
 declare const TALUS_BUNDLE_HASH: string;
@@ -15,10 +12,6 @@ type Bundle = (require: NodeJS.Require, url: string, saveCode: () => void) => Re
 
 /** Runs an entry of the bundle, and returns its exports. */
 export function loadEntry(name: string): unknown {
-  const flags = getEnvironmentData(v8FlagsKey);
-  // a code cache is valid only under the flags that it was written with, so they must not change later
-  if (typeof flags === "string") setFlagsFromString(flags);
-  setEnvironmentData(v8FlagsKey, false); // the flags hold for the whole process
   const url = new URL("./talus.bundle", import.meta.url);
   const { script, save } = compileCached(fileURLToPath(url), `${name}-${TALUS_BUNDLE_HASH}`);
   process.once("exit", save);

@@ -1,12 +1,11 @@
 import { writeSync } from "node:fs";
-import { setEnvironmentData, type Worker } from "node:worker_threads";
+import type { Worker } from "node:worker_threads";
 import { Leftovers } from "./leftovers.node.ts";
 import { heapOfWorker, residentLimit } from "./memory.node.ts";
 import { startWorker } from "./start-worker.node.ts";
 import { isOutOfMemory } from "./is-out-of-memory.ts";
 import type { Crash, LeftoverMessage, ParentMessage } from "./supervised-messages.ts";
 import { tuning } from "./tuning.ts";
-import { delayedOptimization, v8FlagsKey } from "./v8-flags.ts";
 
 // Main thread of a supervised child process. The work runs in a worker, which has a deep stack; this thread stays idle,
 // so it can always kill the process: when the parent is gone, or resident memory exceeds the budget.
@@ -23,7 +22,6 @@ process.on("message", (message: ParentMessage) => {
   if (message.kind !== "start") return worker?.postMessage(message);
   // the variable was unset for a fast start, but specs and external solvers must see the user's environment
   if (message.extraCertificates !== undefined) process.env.NODE_EXTRA_CA_CERTS = message.extraCertificates;
-  if (delayedOptimization !== undefined) setEnvironmentData(v8FlagsKey, delayedOptimization);
   watchMemory(residentLimit(message.megabytes));
   worker = startWorker(message.name, message.data, { megabytes: heapOfWorker(message.megabytes, 1) })
     .on("message", (noted: LeftoverMessage) => leftovers.note(noted))
