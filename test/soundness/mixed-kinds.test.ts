@@ -92,10 +92,7 @@ test("a function of integers that is not a tuple is in no product, as in TLC", a
   expect((await induct(model, { candidate: ["Inv"], workers: 1 })).verdict.kind).toBe("proved");
 });
 
-test.each([
-  ["x", { kind: "holds", depth: 3 }],
-  ["9", { kind: "unknown" }],
-])("a step that can be neither tested nor enumerated refutes no encoding: x' = %s", async (value, expected) => {
+function checkBesideNat(value: string) {
   const lines = [
     "VARIABLES x, y",
     r`Init == x = 0 /\ y = 0`,
@@ -105,7 +102,19 @@ test.each([
     "Inv == x < 9",
   ];
   const model = modelOfLines(lines, "INIT Init NEXT Next INVARIANT Inv CHECK_DEADLOCK FALSE");
-  const { verdict, warnings } = await check(model, { engines: ["bounded"], length: 3, workers: 1 });
+  return check(model, { engines: ["bounded"], length: 3, workers: 1 });
+}
+
+test.each([
+  ["x", { kind: "holds", depth: 3 }],
+  ["9", { kind: "unknown" }],
+])("a step that can be neither tested nor enumerated refutes no encoding: x' = %s", async (value, expected) => {
+  const { verdict, warnings } = await checkBesideNat(value);
   expect(verdict).toMatchObject(expected);
   expect(warnings.map(({ code }) => code)).not.toContain("W717");
+});
+
+test("a step that cannot be confirmed names the limit of its enumeration", async () => {
+  const { verdict } = await checkBesideNat("9");
+  expect(verdict).toMatchObject({ detail: expect.stringContaining("Nat") });
 });

@@ -186,8 +186,7 @@ class Replay {
     const visited = typeof truth !== "boolean" && this.#isVisited(i, successors);
     if (visited === true) return null;
     const reason = `the step from state ${i} to state ${i + 1} is not a step of the next-state relation`;
-    const refused = refuseOnTheWay(i, reason, truth, tried);
-    return { ...refused, undecided: refused.undecided || isLimit(visited) };
+    return refuseOnTheWay(i, reason, isLimit(visited) && !isLimit(truth) ? visited : truth, tried);
   }
 
   /** Whether the enumeration visits state `i`, or the error that ends it before. */
