@@ -1,8 +1,9 @@
-// An installation that runs no scripts: the command names the remedy, and the GitHub action builds Talus itself.
+// An installation that cannot start: the command names the remedy, and the GitHub action builds Talus itself.
 import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { expect, test } from "vitest";
+import { pathToFileURL } from "node:url";
+import { expect, inject, test } from "vitest";
 import { temporaryFolder } from "../../temporary-folder.ts";
 
 const read = (path: string): string => readFileSync(new URL(`../../../${path}`, import.meta.url), "utf8");
@@ -49,4 +50,15 @@ test("the action builds Talus in a job that turns npm's scripts off", () => {
   const folder = temporaryFolder({ ...packageFiles, "build.js": build });
   runWithoutScripts(folder, /name: Install Talus.*?run: \|?(.*?)\n +- name/s.exec(read("action.yml"))?.[1] ?? "false");
   expect(start(folder).stdout).toBe("built\n");
+});
+
+test("a Node that is too old is named as the cause", () => {
+  const folder = temporaryFolder({
+    ...packageFiles,
+    "dist/main.js": `export { main } from "${pathToFileURL(join(inject("dist"), "main.js"))}";`,
+    "old.js": 'Object.defineProperty(process.versions, "node", { value: "20.19.0" });',
+  });
+  const words = ["--import", "./old.js", "bin/talus.js", "--version"];
+  const { status, stderr } = spawnSync(process.execPath, words, { cwd: folder, encoding: "utf8" });
+  expect([status, stderr]).toEqual([20, "talus: cannot start: Node 20.19.0 is too old; install Node 26 or later\n"]);
 });
