@@ -1,5 +1,6 @@
 import { createMachine as createPlainMachine, type Machine } from "../tla/index.ts";
 import { constantValues } from "../../src/semantics/problem/constant-values.ts";
+import { holdsInteger } from "../../src/semantics/problem/holds-integer.ts";
 
 /**
  * Creates the symbolic evaluator of an engine. Constant expressions that are too large for formulas are evaluated by
@@ -8,6 +9,7 @@ import { constantValues } from "../../src/semantics/problem/constant-values.ts";
 export function createMachine(...settings: Parameters<typeof createPlainMachine>): Machine {
   const machine = createPlainMachine(...settings);
   machine.constantValue = constantValues(settings[0]);
+  machine.holdsInteger = (key) => holdsInteger(settings[0], key);
   return machine;
 }
 

@@ -2,7 +2,6 @@
 // operator is TRUE, and records with `fail` the conditions under which TLC would report an error.
 import type { Span } from "../../../src/base/span.ts";
 import type { PredicateName } from "../../../src/core/ir/builtins.ts";
-import { mayHave } from "../../../src/core/ir/effects.ts";
 import type { Expr } from "../../../src/core/ir/ir.ts";
 import { forMembership } from "../../../src/core/ir/lazy-functions.ts";
 import { isSettableKey } from "../../../src/core/ir/register-key.ts";
@@ -11,9 +10,10 @@ import { bagIn, isBag, isSubBag } from "./bags.ts";
 import { bindVariable } from "../bindings.ts";
 import { composed } from "../actions/compose.ts";
 import { comprehensionOf } from "./comprehension.ts";
-import { type Context, fail, isUnsupported, Unsupported, under } from "../context.ts";
+import { type Context, fail, Unsupported, under } from "../context.ts";
 import { equal } from "../values/equal.ts";
 import { evaluate, evaluateBool, truth } from "../evaluate.ts";
+import { evaluateForErrors } from "./evaluate-for-errors.ts";
 import { isInfinite } from "../values/infinite.ts";
 import { less, lessOrEqual } from "./integers.ts";
 import { member, subset } from "./member.ts";
@@ -61,28 +61,15 @@ export const predicates: { readonly [N in PredicateName]: Rule<Term> } = {
     return holds;
   },
   TLCSet: (cx, e) => {
-    const [key] = [0, 1].map((i) => evaluateForErrors(cx, operand(e, i)));
-    if (key !== null) fail(cx, not(isSettable(cx, key, e.span)), "kind", e.span);
+    const key = valueOf(cx, e, 0);
+    evaluateForErrors(cx, operand(e, 1));
+    fail(cx, not(isSettable(cx, key, e.span)), "kind", e.span);
     return TRUE;
   },
   IsABag: unary(isBag),
   BagIn: binary(bagIn),
   "\\sqsubseteq": binary(isSubBag),
 };
-
-/** Records the failures of an operand whose value is not needed. An unsupported one, such as TLCGet(1) + 1, is skipped,
- *  and gives null, unless it has an Assert. */
-function evaluateForErrors(cx: Context, e: Expr): Sym | null {
-  try {
-    return evaluate(cx, e);
-  } catch (error) {
-    if (!isUnsupported(error) || mayAssert(cx.machine.program, e)) throw error;
-    cx.machine.omitsErrors = true;
-    return null;
-  }
-}
-
-const mayAssert = mayHave(["assert"]);
 
 /** The condition under which TLCSet accepts the key. */
 function isSettable(cx: Context, key: Sym, span: Span): Term {

@@ -10,7 +10,7 @@ import { isSet, partsOf } from "../values/parts.ts";
 import { emptyPath } from "../path.ts";
 import type { Guarded, Sym } from "../values/sym.ts";
 import { boundsOf, intersectInterval, isHuge } from "./intervals.ts";
-import { hasPredicate, requireTestable } from "./wide-filters.ts";
+import { requireTestable } from "./wide-filters.ts";
 
 /** Is some part of `s` a set that must not be listed: infinite, a huge interval, or a set of functions or subsets? */
 const hasLazy = ({ m }: Context, s: Sym): boolean =>
@@ -70,8 +70,7 @@ export function difference(cx: Context, a: Sym, b: Sym, span: Span): Sym {
 function differenceOfTwo(cx: Context, a: Sym, b: Sym, span: Span): Sym {
   requireSet(cx, b, span);
   // TLC lists an interval, and asks `b` about every element
-  if (isHuge(cx.m, a) && hasPredicate(b)) requireTestable(cx, a, (inside, x) => member(inside, x, b, span), span);
-  else if (isHuge(cx.m, a) && hasLazy(cx, b)) cx.machine.omitsErrors = true;
+  if (isHuge(cx.m, a) && hasLazy(cx, b)) requireTestable(cx, a, (inside, x) => member(inside, x, b, span), span);
   if (hasLazy(cx, a)) {
     requireSet(cx, a, span);
     const removes = (x: Sym): Term => member(derive(cx, { path: emptyPath, failures: [] }), x, b, span);

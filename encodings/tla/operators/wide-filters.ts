@@ -19,12 +19,3 @@ export function requireTestable(cx: Context, wide: Sym, test: (inside: Context, 
   if (mayFail(cx, isolated.failures))
     throw new Unsupported("a filter of a wide interval may be undefined for some element", span);
 }
-
-/** Whether a test for membership in the set evaluates a predicate of the spec. */
-export function hasPredicate(s: Sym): boolean {
-  return partsOf(s).some(({ value }) => {
-    if (value.kind !== "lazy") return false;
-    const { set } = value;
-    return set.kind === "filter" || ("left" in set && (hasPredicate(set.left) || hasPredicate(set.right)));
-  });
-}

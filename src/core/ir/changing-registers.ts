@@ -15,22 +15,25 @@ function keyOf(program: Program, e: Argument): Value | null {
   return key?.kind === "literal" && key.value !== "all" && key.value !== "all:named" ? key.value : null;
 }
 
-/** The keys that are written by the definitions that no ASSUME uses. This needs no problem, since a search may be given
+/** The calls of TLCSet in the definitions that no ASSUME uses. This needs no problem, since a search may be given
  *  only some of the checks. */
-const writtenKeys = perProgram((program): readonly (Value | null)[] => {
+const laterWrites = perProgram((program): readonly Argument[] => {
   const partsOf = (e: Argument): Argument[] => [...reachable(e, (part) => evaluatedParts(part, program))];
   const assumed = new Set(program.assumptions.flatMap(({ expr }) => partsOf(expr)));
   const others = program.definitions.map(({ body }) => body).filter((body) => !assumed.has(body));
   const writes = others.filter((body) => mayWrite(program, body)).flatMap((body) => partsOf(body).filter(isWrite));
-  return [...new Set(writes.map((e) => keyOf(program, e)))];
+  return [...new Set(writes)];
 });
 
 const isWrite = (e: Argument): boolean => effectOf(e) === "write-register";
 const mayWrite = reaches(isWrite);
 
-/** Whether the register may be changing. Null stands for any register. */
-export const isChangingRegister = (program: Program, key: Value | null): boolean =>
-  writtenKeys(program).some((written) => written === null || key === null || written === key);
+/** The calls of TLCSet that may change the register after the ASSUMEs. Null stands for any register. */
+export const writesTo = (program: Program, key: Value | null): readonly Argument[] =>
+  laterWrites(program).filter((write) => key === null || (keyOf(program, write) ?? key) === key);
+
+/** Whether the register may be changing. */
+export const isChangingRegister = (program: Program, key: Value | null): boolean => writesTo(program, key).length > 0;
 
 /** Whether the value of an expression may depend on a changing register. */
 export const readsChangingRegister = reaches((e, program) => {

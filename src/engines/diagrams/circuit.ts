@@ -135,8 +135,8 @@ export class Circuit {
 
   /** A relation quantifies its inputs existentially, so a term that is also negated must have none of its own. */
   #requireExact({ span }: Expr, terms: readonly Term[], firstOwnInput: number): void {
-    const { omissions, omitsErrors } = this.#machine;
-    if (omitsErrors || omissions.length > 0 || this.inputsOf(terms).some((input) => input >= firstOwnInput))
+    const { omissions, hasSkippedOperand } = this.#machine;
+    if (hasSkippedOperand || omissions.length > 0 || this.inputsOf(terms).some((input) => input >= firstOwnInput))
       throw new Unsupported("the encoding may omit a value or an evaluation error", span);
   }
 
@@ -155,7 +155,7 @@ export class Circuit {
         ...outside.map((term) => terms.and(not(isKept), term)),
       ].map((term) => ({ term, transition }));
     });
-    if (machine.omitsErrors) throw new Unsupported("the encoding may omit an evaluation error", noSpan);
+    if (machine.hasSkippedOperand) throw new Unsupported("the encoding may omit an evaluation error", noSpan);
     return [...[...ofState].map((term) => ({ term })), ...ofSteps].filter(({ term }) => term !== FALSE);
   }
 

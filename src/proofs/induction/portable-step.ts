@@ -53,7 +53,7 @@ function shownIn(program: Program, e: Argument): unknown {
 }
 
 /** The facts that an encoding leaves in its machine. */
-type Effects = Pick<Machine, "m" | "omissions" | "exceeded" | "omitsErrors" | "isTooDeep">;
+type Effects = Pick<Machine, "m" | "omissions" | "exceeded" | "hasSkippedOperand" | "isTooDeep">;
 
 /** A transition without references to its program. */
 export class PortableStep {
@@ -139,9 +139,9 @@ function translationOf(from: StepSource, to: StepSource): Translation {
   return { span: (span) => spans.get(keyOf(span)) ?? noSpan, local: (id) => locals.get(id) };
 }
 
-function copied({ m, omissions, exceeded, omitsErrors, isTooDeep }: Effects, { span }: Translation): Effects {
+function copied({ m, omissions, exceeded, hasSkippedOperand, isTooDeep }: Effects, { span }: Translation): Effects {
   const moved = omissions.map((omission) => ({ ...omission, ...(omission.span && { span: span(omission.span) }) }));
-  return { m, omissions: moved, exceeded: new Set(exceeded), omitsErrors, isTooDeep };
+  return { m, omissions: moved, exceeded: new Set(exceeded), hasSkippedOperand, isTooDeep };
 }
 
 /** The result lacks `enabled`, which only the program of the original could compute. */

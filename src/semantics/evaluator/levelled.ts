@@ -83,7 +83,7 @@ export function setConstantRegisters(evaluator: Evaluator, program: Program, opt
 
 /** Evaluates the ASSUMEs that write registers. It uses an evaluator of its own, so that no caller's output, probes or
  *  guards see them. */
-function assumedRegisters(program: Program, { seed, deadlock }: LevelledOptions): Registers {
+export function assumedRegisters(program: Program, { seed, deadlock }: LevelledOptions): Registers {
   const writers = program.assumptions.filter(({ expr }) => writesRegister(program, expr));
   if (writers.length === 0) return new Map();
   const { evaluator } = createBeforeAssumptions(program, { seed, deadlock });

@@ -6,7 +6,7 @@ import { positiveBinders } from "../../core/ir/positive-binders.ts";
 import type { Wrong } from "../../core/ir/wrong.ts";
 import type { Trace, TraceState } from "../../core/trace/trace.ts";
 import type { Value } from "../../core/value/value.ts";
-import { createLevelled, EvaluationError, type Levelled } from "../evaluator/index.ts";
+import { createAfterAssumptions, EvaluationError, type Levelled } from "../evaluator/index.ts";
 import { type Choices, maxUnpinned, replayEnd } from "../evaluator/replay.ts";
 import { Pins } from "../evaluator/runtime/pins.ts";
 import { fitsOutline, summarized, withTotals } from "../evaluator/runtime/totals.ts";
@@ -30,7 +30,7 @@ const definiteErrors = /^E5(0[13-7]|1[456]|20|28)$/;
  *  of the verdict, total functions are summarized. */
 export function confirmTotals(problem: Problem, outline: Trace, claim: Wrong, chosen: readonly Choices[]): Verdict {
   return withTotals(() => {
-    const levelled = createLevelled(problem.program);
+    const levelled = createAfterAssumptions(problem.program);
     for (const states of fittingBehaviours(problem, levelled, outline, chosen)) {
       const exact = { ...outline, states: states.map((values, i) => ({ ...outline.states[i], values })) };
       const replayClaim = (claimed: Wrong): ReturnType<typeof replayEnd> =>

@@ -1,5 +1,5 @@
 import { InternalError } from "../../base/invariant.ts";
-import { createLevelled, demand, type Levelled, replay } from "../evaluator/index.ts";
+import { createAfterAssumptions, demand, type Levelled, replay } from "../evaluator/index.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { perProgram } from "../../core/ir/per-program.ts";
 import type { Wrong } from "../../core/ir/wrong.ts";
@@ -37,7 +37,8 @@ export const undecidedDeadlock =
 /** Why the replay may not meet an evaluation error that the solver has found. */
 export const unusedValue = "the error may be in a value of a function that is never used";
 
-const evaluatorOf = perProgram((program) => createLevelled(program));
+/** A symbolic engine's step may count in a register. It cannot depend on that count, so the first value will do. */
+const evaluatorOf = perProgram((program) => createAfterAssumptions(program));
 
 /** The verdict for a counterexample that the explicit evaluator has replayed, state by state, to the claimed end;
  *  `unknown` where it cannot tell. Throws `InternalError` where it refuses it (`chosen`: what \E has taken in each

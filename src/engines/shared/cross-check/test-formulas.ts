@@ -174,7 +174,7 @@ class Comparison {
       if (metFailures.length > 0) {
         if (truth === true) this.#refute(`${named.name} is TRUE, but is encoded as an error`);
       } else if (truth instanceof EvaluationError) {
-        if (!machine.omitsErrors) this.#refute(`the encoding of ${named.name} omits an error: ${truth.message}`);
+        if (!machine.hasSkippedOperand) this.#refute(`the encoding of ${named.name} omits an error: ${truth.message}`);
       } else if (truth !== undefined && truth !== model.truth(holds)) {
         this.#refute(`${named.name} is ${truth ? "TRUE" : "FALSE"}, but is encoded as ${truth ? "FALSE" : "TRUE"}`);
       }
@@ -193,7 +193,8 @@ class Comparison {
     const actual = this.#probe.successors(this.#action, values);
     if (actual === undefined) return;
     if (actual instanceof EvaluationError) {
-      if (!machine.omitsErrors && neverFails()) this.#refute(`the encoding of Next omits an error: ${actual.message}`);
+      if (!machine.hasSkippedOperand && neverFails())
+        this.#refute(`the encoding of Next omits an error: ${actual.message}`);
       return;
     }
     if (encoded !== null && !actual.states.some((s) => sameState(s, encoded.values))) {

@@ -32,8 +32,9 @@ export class Encoder {
 
   /** Throws `Unsupported` if the encoding so far cannot become a program. */
   requireUsable(): void {
-    const { m, omitsErrors, omissions } = this.machine;
-    if (omitsErrors || omissions.length > 0) throw new Unsupported("the encoding may omit a value or an error", noSpan);
+    const { m, hasSkippedOperand, omissions } = this.machine;
+    if (hasSkippedOperand || omissions.length > 0)
+      throw new Unsupported("the encoding may omit a value or an error", noSpan);
     if (m.terms.size > this.#request.maxTerms) throw new Unsupported("the circuit needs too much memory", noSpan);
   }
 
