@@ -52,13 +52,13 @@ test("the action builds Talus in a job that turns npm's scripts off", () => {
   expect(start(folder).stdout).toBe("built\n");
 });
 
-test("a Node that is too old is named as the cause", () => {
+test.each(["20.19.0", "22.14.0"])("Node %s is too old, and is named as the cause", (version) => {
   const folder = temporaryFolder({
     ...packageFiles,
     "dist/main.js": `export { main } from "${pathToFileURL(join(inject("dist"), "main.js"))}";`,
-    "old.js": 'Object.defineProperty(process.versions, "node", { value: "20.19.0" });',
+    "old.js": `Object.defineProperty(process.versions, "node", { value: "${version}" });`,
   });
   const words = ["--import", "./old.js", "bin/talus.js", "--version"];
   const { status, stderr } = spawnSync(process.execPath, words, { cwd: folder, encoding: "utf8" });
-  expect([status, stderr]).toEqual([20, "talus: cannot start: Node 20.19.0 is too old; install Node 26 or later\n"]);
+  expect([status, stderr]).toEqual([20, `talus: cannot start: Node ${version} is too old; install Node 26 or later\n`]);
 });
