@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import { check } from "../../src/commands/api/check.ts";
 import { induct } from "../../src/commands/api/induct.ts";
 import { prove } from "../../src/commands/api/prove.ts";
+import { replayTrace } from "../../src/semantics/replay/replay-trace.ts";
 import { modelOfLines } from "./model-of-lines.ts";
 
 const r = String.raw;
@@ -59,12 +60,25 @@ test.each(['TLCSet(1, "a")', "TLCSet(x - 34, {})"])("a counter that %s overwrite
   expect(verdicts.slice(1)).toEqual(["unknown", "unknown"]);
 });
 
-test.each([r`TLCSet(1, TLCGet(1) + 1 \div (35 - x))`, r`Counter!Add(1 \div (35 - x))`])(
-  "the error in %s does not depend on the register, and is found",
-  async (effect) => {
-    expect(await verdictsOf(effect)).toEqual(Array(3).fill("evaluation-error"));
-  },
-);
+test("a definition that both an ASSUME and the configuration use may overwrite a counter", async () => {
+  const lines = [
+    "VARIABLE x",
+    'Reset == TLCSet(1, "a")',
+    r`ASSUME Reset /\ TLCSet(1, 0)`,
+    "Init == x = 0",
+    r`Next == x < 40 /\ x' = x + 1 /\ ${late("TLCSet(1, TLCGet(1) + 1)")}`,
+  ];
+  const model = modelOfLines(lines, "INIT Init NEXT Next CONSTRAINT Reset CHECK_DEADLOCK FALSE");
+  expect((await check(model, { engines: ["bounded"], length: 40, workers: 1 })).verdict.kind).toBe("unknown");
+});
+
+test.each([
+  r`TLCSet(1, TLCGet(1) + 1 \div (35 - x))`,
+  r`Counter!Add(1 \div (35 - x))`,
+  r`LET f[i \in 1..3] == IF i = 1 THEN 1 \div (35 - x) ELSE f[i - 1] IN TLCSet(2, f)`,
+])("the error in %s does not depend on the register, and is found", async (effect) => {
+  expect(await verdictsOf(effect)).toEqual(Array(3).fill("evaluation-error"));
+});
 
 test.each([
   "TLCSet(1, TLCGet(1) + 1)",
@@ -88,7 +102,9 @@ test("prove does not prove a spec whose operand is undefined", async () => {
 
 test.each(["TLCSet(1, TLCGet(1) + 1)", "Counter!Add(x)"])("a counterexample is replayed beside %s", async (effect) => {
   const [model, workers] = [counter(effect, 3), 1];
-  expect((await check(model, { engines: ["bounded"], workers })).verdict.kind).toBe("violated");
+  const { verdict, problem } = await check(model, { engines: ["bounded"], workers });
+  expect(verdict.kind).toBe("violated");
+  expect(problem && "trace" in verdict && replayTrace(problem, verdict.trace).kind).toBe("accepted");
   expect((await induct(model, { candidate: ["Inv"], workers })).verdict.kind).toBe("violated");
 });
 

@@ -13,13 +13,15 @@ import type { Sym } from "../values/sym.ts";
 import { type BuiltinExpr, valueOf } from "./operands.ts";
 import { listedInside } from "./pointwise.ts";
 
-/** Records the failures of an operand whose value is not needed. Throws `Unsupported` if it cannot encode them all. */
-export function evaluateForErrors(cx: Context, e: Expr): void {
+/** Records the failures of an operand whose value is not needed. Returns that value, or null if it has no encoding.
+ *  Throws `Unsupported` if it cannot encode all failures. */
+export function evaluateForErrors(cx: Context, e: Expr): Sym | null {
   try {
-    evaluate(cx, e);
+    return evaluate(cx, e);
   } catch (error) {
     if (!isUnsupported(error) || kindOf(cx, e) === null) throw error;
     cx.machine.hasSkippedOperand = true;
+    return null;
   }
 }
 

@@ -20,6 +20,7 @@ import { member, subset } from "./member.ts";
 import { type BuiltinExpr, binary, operand, type Rule, unary, valueOf } from "./operands.ts";
 import { isSet, partsOf } from "../values/parts.ts";
 import type { Sym } from "../values/sym.ts";
+import { listedInside } from "./pointwise.ts";
 import { isHuge } from "./intervals.ts";
 import { anyDefined } from "../undefined-values.ts";
 import { requireTestable } from "./wide-filters.ts";
@@ -62,7 +63,8 @@ export const predicates: { readonly [N in PredicateName]: Rule<Term> } = {
   },
   TLCSet: (cx, e) => {
     const key = valueOf(cx, e, 0);
-    evaluateForErrors(cx, operand(e, 1));
+    const stored = evaluateForErrors(cx, operand(e, 1));
+    if (stored !== null) listedInside(cx, stored, e.span); // a register holds all values of a function
     fail(cx, not(isSettable(cx, key, e.span)), "kind", e.span);
     return TRUE;
   },

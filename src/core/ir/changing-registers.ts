@@ -15,14 +15,15 @@ function keyOf(program: Program, e: Argument): Value | null {
   return key?.kind === "literal" && key.value !== "all" && key.value !== "all:named" ? key.value : null;
 }
 
-/** The calls of TLCSet in the definitions that no ASSUME uses. This needs no problem, since a search may be given
- *  only some of the checks. */
+/** The calls of TLCSet that may be evaluated after the ASSUMEs: those that a definition reaches, unless it has
+ *  parameters and an ASSUME uses it. A configuration may name any definition without parameters. This needs no problem,
+ *  since a search may be given only some of the checks. */
 const laterWrites = perProgram((program): readonly Argument[] => {
   const partsOf = (e: Argument): Argument[] => [...reachable(e, (part) => evaluatedParts(part, program))];
   const assumed = new Set(program.assumptions.flatMap(({ expr }) => partsOf(expr)));
-  const others = program.definitions.map(({ body }) => body).filter((body) => !assumed.has(body));
-  const writes = others.filter((body) => mayWrite(program, body)).flatMap((body) => partsOf(body).filter(isWrite));
-  return [...new Set(writes)];
+  const others = program.definitions.filter(({ parameters, body }) => parameters.length === 0 || !assumed.has(body));
+  const writers = others.map(({ body }) => body).filter((body) => mayWrite(program, body));
+  return [...new Set(writers.flatMap((body) => partsOf(body).filter(isWrite)))];
 });
 
 const isWrite = (e: Argument): boolean => effectOf(e) === "write-register";
@@ -41,3 +42,7 @@ export const readsChangingRegister = reaches((e, program) => {
   const effect = isRead ? effectOf(e) : null;
   return (effect === "register" || effect === "other") && isChangingRegister(program, keyOf(program, e));
 }, influencingParts);
+
+/** Whether the changing registers are only stored or printed, as counters for statistics are. */
+export const onlyRecordsInRegisters = (program: Program): boolean =>
+  !program.definitions.some(({ body }) => readsChangingRegister(program, body));

@@ -1,4 +1,4 @@
-import { isChangingRegister } from "../../core/ir/changing-registers.ts";
+import { isChangingRegister, onlyRecordsInRegisters } from "../../core/ir/changing-registers.ts";
 import { writesRegister } from "../../core/ir/effects.ts";
 import type { Program } from "../../core/ir/ir.ts";
 import { EvaluationError } from "./evaluation-error.ts";
@@ -75,10 +75,12 @@ export function createBeforeAssumptions(
   };
 }
 
-/** Gives an evaluator the registers that only ASSUMEs write. */
+/** Gives an evaluator the registers that only ASSUMEs write. If no result depends on the others, it gets their first
+ *  values too, so that it can evaluate a step that counts. */
 export function setConstantRegisters(evaluator: Evaluator, program: Program, options: LevelledOptions = {}): void {
   for (const [name, register] of assumedRegisters(program, options))
-    if (!isChangingRegister(program, register.key)) evaluator.registers.set(name, register);
+    if (!isChangingRegister(program, register.key) || onlyRecordsInRegisters(program))
+      evaluator.registers.set(name, register);
 }
 
 /** Evaluates the ASSUMEs that write registers. It uses an evaluator of its own, so that no caller's output, probes or
