@@ -99,10 +99,15 @@ test.each([
   ["a predicate over its budget", "0..10^15", "y' = y", r`\A n \in 0..x : n <= x`],
   ["a divisor that is not chosen", "Nat", r`y' = 0 \/ \E d \in 1..1000 : y' = (x \div d) % 2`, "TRUE"],
   ["errors outside the candidate", "0..5", "y' = <<0, 1, 1>>[x]", r`x <= 3 /\ <<0, 0, 0, 0>>[x + 1] = 0`],
-  ["an operand that is not encoded", "0..5", r`TLCSet(1, <<RandomElement({1}), 1 \div y>>) /\ y' = y`, "TRUE"],
+  ["an operand that is not encoded", "0..5", r`TLCSet(1, <<TLCGet("generated"), y>>) /\ y' = y`, "TRUE"],
   ["a filter that is not enumerated", "Nat", "y' = y", r`x <= 1 \/ 1 \in {k \in 0..x : 1 \div k = 1}`],
   ["a difference that is not enumerated", "Nat", "y' = y", r`x <= 1 \/ 1 \in (0..x) \ {k \in Int : 1 \div k = 0}`],
   ["many successors", "0..5", r`\E s \in SUBSET (1..7), v \in 0..1 : y' = v`, "TRUE"],
 ])("no false alarm in random states: %s", async (_, type, large, claim) => {
   expect((await induct(modelOf(type, large, claim), { candidate: ["Ind"] })).verdict.kind).toBe("proved");
+});
+
+test("an operand that is not encoded, and is undefined in some states of the candidate, gives no proof", async () => {
+  const model = modelOf("0..5", r`TLCSet(1, <<RandomElement({1}), 1 \div y>>) /\ y' = y`, "TRUE");
+  expect((await induct(model, { candidate: ["Ind"] })).verdict.kind).toBe("unknown");
 });
