@@ -72,7 +72,8 @@ test("a replay does not take the first value of a changing register for its valu
   const model = modelOfLines([...lines, "Inv == TLCGet(2) < 2"], "INIT Init NEXT Next INVARIANT Inv");
   const { verdict, problem } = await explore(model, { workers: 1 });
   expect(verdict.kind).toBe("violated");
-  expect(problem && "trace" in verdict && replayTrace(problem, verdict.trace).kind).not.toBe("accepted");
+  const violations = problem && "trace" in verdict ? replayTrace(problem, verdict.trace).violations : [];
+  expect(violations.map(({ diagnostic }) => diagnostic?.code)).toEqual(["E541", "E541", "E541"]);
 });
 
 test("an ALIAS reads the register", async () => {

@@ -16,6 +16,8 @@ import type { Diagnostic, Sources } from "../../core/diagnostic/index.ts";
 import type { Check, Expr, Problem, Program } from "../../core/ir/ir.ts";
 import { actionsOf, type Json, type LogLine, textOf } from "../../core/log/index.ts";
 import type { ActionLabel, Trace } from "../../core/trace/index.ts";
+import { readsChangingRegister } from "../../core/ir/changing-registers.ts";
+import { writesRegister } from "../../core/ir/effects.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
 import { StateMap } from "../../core/value/state-map.ts";
 import { Actors, noChoice, type StatedActors } from "./actors.ts";
@@ -63,6 +65,8 @@ export type LineAnswer =
   | { readonly kind: "hidden action"; readonly name: string }
   /** No step matches, but one may if a random operator has another value. */
   | { readonly kind: "random" }
+  /** Whether a step matches may depend on a register whose value only a search knows. */
+  | { readonly kind: "register" }
   /** A step or an invariant, the `subject`, cannot be evaluated. */
   | { readonly kind: "error"; readonly subject: string; readonly diagnostic: Diagnostic };
 
@@ -73,7 +77,7 @@ export type LineOutcome =
   | { readonly kind: "refused"; readonly states: readonly Candidate[] }
   | { readonly kind: "violated"; readonly states: readonly Candidate[] };
 
-type Doubt = Extract<LineAnswer, { kind: "error" | "hidden action" | "random" }>;
+type Doubt = Extract<LineAnswer, { kind: "error" | "hidden action" | "random" | "register" }>;
 
 /** A next-state relation, with the evaluator that enumerates its steps. */
 interface Enumerator {
@@ -165,7 +169,10 @@ export class Follower {
 
   /** The answer that replaces a rejection, because a matching step may have been missed so far. */
   get doubt(): Doubt | null {
-    return this.#doubt ?? (this.#hasDrawn ? { kind: "random" } : null);
+    if (this.#doubt !== null) return this.#doubt;
+    if (this.#hasDrawn) return { kind: "random" };
+    const { program, init, next } = this.#problem;
+    return [init, next].some((e) => e !== null && readsChangingRegister(program, e)) ? { kind: "register" } : null;
   }
 
   /** Runs calls of this follower. Returns undefined, and consumes no line, if they take more than `seconds` of work or
@@ -211,6 +218,9 @@ export class Follower {
   }
 
   #search(line: LogLine): LineOutcome {
+    // Next is evaluated in several states for a line, and one evaluation would then change the steps of another.
+    const [{ program }, { next }] = [this.#problem, this.#fullNext];
+    if (writesRegister(program, next) && readsChangingRegister(program, next)) return { kind: "register" };
     this.#error = null;
     this.#hidden = null;
     const start = this.#candidates ?? this.#initial();

@@ -2,6 +2,8 @@ import type { Checked, CommandName, Replayed } from "../answer/index.ts";
 import { noSpan } from "../../base/span.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import { fitTrace, replayTrace, type TraceReplay } from "../../semantics/replay/index.ts";
+import { writesRegister } from "../../core/ir/effects.ts";
+import { hiddenInput } from "../../engines/shared/states/hidden-input.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { type Model, type Posed, pose } from "../../frontend/model/index.ts";
 import { annotatedTypes } from "../../frontend/model/annotated-types.ts";
@@ -65,23 +67,44 @@ export async function openTrace(
   return { model: induction.model, saved, diagnostics: [...induction.diagnostics, ...found] };
 }
 
-/** Returns the problem in which random operators are choices, if the trace is a behaviour only of that one. */
+/** Returns the problem in which random operators are choices, unless the given one accepts the trace. */
 function withDrawsOf(problem: Problem, trace: Trace): Problem {
   const free = trace.loop === undefined ? withRandomChoices(problem, "once")?.problem : undefined;
-  return free !== undefined && !accepts(problem, trace) && accepts(free, trace) ? free : problem;
+  return free !== undefined && !accepts(problem, trace) ? free : problem;
 }
 
 const accepts = (problem: Problem, trace: Trace): boolean => replayTrace(problem, trace).kind === "accepted";
+
+/** Turns a rejection into "undecided" if it may be due to an input that a trace does not record. Of the checks, only
+ *  the constraints decide about a rejection, and those that write registers. */
+function withDoubt(replay: TraceReplay, { problem, trace }: Saved): TraceReplay {
+  if (replay.kind !== "rejected" || trace.states.length === 0) return replay;
+  const checks = problem.checks.filter(
+    ({ role, expr }) => role === "restriction" || writesRegister(problem.program, expr),
+  );
+  const fairness = trace.loop === undefined ? [] : problem.fairness;
+  const input = hiddenInput({ ...problem, checks, fairness, liveness: [], view: null }, true);
+  if (input === null) return replay;
+  const { state, reason, violations } = replay;
+  return {
+    kind: "undecided",
+    state,
+    reason: `${reason}, but that may depend on ${input}, which a trace does not record`,
+    violations,
+  };
+}
 
 /** Builds the answer for a replayed trace. */
 export function replayed(
   command: CommandName,
   model: Model,
-  replay: TraceReplay,
-  { problem, trace }: Saved,
+  found: TraceReplay,
+  saved: Saved,
   warnings: readonly Diagnostic[],
   run: Run,
 ): Replayed {
+  const { problem, trace } = saved;
+  const replay = withDoubt(found, saved);
   const stats = run.measured({});
   return { kind: "replayed", command, model, replay, trace, ...(trace.hypothesis && { problem }), warnings, stats };
 }

@@ -135,6 +135,7 @@ class CompiledEvaluator implements Evaluator {
       onDraw: options.onDraw,
       now: options.now ?? (() => 0),
       statistic: options.statistic ?? (() => undefined),
+      mayLackRegister: options.mayLackRegister,
     });
     this.#machine.profiler = options.profiler ?? null;
     this.#machine.interchange = options.interchange ?? null;

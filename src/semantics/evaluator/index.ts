@@ -11,6 +11,7 @@ export {
   createAfterAssumptions,
   createBeforeAssumptions,
   createLevelled,
+  lackingRegisters,
   type Levelled,
   type Moment,
   setConstantRegisters,

@@ -1,6 +1,8 @@
 import { isChangingRegister, onlyRecordsInRegisters } from "../../core/ir/changing-registers.ts";
 import { writesRegister } from "../../core/ir/effects.ts";
 import type { Program } from "../../core/ir/ir.ts";
+import { printValue } from "../../core/value/print.ts";
+import type { Value } from "../../core/value/value.ts";
 import { EvaluationError } from "./evaluation-error.ts";
 import { createEvaluator, type Evaluator, type EvaluatorOptions } from "./evaluator.ts";
 import type { Registers } from "./runtime/surroundings.ts";
@@ -35,9 +37,24 @@ export function createLevelled(
   options: LevelledOptions = {},
   momentOf?: (state: number) => Moment,
 ): Levelled {
-  const levelled = createBeforeAssumptions(program, options, momentOf);
+  const mayLackRegister = lackingRegisters(program, options);
+  const levelled = createBeforeAssumptions(program, { ...options, mayLackRegister }, momentOf);
   setConstantRegisters(levelled.evaluator, program, options);
   return levelled;
+}
+
+/** The `mayLackRegister` of an evaluator other than the search's. The default of TLCGetOrDefault is right at first,
+ *  unless an ASSUME has set the register. */
+export function lackingRegisters(
+  program: Program,
+  options: LevelledOptions = {},
+): (key: Value, hasDefault: boolean) => boolean {
+  let assumed: Registers | undefined;
+  return (key, hasDefault) => {
+    if (!isChangingRegister(program, key)) return false;
+    assumed ??= assumedRegisters(program, options);
+    return !hasDefault || assumed.has(printValue(key));
+  };
 }
 
 /** Like `createLevelled`, with all registers that the ASSUMEs set. It is for a caller that evaluates the spec from Init

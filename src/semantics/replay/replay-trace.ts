@@ -1,7 +1,17 @@
-import { createLevelled, type Evaluator, type Levelled, replay, truthOf, witnessesIn } from "../evaluator/index.ts";
+import {
+  createAfterAssumptions,
+  createLevelled,
+  type Evaluator,
+  lackingRegisters,
+  type Levelled,
+  replay,
+  truthOf,
+  witnessesIn,
+} from "../evaluator/index.ts";
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
+import { isChangingRegister } from "../../core/ir/changing-registers.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
-import type { Check, Problem } from "../../core/ir/ir.ts";
+import type { Check, Problem, Program } from "../../core/ir/ir.ts";
 import { perProgram } from "../../core/ir/per-program.ts";
 import { type Trace, unrolled } from "../../core/trace/index.ts";
 import { isMachineClosed } from "../temporal/is-machine-closed.ts";
@@ -45,15 +55,21 @@ export type TraceReplay =
 /** One evaluator for each program: what it compiles is used for the next trace again. */
 const evaluatorOf = perProgram((program) => createLevelled(program));
 
+/** The evaluator for the steps of one trace. They start with the registers that the ASSUMEs set, and may change them. */
+function stepEvaluatorOf(program: Program): Levelled {
+  if (!isChangingRegister(program, null)) return evaluatorOf(program);
+  return createAfterAssumptions(program, { mayLackRegister: lackingRegisters(program) });
+}
+
 /** Checks a trace against the spec with the explicit evaluator: Init, Next, CONSTRAINTs and ACTION_CONSTRAINTs as
  *  `replay` of `explicit/` does. Of a behaviour that does not end, fairness and the properties of whole behaviours too;
  *  its steps may change nothing. */
 export function replayTrace(problem: Problem, trace: Trace): TraceReplay {
-  const levelled = evaluatorOf(problem.program);
-  const { evaluator, atLevel } = levelled;
+  const [levelled, stepping] = [evaluatorOf(problem.program), stepEvaluatorOf(problem.program)];
+  const { evaluator, atLevel } = stepping;
   const summarized = trace.states.findIndex(({ values }) => values.some(hasSummary));
   if (summarized >= 0) return { kind: "undecided", state: summarized, reason: summaryReason, violations: [] };
-  if (trace.loop !== undefined) return replayLasso(problem, levelled, trace, trace.loop);
+  if (trace.loop !== undefined) return replayLasso(problem, levelled, stepping, trace, trace.loop);
   const violations = [...violationsOf(problem, levelled, trace), ...violatedByPrefix(problem, levelled, trace)];
   if (trace.states.length === 0)
     return { kind: "rejected", state: 0, reason: "the trace has no states", explanation: null, violations };
@@ -66,7 +82,7 @@ export function replayTrace(problem: Problem, trace: Trace): TraceReplay {
   atLevel(state);
   const relation = explain(refused, situation(evaluator, trace, state));
   if (relation.failing.length > 0) return { kind: "rejected", state, reason, explanation: relation, violations };
-  return { kind: "rejected", state, reason, explanation: outside(problem, levelled, trace, state), violations };
+  return { kind: "rejected", state, reason, explanation: outside(problem, stepping, trace, state), violations };
 }
 
 /** Returns the violations of the temporal properties that no continuation of a finite trace can repair. */
@@ -82,8 +98,14 @@ function temporalViolation(property: string, state: number): Violation {
   return { of: "liveness", property, check: null, state, explanation, diagnostic: null };
 }
 
-function replayLasso(problem: Problem, levelled: Levelled, trace: Trace, loop: number): TraceReplay {
-  const { evaluator, atLevel } = levelled;
+function replayLasso(
+  problem: Problem,
+  levelled: Levelled,
+  stepping: Levelled,
+  trace: Trace,
+  loop: number,
+): TraceReplay {
+  const { evaluator, atLevel } = stepping;
   const judgement = judgeLasso(problem, evaluator, trace, atLevel);
   const walk = unrolled(trace);
   const violations: readonly Violation[] = [
@@ -100,7 +122,7 @@ function replayLasso(problem: Problem, levelled: Levelled, trace: Trace, loop: n
     state,
     reason,
     explanation:
-      explanation === null || explanation.failing.length > 0 ? explanation : outside(problem, levelled, walk, state),
+      explanation === null || explanation.failing.length > 0 ? explanation : outside(problem, stepping, walk, state),
     violations,
   };
 }

@@ -9,7 +9,7 @@ import { checkAssumptions } from "../../../semantics/verdict/check-assumptions.t
 import { type Model, pose } from "../../../frontend/model/index.ts";
 import { runDiagnostic } from "../../task/catalogue.ts";
 import { refusalSentence } from "../../report/index.ts";
-import { hiddenAction, randomValue, unknownProcess, StepReader } from "./step-reader.ts";
+import { changingRegister, hiddenAction, randomValue, unknownProcess, StepReader } from "./step-reader.ts";
 import { checkLogOptions } from "./log-options.ts";
 import type { Options } from "../options.ts";
 
@@ -90,6 +90,8 @@ export class LiveRun {
         return rejected(hiddenAction(found.name));
       case "random":
         return rejected(randomValue);
+      case "register":
+        return rejected(changingRegister);
       case "error":
         return rejected(`${found.subject} cannot be evaluated: ${found.diagnostic.message}`);
     }

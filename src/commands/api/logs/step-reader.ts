@@ -86,5 +86,7 @@ export const unknownProcess = (name: string): string =>
 export const hiddenAction = (name: string): string =>
   `the log names the action ${name}, but some of its calls cannot be told apart, as within a recursive operator, a function or \\cdot: log the action around it`;
 
+export const changingRegister = "whether a step fits may depend on a register that is written outside the ASSUMEs";
+
 export const randomValue =
   "no step fits, but that may depend on a random value of which only one was tried: draw it in Init or Next, outside ENABLED and recursion";

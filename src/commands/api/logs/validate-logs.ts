@@ -16,7 +16,7 @@ import type { Model } from "../../../frontend/model/index.ts";
 import type { Run } from "../../task/run.ts";
 import { refused } from "../../runner/answer/refused.ts";
 import { checkpoint, tuning } from "../../../runtime/index.ts";
-import { hiddenAction, randomValue, unknownProcess, StepReader } from "./step-reader.ts";
+import { changingRegister, hiddenAction, randomValue, unknownProcess, StepReader } from "./step-reader.ts";
 import { LogError, type LogFile } from "./log-file.ts";
 import { LogPass } from "./log-pass.ts";
 import type { Options } from "../options.ts";
@@ -161,6 +161,8 @@ function resultOf(found: LineAnswer): Followed["result"] {
       return { kind: "unknown", reason: hiddenAction(found.name) };
     case "random":
       return { kind: "unknown", reason: randomValue };
+    case "register":
+      return { kind: "unknown", reason: changingRegister };
     case "error":
       return { kind: "unknown", reason: `${found.subject} cannot be evaluated: ${found.diagnostic.message}` };
   }

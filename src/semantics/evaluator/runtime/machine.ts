@@ -8,7 +8,7 @@ import { callOutside, fileWriteOf, Refusal } from "../../../core/outside/index.t
 import type { Profiler } from "../../../core/profile/index.ts";
 import { isFunction } from "../../../core/value/apply.ts";
 import { equalValues, isInteger } from "../../../core/value/compare.ts";
-import { printString, printValue } from "../../../core/value/print.ts";
+import { printValue } from "../../../core/value/print.ts";
 import { anyUnlisted } from "../../../core/value/unlisted.ts";
 import type { Value } from "../../../core/value/value.ts";
 import { evaluationDiagnostic } from "../catalogue.ts";
@@ -392,9 +392,8 @@ export class Machine {
         : this.registers.get(printValue(key))?.value;
     if (value === undefined && key === behaviourName)
       failConstruct("E532", "Trace, which is the behaviour so far,", site);
-    if (value === undefined && typeof key === "string") {
-      throw new Failure(site, (span) => evaluationDiagnostic("E541", { name: printString(key) }, span));
-    }
+    if (value === undefined && (typeof key === "string" || this.#surroundings.mayLackRegister?.(key, false) === true))
+      failUnavailable(key, site);
     if (value === undefined)
       throw new Failure(site, (span) => evaluationDiagnostic("E527", { argument: show(key) }, span));
     return key === "level" && typeof value === "number" ? value + primes : value;
@@ -403,7 +402,9 @@ export class Machine {
   tlcGetOrDefault(key: Value, otherwise: Value, site: Site): Value {
     if (isInteger(key) && key < 0) failKey("TLCGetOrDefault", key, site);
     if (key === "exit" || this.#isAtStartUp) return otherwise;
-    return this.registers.get(printValue(key))?.value ?? otherwise;
+    const value = this.registers.get(printValue(key))?.value;
+    if (value === undefined && this.#surroundings.mayLackRegister?.(key, true) === true) failUnavailable(key, site);
+    return value ?? otherwise;
   }
 
   /** A function of `src/core/outside`, which are not of TLA+'s own: files, texts of other languages. */
@@ -492,3 +493,7 @@ function failKey(operator: string, key: Value, site: Site): never {
 /** Returns a comparison of two states on these variables, or on all. */
 const agreementOn = (variables: readonly VariableId[] | null): typeof isSame =>
   variables === null ? isSame : (a, b) => variables.every((v) => a[v] === b[v]);
+
+function failUnavailable(key: Value, site: Site): never {
+  throw new Failure(site, (span) => evaluationDiagnostic("E541", { name: printValue(key) }, span));
+}

@@ -20,4 +20,7 @@ export interface Surroundings {
   readonly now: () => number;
   /** TLCGet of a name that the engine knows ("level", "distinct", ...): undefined where it has no value. */
   readonly statistic: (name: string, registers: Registers) => Value | undefined;
+  /** Whether the search may have set a register that has no value here. Reading it is then a limit, and gives
+   *  neither an error nor the default of TLCGetOrDefault. */
+  readonly mayLackRegister?: ((key: Value, hasDefault: boolean) => boolean) | undefined;
 }
