@@ -27,7 +27,7 @@ async function check(
 ): Promise<readonly string[]> {
   const spec = [
     "---- MODULE Spec ----",
-    "EXTENDS Integers, Sequences, FiniteSets",
+    "EXTENDS Integers, Sequences, FiniteSets, TLC",
     `VARIABLES ${variables}`,
     ...definitions,
     ...(definitions.some((d) => d.startsWith("Safe")) ? [] : ["Safe == TRUE"]),
@@ -310,6 +310,22 @@ test.each<[string, string, readonly string[], readonly string[], string?, Asked?
     "x, y",
     ["Init == x = 0 /\\ y = 0", "Next == x' = x + 1 /\\ y' = y", "Inv == x \\in 0..1 /\\ y \\in 0..3", "Shown == x"],
     ["Inv /\\ Next => Inv.1' fails; 1 0 -Next()-> 2 0"],
+    "",
+    { maxErrors: 5, view: "Shown" },
+  ],
+  [
+    "a single counterexample needs no view",
+    "x",
+    ["Init == x = 0", "Next == x' = x + 1", "Inv == x \\in 0..1", 'Shown == <<x, TLCGet("distinct")>>'],
+    ["Inv /\\ Next => Inv' fails; 1 -Next()-> 2"],
+    "",
+    { view: "Shown" },
+  ],
+  [
+    "a view that cannot be encoded keeps the first counterexample",
+    "x",
+    ["Init == x = 0", "Next == x' = x + 1", "Inv == x \\in 0..1", 'Shown == <<x, TLCGet("distinct")>>'],
+    [expect.stringMatching(/ fails: TLCGet.* is not supported.*; 1 -Next\(\)-> 2$/)],
     "",
     { maxErrors: 5, view: "Shown" },
   ],
