@@ -87,10 +87,20 @@ test.each([
   expect(await resultOf(replay, { next, invariant }, { xs: [0, 2] })).toBe(kind);
 });
 
+test("a lasso with a step that no draw allows is rejected", async () => {
+  expect(await resultOf(replay, { next: "x' = x + RandomElement(1..2)" }, { xs: [0, 1, 99], loop: 0 })).toBe(
+    "rejected",
+  );
+});
+
 test.each<Spec>([
+  { next: r`x' = x + 1 /\ TLCSet(2, x)`, invariant: r`x = 0 \/ TLCGetOrDefault(2, -1) >= 0` },
+  { next: r`x' = x + 1 /\ TLCSet(2, 1)`, invariant: r`x = 0 \/ 1 \div TLCGetOrDefault(2, 0) = 1` },
+  { next: r`x' = x + 1 /\ TLCSet(2, 9)`, invariant: r`x = 0 \/ TLCGetOrDefault(2, 0) < 3` },
+  { next: "x' = x + 1", invariant: r`x = 0 \/ Drawn > 3` },
   { next: "x' = x + 1", invariant: r`Counter!Add(1) /\ TLCGet(1) < 9 + 0 * x` },
   { next: r`x' = x + 1 /\ Counter!Add(1)` },
-])("explain finds no evaluation error in a counter that it lacks, beside $next", async (spec) => {
+])("explain does not guess the inputs of $next and $invariant", async (spec) => {
   expect(await resultOf(explain, spec, { xs: [0, 1] })).toBe("unknown");
 });
 
@@ -100,9 +110,19 @@ test.each([
   [r`x' = x + TLCGetOrDefault(2, 2) /\ TLCSet(2, 1)`, "unknown"],
   ["x' = x + TLCGetOrDefault(1, 1)", "unknown"], // Counter may write the register
   [r`x' = x + 1 /\ TLCSet(2, TLCGetOrDefault(2, 0) + 1)`, "accepted"],
+  [r`x' = x + 1 /\ TLCSet(2, x) /\ IF TLCGet(2) = 9 THEN PrintT(x) ELSE TRUE`, "accepted"],
+  [r`x' = x + 2 /\ TLCSet(2, x) /\ Assert(TLCGet(2) < 9, "late")`, "refused"],
+  [r`x' = x + 1 /\ TLCSet(2, x) /\ IF TLCGet(2) = 9 THEN FALSE ELSE TRUE`, "unknown"],
   [r`x' = x + 2 /\ TLCSet(2, TLCGetOrDefault(2, 0) + 1)`, "refused"],
 ])("a log of the step from 0 to 1, beside %s, is %s", async (next, kind) => {
   const model = modelOf({ next }, { "run.ndjson": '{"x": 0}\n{"x": 1}' });
   const answer = await trace(model, { logs: ["run.ndjson"] });
   expect(answer.kind === "followed" && answer.result.kind).toBe(kind);
+});
+
+test("a log is not rejected for a random value that an ASSUME stores", async () => {
+  const lines = ["VARIABLE x", "ASSUME TLCSet(1, RandomElement(1..1000))", "Init == x = 0", "Next == x' = TLCGet(1)"];
+  const model = modelOfLines(lines, "INIT Init NEXT Next", { "run.ndjson": '{"x": 0}\n{"x": 1}' });
+  const answer = await trace(model, { logs: ["run.ndjson"] });
+  expect(answer.kind === "followed" && answer.result.kind).toBe("unknown");
 });

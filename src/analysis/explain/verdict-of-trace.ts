@@ -1,5 +1,6 @@
 import {
   createLevelled,
+  createMidway,
   type Evaluator,
   EvaluationError,
   evaluationDiagnostic,
@@ -14,7 +15,9 @@ import { equalValues, type Value } from "../../core/value/index.ts";
 import { errorVerdict } from "../../semantics/verdict/error-verdict.ts";
 import { limitVerdict } from "../../semantics/verdict/limit-verdict.ts";
 import { replayTrace, type TraceReplay, type Violation } from "../../semantics/replay/index.ts";
-import type { Counterexample, Verdict } from "../../semantics/verdict/verdict.ts";
+import { checksOf } from "../../core/ir/checks-of.ts";
+import { hiddenInput } from "../../engines/shared/states/hidden-input.ts";
+import { type Counterexample, unknownVerdict, type Verdict } from "../../semantics/verdict/verdict.ts";
 import { witnessesOfStep } from "./scene.ts";
 import { witnessedSuccessors } from "./witnessed-successors.ts";
 
@@ -31,7 +34,7 @@ export type TraceVerdict =
 export function verdictOfTrace(problem: Problem, trace: Trace): TraceVerdict {
   const replay = replayTrace(problem, trace);
   if (replay.kind !== "accepted") return { kind: "refused", replay };
-  const { evaluator, atLevel } = createLevelled(problem.program);
+  const { evaluator, atLevel } = createMidway(problem.program);
   const named = withActions(problem, trace, { evaluator, atLevel });
   const wrong = replay.violations.filter((v) => v.diagnostic?.limit !== true);
   const [live] = wrong.filter((v) => v.of === "liveness");
@@ -59,8 +62,15 @@ export function verdictOfTrace(problem: Problem, trace: Trace): TraceVerdict {
   const limit = replay.violations.find((v) => v.diagnostic?.limit === true) ?? null;
   const unknown = limit?.diagnostic
     ? limitVerdict(limit.diagnostic, limit.state - 1, `${limit.property} was not checked: `)
-    : end;
+    : (end ?? unrecordedInput(problem));
   return unknown === null ? { kind: "fine" } : { kind: "unknown", verdict: unknown };
+}
+
+/** The `unknown` for properties that hold in this replay, but read an input that may have been another in the search. */
+function unrecordedInput(problem: Problem): Verdict | null {
+  const checks = checksOf(problem, "required");
+  const input = hiddenInput({ ...problem, init: null, next: null, view: null, fairness: [], checks }, true);
+  return input === null ? null : unknownVerdict(`a property depends on ${input}, which a trace does not record`);
 }
 
 /** Gives the steps of a saved trace their actions. A step that the spec does not allow gets none. */

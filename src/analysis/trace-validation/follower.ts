@@ -16,11 +16,11 @@ import type { Diagnostic, Sources } from "../../core/diagnostic/index.ts";
 import type { Check, Expr, Problem, Program } from "../../core/ir/ir.ts";
 import { actionsOf, type Json, type LogLine, textOf } from "../../core/log/index.ts";
 import type { ActionLabel, Trace } from "../../core/trace/index.ts";
-import { readsChangingRegister } from "../../core/ir/changing-registers.ts";
-import { writesRegister } from "../../core/ir/effects.ts";
+import { mayDraw, mayReadRegister, writesRegister } from "../../core/ir/effects.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
 import { StateMap } from "../../core/value/state-map.ts";
 import { Actors, noChoice, type StatedActors } from "./actors.ts";
+import { decidesByRegister } from "./decides-by-register.ts";
 import { addNew, type Candidate } from "./candidate.ts";
 import { TooManyDraws, withChosenDraws, withoutDraws } from "./draws.ts";
 import { fitsLabel, isProcess, misfitsOfState } from "./fits.ts";
@@ -170,9 +170,11 @@ export class Follower {
   /** The answer that replaces a rejection, because a matching step may have been missed so far. */
   get doubt(): Doubt | null {
     if (this.#doubt !== null) return this.#doubt;
-    if (this.#hasDrawn) return { kind: "random" };
     const { program, init, next } = this.#problem;
-    return [init, next].some((e) => e !== null && readsChangingRegister(program, e)) ? { kind: "register" } : null;
+    const uses = (test: typeof mayDraw): boolean => [init, next].some((e) => e !== null && test(program, e));
+    const storesDraw = program.assumptions.some(({ expr }) => writesRegister(program, expr) && mayDraw(program, expr));
+    if (this.#hasDrawn || (storesDraw && uses(mayReadRegister))) return { kind: "random" };
+    return uses(decidesByRegister) ? { kind: "register" } : null;
   }
 
   /** Runs calls of this follower. Returns undefined, and consumes no line, if they take more than `seconds` of work or
@@ -220,7 +222,7 @@ export class Follower {
   #search(line: LogLine): LineOutcome {
     // Next is evaluated in several states for a line, and one evaluation would then change the steps of another.
     const [{ program }, { next }] = [this.#problem, this.#fullNext];
-    if (writesRegister(program, next) && readsChangingRegister(program, next)) return { kind: "register" };
+    if (writesRegister(program, next) && decidesByRegister(program, next)) return { kind: "register" };
     this.#error = null;
     this.#hidden = null;
     const start = this.#candidates ?? this.#initial();

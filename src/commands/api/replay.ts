@@ -67,13 +67,15 @@ export async function openTrace(
   return { model: induction.model, saved, diagnostics: [...induction.diagnostics, ...found] };
 }
 
-/** Returns the problem in which random operators are choices, unless the given one accepts the trace. */
+/** Returns the problem in which random operators are choices, unless the given one accepts the trace. Choices do not
+ *  preserve fairness, so they can only reject a lasso. */
 function withDrawsOf(problem: Problem, trace: Trace): Problem {
-  const free = trace.loop === undefined ? withRandomChoices(problem, "once")?.problem : undefined;
-  return free !== undefined && !accepts(problem, trace) ? free : problem;
+  const free = withRandomChoices(problem, "once")?.problem;
+  if (free === undefined || replayTrace(problem, trace).kind === "accepted") return problem;
+  if (trace.loop === undefined) return free;
+  const unfair = { ...free, fairness: [] };
+  return replayTrace(unfair, trace).kind === "rejected" ? unfair : problem;
 }
-
-const accepts = (problem: Problem, trace: Trace): boolean => replayTrace(problem, trace).kind === "accepted";
 
 /** Turns a rejection into "undecided" if it may be due to an input that a trace does not record. Of the checks, only
  *  the constraints decide about a rejection, and those that write registers. */

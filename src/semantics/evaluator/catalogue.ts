@@ -122,7 +122,7 @@ export const evaluationCatalogue = {
   E541: {
     limit: true,
     text: (p: { name: string }) => `TLCGet(${p.name}) is not available here`,
-    hint: "talus explore provides TLC's search statistics",
+    hint: "talus explore provides TLC's search statistics and registers",
   },
   E542: { limit: true, text: () => "the time limit was reached during this evaluation" },
   E543: { limit: true, text: () => "this evaluation was interrupted" },

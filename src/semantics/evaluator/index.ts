@@ -11,6 +11,7 @@ export {
   createAfterAssumptions,
   createBeforeAssumptions,
   createLevelled,
+  createMidway,
   lackingRegisters,
   type Levelled,
   type Moment,

@@ -38,7 +38,7 @@ export function createLevelled(
   momentOf?: (state: number) => Moment,
 ): Levelled {
   const mayLackRegister = lackingRegisters(program, options);
-  const levelled = createBeforeAssumptions(program, { ...options, mayLackRegister }, momentOf);
+  const levelled = createBeforeAssumptions(program, { mayLackRegister, ...options }, momentOf);
   setConstantRegisters(levelled.evaluator, program, options);
   return levelled;
 }
@@ -55,6 +55,14 @@ export function lackingRegisters(
     assumed ??= assumedRegisters(program, options);
     return !hasDefault || assumed.has(printValue(key));
   };
+}
+
+/** Like `createLevelled`, for a state in the middle of a behaviour. The steps before it may have set any changing
+ *  register, so TLCGetOrDefault cannot give its default either, unless no result depends on that. */
+export function createMidway(program: Program): Levelled {
+  const mayLackRegister = (key: Value, hasDefault: boolean): boolean =>
+    isChangingRegister(program, key) && !(hasDefault && onlyRecordsInRegisters(program));
+  return createLevelled(program, { mayLackRegister });
 }
 
 /** Like `createLevelled`, with all registers that the ASSUMEs set. It is for a caller that evaluates the spec from Init

@@ -1,6 +1,6 @@
 import {
   createAfterAssumptions,
-  createLevelled,
+  createMidway,
   type Evaluator,
   lackingRegisters,
   type Levelled,
@@ -53,7 +53,7 @@ export type TraceReplay =
     };
 
 /** One evaluator for each program: what it compiles is used for the next trace again. */
-const evaluatorOf = perProgram((program) => createLevelled(program));
+const evaluatorOf = perProgram(createMidway);
 
 /** The evaluator for the steps of one trace. They start with the registers that the ASSUMEs set, and may change them. */
 function stepEvaluatorOf(program: Program): Levelled {
