@@ -37,7 +37,7 @@ export function expectPicture(
 }
 
 /** Counts the pixels that contrast with their left neighbour. */
-function inkByRegion({ width, height, data }: PNG): readonly number[] {
+function inkByRegion({ width, height, data }: Pick<PNG, "width" | "height" | "data">): readonly number[] {
   const ink = new Array<number>(grid * grid).fill(0);
   for (let y = 0; y < height; y++)
     for (let x = 1; x < width; x++) {
