@@ -2,13 +2,14 @@ import { absurd } from "../../base/invariant.ts";
 import { type Diagnostic, hasErrors } from "../../core/diagnostic/diagnostic.ts";
 import type { Verdict } from "../../semantics/verdict/verdict.ts";
 import type { Answer, Stepped } from "./answer.ts";
+import { hasGivenUp } from "./has-given-up.ts";
 import { outcomeOfMutation } from "./mutation.ts";
 
 /** Exit codes, as TLC has them where TLC has one. The reference's table is made from this one. */
 export const exitCodes = {
   ok: {
     code: 0,
-    text: "every required check holds within the bound or is proved; as in TLC, this includes vacuous runs, which get a warning (W310, W311, W601 to W603, W612, W613)",
+    text: "every required check is proved, or holds within the bound that you asked for; as in TLC, this includes vacuous runs, which get a warning (W310, W311, W601 to W603, W612, W613)",
   },
   assumption: {
     code: 10,
@@ -26,7 +27,7 @@ export const exitCodes = {
   assert: { code: 14, text: "an Assert in the spec failed" },
   unknown: {
     code: 20,
-    text: "unknown: a limit was reached, the run was interrupted, the method does not apply, a required check is undecided, or `--require-complete` is not met",
+    text: "unknown: a limit was reached, the run was interrupted, the method does not apply, a required check is undecided, `check` has given up at some depth, or `--require-complete` is not met",
   },
   disagree: {
     code: 21,
@@ -51,7 +52,8 @@ export function exitCodeOf(answer: Answer): number {
           outcomeOfMutation(mutation)
         ].code;
       const failed = answer.details.induction?.obligations.some((o) => o.answer === "fails") === true;
-      return failed ? exitCodes.invariant.code : exitCodeOfVerdict(answer.verdict);
+      if (failed) return exitCodes.invariant.code;
+      return hasGivenUp(answer) ? exitCodes.unknown.code : exitCodeOfVerdict(answer.verdict);
     }
     case "replayed":
       return {

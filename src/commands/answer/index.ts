@@ -3,6 +3,7 @@
 export type * from "./answer.ts";
 export { type EngineName, engineNames } from "./engine-names.ts";
 export { exitCodeOf, exitCodes } from "./exit-code.ts";
+export { hasGivenUp } from "./has-given-up.ts";
 export { headline } from "./headline.ts";
 export { leadSentence } from "./lead-sentence.ts";
 export type { Profile } from "../../analysis/profile/index.ts";

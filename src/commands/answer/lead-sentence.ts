@@ -10,7 +10,8 @@ const maxNames = 3;
  * obligation, unless the verdict's own headline is true of them all. Rows that list them (`isListed`) replace these results.
  */
 export function leadSentence({ verdict, others, details, obligations = [] }: Checked, wording: Wording = {}): string {
-  if (verdict.kind !== "unknown") return headline(verdict, { ...wording, hasBound: details.completion === undefined });
+  const hasBound = details.needsAllStates !== true && details.completion === undefined;
+  if (verdict.kind !== "unknown") return headline(verdict, { ...wording, hasBound });
   const unknowns = [verdict, ...others.filter((other) => other.kind === "unknown")];
   const required = obligations.filter((one) => one.required);
   // a depth implies that the assumptions hold

@@ -4,6 +4,7 @@ import { loadStrategy, strategies } from "../portfolio/strategies.ts";
 import { withinLimits } from "../portfolio/strategy.ts";
 import { runAlone, withExpressions } from "../runner/run-alone.ts";
 import { checkAbilities } from "../runner/answer/merge-attempts.ts";
+import { asksForBound, needingAllStates } from "../runner/answer/needing-all-states.ts";
 import { chooseEngines, givenOptions } from "../portfolio/index.ts";
 import { runCheck } from "../runner/run-check.ts";
 import { spillErrors } from "../task/open-storage.node.ts";
@@ -71,8 +72,12 @@ async function search(given: Model, options: Options): Promise<Checked> {
     // No portfolio is needed, or none is possible: run the first engine on this thread.
     const row = strategies[names[0]];
     const alone = withinLimits(await row.load());
-    const answer = await runAlone(row.command, alone, model, { ...engineOptions, bound }, { bound });
-    return withWarnings({ ...answer, command: "check" });
+    const asked = (answer: Checked): Checked =>
+      asksForBound(options.length, options.engines) ? answer : needingAllStates(answer);
+    const { onDraft } = engineOptions;
+    const own: Options = { ...options, bound, onDraft: onDraft && ((partial, left) => onDraft(asked(partial), left)) };
+    const answer = await runAlone(row.command, alone, model, own, { bound });
+    return withWarnings({ ...asked(answer), command: "check" });
   }
   // Validate the view and the spill folder now, because the engine that reads them may start too late to reject them.
   const viewErrors = model.lowered === null ? [] : resolve(model.lowered, "view", view ?? null).diagnostics;

@@ -1,6 +1,6 @@
 // Mutation testing: checks the original model, and then its mutants in rounds of growing budgets.
 import { counterexampleTest, violatedProperties } from "../../analysis/mutation/killing-traces.ts";
-import { type Checked, type EngineName, exitCodeOf, type Details } from "../answer/index.ts";
+import { type Checked, type EngineName, isSuccess, type Details } from "../answer/index.ts";
 import type { Evidence } from "../../semantics/verdict/evidence.ts";
 import type { Mutant, MutantStatus } from "../answer/mutation.ts";
 import { invariant } from "../../base/invariant.ts";
@@ -61,7 +61,7 @@ export async function mutateWith(
     diskMegabytes: 0,
   };
   const original = await check(inSortedOrder(model), limited);
-  if (exitCodeOf(original) !== 0) {
+  if (!isSuccess(original.verdict)) {
     run.reporter.note("The original does not pass, so no mutant was checked.");
     const { verdict } = original;
     const isLate = verdict.kind === "unknown" && run.budget.deadline.expired();

@@ -14,6 +14,7 @@ import { readIndependentModel, readModel } from "../../frontend/model/read-model
 import { withValueOrderOf } from "../../frontend/model/value-order.ts";
 import { unreadModel } from "../../frontend/model/unread-model.ts";
 import { begin, type Run } from "../task/run.ts";
+import { asksForBound } from "../runner/answer/needing-all-states.ts";
 import { checkAbilities, mergeAttempts, hidesStates } from "../runner/answer/merge-attempts.ts";
 import { afterEvent, newAttempt } from "../portfolio/index.ts";
 import { mayEncode } from "../portfolio/roles.ts";
@@ -163,7 +164,9 @@ async function mergeJobs(model: Model, jobs: readonly Answered[], run: Run): Pro
     const event = { kind: "answer", answer: joinAnswers(own) } as const;
     return [afterEvent(newAttempt(engine, posed.problem !== null && hidesStates(posed.problem)), event, 0)];
   });
-  return mergeAttempts(model, posed, attempts, run, { bound: jobs.at(0)?.job.options.bound });
+  const { bound, length } = jobs.at(0)?.job.options ?? {};
+  const engines = engineNames.filter((engine) => jobs.some(({ job }) => job.engine === engine));
+  return mergeAttempts(model, posed, attempts, run, { bound, needsAllStates: !asksForBound(length, engines) });
 }
 
 /** Warns of the jobs that have no answer (W750) or timed out (W752), unless they have been subdivided. */

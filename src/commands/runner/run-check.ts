@@ -22,6 +22,7 @@ import {
   violationsIn,
 } from "../portfolio/index.ts";
 import { hidesStates, mergeAttempts } from "./answer/merge-attempts.ts";
+import { asksForBound } from "./answer/needing-all-states.ts";
 import { listObligations } from "../task/list-obligations.ts";
 import { asksForAll, boundOf, type Options } from "../task/options.ts";
 import { isEndedBySpec, type Strength, strengthOf } from "../portfolio/rank.ts";
@@ -50,8 +51,9 @@ export async function runCheck(subject: Input, names: readonly EngineName[], opt
   const local = { requests, executor: onCluster(executorOf(subject, subject.copy), options) };
   const isLocal = options.elsewhere === undefined && options.turn === undefined;
   const plan = isLocal ? await afterTrial(subject, local, options) : local;
-  const merged = (attempts: readonly Attempt[]): Checked =>
-    mergeAttempts(model, posed, attempts, run, { bound: boundOf(options), keepGoing: options.keepGoing });
+  const needsAllStates = !asksForBound(options.length, options.engines);
+  const question = { bound: boundOf(options), keepGoing: options.keepGoing, needsAllStates };
+  const merged = (attempts: readonly Attempt[]): Checked => mergeAttempts(model, posed, attempts, run, question);
   const softLimit = softLimitOf(run.budget, options.softTimeoutSeconds);
   // for each strength, a stopwatch that started with the first partial result of that strength
   const knownSince = new Map<Strength, () => number>();

@@ -5,7 +5,7 @@ import { type Expectation, fields, settingsOf } from "./expectation.ts";
 import { contains, folderOf } from "./find-files.ts";
 import type { Found } from "./found.ts";
 import { expectationFile, isObject } from "./read-expectations.ts";
-import type { Suite, Tested } from "./suite.ts";
+import { hasResult, type Suite, type Tested } from "./suite.ts";
 import { formatVersions } from "../../base/stored-formats.ts";
 import { reachedPremises } from "./recorded-premises.ts";
 
@@ -20,12 +20,11 @@ export interface RecordedFile {
 /** Whether `--update` may record this run. Undecided runs and invalid models are not recorded. Nor is a deadlock
  *  without the result of its second run, unless the entry already has it so. */
 export function isRecordable(model: Tested): boolean {
-  const { status, found, expected } = model;
+  const { found, expected } = model;
   const { verdict, checked } = found;
-  const isRun = status === "passed" || status === "failed";
   const isAcceptedAlone = expected?.verdict === "deadlock" && expected.withoutDeadlock === undefined;
   if (model.withoutDeadlock !== undefined && !isSecondRecordable(model) && !isAcceptedAlone) return false;
-  return isRun && verdict !== "error" && (verdict !== "unknown" || checked.length > 0);
+  return hasResult(model) && verdict !== "error" && (verdict !== "unknown" || checked.length > 0);
 }
 
 /** Whether the run without the deadlock check may be recorded. Only the entry's own `partial` accepts a partial one. */

@@ -129,7 +129,7 @@ function hintsFor(model: Tested): readonly string[] {
   return [
     ...deadlockHint(model),
     `  To run it alone: ${rerun}`,
-    ...(model.status === "failed" && isRecordable(model)
+    ...(failsRun(model) && isRecordable(model)
       ? [`  To accept this result: ${commandLine("test", [config], [["update", null]])}`]
       : []),
   ];

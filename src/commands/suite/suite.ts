@@ -39,6 +39,11 @@ export interface Suite {
   readonly sources: Sources;
 }
 
+/** Whether a run has a result that can be cached and recorded. One that holds up to a bound has, even if it is
+ *  "unknown" because no entry accepts that bound yet. */
+export const hasResult = ({ status, found }: Pick<Tested, "status" | "found">): boolean =>
+  status === "passed" || status === "failed" || (status === "unknown" && found.verdict === "holds");
+
 /** Returns the warnings of a suite and of its models. */
 export function allWarnings({ warnings = [], models }: Suite): readonly Diagnostic[] {
   return [...warnings, ...models.flatMap((model) => model.warnings ?? [])];

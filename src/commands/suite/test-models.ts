@@ -12,7 +12,7 @@ import { type Case, findCases } from "./find-cases.ts";
 import { folderOf, kindOf } from "./find-files.ts";
 import { nothingFound, recordedCount } from "./found.ts";
 import { ResultCache } from "./result-cache.ts";
-import type { Suite, Tested } from "./suite.ts";
+import { hasResult, type Suite, type Tested } from "./suite.ts";
 import { depthNotes, warningsOf } from "./warnings-of.ts";
 import { secondCase, withSecondRun } from "./without-deadlock.ts";
 import { stopwatch } from "../../runtime/clock.ts";
@@ -111,7 +111,7 @@ function planOf(model: Case, isSecond: boolean, { options, workers, cache, host 
   if (request === null) return withoutRun(testCase);
   const cached = cache.find(key, request, host);
   const known = cached === null ? null : compareWithExpectation(testCase, cached);
-  const isDecided = known !== null && known.status !== "unknown";
+  const isDecided = known !== null && hasResult(known);
   if (isDecided && cached?.certificate == null) return { ...known, seconds: cache.secondsOf(key) ?? 0, isKnown: true };
   const caseRequest = isDecided ? { ...request, earlier: cached } : request;
   const { signal = new AbortController().signal } = options;
@@ -121,7 +121,7 @@ function planOf(model: Case, isSecond: boolean, { options, workers, cache, host 
     const seconds = elapsed();
     const compared = compareWithExpectation(testCase, run);
     if (!signal.aborted) {
-      cache.add(key, caseRequest, run, seconds, compared.status !== "unknown");
+      cache.add(key, caseRequest, run, seconds, hasResult(compared));
       options.onResults?.(cache.toText());
     }
     return { ...compared, seconds, isKnown: run === caseRequest.earlier };
@@ -192,8 +192,11 @@ function compareWithExpectation(
   { found, engine, chosen }: CaseRun,
 ): Omit<Tested, "seconds" | "isKnown"> {
   const expected = testCase.expected ?? {};
-  const mismatches: readonly Difference[] = differences(expected, found);
-  const failure = isUndecided(expected, found) ? "unknown" : "failed";
+  const notes = depthNotes({ ...testCase, found, engine, chosen });
+  // only an entry can accept the bound at which Talus has given up
+  const unaccepted = testCase.expected === null ? notes.map(({ message }) => ({ message, place: null })) : [];
+  const mismatches: readonly Difference[] = [...differences(expected, found), ...unaccepted];
+  const failure = isUndecided(expected, found) || unaccepted.length > 0 ? "unknown" : "failed";
   const status = mismatches.length === 0 ? "passed" : failure;
   return {
     ...testCase,
@@ -202,9 +205,6 @@ function compareWithExpectation(
     engine,
     ...(chosen === undefined ? {} : { chosen }),
     differences: mismatches,
-    warnings:
-      status === "passed"
-        ? [...warningsOf(testCase, found), ...depthNotes({ ...testCase, found, engine, chosen })]
-        : [],
+    warnings: status === "passed" ? [...warningsOf(testCase, found), ...notes] : [],
   };
 }

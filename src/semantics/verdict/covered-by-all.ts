@@ -32,6 +32,7 @@ function meet(each: readonly Coverage[]): Omit<Coverage, "obligations"> {
     depth: isComplete ? Math.max(...each.map(({ depth }) => depth)) : Math.min(...each.map(reachOf)),
     basis: isComplete ? jointBasis(each.map(({ basis }) => basis)) : { kind: "search" },
     ...scopeOf(each),
+    ...(!isComplete && each.every((one) => one.extent === "all" || one.isExhausted) ? { isExhausted: true } : {}),
     ...(each.some(({ hasGaps }) => hasGaps) ? { hasGaps: true } : {}),
     ...(each.some(({ isDepthFirst }) => isDepthFirst) ? { isDepthFirst: true } : {}),
   };

@@ -26,8 +26,8 @@ const fan = model(plain, "VARIABLE x", "Init == x = 0", "Next == x' \\in 0..9", 
 test.each<[options: string, exitCode: number, warnings: readonly string[]]>([
   ["--max-error 2", 12, []],
   ["--view x", 12, []],
-  ["--solver z3", 0, ["W732"]],
-  ["--profile", 0, ["W732"]],
+  ["--solver z3", 20, ["W732"]],
+  ["--profile", 20, ["W732"]],
   ["--profile --engine bounded", 0, []],
   ["--profile --engine bounded,explore", 12, ["W733"]],
   ["--max-error 2 --engine explore,walks", 12, ["W733"]],
@@ -74,7 +74,7 @@ test("an invariant stays proved while liveness is open, and the answer says that
   expect(stdout).toMatch(
     /≤ Served +no violating loop of up to 10 steps\n +✓ Low +proved\n +✓ deadlock freedom +proved/,
   );
-  expect(code).toBe(0);
+  expect(code).toBe(20);
 });
 
 test("a sweep says first that it is incomplete", async () => {
@@ -117,6 +117,7 @@ test("a wrong TALUS_MAX_THREADS is a usage error", async () => {
 test("check does not wait for an endless counter", async () => {
   const counter = model(plain, "VARIABLE x", "Init == x = 0", "Next == x' = x + 1", "Low == x >= 0");
   expect(await checked(counter, "--engine bounded,explore")).toMatchObject({
+    code: 20,
     verdict: "holds",
     complete: false,
     completion: { command: "check" },

@@ -53,7 +53,7 @@ test.each<[string, number, string]>([
   ["tests Spec.tla", 0, "covered"],
   ["translate Odd.tla", 64, "error"],
   ["check Spec.tla --inv Small", 12, "violated"],
-  ["check Spec.tla --inv Fine --profile", 0, "holds"],
+  ["check Spec.tla --inv Fine --profile", 20, "holds"],
   ["prove Spec.tla --inv Fine --profile", 0, "proved"],
   ["induct Spec.tla --inv Few --profile", 12, "violated"],
   ["explore Spec.tla --inv Small --profile", 12, "violated"],

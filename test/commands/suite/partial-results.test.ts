@@ -36,7 +36,10 @@ test.each([
   ["a temporal property", "SPECIFICATION Spec\nINVARIANT Inv\nPROPERTY Live\n", { engine: "bounded", depth: 15 }],
 ])("a partly checked model with %s is held to the depth of the explicit search", async (_, config, entry) => {
   const files = { "M.tla": counter(unprovable), "M.cfg": config };
-  const { code, stderr, directory } = await talus.run(["test", "--update"], files);
+  const { directory, ...unaccepted } = await talus.run(["test"], files);
+  expect(unaccepted.stdout).toMatch(/M\.cfg is only partly checked[^]*To accept this result[^]*1 unknown/);
+  expect(unaccepted.code).toBe(20);
+  const { code, stderr } = await rerun(directory, "--update");
   expect(code).toBe(0);
   expect(stderr).toContain("N747: M.cfg is only partly checked");
   expect(entryIn(directory)).toMatchObject(entry);

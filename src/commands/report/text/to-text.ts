@@ -7,6 +7,7 @@ import type { Answer, Checked, Explanation, Stepped, Written } from "../../answe
 import { exportFiles } from "../export-files.ts";
 import { trialLines } from "../fairness.ts";
 import { isNew } from "../out-file.ts";
+import { hasGivenUp } from "../../answer/has-given-up.ts";
 import { headline } from "../../answer/headline.ts";
 import { layoutValue } from "../../../core/trace/index.ts";
 import { inLanguageOf } from "../../../core/trace/quint-notation.ts";
@@ -25,7 +26,7 @@ import { stepSections } from "./step-text.ts";
 import { valuesText } from "./values-text.ts";
 import { stateReport } from "./state-report.ts";
 import type { Style } from "./style.ts";
-import { sweepText, verdictSections } from "./verdict-text.ts";
+import { acceptSentence, sweepText, verdictSections } from "./verdict-text.ts";
 import { summaryText } from "./summary-text.ts";
 import { traceText } from "./trace-text.ts";
 import { checkRows, withClosing } from "./closing-text.ts";
@@ -170,10 +171,10 @@ function sweptSections(
   const { verdict } = answer;
   const { sweep: _, ...details } = answer.details;
   const text = sweepText(sweep, options, details.induction?.candidate.name ?? null);
-  if (verdict.kind === "holds" && details.completion !== undefined)
-    return [
-      titled(`${paintFor(options.color).warning("Incomplete. Some models were checked only up to a bound.")}\n${text}`),
-    ];
+  if (hasGivenUp(answer)) {
+    const lead = `Incomplete. Some models were checked only up to a bound. ${acceptSentence(answer)}`;
+    return [titled(`${paintFor(options.color).warning(lead)}\n${text}`)];
+  }
   return isCounterexample(verdict)
     ? [plain(`${text}\n`), ...mainSections({ ...answer, details }, options)]
     : [plain(text)];

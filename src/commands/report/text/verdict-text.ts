@@ -10,6 +10,7 @@ import {
 import { type Verdict, isSuccess, isCounterexample } from "../../../semantics/verdict/verdict.ts";
 import type { Checked, Details } from "../../answer/answer.ts";
 import { plural } from "../../../base/format-count.ts";
+import { hasGivenUp } from "../../answer/has-given-up.ts";
 import { headline, steps, whyUnknown } from "../../answer/headline.ts";
 import { traceOf } from "../to-json.ts";
 import { trustedProgram, trustLines, sizesLines } from "../qualifications.ts";
@@ -53,10 +54,11 @@ function sectionsOf(verdict: Verdict, index: number, answer: Checked, style: Sty
   const trace = traceOf(verdict);
   const isFirst = index === 0; // the details of an answer are about its first verdict
   const title = !isFirst && trace !== null ? `Counterexample ${index + 1}: ` : "";
-  const color = answer.details.completion === undefined ? colorOf(verdict, paint) : paint.warning;
+  const color = hasGivenUp(answer) ? paint.warning : colorOf(verdict, paint);
   const { end } = answer.details;
   const head = [
     `${title}${color(sentence(verdict, answer, style))}`,
+    ...(isFirst && hasGivenUp(answer) ? [acceptSentence(answer)] : []),
     ...(isFirst ? [...beyondLines(answer, paint), ...trustLines(trustedProgram(verdict, answer.solver))] : []),
     ...(verdict.kind === "proved" ? sizesLines(verdict, answer) : []),
   ].join("\n");
@@ -101,6 +103,12 @@ function evidenceSections(
   ];
 }
 
+/** Names the length with which a run that has given up would have passed. */
+export function acceptSentence({ command, verdict }: Checked): string {
+  const option = `--length ${Math.max(0, "depth" in verdict ? verdict.depth : 0)}`;
+  return `To accept this depth as a pass, ${command === "merge" ? "split with" : "add"} ${option}.`;
+}
+
 /** An error beyond the bound is printed directly below the verdict, so that nobody reads only the success. */
 function beyondLines({ details: { beyond } }: Checked, paint: Paint): readonly string[] {
   return beyond === undefined ? [] : [paint.warning(`Warning, beyond the bound: ${headline(beyond)}`)];
@@ -111,8 +119,11 @@ function sentence(verdict: Verdict, answer: Checked, style: Style): string {
   const isListed = style.brief !== true && style.verbose !== true;
   if (verdict.kind === "unknown")
     return verdict === answer.verdict ? leadSentence(answer, { isListed }) : `Unknown: ${whyUnknown(verdict)}.`;
-  if (verdict.kind === "holds" && details.completion !== undefined)
-    return `Incomplete. ${leadSentence(answer, { isListed })}`;
+  if (verdict.kind === "holds" && hasGivenUp(answer)) return `Incomplete. ${leadSentence(answer, { isListed })}`;
+  const sample = details.engines?.map((one) => (one.verdict?.kind === "holds" ? one.verdict.sampled : undefined));
+  const hiddenInput = sample?.find((input) => input !== undefined);
+  if (verdict.kind === "holds" && details.completion !== undefined && hiddenInput && verdict.sampled === undefined)
+    return `${leadSentence(answer, { isListed })} The explicit search has finished, but the spec depends on ${hiddenInput}.`;
   if (verdict.kind !== "holds" || problem?.init !== null)
     return headline(verdict, { brief: true, isListed, extent: extentOf(answer) });
   return problem.program.assumptions.length === 0

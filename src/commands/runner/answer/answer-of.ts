@@ -1,5 +1,5 @@
 import type { AnySize } from "../../../semantics/verdict/verdict.ts";
-import type { Checked } from "../../answer/index.ts";
+import { type Checked, hasGivenUp } from "../../answer/index.ts";
 import { scopeOf, withScopedGoals } from "../../answer/scope.ts";
 import { coveredByAll } from "../../../semantics/verdict/covered-by-all.ts";
 import { conclude, verdictOf } from "../../../semantics/verdict/conclude.ts";
@@ -42,7 +42,8 @@ export function evidenceForAll(worst: Checked, all: readonly Checked[]): Unconcl
   const joined = coveredByAll(all.map((one) => ({ ...one, asked: one.obligations })));
   const covered = joined.covered.map((one) => withSharedBasis(worst, all, one));
   const obligations = distinctObligations(all.flatMap((answer) => answer.obligations ?? []));
-  return { ...worst, ...joined, covered, obligations };
+  const details = { ...worst.details, ...(all.some(hasGivenUp) && { needsAllStates: true as const }) };
+  return { ...worst, ...joined, covered, obligations, details };
 }
 
 /** Gives a complete verdict its form. It shows the certificate of one model, but claims other sizes only if every

@@ -3,6 +3,7 @@ import { InternalError } from "../../../base/invariant.ts";
 import type { Abilities, Model, Posed } from "../../../frontend/model/index.ts";
 import type { Run } from "../../task/run.ts";
 import { checked } from "./checked.ts";
+import { needingAllStates } from "./needing-all-states.ts";
 import { refused } from "./refused.ts";
 import { isRefutation } from "./without-refuted.ts";
 import {
@@ -33,13 +34,14 @@ export const checkAbilities: Abilities = {
   checks: ["_POSSIBLE", "POSTCONDITION"],
 };
 
-/** Builds the final answer of `check`: the findings of the strongest engine, with the coverage and warnings of all. */
+/** Builds the final answer of `check`: the findings of the strongest engine, with the coverage and warnings of all.
+ *  `needsAllStates`: the user has asked for no bound. */
 export function mergeAttempts(
   model: Model,
   posed: Posed,
   given: readonly Attempt[],
   run: Run,
-  { bound, keepGoing }: Pick<Options, "bound" | "keepGoing"> = {},
+  { bound, keepGoing, needsAllStates }: Pick<Options, "bound" | "keepGoing"> & { needsAllStates?: boolean } = {},
 ): Checked {
   const { problem } = posed;
   if (problem === null) return refused("check", model, posed.diagnostics, run);
@@ -58,7 +60,9 @@ export function mergeAttempts(
   const evidence = { ...best, covered, warnings: [...own, ...refutations, ...bugs] };
   const whole = { ...run, isPartial: false, profile: () => undefined };
   const question = { bound, checkErrors: keepGoing === true ? checkErrors : undefined };
-  const answer = checked("check", model, problem, evidence, posed.diagnostics, whole, best.details, question);
+  const concluded = checked("check", model, problem, evidence, posed.diagnostics, whole, best.details, question);
+  const coveredByAny = attempts.flatMap(({ answer }) => answer?.covered ?? []);
+  const answer = needsAllStates === true ? needingAllStates(concluded, coveredByAny) : concluded;
   // all engines read the same model, so they repeat each other
   return { ...answer, warnings: [...new Map(answer.warnings.map((one) => [JSON.stringify(one), one])).values()] };
 }
