@@ -88,18 +88,7 @@ export type {
   TraceOptions,
   TranslateOptions,
 } from "./commands/api/index.ts";
-export {
-  exitCodeOfSuite,
-  junitXml,
-  type RecordedFile,
-  recordedFiles,
-  type Suite,
-  suiteJson,
-  suiteText,
-  type Tested,
-  testModels,
-  type TestOptions,
-} from "./commands/suite/index.ts";
+export { type Suite, type Tested, testModels, type TestOptions } from "./commands/suite/index.ts";
 export type { Mutant, MutationReport } from "./commands/answer/mutation.ts";
 export type { Trace, TraceState } from "./core/trace/index.ts";
 export { type PlainValue, toJavaScript } from "./core/value/to-javascript.ts";

@@ -1,4 +1,4 @@
-// Facts about the command line of a build, which `interface.test.ts` compares with those of earlier releases.
+// Facts about the command line of a build, which `interface.test.ts` compares with those of the last release.
 import { type SpawnSyncReturns, spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -80,7 +80,7 @@ const lines: readonly string[] = [
   "replay good.itf.json M.tla",
   "replay bad.itf.json M.tla",
   "trace M.tla bad.ndjson",
-  "tests M.tla",
+  "gen-tests M.tla",
   "explain M.tla --inv Few",
   "export M.tla --out model",
   "parse M.tla",
@@ -96,7 +96,6 @@ export function runFacts(build: Build): readonly Fact[] {
     for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
     return lines.flatMap((line): readonly Fact[] => {
       const { status, stdout } = run(build, `${line} --json`, folder);
-      if (stdout.includes("unknown command")) return []; // added by a later release
       const report: Readonly<Record<string, unknown>> = JSON.parse(stdout);
       const [command] = line.split(" ");
       // The details of `check` depend on which engine finishes first.

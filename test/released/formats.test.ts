@@ -1,5 +1,6 @@
 // Files that a release wrote still open. `fixtures/RELEASE` holds its unedited output for `fixtures/Lock.tla`
-// and for the specs in that folder. A release is named by its commit.
+// and for the specs in that folder. A release is named by its commit. There is one set of files for each version of
+// each format, so add files only when a release changes how it writes them.
 import { cpSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -31,13 +32,11 @@ const violated = { code: 12, verdict: "violated", property: "Even", depth: 2 };
 const complete = { code: 0, verdict: "holds", complete: true };
 
 test.each<Row>([
-  ...["19d6b5e", "d76f9f1", "dd2316c", "f9803c4d", "f0578374", "ce6b11e5", "1601ca85", "63945471"].flatMap(
-    (release): Row[] => [
-      [release, "replay Lock_Trace1.itf.json Lock.tla", { code: 0, verdict: "accepted", depth: 2 }],
-      [release, "explore Lock_Trace1.tla", violated],
-      [release, "induct Lock_proof.tla --inv InductiveInvariant --safety Mutex", { code: 0, verdict: "proved" }],
-    ],
-  ),
+  ...["19d6b5e", "d76f9f1", "63945471"].flatMap((release): Row[] => [
+    [release, "replay Lock_Trace1.itf.json Lock.tla", { code: 0, verdict: "accepted", depth: 2 }],
+    [release, "explore Lock_Trace1.tla", violated],
+    [release, "induct Lock_proof.tla --inv InductiveInvariant --safety Mutex", { code: 0, verdict: "proved" }],
+  ]),
   ["d76f9f1", "test Lock.cfg Lock_Bug.cfg", { code: 0, models: [{ states: 9 }, { verdict: "violated" }] }],
   ["d76f9f1", "merge jobs", complete],
   ["d76f9f1", "merge jobs-violated", violated],
@@ -47,10 +46,6 @@ test.each<Row>([
     "induct Relay_Arrives_proof.tla --inv InductiveInvariant --safety NoReturn",
     { code: 0, verdict: "proved" },
   ],
-  // these answers name their build, and another build does not trust their successes unless it is told to
-  ["dd2316c", "merge jobs", { verdict: "unknown", warnings: [{ code: "W753" }] }],
-  ["dd2316c", "merge jobs --accept-other-builds", complete],
-  ["dd2316c", "merge jobs-violated", violated],
   ["dd2316c", "explore Ring.tla --checkpoint checkpoint", { ...complete, stats: { resumedStates: 31, distinct: 163 } }],
   [
     "dd2316c",
@@ -63,7 +58,7 @@ test.each<Row>([
     { code: 12, stats: { resumedStates: 33, distinct: 199, violations: 62 } },
   ],
   ["dd2316c", "explore Pick.tla --checkpoint checkpoint-guess", { code: 20, stats: { resumedStates: 3, distinct: 6 } }],
-  ["f9803c4d", "test Lock.cfg Lock_Bug.cfg", { code: 0, models: [{ states: 9 }, { verdict: "violated" }] }],
+  // these answers name their build, and another build does not trust their successes unless it is told to
   ["f9803c4d", "merge jobs", { verdict: "unknown", warnings: [{ code: "W753" }] }],
   ["f9803c4d", "merge jobs --accept-other-builds", { code: 0, verdict: "proved" }],
   ["f9803c4d", "merge jobs-violated", violated],
@@ -80,39 +75,30 @@ test.each<Row>([
     "explore Ring.tla --config Ring_Sym.cfg --checkpoint checkpoint-symmetry",
     { ...complete, stats: { resumedStates: expect.any(Number), distinct: 37 } },
   ],
-  ...["f0578374", "ce6b11e5", "1601ca85", "63945471"].flatMap((release): Row[] => [
+  ...["f0578374", "63945471"].flatMap((release): Row[] => [
     [release, "merge jobs", { verdict: "unknown", warnings: [{ code: "W753" }] }],
-    [release, "test Lock.cfg Lock_Bug.cfg", { code: 0, models: [{ states: 9 }, { verdict: "violated" }] }],
-    [
-      release,
-      "induct Relay_Arrives_proof.tla --inv InductiveInvariant --safety NoReturn",
-      { code: 0, verdict: "proved" },
-    ],
     [release, "merge jobs --accept-other-builds", { code: 0, verdict: "proved" }],
     [release, "merge jobs-bounded --accept-other-builds", { code: 0, verdict: "holds", complete: false, depth: 3 }],
     [release, "merge jobs-liveness --accept-other-builds", complete],
     [release, "merge jobs-violated", violated],
   ]),
+  ["63945471", "test Lock.cfg Lock_Bug.cfg", { code: 0, models: [{ states: 9 }, { verdict: "violated" }] }],
   [
-    "f0578374",
+    "63945471",
+    "induct Relay_Arrives_proof.tla --inv InductiveInvariant --safety NoReturn",
+    { code: 0, verdict: "proved" },
+  ],
+  [
+    "63945471",
     "explore Ring.tla --checkpoint checkpoint",
-    { ...complete, stats: { resumedStates: 31, distinct: 163 } },
+    { ...complete, stats: { resumedStates: 13, distinct: 163 } },
   ],
   [
-    "f0578374",
+    "63945471",
     "explore Ring.tla --config Ring_Sym.cfg --checkpoint checkpoint-symmetry",
-    { ...complete, stats: { resumedStates: 8, distinct: 37 } },
+    { ...complete, stats: { resumedStates: 4, distinct: 37 } },
   ],
-  ...["ce6b11e5", "1601ca85", "63945471"].flatMap((release): Row[] => [
-    [release, "explore Ring.tla --checkpoint checkpoint", { ...complete, stats: { resumedStates: 13, distinct: 163 } }],
-    [
-      release,
-      "explore Ring.tla --config Ring_Sym.cfg --checkpoint checkpoint-symmetry",
-      { ...complete, stats: { resumedStates: 4, distinct: 37 } },
-    ],
-    [release, "test Once.cfg", { code: 0, models: [{ verdict: "deadlock", withoutDeadlock: { states: 4 } }] }],
-  ]),
-  ["1601ca85", "test Relay.cfg", { code: 0, models: [{ states: 9 }] }],
+  ["63945471", "test Once.cfg", { code: 0, models: [{ verdict: "deadlock", withoutDeadlock: { states: 4 } }] }],
   ["63945471", "test Relay.cfg", { code: 0, models: [{ states: 9 }] }],
   ["63945471", "check Lock.tla --config Lock_Bug.cfg --hints bug.hints", { ...violated, warnings: [] }],
   [
@@ -121,8 +107,6 @@ test.each<Row>([
     { code: 0, changes: { checks: [{ before: "violated" }] } },
   ],
   ["63945471", "check Lock.tla --hints pass.hints", { ...complete, warnings: [] }],
-  ["3e489987", "check Lock.tla --config Lock_Bug.cfg --hints bug.hints", { ...violated, warnings: [] }],
-  ["3e489987", "explore Lock.tla --hints pass.hints", { ...complete, warnings: [] }],
   ["f5c379f2", "check Lock.tla --config Lock_Bug.cfg --hints bug.hints", { ...violated, warnings: [] }],
   ["f5c379f2", "check Lock.tla --hints pass.hints", { ...complete, warnings: [] }],
   [
@@ -167,30 +151,27 @@ test("a job folder that d76f9f1 answered in part can be finished", async () => {
   expect(await reportOf("merge jobs", directory)).toMatchObject(complete);
 });
 
-test("the jobs of dd2316c can be run again", async () => {
-  const directory = folderOf("dd2316c");
+test("the jobs of f9803c4d can be run again", async () => {
+  const directory = folderOf("f9803c4d");
   for (const job of ["job-1.json", "job-2.json"]) {
     rmSync(join(directory, `jobs/answer-of-${job}`));
     await talus.run(["run-job", `jobs/${job}`], {}, { directory });
   }
-  expect(await reportOf("merge jobs", directory)).toMatchObject(complete);
+  expect(await reportOf("merge jobs", directory)).toMatchObject({ code: 0, verdict: "proved" });
 });
 
 // Talus does not read mutation reports; Stryker's viewer does, and users pass their ids to `--mutant`.
-test.each(["dd2316c", "f9803c4d", "f0578374", "ce6b11e5", "1601ca85", "63945471"])(
-  "a mutation report keeps the fields and the mutant ids of %s",
-  async (release) => {
-    const directory = folderOf(release);
-    await talus.run(["mutate", "Lock.tla", "--out", "new", "--workers", "1"], {}, { directory });
-    // the values of `version` and `statusReason` may change, so only their types are compared
-    const [released, current] = ["Lock_mutation.json", "new/Lock_mutation.json"].map((name) =>
-      JSON.parse(readFileSync(join(directory, name), "utf8"), (key, value) =>
-        key === "version" || key === "statusReason" ? typeof value : value,
-      ),
-    );
-    expect(current).toMatchObject(released);
-  },
-);
+test.each(["dd2316c", "63945471"])("a mutation report keeps the fields and the mutant ids of %s", async (release) => {
+  const directory = folderOf(release);
+  await talus.run(["mutate", "Lock.tla", "--out", "new", "--workers", "1"], {}, { directory });
+  // the values of `version` and `statusReason` may change, so only their types are compared
+  const [released, current] = ["Lock_mutation.json", "new/Lock_mutation.json"].map((name) =>
+    JSON.parse(readFileSync(join(directory, name), "utf8"), (key, value) =>
+      key === "version" || key === "statusReason" ? typeof value : value,
+    ),
+  );
+  expect(current).toMatchObject(released);
+});
 
 test.runIf(hasBrowser)("a playground link of d76f9f1 opens", async () => {
   const folder = folderOf("d76f9f1");

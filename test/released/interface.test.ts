@@ -1,5 +1,6 @@
-// Everything that a release offered is still there. Never edit `recorded/` to make this pass; see `record.ts`.
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
+// The last release's interface is still there, but for the changes in `intended/`. Never edit `recorded/` to make this
+// pass; see `record.ts`.
+import { existsSync, globSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -10,13 +11,30 @@ import { surfaces } from "./surfaces.ts";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
 const build: Build = { root, command: join(inject("dist"), "start.mjs"), dist: inject("dist") };
-const recorded = join(root, "test/released/recorded");
+const released = join(root, "test/released");
 
-test.each(Object.keys(surfaces))("the released %s are unchanged", { timeout: 300_000 }, async (name) => {
-  const paths = readdirSync(recorded).map((release) => join(recorded, release, `${name}.tsv`));
-  const text = paths.flatMap((path) => (existsSync(path) ? readFileSync(path, "utf8") : [])).join("");
+/** Each file of `intended/` is one change. Its lines are comments (`#`), or a surface and a lost fact as this test prints
+ *  it, in which `*` stands for any text: `flags talus export: --encoding=`. */
+const intended = globSync("intended/*.txt", { cwd: released })
+  .flatMap((file) => readFileSync(join(released, file), "utf8").split(/\r?\n/))
+  .filter((line) => line !== "" && !line.startsWith("#"));
+
+const matches = (line: string, fact: string): boolean =>
+  new RegExp(`^${line.split("*").map(RegExp.escape).join(".*")}$`).test(fact);
+
+test.each(Object.keys(surfaces))("the released %s change only as intended", { timeout: 300_000 }, async (name) => {
+  const text = readFileSync(join(released, `recorded/${name}.tsv`), "utf8");
   expect(lostFacts(text, []).length).toBeGreaterThan(20); // guards against an empty recording
-  expect(lostFacts(text, await surfaces[name](build))).toEqual([]);
+  const lost = lostFacts(text, await surfaces[name](build)).map((fact) => `${name} ${fact}`);
+  const listed = intended.filter((line) => line.startsWith(`${name} `));
+  expect({
+    unintended: lost.filter((fact) => !listed.some((line) => matches(line, fact))),
+    stillThere: listed.filter((line) => !lost.some((fact) => matches(line, fact))),
+  }).toEqual({ unintended: [], stillThere: [] });
+});
+
+test("each intended change names a surface", () => {
+  expect(intended.filter((line) => !Object.hasOwn(surfaces, line.split(" ")[0]))).toEqual([]);
 });
 
 test("the packaged declarations include every file that they import", () => {

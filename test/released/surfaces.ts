@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { Client } from "@modelcontextprotocol/client";
@@ -7,7 +7,7 @@ import { flagFacts, runFacts } from "./command-facts.ts";
 import { type Build, type Fact, type Schema, schemaFacts } from "./facts.ts";
 import { typeFacts } from "./type-facts.ts";
 
-/** The parts of the public interface. Each is recorded in `recorded/RELEASE/NAME.tsv`. */
+/** The parts of the public interface. Each is recorded in `recorded/NAME.tsv`. */
 export const surfaces: Readonly<Record<string, (build: Build) => readonly Fact[] | Promise<readonly Fact[]>>> = {
   flags: flagFacts,
   runs: runFacts,
@@ -19,7 +19,7 @@ export const surfaces: Readonly<Record<string, (build: Build) => readonly Fact[]
 
 function schemaFile({ root }: Build, name: string, direction: "input" | "output"): readonly Fact[] {
   const path = join(root, `docs/${name}.schema.json`);
-  return existsSync(path) ? schemaFacts(name, JSON.parse(readFileSync(path, "utf8")), direction) : [];
+  return schemaFacts(name, JSON.parse(readFileSync(path, "utf8")), direction);
 }
 
 async function exportFacts({ root, dist }: Build): Promise<readonly Fact[]> {

@@ -4,7 +4,7 @@
 export { suiteFiles } from "./find-cases.ts";
 export { githubAnnotations, markdownSummary } from "./github.ts";
 export { junitXml } from "./junit-xml.ts";
-export { type RecordedFile, recordedFiles } from "./record.ts";
+export { recordedFiles } from "./record.ts";
 export { allWarnings, type Suite, type Tested } from "./suite.ts";
 export { exitCodeOfSuite, suiteJson } from "./suite-json.ts";
 export { suiteText } from "./suite-text.ts";
