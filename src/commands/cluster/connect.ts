@@ -25,6 +25,9 @@ export const keys = {
 /** Seconds without a heartbeat after which a run or a worker counts as dead. */
 export const heartbeatTimeout = 15;
 
+/** The reason with which a worker fails a job that it has dropped or stopped. The job itself is not at fault. */
+export const abandoned = "the job was abandoned";
+
 /** The queue cannot be used. The message gives the reason, as a phrase that follows a colon. */
 export class NoQueue extends Error {}
 

@@ -6,6 +6,7 @@ import type { Bundle } from "../jobs/bundle.ts";
 import { idOf, type Job, plainJson } from "../jobs/job.ts";
 import type { Runner } from "../jobs/start-jobs.ts";
 import {
+  abandoned,
   connect,
   type Connection,
   keys,
@@ -213,7 +214,7 @@ class PendingJobs {
 
   async #retry(id: string, reason: string): Promise<void> {
     const pending = this.#pending.get(id);
-    if (pending === undefined) return;
+    if (pending === undefined || reason === abandoned) return; // `poll` posts an abandoned job again
     if (++pending.failures >= maxFailures) return this.#settle(id, unanswered("incomplete", reason));
     await this.#heartbeat();
     await this.#post(id);

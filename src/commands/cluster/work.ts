@@ -9,6 +9,7 @@ import { answerToText } from "../jobs/answer-text.ts";
 import { type Bundle, bundleWith } from "../jobs/bundle.ts";
 import { type Job, jobOf } from "../jobs/job.ts";
 import {
+  abandoned,
   connect,
   type Connection,
   isDenial,
@@ -69,6 +70,10 @@ export async function work(url: string, options: WorkOptions): Promise<void> {
   worker.on("error", onError);
   for (const event of ["completed", "failed"] as const)
     worker.on(event, () => void renewExpiry(connection, []).catch(onError));
+  // the queue gives a job without a lock to another worker
+  worker.on("lockRenewalFailed", (ids) => {
+    for (const id of ids) active.get(id)?.abort();
+  });
   listener.on("error", onError);
   // A message is the id of a cancelled job, or of a cancelled run, which prefixes the ids of its jobs.
   listener.on("message", (_, cancelled: string) => {
@@ -145,18 +150,21 @@ function consumerOf(connection: Connection, active: Active, options: WorkOptions
     async (queued, token) => {
       if (signal.aborted) return requeue(queued, token);
       const id = queued.id ?? "";
-      if ((await redis.exists(keys.run(runOf(id)))) === 0) throw new Error("no client is waiting for this job");
+      if ((await redis.exists(keys.run(runOf(id)))) === 0) throw new Error(abandoned);
       const job = jobOf(jsonIn(queued.data));
       if (job === null || job.build !== buildId) throw new Error(`this is not a job for Talus ${buildId}`);
       const cancellation = new AbortController();
+      active.get(id)?.abort(); // an earlier attempt that has lost its lock
       active.set(id, cancellation);
       try {
         const answer = await options.answer(job, await bundleOf(job.bundle), cancellation.signal);
         if (signal.aborted) return await requeue(queued, token);
-        if (!cancellation.signal.aborted) options.onAnswered?.(job, answer);
+        // A client that was only paused would take "interrupted" for the job's answer.
+        if (cancellation.signal.aborted) throw new Error(abandoned);
+        options.onAnswered?.(job, answer);
         return answerToText(answer);
       } finally {
-        active.delete(id);
+        if (active.get(id) === cancellation) active.delete(id);
       }
     },
     {

@@ -2,9 +2,10 @@
 import type { Details } from "../../../src/commands/answer/index.ts";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { type Bundle, bundleOf, type Job, jobStarter, newJob, unanswered } from "../../../src/commands/jobs/index.ts";
-import { connect, keys, NoQueue } from "../../../src/commands/cluster/connect.ts";
+import { connect, keys, NoQueue, prefix, queueName } from "../../../src/commands/cluster/connect.ts";
 import { joinQueue } from "../../../src/commands/cluster/join-queue.ts";
 import { work, type WorkOptions } from "../../../src/commands/cluster/work.ts";
 import { diskHost } from "../../../src/frontend/model/disk-host.ts";
@@ -177,5 +178,39 @@ describe.skipIf(!hasRedis)("a queue", () => {
     expect(verdictOf(await answer)).toMatchObject({ detail: "quick" });
     await queue.end();
     quick.abort();
+  });
+
+  // A paused client loses the key of its run, and a paused worker the lock of its job.
+  test.each([
+    ["run", 4, () => keys.run("*")],
+    ["lock", 1, () => `${prefix}:${queueName}:*:lock`],
+  ])("a job whose %s has expired is stopped and run again, %i times", async (_, losses, pattern) => {
+    const own = await startRedis();
+    const { redis } = await connect(own.url);
+    const attempts: AbortSignal[] = [];
+    const answer: WorkOptions["answer"] = async (_job, _bundle, signal) => {
+      if (attempts.push(signal) > losses) return unanswered("incomplete", "finished");
+      while (!signal.aborted) {
+        for (const key of await redis.keys(pattern())) await redis.del(key);
+        await sleep(5);
+      }
+      return unanswered("interrupted", "");
+    };
+    const end = new AbortController();
+    const ready = Promise.withResolvers<void>();
+    const settings = { slots: 1, answer, signal: end.signal, onReady: ready.resolve, lockMilliseconds: 2_000 };
+    const working = work(own.url, settings);
+    await ready.promise;
+    const bundle = bundleOf(readModel({ spec: "specs/small/Counter.tla" }, diskHost()));
+    const queue = await joinQueue(own.url, bundle, () => {}, 200);
+    const options = { timeoutSeconds: 5 };
+    const job = newJob({ bundle: bundle.hash, request: { spec: "A.tla" }, engine: "bounded", options });
+    expect(verdictOf(await queue.run(job, never))).toMatchObject({ detail: "finished" });
+    expect(attempts.slice(0, losses).map(({ aborted }) => aborted)).toEqual(Array(losses).fill(true));
+    await queue.end();
+    end.abort();
+    await working;
+    redis.disconnect();
+    await own.stop();
   });
 });
