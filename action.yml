@@ -10,22 +10,39 @@ inputs:
 runs:
   using: composite
   steps:
-    # setup-node changes PATH for the caller's later steps, so it runs only where there is no Node to displace.
     - name: Find Node
       id: node
       shell: bash
       run: |
         if ! command -v node > /dev/null; then
-          echo "missing=true" >> "$GITHUB_OUTPUT"
+          echo "found=none" >> "$GITHUB_OUTPUT"
         elif ! node -e 'process.exit(parseInt(process.versions.node) >= 26 ? 0 : 1)'; then
-          npm install --prefix "$RUNNER_TEMP/talus-node" node@26 npm@11
-          echo "prefix=$(cd "$RUNNER_TEMP/talus-node/node_modules/.bin" && pwd):" >> "$GITHUB_OUTPUT"
+          echo "found=old" >> "$GITHUB_OUTPUT"
+        else
+          echo "found=current" >> "$GITHUB_OUTPUT"
         fi
-    - uses: actions/setup-node@v6
-      if: steps.node.outputs.missing == 'true'
+    # setup-node puts its Node first on the PATH of all later steps. To undo that, the caller's PATH is put before it.
+    # Node reads that PATH, because on Windows bash has another one.
+    - name: Record the PATH
+      id: caller
+      if: steps.node.outputs.found == 'old'
+      shell: node {0}
+      run: |
+        require("fs").appendFileSync(process.env.GITHUB_OUTPUT, "path=" + process.env.PATH + "\n");
+    - uses: actions/setup-node@v7
+      if: steps.node.outputs.found != 'current'
       with:
         node-version: 26
         package-manager-cache: false
+    - name: Restore the PATH
+      id: own
+      if: steps.node.outputs.found == 'old'
+      shell: bash
+      env:
+        CALLER_PATH: ${{ steps.caller.outputs.path }}
+      run: |
+        echo "prefix=$(dirname "$(command -v node)"):" >> "$GITHUB_OUTPUT"
+        printf '%s\n' "$CALLER_PATH" >> "$GITHUB_PATH"
     # A key can be saved only once, so each use of the action has its own. It restores the last run of the same job.
     - name: Name the cache
       id: cache
@@ -38,7 +55,7 @@ runs:
         prefix="talus-$RUNNER_OS-${job%% *}-"
         echo "prefix=$prefix" >> "$GITHUB_OUTPUT"
         echo "key=$prefix$GITHUB_RUN_ID-$GITHUB_RUN_ATTEMPT-$RANDOM$RANDOM" >> "$GITHUB_OUTPUT"
-    - uses: actions/cache/restore@v5
+    - uses: actions/cache/restore@v6
       with:
         path: .talus
         key: ${{ steps.cache.outputs.key }}
@@ -48,7 +65,7 @@ runs:
       shell: bash
       working-directory: ${{ github.action_path }}
       env:
-        TALUS_NODE: ${{ steps.node.outputs.prefix }}
+        TALUS_NODE: ${{ steps.own.outputs.prefix }}
       run: |
         export PATH="$TALUS_NODE$PATH"
         npm ci --include=dev --include=optional --ignore-scripts
@@ -59,10 +76,10 @@ runs:
         TALUS: ${{ github.action_path }}/bin/talus.js
         TALUS_PATHS: ${{ inputs.paths }}
         TALUS_OPTIONS: ${{ inputs.options }}
-        TALUS_NODE: ${{ steps.node.outputs.prefix }}
+        TALUS_NODE: ${{ steps.own.outputs.prefix }}
       run: PATH="$TALUS_NODE$PATH" node "$TALUS" test $TALUS_PATHS $TALUS_OPTIONS
     # actions/cache itself saves only after a success, and a failed run has results too.
-    - uses: actions/cache/save@v5
+    - uses: actions/cache/save@v6
       if: always() && hashFiles('.talus/results.json') != ''
       with:
         path: .talus

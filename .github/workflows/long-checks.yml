@@ -11,29 +11,29 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 210
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           path: talus
       # the revisions of bench/compatibility/tables
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           repository: tlaplus/Examples
           ref: 32a32c7b0b97562da2dd4b2e55b7f81cd6fea2b9
           path: examples
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           repository: tlaplus/tlaplus
           ref: cc6b616cf7e7384a8335e74f36c446a0cede5bad
           path: tlaplus
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           repository: apalache-mc/apalache
           ref: 4943c45f196371e802f8b388818063ecc918c925
           path: apalache
-      - uses: actions/setup-node@v6
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
       - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends wine wine64 redis-server cvc5 z3 berkeley-abc
       - run: gh release download v1.8.0 --repo tlaplus/tlaplus --pattern tla2tools.jar
         env:

@@ -90,18 +90,58 @@ test("the templates request more time and memory than their jobs may use", () =>
     expect(numbers(pattern)[0] * 1024).toBeGreaterThan(megabytes + tuning.memory.overhead + tuning.memory.z3);
 });
 
-// Runs the first script of action.yml. `runner` is shell code that simulates the machine.
-test.each<[machine: string, runner: string, output: RegExp]>([
-  ["a current Node", "", /^$/],
-  ["an old Node", 'node() { return 1; }; npm() { mkdir -p "$3/node_modules/.bin"; }', /^prefix=.*talus-node.*:\n$/],
-  ["no Node", "PATH=", /^missing=true\n$/],
-])("the action runs setup-node only where it displaces nothing: %s", (_, runner, expected) => {
+/** Runs the steps of action.yml that choose a Node, as a runner with a Node of this version would. Returns the version
+ *  that Talus gets, and the version and the PATH of the caller's later steps. */
+function nodesOfAction(version: number | null) {
+  const nodeFolder = (major: number): string => {
+    const bin = join(folder, `node ${major}`);
+    mkdirSync(bin, { recursive: true });
+    const pretend = `data:text/javascript,Object.defineProperty(process.versions,'node',{value:'${major}'})`;
+    writeFileSync(join(bin, "node"), `#!/bin/sh\nexec "${process.execPath}" --import "${pretend}" "$@"\n`);
+    chmodSync(join(bin, "node"), 0o755);
+    return bin;
+  };
+  const tools = join(folder, "tools");
+  if (mkdirSync(tools, { recursive: true })) run(`ln -s "$(command -v bash)" "$(command -v dirname)" "${tools}"`);
+  const paths = [tools, ...(version === null ? [] : [nodeFolder(version)])];
+  const before = paths.join(delimiter);
+  const outputs: Record<string, string> = {};
+  const files = { GITHUB_OUTPUT: join(folder, "action-output"), GITHUB_PATH: join(folder, "action-path") };
+  const linesOf = (file: string) => readFileSync(file, "utf8").split("\n").filter(Boolean);
   const action = readFileSync("action.yml", "utf8");
-  expect(action).toMatch(/setup-node@v\d+\n +if: steps.node.outputs.missing == 'true'/);
-  const output = join(folder, "action-output");
-  writeFileSync(output, "");
-  run(`${runner}\n${/run: \|\n(.*? fi\n)/s.exec(action)?.[1]}`, { GITHUB_OUTPUT: output, RUNNER_TEMP: folder });
-  expect(readFileSync(output, "utf8")).toMatch(expected);
+  for (const step of action
+    .slice(0, action.indexOf("- name: Name the cache"))
+    .split(/^ {4}- /m)
+    .slice(1)) {
+    const [, key, operator, value] = /if: (\S+) (..) '(\w+)'/.exec(step) ?? [];
+    if (key !== undefined && (outputs[key] === value) !== (operator === "==")) continue;
+    if (step.startsWith("uses: actions/setup-node@")) {
+      paths.unshift(nodeFolder(Number(/node-version: (\d+)/.exec(step)?.[1])));
+      continue;
+    }
+    for (const file of Object.values(files)) writeFileSync(file, "");
+    const given = [...step.matchAll(/(\w+): \$\{\{ (\S+) \}\}/g)].map(([, name, from]) => [name, outputs[from]]);
+    const env = { ...files, ...Object.fromEntries(given), PATH: paths.join(delimiter) };
+    const script = step.split("run: |\n")[1].replace(/^ *#.*/gm, "");
+    const [shell, ...flags] = step.includes("shell: node") ? ["node", "-e"] : ["bash", "--norc", "-ec"];
+    expect(spawnSync(shell, [...flags, script], { env, encoding: "utf8" })).toMatchObject({ status: 0, stderr: "" });
+    for (const [name, text] of linesOf(files.GITHUB_OUTPUT).map((line) => line.split(/=(.*)/)))
+      outputs[`steps.${/id: (\w+)/.exec(step)?.[1]}.outputs.${name}`] = text;
+    paths.unshift(...linesOf(files.GITHUB_PATH));
+  }
+  const after = paths.join(delimiter);
+  const versionOn = (PATH: string) =>
+    Number(spawnSync("node", ["-p", "process.versions.node"], { env: { PATH } }).stdout);
+  const prefix = outputs[/TALUS_NODE: \$\{\{ (\S+)/.exec(action)?.[1] ?? ""] ?? "";
+  return { talus: versionOn(prefix + after), caller: versionOn(after), keepsOrder: after.startsWith(before) };
+}
+
+test.each([
+  [27, { talus: 27, caller: 27, keepsOrder: true }],
+  [20, { talus: 26, caller: 20, keepsOrder: true }],
+  [null, { talus: 26 }],
+])("on a runner with Node %s, the action gets a current Node and leaves the caller's", (version, expected) => {
+  expect(nodesOfAction(version)).toMatchObject(expected);
 });
 
 test("two jobs of a workflow save different caches, and each restores its own", () => {
