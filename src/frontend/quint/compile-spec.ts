@@ -58,6 +58,8 @@ export interface Selection extends Pick<ModelRequest, "init" | "next" | "invaria
 export const isName = (text: string): boolean =>
   /^[a-z_]\w*(?:::\w+)*$/i.test(text) && text !== "true" && text !== "false";
 
+const compileCommand = ["compile", "--target=json", "--flatten=false"];
+
 /** Compiles a `.qnt` file with the user's `quint`. Only formulas that are not names go to the compiler, so runs that
  *  select other modules or definitions share its output. `onStart` is called unless that output is cached. */
 export async function compileSpec(
@@ -78,12 +80,21 @@ export async function compileSpec(
     `--temporal=${expressions.map((text) => `(${text})`)}`,
     ...(main === undefined ? [] : [`--main=${main}`]),
   ];
-  const command = expressions.length === 0 ? ["typecheck"] : ["compile", "--target=json", "--flatten=false", ...flags];
-  const { compiled, sourceMap } = await runCompiler(spec, command, onStart);
-  const output = parseOutput(compiled, spec);
-  const places = sourcePlaces(sourceMap, spec, host);
+  // Only `typecheck` writes every module. `compile` adds the formulas, and numbers the nodes of the files alike.
+  const commands = [["typecheck"], ...(expressions.length === 0 ? [] : [[...compileCommand, ...flags]])];
+  let starts = 0;
+  const onFirstStart = (): void => {
+    if (++starts === 1) onStart();
+  };
+  const runs = commands.map((command) => runCompiler(spec, command, onFirstStart));
+  await Promise.allSettled(runs); // so that no process outlives a failure of the other
+  const [files, extended] = await Promise.all(runs);
+  const checked = parseOutput(files.compiled, spec);
+  const withFormulas = extended === undefined ? checked : parseOutput(extended.compiled, spec);
+  const output = { ...withFormulas, modules: checked.modules };
+  const places = sourcePlaces(files.sourceMap, spec, host);
   const module = mainModule(output, request, places);
-  const parsed = operandsOf(entryPoint(module, "q::temporalProps"));
+  const parsed = withFormulas.modules.flatMap((one) => operandsOf(entryPoint(one, "q::temporalProps")));
   if (parsed.length !== expressions.length) throw unreadable(spec, "each given formula must be one expression");
   const scope = new Instantiation(output, module, places);
   return { output, places, module, scope, expressions: new Map(expressions.map((text, i) => [text, parsed[i]])) };

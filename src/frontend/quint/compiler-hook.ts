@@ -31,14 +31,18 @@ try {
 } catch {}
 try {
   const commands = require(join(realpathSync(argv[1]), "../cliCommands.js"));
-  const { load, outputResult } = commands;
+  const { load, outputResult, outputCompilationTarget } = commands;
   const slim = ([id, item]) => [id, { id: item.id, type: item.type }];
-  if (typeof load === "function" && typeof outputResult === "function") {
+  const trim = (stage) => {
+    if (stage?.table instanceof Map) stage.table = new Map([...stage.table].map(slim));
+    delete stage?.effects;
+    return stage;
+  };
+  if ([load, outputResult, outputCompilationTarget].every((one) => typeof one === "function")) {
     commands.load = (args) => load({ ...args, sourceMap: join(__dirname, "map") });
+    commands.outputCompilationTarget = (stage) => outputCompilationTarget(trim(stage));
     commands.outputResult = (result) => {
-      const stage = result.value?.stage?.args === undefined ? result.value : result.value.stage;
-      if (stage?.table instanceof Map) stage.table = new Map([...stage.table].map(slim));
-      delete stage?.effects;
+      trim(result.value?.stage?.args === undefined ? result.value : result.value.stage);
       return outputResult(result);
     };
   }

@@ -1,9 +1,10 @@
 // Quint specs on the command line. The exit codes are 11 for a deadlock, 12 for a violated invariant, 20 for `unknown`,
 // 64 for an invalid command line, and 150 for a spec with errors.
-import { existsSync, readdirSync, readFileSync } from "node:fs";
-import { join } from "node:path";
+import { chmodSync, existsSync, readdirSync, readFileSync } from "node:fs";
+import { delimiter, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
+import { findProgram } from "../../../src/base/platform.node.ts";
 import { talus } from "../../apps/cli/talus.ts";
 import { temporaryFolder } from "../../temporary-folder.ts";
 import { hasQuint, useOwnCache } from "./quint.ts";
@@ -81,3 +82,23 @@ test.runIf(hasQuint).each<[words: readonly string[], exitCode: number, output: s
   const { code, stdout, stderr } = await talus.run([...words, ...(exit === 11 ? ["--out", "out"] : [])]);
   expect([code, stdout + stderr]).toEqual([exit, expect.stringContaining(text)]);
 });
+
+test.runIf(hasQuint && process.platform !== "win32")(
+  "an expression sees imported names, also if `quint compile` writes only the main module",
+  async () => {
+    const folder = temporaryFolder({
+      "stock.qnt": `module sizes { pure val shelf = 2 }
+        module stock { import sizes.*  var boxes: int  action init = boxes' = 0  action step = boxes' = boxes + 1 }`,
+      // Quint 0.35.1 writes to --out what 0.35.0 prints
+      quint: `#!/bin/bash
+        real='${findProgram("quint")}'
+        last="\${@: -1}"
+        if [ "$1" = compile ]; then exec "$real" "\${@:1:$#-1}" > "\${last#--out=}"; else exec "$real" "$@"; fi`,
+    });
+    chmodSync(join(folder, "quint"), 0o755);
+    const environment = { PATH: folder + delimiter + process.env.PATH };
+    const words = ["check", "stock.qnt", "--inv", "boxes <= shelf", "--engine", "explore", "--workers", "1"];
+    const { code, stdout } = await talus.run(words, {}, { directory: folder, environment });
+    expect([code, stdout]).toEqual([12, expect.stringContaining("after 3 steps")]);
+  },
+);
