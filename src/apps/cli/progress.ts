@@ -226,21 +226,31 @@ function describeStates(
   ].join(" · ");
 }
 
-/** Progress as sentences, for a client that shows them in its own way. */
+/** Progress as sentences, for a client that shows them in its own way. Work that reports no steps, such as an
+ *  evaluation, gets a sentence every second. */
 export function toldProgress(length: number, tell: (sentence: string) => void): Progress {
+  const now = epochMilliseconds;
+  const startedAt = now();
+  let toldAt = startedAt;
   let pinned = "";
   const write = (text: string): void => {
-    if (text.trim() !== "") tell(pinned + text.trim());
+    if (text.trim() === "") return;
+    toldAt = now();
+    tell(pinned + text.trim());
   };
   const pin = (sentence: string): void => {
     write(sentence);
     pinned = `${sentence} `;
   };
-  const now = epochMilliseconds;
-  return {
-    ...liveProgress({ length, color: false, write, overwrite: write, now, startedAt: now(), width: () => 200 }),
-    pin,
+  const live = liveProgress({ length, color: false, write, overwrite: write, now, startedAt, width: () => 200 });
+  const stopTimer = repeatEvery(0.5, () => {
+    if (now() - toldAt >= 1000) write(`running · ${((now() - startedAt) / 1000).toFixed(0)} s`);
+  });
+  const end = (): void => {
+    stopTimer();
+    live.end();
   };
+  return { ...live, pin, end };
 }
 
 /** Formats the predicted size and duration of a search, as in `8.3M states, 2 min`. A forecast is rough, so the numbers

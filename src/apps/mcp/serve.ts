@@ -4,6 +4,7 @@ import * as library from "@modelcontextprotocol/server";
 import { serveStdio, StdioServerTransport } from "@modelcontextprotocol/server/stdio";
 import { exitCodes } from "../../commands/answer/exit-code.ts";
 import { version } from "../../commands/report/version.ts";
+import { isObject } from "../../commands/suite/read-expectations.ts";
 import { reportBug } from "../cli/bug-report.ts";
 import { options } from "../cli/options.ts";
 import type { Settings } from "../cli/settings.ts";
@@ -65,7 +66,8 @@ function validatorOf(tool: Tool): library.jsonSchemaValidator {
   return {
     getValidator:
       <T>() =>
-      (input: unknown) => {
+      (given: unknown) => {
+        const input = withoutNulls(given);
         const errorMessage = argumentError(tool, input);
         return errorMessage === null
           ? { valid: true, data: input as T, errorMessage: undefined } // it has the types of the schema
@@ -73,6 +75,10 @@ function validatorOf(tool: Tool): library.jsonSchemaValidator {
       },
   };
 }
+
+/** A client that must fill every argument of a schema gives null for those that it does not use. */
+const withoutNulls = (input: unknown): unknown =>
+  isObject(input) ? Object.fromEntries(Object.entries(input).filter(([, value]) => value !== null)) : input;
 
 /** Answers a tool call. An `unknown` or `error` verdict sets `isError`, so that no client takes it for a success. */
 async function answer(

@@ -235,6 +235,22 @@ test("prove reports its proof as progress, before the search for other sizes", a
   expect(messages).toContainEqual(expect.stringMatching(/^No error in any reachable state/));
 });
 
+test("a long evaluation reports progress", async () => {
+  const stop = new AbortController();
+  const expression = "\\A a, b, c \\in 1..9999 : a + b + c > 0";
+  const onprogress = ({ message }: { message?: string }) => stop.abort(new Error(message));
+  const calling = client.callTool({ name: "evaluate", arguments: { expression } }, { signal: stop.signal, onprogress });
+  await expect(calling).rejects.toThrow(/running · \d+ s/);
+});
+
+test("null stands for an optional argument that is left out", async () => {
+  const unused = { spec: null, trace: null, const: null, timeout: null };
+  expect((await call("evaluate", { expression: "1 + 1", ...unused })).text).toBe("Verdict: evaluated\n2");
+  expect(await call("check", { spec: "Count.tla", inv: null, length: null })).toMatchObject({ verdict: "holds" });
+  const missing = await client.callTool({ name: "check", arguments: { spec: null } });
+  expect(JSON.stringify(missing.content)).toContain("the argument 'spec' is required");
+});
+
 test("induct takes a focus and a level of advice, and names many files by patterns", async () => {
   const input = { spec: "Count.tla", inv: ["n \\in 0..9", "n # 2", "n # 4"], safety: ["n # 7"] };
   const { text } = await call("induct", input);
