@@ -5,7 +5,6 @@ import {
   Message,
   type MessageReader,
   type MessageWriter,
-  type RequestMessage,
   type ResponseMessage,
   StreamMessageReader,
   StreamMessageWriter,
@@ -31,7 +30,7 @@ export async function serve(settings: Settings, terminal: Terminal, signals: Sig
     answerEditor(connection, client, settings);
   });
   const writer = new StreamMessageWriter(process.stdout);
-  const connection = createConnection(holdUntilReady(new StreamMessageReader(process.stdin), writer, ready), writer);
+  const connection = createConnection(withLifeCycle(new StreamMessageReader(process.stdin), writer, ready), writer);
   connection.onInitialize((client) => {
     setImmediate(onInitialized, client); // after the reply is sent
     return { serverInfo: { name: "talus", version }, capabilities: capabilitiesFor(client.capabilities) };
@@ -47,24 +46,30 @@ export async function serve(settings: Settings, terminal: Terminal, signals: Sig
   return exitCodes.ok.code;
 }
 
-/** Makes the reader hold back every message after `initialize` until `ready` resolves. Their order is preserved. As the
- *  protocol demands, an earlier request is refused, and an earlier notification other than `exit` is dropped. */
-function holdUntilReady(reader: MessageReader, writer: MessageWriter, ready: Promise<void>): MessageReader {
+/** Makes the reader follow the protocol's life cycle: before `initialize` and after `shutdown`, a request is rejected,
+ *  and a notification other than `exit` is dropped. The other messages wait, in their order, until `ready` resolves. */
+function withLifeCycle(reader: MessageReader, writer: MessageWriter, ready: Promise<void>): MessageReader {
   const listen = reader.listen.bind(reader);
-  let isInitializing = false;
-  const refuse = ({ id }: RequestMessage): void => {
-    const error = { code: ErrorCodes.ServerNotInitialized, message: "the first request must be 'initialize'" };
-    const response: ResponseMessage = { jsonrpc: "2.0", id, error };
-    void writer.write(response);
-  };
+  let phase: keyof typeof rejections | "running" = "new";
   reader.listen = (callback) =>
     listen((message) => {
-      if (isInitializing) void ready.then(() => callback(message));
-      else if (Message.isRequest(message)) {
-        isInitializing = message.method === "initialize";
-        if (isInitializing) callback(message);
-        else refuse(message);
-      } else if (Message.isNotification(message) && message.method === "exit") callback(message);
+      const request = Message.isRequest(message) ? message : null;
+      const isExit = Message.isNotification(message) && message.method === "exit";
+      if (phase === "running" || (phase === "shut down" && (isExit || Message.isResponse(message)))) {
+        if (request?.method === "shutdown") phase = "shut down";
+        void ready.then(() => callback(message));
+      } else if (phase === "new" && (isExit || request?.method === "initialize")) {
+        if (!isExit) phase = "running";
+        callback(message);
+      } else if (request !== null) {
+        const response: ResponseMessage = { jsonrpc: "2.0", id: request.id, error: rejections[phase] };
+        void writer.write(response);
+      }
     });
   return reader;
 }
+
+const rejections = {
+  new: { code: ErrorCodes.ServerNotInitialized, message: "the first request must be 'initialize'" },
+  "shut down": { code: ErrorCodes.InvalidRequest, message: "the server has been shut down" },
+};

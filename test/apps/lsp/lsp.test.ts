@@ -55,6 +55,15 @@ test("before initialize, a notification is dropped and a request is refused", as
   expect(await editor.diagnosticsOf("Count.tla", () => true)).toEqual([]);
 }, 20_000);
 
+test("after shutdown, a request is rejected, and exit ends the server", async () => {
+  const { connection, child } = await Editor.start({ "Count.tla": count });
+  const exited = new Promise((resolve) => child.once("exit", resolve));
+  await connection.sendRequest("shutdown");
+  await expect(connection.sendRequest("workspace/symbol", { query: "" })).rejects.toMatchObject({ code: -32600 });
+  await connection.sendNotification("exit");
+  expect(await exited).toBe(0);
+});
+
 test("go to definition works across modules", async () => {
   const user = module("User", "EXTENDS Count", "Both == Fine /\\ Small");
   const editor = await Editor.start({ "Count.tla": count });
