@@ -17,7 +17,7 @@ import {
 } from "../../commands/answer/index.ts";
 import { invariant } from "../../base/invariant.ts";
 import type { TlcMessage } from "../../core/trace/tlc-message.ts";
-import { messageCodes } from "./message-codes.ts";
+import { messageCodeOf, messageCodes } from "./message-codes.ts";
 import type { Span } from "../../base/span.ts";
 import { tlcMessage } from "../../commands/report/trace-files.ts";
 import { type Diagnostic, renderDiagnostics } from "../../core/diagnostic/index.ts";
@@ -81,7 +81,7 @@ function verdictMessages(verdict: Exclude<Verdict, Success>, answer: Checked, is
       return [unknownMessage(verdict, answer)];
     case "error": {
       const errors = verdict.diagnostics.filter(({ severity }) => severity === "error");
-      const messages = errors.map((item) => error(messageCodes.general, withCodeFrame(item, answer), spansOf(item)));
+      const messages = errors.map((item) => error(messageCodeOf(item), withCodeFrame(item, answer), spansOf(item)));
       if (exitCodeOf(answer) !== exitCodes.spec.code) return messages;
       return [...messages, error(messageCodes.parsingFailed, "Parsing or semantic analysis failed.")];
     }
@@ -119,8 +119,10 @@ function assumptionMessage(verdict: Extract<Verdict, { kind: "assumption" }>, an
       return error(messageCodes.assumptionFalse, `Assumption ${location} is false.`, spans);
     case "E535":
       return error(messageCodes.postconditionFalse, `Postcondition ${name} at ${location} is false.`, spans);
-    case "E538": // a _POSSIBLE condition is never true
-      return error(messageCodes.general, headline(verdict), spans);
+    case "E538": {
+      const text = `The _POSSIBLE predicate ${name} at ${location} was never witnessed.\n${headline(verdict)}`;
+      return error(messageCodes.possibleUnwitnessed, text, spans);
+    }
     default: {
       const text = `Evaluating assumption ${location} failed.\n${withCodeFrame(diagnostic, answer)}`;
       return error(messageCodes.assumptionEvaluationError, text, spans);
