@@ -4,3 +4,4 @@
 // step is computed from the spec's own Next by the explicit evaluator. Start reading at `cover.ts`.
 export { cover, type CoverReport } from "./cover.ts";
 export type { CoverGoal, Goal, TestBehaviour, Missing } from "./goal.ts";
+export { ObservingStepper } from "./observing-stepper.ts";

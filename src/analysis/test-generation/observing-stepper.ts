@@ -15,7 +15,7 @@ import { spend, ticks, tuning } from "../../runtime/index.ts";
 import { isLimitOfEvaluation, throwError } from "./evaluation-limits.ts";
 import type { WithNext } from "./goal.ts";
 import { openOutcomes } from "./open-outcomes.ts";
-import { OutcomeProbes } from "./outcome-probes.ts";
+import { OutcomeProbes, type Passage } from "./outcome-probes.ts";
 import { CandidateSampler, ScriptedSampler } from "./samplers.ts";
 import {
   argumentsOf,
@@ -94,6 +94,17 @@ export class ObservingStepper {
     }
     const edge = last?.parent ?? this.random(last)?.parent; // a test has at least one step
     return edge ? stepsTo([edge]) : null;
+  }
+
+  /** Returns the path through Init or Next to each state of a behaviour; null if some step is not found again. */
+  routesTo(states: readonly TraceState[]): readonly (readonly Passage[])[] | null {
+    const nodes: ObservedNode[] = [];
+    for (const state of states) {
+      const node = this.#retake(nodes.at(-1) ?? null, state);
+      if (node === null) return null;
+      nodes.push(node);
+    }
+    return nodes.map(({ observed }) => observed.route);
   }
 
   /**

@@ -2,6 +2,7 @@
 import { type Checked, isCounterexample, type NoError, noErrorIn, type Verdict } from "../../commands/answer/index.ts";
 import { completedWarnings, longestBehaviour } from "../../commands/api/apalache-queries.ts";
 import { assumedInvariants } from "../../commands/api/assumed-invariants.ts";
+import type { GraphSize } from "../../commands/api/searched-graph.ts";
 import { invariant } from "../../base/invariant.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import type { Trace } from "../../core/trace/index.ts";
@@ -28,8 +29,8 @@ export interface Passed extends Output {
   readonly caveat: string;
   /** Whether no behaviour reaches the bound; absent where that is not known. */
   readonly isTooShort?: boolean;
-  /** The number of reachable states, if a search has counted them. */
-  readonly states?: number | undefined;
+  /** The size of the state graph, if a search has counted it. */
+  readonly graph?: GraphSize | undefined;
 }
 
 export interface Failed extends Output {

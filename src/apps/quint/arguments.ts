@@ -19,6 +19,8 @@ export interface VerifyRequest {
   readonly temporal: string | undefined;
   readonly observations: readonly string[];
   readonly searchesObservations: boolean;
+  /** Whether the states of a trace get the action and the choices that led to them, as in `quint run --mbt`. */
+  readonly isMbt: boolean;
   readonly backend: Backend;
   readonly out: string | undefined;
   readonly outItf: string | undefined;
@@ -54,6 +56,7 @@ const supportedFlags = {
   "state-constraints": ["NAME ...", "veil: ignore the states that violate one of these definitions"],
   symbolic: ["", "veil: check each invariant up to --max-steps"],
   "synthesize-invariant": ["NAME", "veil: find an inductive invariant that proves NAME and the invariants"],
+  mbt: ["", "veil: add the action and the nondet choices to each state of a trace"],
   "max-steps": ["K", "bound of the bounded search (default 10)"],
   "random-transitions": ["", "search only random sequences of actions"],
   "apalache-config": ["FILE", "no-deadlock, smt.randomSeed and search.simulation.maxRun have an effect"],
@@ -66,7 +69,7 @@ const supportedFlags = {
 type Flag = keyof typeof supportedFlags;
 
 const ignoredFlags = ["apalache-version", "server-endpoint"];
-const veilFlags = ["synthesize-invariant", "symbolic", "state-constraints"];
+const veilFlags = ["synthesize-invariant", "symbolic", "state-constraints", "mbt"];
 const leanFlags = ["proofs", "trust-smt"];
 const knownFlags = [...Object.keys(supportedFlags), ...ignoredFlags, ...leanFlags];
 const lists = ["invariants", "observation", "state-constraints"];
@@ -127,6 +130,7 @@ export function readQuintArguments(args: readonly string[], columns: number): Ve
     temporal: text("temporal"),
     observations: [...new Set(textsOf(given, "observation"))],
     searchesObservations: isSet(given, "search-observations"),
+    isMbt: isSet(given, "mbt"),
     backend,
     out: text("out"),
     outItf: text("out-itf"),
@@ -161,10 +165,11 @@ const conflicts: readonly (readonly [Flag, Flag])[] = [
   ["temporal", "inductive-invariant"],
   ["random-transitions", "inductive-invariant"],
   ["state-constraints", "inductive-invariant"],
+  ["mbt", "inductive-invariant"],
   ["symbolic", "synthesize-invariant"],
-  ...(["inductive-invariant", "observation", "search-observations", "state-constraints", "temporal"] as const).flatMap(
-    (flag) => (["symbolic", "synthesize-invariant"] as const).map((check) => [flag, check] as const),
-  ),
+  ...(
+    ["inductive-invariant", "mbt", "observation", "search-observations", "state-constraints", "temporal"] as const
+  ).flatMap((flag) => (["symbolic", "synthesize-invariant"] as const).map((check) => [flag, check] as const)),
 ];
 
 const withoutLean = "talus prove SPEC.qnt --inv NAME --temporal NAME searches for a proof of its own";

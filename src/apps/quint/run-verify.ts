@@ -1,6 +1,7 @@
 // The supervised half of `talus quint verify`. Scripts match Quint's lines, so their wording is fixed.
 import type { Verdict } from "../../commands/answer/index.ts";
 import { satisfiesChecks } from "../../commands/api/quint-queries.ts";
+import type { GraphSize } from "../../commands/api/searched-graph.ts";
 import { plural } from "../../base/format-count.ts";
 import type { Diagnostic, Sources } from "../../core/diagnostic/index.ts";
 import { readText } from "../../frontend/model/read-text.ts";
@@ -71,14 +72,14 @@ async function verify(run: Run): Promise<Report> {
   }
   const outcome = await search({ invariants, properties: temporal === undefined ? [] : [temporal] }, run);
   if (outcome.kind === "passed") {
-    const exploredStates = request.backend.kind === "veil" ? outcome.states : undefined;
-    if (exploredStates !== undefined) run.print("detail", `[Talus] Explored ${exploredStates} states.`);
-    if (observations.length === 0) return { ...(await searchObservations(outcome, run)), exploredStates };
+    const graph = request.backend.kind === "veil" ? outcome.graph : undefined;
+    const counts = graph === undefined ? {} : reportGraph(graph, run);
+    if (observations.length === 0) return { ...(await searchObservations(outcome, run)), ...counts };
     announce(`[not observed] ${unreachedText(observations, request)}`);
     return {
       status: "not observed",
       message: `Observation${observations.length > 1 ? "s" : ""} not reached`,
-      exploredStates,
+      ...counts,
     };
   }
   const [verdict] = outcome.failures;
@@ -96,6 +97,12 @@ async function verify(run: Run): Promise<Report> {
   const trace = showTrace(verdict.trace, outcome.model, run);
   announce(`[observed] Observed ${reached.join(", ")}, which stopped the run`);
   return { status: "observed", trace, reached };
+}
+
+/** Prints the size of the state graph, and returns it as the fields of `--out`. */
+function reportGraph({ states, transitions, diameter }: GraphSize, { print }: Run): Partial<Report> {
+  print("detail", `[Talus] Explored ${states} states and ${transitions} transitions, with a diameter of ${diameter}.`);
+  return { exploredStates: states, exploredTransitions: transitions, diameter };
 }
 
 function unreachedText(observations: readonly string[], { backend }: VerifyRequest): string {

@@ -3,6 +3,7 @@ import { randomInt } from "node:crypto";
 import { isCounterexample, noErrorIn, type Verdict } from "../../commands/answer/index.ts";
 import { check } from "../../commands/api/check.ts";
 import { explore } from "../../commands/api/explore.ts";
+import { graphSizeOf } from "../../commands/api/searched-graph.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import { tlcText } from "../../core/trace/tlc-message.ts";
 import type { Model } from "../../frontend/model/index.ts";
@@ -29,7 +30,7 @@ export async function searchBackend(model: Model, backend: Backend, { signal, po
     for (const message of [{ ...result, text }, ...closingMessages(answer, false)]) emit(tlcText(message, false));
   }
   if (success === null) return { kind: "failed", failures: [verdict], warnings, examples: [] };
-  return { kind: "passed", success, caveat: "", warnings, examples: [], states: answer.details.search?.distinct };
+  return { kind: "passed", success, caveat: "", warnings, examples: [], graph: graphSizeOf(answer) };
 }
 
 /** Returns whether each goal is reachable within the backend's bound, or the verdict that leaves one undecided.

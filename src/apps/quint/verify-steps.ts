@@ -1,5 +1,7 @@
 // The steps that all modes of `talus quint verify` share. Scripts match Quint's lines, so their wording is fixed.
 import { headline, isCounterexample, type NoError, type Verdict } from "../../commands/answer/index.ts";
+import { routesAlong } from "../../commands/api/quint-queries.ts";
+import { withMbtVariables } from "../../commands/report/test-itf.ts";
 import { type Diagnostic, renderDiagnostics, type Sources } from "../../core/diagnostic/index.ts";
 import { toItf, type Trace } from "../../core/trace/index.ts";
 import type { Model } from "../../frontend/model/index.ts";
@@ -25,7 +27,9 @@ export interface Report {
   readonly main?: string;
   readonly invariants?: readonly string[];
   /** These are only for `--backend veil`. */
-  readonly exploredStates?: number | undefined;
+  readonly exploredStates?: number;
+  readonly exploredTransitions?: number;
+  readonly diameter?: number;
   readonly violated?: readonly string[];
   readonly symbolic?: readonly { readonly invariant: string; readonly status: string; readonly steps?: number }[];
   readonly synthesis?: { readonly invariant: string; readonly outcome: "invariant" | "counterexample" | "none" };
@@ -131,8 +135,12 @@ export function reportFailure(verdict: Verdict, violated: readonly string[], mod
 }
 
 /** Prints a trace, writes it to `--out-itf`, and returns its states. */
-export function showTrace(trace: Trace, model: Model, { request, print }: Run): readonly Literal[] {
-  const itf = toItf(trace, { source: request.spec }, model);
+export function showTrace(trace: Trace, model: Model, { request, print, warnings }: Run): readonly Literal[] {
+  const plain = toItf(trace, { source: request.spec }, model);
+  const wantsMbt = request.isMbt && plain.loop === undefined; // as in Quint, a lasso has no such variables
+  const routes = wantsMbt ? routesAlong(model, trace) : undefined;
+  if (wantsMbt && routes === undefined) warnings.add("warning: --mbt: the choices of this trace were not found again");
+  const itf = routes === undefined ? plain : withMbtVariables(plain, routes, model);
   const states = statesOf(itf);
   print("detail", traceText(states, request.width));
   if (request.outItf !== undefined) writeOutput(request.outItf, [itfText(itf)]);

@@ -5,7 +5,7 @@ import { formatCount } from "../../base/format-count.ts";
 import { actionPlace } from "../../core/trace/index.ts";
 import { timeText, type TlcMessage } from "../../core/trace/tlc-message.ts";
 import type { StateProgress } from "../../commands/api/options.ts";
-import { type ActionCount, outDegree, withUntakenActions } from "../../commands/api/searched-graph.ts";
+import { type ActionCount, isInitial, outDegree, withUntakenActions } from "../../commands/api/searched-graph.ts";
 import { messageCodes } from "./message-codes.ts";
 
 /** Reports the number of distinct initial states. */
@@ -76,14 +76,11 @@ function variableMessages({ problem, model, details: { values } }: Checked): rea
 export function coverageMessages(answer: Checked, counted: readonly ActionCount[]): readonly TlcMessage[] {
   const { problem, model } = answer;
   if (problem?.next == null) return [];
-  const { program } = problem;
   const rows = withUntakenActions(problem, counted).map((action): TlcMessage => {
-    const level = program.definitions.find(({ name }) => name === action.name)?.level;
-    const isInit = level !== undefined && level < 2; // an action has level 2
     const unqualifiedName = action.name.replace(/^.*!/, "");
     const title = `<${unqualifiedName} ${actionPlace(action, model.sources)}>`;
     return {
-      code: isInit ? messageCodes.coverageOfInit : messageCodes.coverageOfAction,
+      code: isInitial(problem, action) ? messageCodes.coverageOfInit : messageCodes.coverageOfAction,
       text: `${title}: ${action.found}:${action.taken}`,
     };
   });

@@ -1,4 +1,5 @@
 // The queries that only Quint's command line needs.
+import { ObservingStepper, type TestBehaviour } from "../../analysis/test-generation/index.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
 import type { Trace } from "../../core/trace/index.ts";
 import { createEvaluator, truthOf } from "../../semantics/evaluator/index.ts";
@@ -46,4 +47,12 @@ export function violatedIn(model: Model, { states }: Trace): readonly string[] {
   return checksOf(problem, "required", "state")
     .filter((check) => states.some(({ values }) => truthOf(evaluator, check, values, null) !== true))
     .map(({ name }) => name);
+}
+
+/** Returns the path through Init or Next to each state of a trace of the model; undefined if a step is not found. */
+export function routesAlong(model: Model, { states }: Trace): TestBehaviour["routes"] {
+  const { problem } = pose(model);
+  if (problem === null || problem.init === null || problem.next === null) return undefined;
+  const { init, next } = problem;
+  return new ObservingStepper({ ...problem, init, next }, 1, new Set()).routesTo(states) ?? undefined;
 }

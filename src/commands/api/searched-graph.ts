@@ -58,3 +58,23 @@ export function withUntakenActions(
     .map(({ name, defined }) => ({ name, span: defined, found: 0, taken: 0 }));
   return [...counted, ...untaken];
 }
+
+/** Whether a row of the counts belongs to Init. An action has level 2. */
+export const isInitial = ({ program }: Problem, { name }: ActionCount): boolean =>
+  (program.definitions.find((one) => one.name === name)?.level ?? 2) < 2;
+
+export interface GraphSize {
+  readonly states: number;
+  /** The successors that were generated, repeated ones included. */
+  readonly transitions: number;
+  /** The steps of the longest shortest path from an initial state. */
+  readonly diameter: number;
+}
+
+/** Returns the size of the graph that the explicit search has visited; undefined without that search. */
+export function graphSizeOf({ problem, details: { search } }: Checked): GraphSize | undefined {
+  if (problem === null || search === undefined) return undefined;
+  const steps = search.actions.filter((action) => !isInitial(problem, action));
+  const transitions = steps.reduce((sum, { taken }) => sum + taken, 0);
+  return { states: search.distinct, transitions, diameter: search.depth - 1 };
+}

@@ -15,8 +15,13 @@ const none = { tag: "None", value: { "#tup": [] } };
 export function testItf({ trace, paths, routes }: TestBehaviour, model: Model): ItfTrace {
   const plain = withPaths(toItf(trace, { source: model.request.spec }, model), paths);
   const itf = model.request.portableItf === true ? withPortableMeta(plain) : plain;
+  return routes === undefined ? itf : withMbtVariables(itf, routes, model);
+}
+
+/** Adds the variables of `quint run --mbt` to a trace of a Quint spec. `routes` has the path to each of its states. */
+export function withMbtVariables(itf: ItfTrace, routes: readonly (readonly Passage[])[], model: Model): ItfTrace {
   const points = model.quint?.decisionPoints ?? [];
-  if (routes === undefined || points.length === 0) return itf;
+  if (points.length === 0) return itf;
   const bySpan = Map.groupBy(points, ({ span }) => keyOf(span));
   const pointsAt: PointsAt = (span) => bySpan.get(keyOf(span)) ?? [];
   const unpicked = points.flatMap((point) => (point.kind === "nondet" ? [[point.name, none]] : []));

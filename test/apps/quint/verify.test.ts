@@ -113,7 +113,11 @@ describe.runIf(hasQuint)("verify", () => {
   });
 
   test.each<[line: string, status: string | undefined, shown: string]>([
-    ["ring --invariant inRange --max-steps 1", "ok", "[Talus] Explored 6 states.\n[ok] No violation found"],
+    [
+      "ring --invariant inRange --max-steps 1",
+      "ok",
+      "[Talus] Explored 6 states and 6 transitions, with a diameter of 5.\n[ok] No violation found",
+    ],
     ["ring --invariant small --max-steps 1", "violation", "[State 4] { n: 4 }"],
     ["ring --step climb --invariant small", "ok", "Explored 4 states"],
     ["ring --temporal reachesFive", "violation", ""],
@@ -155,7 +159,7 @@ describe.runIf(hasQuint)("verify", () => {
   });
 
   test.each([
-    ["ring --invariant inRange", { exploredStates: 6 }],
+    ["ring --invariant inRange", { exploredStates: 6, exploredTransitions: 6, diameter: 5 }],
     ["ring --symbolic --invariant small", { violated: ["small"], symbolic: [{ status: "violated", steps: 4 }] }],
     ["ring --synthesize-invariant notSeven", { synthesis: { invariant: "notSeven", outcome: "invariant" } }],
     [
@@ -165,6 +169,17 @@ describe.runIf(hasQuint)("verify", () => {
   ])("--backend veil --out: %s", async (line, fields) => {
     const { directory } = await verify(`${line} --backend veil --out r.json`);
     expect(JSON.parse(readFileSync(join(directory, "r.json"), "utf8"))).toMatchObject(fields);
+  });
+
+  test("--mbt adds the action and its choices to each state", async () => {
+    const { directory } = await verify(
+      "seats --step overbook --invariant not(taken.size()>0) --backend veil --mbt --out-itf t.json",
+    );
+    const { vars, states } = JSON.parse(readFileSync(join(directory, "t.json"), "utf8"));
+    expect(vars).toEqual(expect.arrayContaining(["mbt::actionTaken", "mbt::nondetPicks"]));
+    expect(states).toMatchObject([{ "mbt::actionTaken": "init" }, { "mbt::actionTaken": "overbook" }]);
+    const [{ guest }] = states[1].taken["#set"];
+    expect(states[1]["mbt::nondetPicks"]).toEqual({ g: { tag: "Some", value: guest } });
   });
 
   test("Quint prints the ITF file as Talus prints the trace, and Talus replays it", async () => {
@@ -209,6 +224,8 @@ test.each([
   ["--backend lean", "--backend lean is not supported"],
   ["--backend veil --proofs p.lean", "Talus does not check Lean proofs"],
   ["--backend veil --trust-smt", "Talus does not check Lean proofs"],
+  ["--mbt", "--mbt needs --backend veil"],
+  ["--backend veil --symbolic --mbt", "--mbt cannot be combined with --symbolic"],
   ["--symbolic", "--symbolic needs --backend veil"],
   ["--backend veil --symbolic --temporal p", "--temporal cannot be combined with --symbolic"],
   ["--backend veil --symbolic --synthesize-invariant a", "cannot be combined"],
