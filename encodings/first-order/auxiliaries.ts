@@ -65,6 +65,20 @@ export class Auxiliaries {
     return chosen([]);
   }
 
+  /** Returns a predicate over these sorts that may be true of any arguments that satisfy `holds`, and of no others. An
+   *  axiom says so once, unless `holds` depends on a bound variable; each application then repeats it. */
+  subset(sorts: readonly string[], holds: Builder): Builder {
+    const has = this.#vocabulary.declare(sorts, "Bool");
+    const violated = (args: readonly Formula[]): Formula =>
+      args.length === sorts.length
+        ? all([has(args), not(holds(args))])
+        : this.#vocabulary.exists(sorts[args.length], (x) => violated([...args, x]));
+    const axiom = not(violated([]));
+    if (freeVariables(axiom).length > 0) return (args) => all([has(args), holds(args)]);
+    this.#assume(axiom);
+    return has;
+  }
+
   /** Returns the greatest or least of the integers that satisfy `holds`. Precondition: `some` ranges over finitely many
    *  terms in every state. They include all those integers wherever the result is used. */
   extremum(which: "greatest" | "least", holds: Template, some: Some): Formula {

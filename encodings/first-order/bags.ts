@@ -1,20 +1,25 @@
 // The first-order encoding of bags, which are functions to positive integers, and of their type.
+import { functionOnFamily } from "./family.ts";
 import { all, any, choose, type Formula, no, not } from "./formula.ts";
 import { atMost, integer, integerOf, isInteger } from "./integers.ts";
 import {
+  cases,
   each,
   foreignMember,
   functionOf,
   type Lifted,
   type LiftedFunction,
   type LiftedSet,
+  listed,
   notEncodable,
   nothing,
   setOf,
   type Single,
   termOf,
   test,
+  unlessNotLifted,
   within,
+  withKeys,
 } from "./lifted.ts";
 import { powerset } from "./powerset.ts";
 import { withExactPick } from "./sequences.ts";
@@ -63,17 +68,52 @@ export function partialFunctions(keys: LiftedSet, range: LiftedSet, vocabulary: 
         return all([within(f.domain, keys), not(f.domain.some((key) => not(range.has(f.at(key)))))]);
       }),
     some: () => notEncodable("a quantifier ranges over a set of functions"),
-    arbitrary(parameters) {
-      const { sorts, of } = keys.code();
-      const domains = powerset(keys, vocabulary).arbitrary(parameters);
-      const value = range.arbitrary([...parameters, ...sorts]);
-      return (args) => ({
-        kind: "function",
-        domain: setOf(domains(args)),
-        keys: null,
-        at: (key) => value([...args, ...of(key)]),
-      });
-    },
+    sample: (check) =>
+      any([check(withKeys([], [])), keys.sample((key) => range.sample((value) => check(singleton(key, value))))]),
+    arbitrary: (parameters) => arbitraryFunction(keys, range, parameters, vocabulary),
   });
   return withExactPick(set);
+}
+
+const singleton = (key: Lifted, value: Lifted): Lifted => ({
+  kind: "function",
+  keys: null,
+  domain: listed([key], null),
+  at: () => value,
+});
+
+/** Returns an arbitrary function from a subset of `keys` that depends on arguments of the sorts `parameters`. If no terms
+ *  identify the keys, each part of a union gets a function of its own. A key of both parts belongs to the first. */
+function arbitraryFunction(
+  keys: LiftedSet,
+  range: LiftedSet,
+  parameters: readonly string[],
+  vocabulary: Vocabulary,
+): (args: readonly Formula[]) => LiftedFunction {
+  const code = unlessNotLifted(() => keys.code());
+  if (code !== null) {
+    const domains = powerset(keys, vocabulary).arbitrary(parameters);
+    const value = range.arbitrary([...parameters, ...code.sorts]);
+    return (args) => ({
+      kind: "function",
+      domain: setOf(domains(args)),
+      keys: null,
+      at: (key) => value([...args, ...code.of(key)]),
+    });
+  }
+  if (keys.parts === undefined) return functionOnFamily(keys, range, parameters, vocabulary);
+  const [left, right] = keys.parts.map((part) => arbitraryFunction(part, range, parameters, vocabulary));
+  return (args) => {
+    const [f, g] = [left(args), right(args)];
+    const at = (key: Single): Lifted => {
+      const isLeft = f.domain.has(key);
+      if (isLeft === no || g.domain.has(key) === no) return (isLeft === no ? g : f).at(key);
+      return cases([
+        { when: isLeft, value: f.at(key) },
+        { when: not(isLeft), value: g.at(key) },
+      ]);
+    };
+    const domain = union(f.domain, g.domain, vocabulary.declare);
+    return { kind: "function", keys: null, domain, at: (key) => each(key, at) };
+  };
 }

@@ -1,8 +1,8 @@
 // The first-order encoding of EXCEPT.
 import type { Expr } from "../../src/core/ir/ir.ts";
 import { no, not, yes } from "./formula.ts";
-import { cases, each, ground, type Lifted, same, withKeys } from "./lifted.ts";
-import { asFunction, type Lifter, type FirstOrderScope } from "./lifter.ts";
+import { cases, each, functionOf, ground, type Lifted, same, withKeys } from "./lifted.ts";
+import type { Lifter, FirstOrderScope } from "./lifter.ts";
 import { onceForEachKey } from "./once-for-each-key.ts";
 
 /** Returns the value of `[f EXCEPT ![k] = e, ...]`. The updates apply from left to right, with `@` bound to the old
@@ -31,7 +31,8 @@ function updated(
   const [first, ...rest] = path;
   const updatedKey = lifter.value(first, scope);
   return each(base, (single) => {
-    const f = asFunction(single);
+    const f = functionOf(single);
+    if (f === null) return single; // `failures` covers this case
     const at = (key: Lifted): Lifted => {
       const isUpdated = same(key, updatedKey);
       if (isUpdated === no) return f.at(key);

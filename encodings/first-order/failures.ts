@@ -14,7 +14,7 @@ import { all, any, type Formula, no, not, yes } from "./formula.ts";
 import { scopeOfBody } from "./function-value.ts";
 import { applyHigherOrder } from "./higher-order.ts";
 import { combinations, operand, partialType } from "./lift-builtin.ts";
-import { encodedAt, groundCases, type Lifted, type LiftedSet, nothing, NotLifted, same, test } from "./lifted.ts";
+import { encodedAt, functionOf, groundCases, type Lifted, type LiftedSet, NotLifted, same, test } from "./lifted.ts";
 import { asFunction, type Lifter, type FirstOrderScope, unsupportedKinds } from "./lifter.ts";
 import { truthsUntil } from "./short-circuit.ts";
 
@@ -108,9 +108,7 @@ function encodeFailures(lifter: Lifter, e: Expr, scope: FirstOrderScope, isActio
     }
     case "select": {
       const key = lifter.value(e.argument, scope);
-      const outside = test(lifter.value(e.function, scope), (v) =>
-        v === nothing ? yes : not(asFunction(v).domain.has(key)),
-      );
+      const outside = test(lifter.value(e.function, scope), (v) => not(functionOf(v)?.domain.has(key) ?? no));
       return any([failsIn(e.function), failsIn(e.argument), outside]);
     }
     case "except":

@@ -17,6 +17,8 @@ import {
 } from "../../src/core/value/index.ts";
 import { spend, ticks } from "../../src/runtime/index.ts";
 import { all, any, choose, type Formula, iff, no, not, yes } from "./formula.ts";
+import { sameKeyIndex } from "./key-index.ts";
+import { setOfCases } from "./set-of-cases.ts";
 
 /** Thrown if the first-order encoding gives no result, usually because it does not support an expression. The message
  *  is the reason. */
@@ -117,6 +119,14 @@ export interface LiftedSet {
   readonly parts?: readonly [LiftedSet, LiftedSet];
   /** The set is `{at(x) : x \in domain}`. */
   readonly imageOf?: { readonly domain: LiftedSet; at(x: Lifted): Lifted };
+  /** Returns the filters and unions from which the set was built, as one union of filters. */
+  summands?(): readonly Summand[];
+}
+
+/** The set `{x \in set : keeps(x)}`. */
+export interface Summand {
+  readonly set: LiftedSet;
+  keeps(value: Lifted): Formula;
 }
 
 /** The choices from which `LiftedSet.choose` builds an element. */
@@ -353,25 +363,7 @@ export function setOf(value: Lifted, declare: Declare | null = null): LiftedSet 
   if (value.kind === "ground" && typeof value.value === "object" && value.value.kind === "set")
     return listed(value.value.elements.map(ground), declare);
   if (value.kind !== "cases") throw new NotLifted("a non-set value is used as a set");
-  const branches = value.branches.map((branch) => ({ when: branch.when, set: setOf(branch.value, declare) }));
-  return {
-    kind: "set",
-    cover: () =>
-      coverOf(branches.map(({ when, set }) => ({ ...set, cover: () => restricted(set.cover?.(), () => when) }))),
-    isFinite: branches.every(({ set }) => set.isFinite === true),
-    size: () =>
-      branches.reduceRight<Formula | undefined>((other, { when, set }) => {
-        const size = set.size?.();
-        return size === undefined || other === undefined ? undefined : choose(when, size, other);
-      }, "0"),
-    has: (v) => any(branches.map(({ when, set }) => all([when, set.has(v)]))),
-    some: (check) => any(branches.map(({ when, set }) => all([when, set.some(check)]))),
-    pick: (check) => any(branches.map(({ when, set }) => all([when, set.pick(check)]))),
-    sample: (check) => any(branches.map(({ when, set }) => all([when, set.sample(check)]))),
-    choose: (check, chooser) => cases(branches.map(({ when, set }) => ({ when, value: set.choose(check, chooser) }))),
-    arbitrary: () => notEncodable("a value is chosen from one of several sets"),
-    code: () => notEncodable("a set has elements from one of several sets"),
-  };
+  return setOfCases(value.branches.map((branch) => ({ when: branch.when, set: setOf(branch.value, declare) })));
 }
 
 /** Throws NotLifted. It can stand where an expression is needed. */
@@ -408,6 +400,8 @@ export function same(a: Lifted, b: Lifted): Formula {
   if (b.kind === "cases") return test(b, (v) => same(a, v));
   if (a.kind === "element" && b.kind === "element" && a.sort === b.sort)
     return a.term === b.term ? yes : `(= ${a.term} ${b.term})`;
+  const byIndex = sameKeyIndex(a, b);
+  if (byIndex !== undefined) return byIndex;
   const [kind, other] = [kindOf(a), kindOf(b)];
   if (kind === "model" || other === "model") {
     if (a.kind === "ground" && b.kind === "ground") return sameGround(a.value, b.value);

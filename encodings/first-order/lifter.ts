@@ -11,6 +11,7 @@ import { domainList, exactText, rangeList, type Value } from "../../src/core/val
 import { all, any, type Formula, no, not, yes } from "./formula.ts";
 import { choice } from "./choice.ts";
 import { exceptValue } from "./except-value.ts";
+import { eachFunction } from "./function-cases.ts";
 import { functionValue } from "./function-value.ts";
 import { onceForEachKey } from "./once-for-each-key.ts";
 import { chosenFrom } from "./chosen-subsets.ts";
@@ -28,7 +29,6 @@ import {
   type LiftedFunction,
   type LiftedSet,
   listed,
-  nothing,
   NotLifted,
   partialCases,
   partialTruthOf,
@@ -242,7 +242,7 @@ export class Lifter {
         );
       case "select": {
         const key = this.value(e.argument, scope);
-        return each(this.value(e.function, scope), (v) => (v === nothing ? v : asFunction(v).at(key)));
+        return eachFunction(this.value(e.function, scope), (f) => f.at(key));
       }
       case "except":
         return exceptValue(this, e, scope);

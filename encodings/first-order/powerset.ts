@@ -1,5 +1,6 @@
 // The first-order encoding of `SUBSET S`. First-order logic cannot quantify over
 // subsets, so a quantifier is expanded if S is small, and a choice becomes a fresh membership predicate.
+import { family } from "./family.ts";
 import { all, any, choose, type Formula, yes } from "./formula.ts";
 import {
   type Branch,
@@ -9,11 +10,10 @@ import {
   listed,
   notEncodable,
   restricted,
-  same,
   setOf,
   unlessNotLifted,
 } from "./lifted.ts";
-import { setFromTests, filtered, image, subsets, union } from "./sets.ts";
+import { filtered, image, subsets, union } from "./sets.ts";
 import type { Vocabulary } from "./sorts.ts";
 
 /** The largest set whose subsets are enumerated. */
@@ -107,26 +107,4 @@ type Subset = (args: readonly Formula[]) => LiftedSet;
 function predicate(set: LiftedSet, code: Code, parameters: readonly string[], { declare }: Vocabulary): Subset {
   const has = declare([...parameters, ...code.sorts], "Bool");
   return (args) => filtered(set, (v) => has([...args, ...code.of(v)]));
-}
-
-/** Chooses a subset as a family of elements, indexed by an uninterpreted sort. This is for elements that no terms
- *  identify, such as messages that carry sequences. */
-function family(set: LiftedSet, parameters: readonly string[], vocabulary: Vocabulary): Subset {
-  const indexed = [...parameters, vocabulary.indexSort()];
-  const isUsed = vocabulary.declare(indexed, "Bool");
-  const element = set.arbitrary(indexed);
-  return (args) => {
-    const passesAt =
-      (check: (value: Lifted) => Formula) =>
-      (index: Formula): Formula => {
-        const value = element([...args, index]);
-        return all([isUsed([...args, index]), set.has(value), check(value)]);
-      };
-    const some: LiftedSet["some"] = (check) => vocabulary.exists(vocabulary.indexSort(), passesAt(check));
-    return setFromTests({
-      some,
-      has: (v) => all([set.has(v), some((x) => same(x, v))]),
-      choose: (check, { witness }) => element([...args, witness(vocabulary.indexSort(), passesAt(check))]),
-    });
-  };
 }

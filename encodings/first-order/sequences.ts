@@ -1,6 +1,6 @@
 // The first-order encoding of sequences of unbounded length: an integer term for the length, and a function from index
 // terms to items.
-import { all, type Formula, not } from "./formula.ts";
+import { all, any, type Formula, not } from "./formula.ts";
 import { atMost, integer, integerOf, interval } from "./integers.ts";
 import {
   cases,
@@ -16,6 +16,7 @@ import {
   type Single,
   termOf,
   test,
+  withKeys,
 } from "./lifted.ts";
 import { setFromTests } from "./sets.ts";
 import type { Vocabulary } from "./sorts.ts";
@@ -82,8 +83,10 @@ export function sequences(vocabulary: Vocabulary, set: LiftedSet): LiftedSet {
       assumeFirstOccurrences,
     });
   };
+  const sample: LiftedSet["sample"] = (check) =>
+    any([check(withKeys([], [])), set.sample((item) => check(withKeys([1], [item])))]);
   return withExactPick(
-    setFromTests({ has, arbitrary, some: () => notEncodable("a quantifier ranges over all sequences") }),
+    setFromTests({ has, arbitrary, sample, some: () => notEncodable("a quantifier ranges over all sequences") }),
   );
 }
 

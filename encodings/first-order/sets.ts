@@ -26,6 +26,7 @@ import {
   within,
   withKeys,
 } from "./lifted.ts";
+import { summandsOf } from "./set-of-cases.ts";
 
 type Check = (value: Lifted) => Formula;
 
@@ -49,6 +50,7 @@ export function setFromTests(set: Pick<LiftedSet, "has" | "some"> & Partial<Lift
 export const union = (a: LiftedSet, b: LiftedSet, declare: Declare): LiftedSet => ({
   kind: "set",
   cover: () => coverOf([a, b]),
+  summands: () => [a, b].flatMap(summandsOf),
   isFinite: a.isFinite === true && b.isFinite === true,
   has: (v) => any([a.has(v), b.has(v)]),
   some: (check) => any([a.some(check), b.some(check)]),
@@ -75,17 +77,21 @@ export const union = (a: LiftedSet, b: LiftedSet, declare: Declare): LiftedSet =
   },
 });
 
+/** Returns the conjunction of two checks. The second is skipped if the first is false: a recursion over ever smaller
+ *  sets ends only if removed elements are skipped. */
+const both =
+  (first: Check, second: Check): Check =>
+  (v) => {
+    const passes = first(v);
+    return passes === no ? no : all([passes, second(v)]);
+  };
+
 /** Returns `{x \in set : passes(x)}`. */
 export function filtered(set: LiftedSet, passes: Check): LiftedSet {
-  // a recursion over ever smaller sets ends only if removed elements are skipped
-  const among =
-    (check: Check): Check =>
-    (v) => {
-      const isKept = passes(v);
-      return isKept === no ? no : all([isKept, check(v)]);
-    };
+  const among = (check: Check): Check => both(passes, check);
   return setFromTests({
     cover: () => restricted(set.cover?.(), passes),
+    summands: () => summandsOf(set).map((summand) => ({ ...summand, keeps: both(summand.keeps, passes) })),
     isFinite: set.isFinite === true,
     has: (v) => all([set.has(v), passes(v)]),
     some: (check) => set.some(among(check)),

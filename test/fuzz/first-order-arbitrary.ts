@@ -74,7 +74,30 @@ export const operators: Grammar = {
   ],
   F: ["(<I> :> <I>) @@ <F>", "<F> @@ <F>", "[k \\in <S> |-> k + <I>]"],
 };
+
+/** Productions over a bag `net` and an optional message `opt`. M is a message, O one or None, and G a bag. */
+export const idioms: Grammar = {
+  I: ["<O>.term", "<G>[<M>]", "Len(<O>.log)", "CopiesIn(<M>, <G>)", "IF <B> THEN <I> ELSE <I>"],
+  B: [
+    "<M> \\in DOMAIN <G>",
+    "<G> = <G>",
+    "<O> = <O>",
+    "<O> # None => <I> > 0",
+    "\\A m \\in DOMAIN <G> : <G>[m] = <I>",
+    "\\E m \\in DOMAIN net : m \\in DOMAIN Remove1(m, <G>)",
+    "\\E m \\in DOMAIN net : Put1(m, <G>)[<M>] = <I>",
+    "\\E m \\in DOMAIN net : [m EXCEPT !.term = <I>] \\in DOMAIN <G>",
+    "\\A m, p \\in DOMAIN <G> : m.term = p.term => m = p",
+  ],
+  M: ["[term |-> <I>]", "[term |-> <I>, log |-> <<<I>>>]", "CHOOSE m \\in DOMAIN <G> : m.term >= <I>"],
+  O: ["<M>", "[<O> EXCEPT !.term = @ + 1]", "[<<<O>, <O>>> EXCEPT ![1].term = <I>][<I>]", "IF <B> THEN <O> ELSE <O>"],
+  G: ["Put1(<M>, <G>)", "Remove1(<M>, <G>)", "<G> (+) <G>", "<G> (-) SetToBag({<M>})", "IF <B> THEN <G> ELSE <G>"],
+};
+
 const leaves: Grammar = {
+  M: ["[term |-> n]", "[term |-> n, log |-> <<>>]", "[term |-> 0, log |-> <<1>>]"],
+  O: ["opt", "opt", "None"],
+  G: ["net"],
   I: ["n", "0", "1", "2"],
   B: ["n > 0", "TRUE"],
   S: ["s", "small", "{}", "{0, 1, 2}"],
@@ -106,3 +129,15 @@ export const states = fc
   .map(
     ([n, s, small, q, msgs]) => `n = ${n} /\\ s = {${s}} /\\ small = {${small}} /\\ q = <<${q}>> /\\ msgs = {${msgs}}`,
   );
+
+const bit = fc.integer({ min: 0, max: 1 });
+const idiomMessage = fc
+  .tuple(bit, fc.constantFrom("", ", log |-> <<>>", ", log |-> <<1>>"))
+  .map(([term, log]) => `[term |-> ${term}${log}]`);
+/** Generates a predicate that gives values to the variables of `idioms`. */
+export const idiomStates = fc
+  .tuple(bit, fc.option(idiomMessage, { freq: 3 }), fc.array(fc.tuple(idiomMessage, bit), { maxLength: 3 }))
+  .map(([n, opt, bag]) => {
+    const net = [...bag.map(([key, extra]) => `(${key} :> ${1 + extra})`), "<<>>"].join(" @@ ");
+    return `n = ${n} /\\ opt = ${opt ?? "None"} /\\ net = ${net}`;
+  });

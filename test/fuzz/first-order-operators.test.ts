@@ -12,26 +12,47 @@ import { SizeQuestions } from "../../encodings/first-order/size-questions.ts";
 import { pose } from "../../src/frontend/model/index.ts";
 import { quantifiedSolver } from "../../src/solver/index.ts";
 import { modelOfLines } from "../soundness/model-of-lines.ts";
-import { declarations, expression, states, types } from "./first-order-arbitrary.ts";
+import { declarations, expression, idioms, idiomStates, states, types } from "./first-order-arbitrary.ts";
 import { isLong } from "../long-checks.ts";
 
 const solver = await quantifiedSolver(new AbortController().signal);
 afterAll(solver.dispose);
 
+/** The declarations of a spec, and the types of its variables. */
+interface Signature {
+  readonly lines: readonly string[];
+  readonly types: string;
+  readonly constants?: string;
+}
+
+const plain: Signature = { lines: declarations, types };
+
+const ofIdioms: Signature = {
+  lines: [
+    "CONSTANT None",
+    "VARIABLES n, opt, net",
+    "Message == [term : Nat] \\union [term : Nat, log : Seq(Nat)]",
+    "Put1(m, bag) == IF m \\in DOMAIN bag THEN [bag EXCEPT ![m] = @ + 1] ELSE bag @@ (m :> 1)",
+    "Remove1(m, bag) == IF bag[m] > 1 THEN [bag EXCEPT ![m] = bag[m] - 1] ELSE [k \\in DOMAIN bag \\ {m} |-> bag[k]]",
+  ],
+  types: "n \\in Nat /\\ opt \\in Message \\union {None} /\\ net \\in UNION {[d -> Nat] : d \\in SUBSET Message}",
+  constants: "CONSTANT None = None",
+};
+
 /**
  * Returns the evaluator's `value` of the expression in the state, or null if it fails. `proves` tells whether the
  * encoding proves a claim about the expression there; an expression that it cannot encode proves no claim.
  */
-function compared(state: string, text: string) {
+function compared(state: string, text: string, signature = plain) {
   const lines = [
     "INSTANCE Bags",
-    ...declarations,
+    ...signature.lines,
     `Init == ${state}`,
-    "Next == UNCHANGED <<n, s, small, q, msgs>>",
-    `Known == ${types} /\\ (TRUE => Init)`,
+    "Next == FALSE",
+    `Known == ${signature.types} /\\ (TRUE => Init)`,
     `Value == ${text}`,
   ];
-  const { problem } = pose(modelOfLines(lines, "INIT Init NEXT Next"));
+  const { problem } = pose(modelOfLines(lines, `INIT Init NEXT Next ${signature.constants ?? ""}`));
   if (problem?.init == null) throw new Error("the lines are a spec");
   const { program, init } = problem;
   const [known, e] = ["Known", "Value"].map((name) => program.definitions.find((d) => d.name === name)?.body ?? init);
@@ -53,11 +74,13 @@ function compared(state: string, text: string) {
   return { value: value as Value | null, proves };
 }
 
-test("the encoding admits the evaluator's value, and its errors", async () => {
+test.each([
+  ["operators", plain, states, fc.constantFrom("I", "I", "B", "S", "Q").chain((sort) => expression(sort, 2))],
+  ["idioms", ofIdioms, idiomStates, fc.constantFrom("I", "B", "B", "O").chain((sort) => expression(sort, 2, idioms))],
+])("the encoding of %s admits the evaluator's value, and its errors", async (_, signature, given, expressions) => {
   const outcomes = new Set<string>();
-  const expressions = fc.constantFrom("I", "I", "B", "S", "Q").chain((sort) => expression(sort, 2));
-  const property = fc.property(states, expressions, async (state, text) => {
-    const { value, proves } = compared(state, text);
+  const property = fc.property(given, expressions, async (state, text) => {
+    const { value, proves } = compared(state, text, signature);
     if (value === null) {
       outcomes.add("error");
       // even e = e must be unprovable if e cannot be evaluated

@@ -32,6 +32,9 @@ export const exact = {
       f = [v \in {1} |-> 5] ;; (IF b THEN f ELSE <<1>>)[1] ;; DOMAIN (IF ~b THEN f ELSE <<1>>)
       LET h == [v \in {<<u>>, <<{k}>>} |-> v] IN <<h[<<u>>], h[<<{k}>>]>>
       LET h == [v \in u \X {1, 2} |-> v] IN <<h[n, k], h[n, n], h[3, 1], h[2, 1]>>`,
+    "optional records": rows`
+      opt[k].a ;; opt[k].c \union {n} ;; [opt EXCEPT ![k].a = @ + n] ;; [opt[k] EXCEPT !.c = {}] ;; opt[n] = None
+      \A v \in 1..2 : opt[v] # None => 1 \in opt[v].c ;; (IF b THEN [c |-> u] ELSE [a |-> n]).c \ {n}`,
     membership: rows`
       f \in [1..2 -> {0, 5}] ;; f \in [1..2 -> {0, k}] ;; f \in [u -> {0, 5}] ;; f \in {5} \X {k - 1} ;; f \in u \X u
       f \in {5} \X {0} \X u ;; <<n, k>> \in u \X u ;; <<n, n, n>> \in u \X u ;; [a |-> n] \in [a : u, c : u]
@@ -131,6 +134,7 @@ export const failing = {
   both: rows`1 \div (n - 2) ;; t + 1 ;; {n} \union {t}`,
   arithmetic: rows`
     f[n + 1] ;; 1 % (k - n) ;; Assert(~b, "no") ;; CASE ~b -> 1 ;; n = t ;; {n, t} ;; n /\ b
+    opt[n].a ;; [opt EXCEPT ![n].a = 1] ;; [opt[n] EXCEPT !.a = 1] ;; \A v \in 1..2 : opt[v].a > 0 ;; t[1]
     n[1] ;; 1 \in n ;; UNION {{n}, {t}} ;; {IF v = 2 THEN t ELSE v : v \in u} ;; {t} \ u ;; u \intersect {t}
     u = f ;; n \in u \X u ;; [a |-> n].c ;; \E <<v, w>> \in {<<n>>} : TRUE ;; CHOOSE v \in u : v < n ;; CHOOSE v : v = n
     IF b THEN 1 \div 0 ELSE 1 ;; [v \in u |-> v /\ b] ;; {v \in u : v} ;; 0 ^ (k - 1)

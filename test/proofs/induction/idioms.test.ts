@@ -132,3 +132,64 @@ test("a place in an inferred type is called so", async () => {
   const start = text.indexOf("Nat");
   expect(placeOf({ file: "--inv", start, end: start + 3 }, answer)).toBe("an inferred type");
 });
+
+const verdictOf = async (text: string, options = {}): Promise<string> =>
+  (await inductionOf(text, { maxSize: 1, advice: "none", ...options })).verdict.kind;
+
+/** `Renew` reads a lease only if the log has eight items, which no search for counterexamples tries. */
+const leases = (guard: string): string => r`VARIABLES lease, log
+Init == lease = [n \in Node |-> None] /\ log = <<>>
+Take(n) == lease' = [lease EXCEPT ![n] = [token |-> Len(log), peers |-> {n}]] /\ log' = Append(log, 1)
+Renew(n) == Len(log) > 7 /\ ${guard} /\ lease' = [lease EXCEPT ![n].peers = @ \union Node] /\ UNCHANGED log
+Next == \E n \in Node : Take(n) \/ Renew(n)
+Inv == /\ lease \in [Node -> [token : Nat, peers : SUBSET Node] \union {None}] /\ log \in Seq(Nat)
+       /\ \A n \in Node : lease[n] # None => lease[n].token < Len(log) /\ n \in lease[n].peers`;
+
+test("a field of an optional record needs a guard", async () => {
+  expect(await verdictOf(leases("lease[n] # None"))).toBe("proved");
+  expect(await verdictOf(leases("TRUE"))).not.toBe("proved");
+});
+
+const messageTypes = r`Message == [type : {"ask"}, from : Node] \union [type : {"copy"}, log : Seq(Nat)]
+  \union [type : {"tail"}, log : Seq(Nat), length : Nat]`;
+
+test("several kinds of message may carry a sequence", async () => {
+  const spec = r`VARIABLES log, net
+${messageTypes}
+Init == log = <<>> /\ net = {}
+Next == log' = Append(log, 1) /\ net' = net \union {[type |-> "tail", log |-> log, length |-> Len(log)]}
+Inv == log \in Seq(Nat) /\ net \subseteq Message /\ \A m \in net : m.type = "tail" => m.length = Len(m.log)`;
+  expect(await verdictOf(spec)).toBe("proved");
+});
+
+/** The step `extra` needs a log of eight items, so only the first-order encoding sees it. */
+const bags = (extra: string, lemma: string): string => r`VARIABLES log, net
+${messageTypes}
+Put(m, bag) == IF m \in DOMAIN bag THEN [bag EXCEPT ![m] = bag[m] + 1] ELSE bag @@ (m :> 1)
+Get(m, bag) == IF bag[m] > 1 THEN [bag EXCEPT ![m] = @ - 1] ELSE [k \in DOMAIN bag \ {m} |-> bag[k]]
+Copy == [type |-> "copy", log |-> log]
+Init == log = <<>> /\ net = <<>>
+Next == \/ log' = Append(log, 1) /\ net' = Put(Copy, net)
+        \/ \E m \in DOMAIN net : net' = Get(m, net) /\ UNCHANGED log
+        \/ \E m \in DOMAIN net : Len(log) > 7 /\ m.type = "copy" /\ net' = (${extra}) /\ UNCHANGED log
+Inv == /\ log \in Seq(Nat) /\ DOMAIN net \subseteq Message /\ \A m \in DOMAIN net : net[m] \in Nat \ {0}
+       /\ \A m \in DOMAIN net : m.type = "copy" => Len(m.log) < Len(log) /\ ${lemma}`;
+
+// Columns: the bag after the extra step, a lemma about each of its copies of a log, and whether that is inductive.
+test.each([
+  ["Put(m, net)", "TRUE", true],
+  ["Put(m, Get(m, net))", "net[m] = 1", true],
+  ['Get(m, Put([type |-> "tail", log |-> m.log, length |-> 0], net))', "net[m] = 1", true],
+  ["Put(m, net)", "net[m] = 1", false],
+  ['Put([type |-> "copy", log |-> m.log], net)', "net[m] = 1", false],
+  ["Put([m EXCEPT !.log = <<>>], Get(m, net))", "net[m] = 1", false],
+  ["Put([m EXCEPT !.log = log], net)", "TRUE", false],
+  ["IF net[m] = 2 THEN Put(Copy, Get(m, net)) ELSE net", "TRUE", false],
+  ["Get(m, Get(m, net))", "TRUE", false],
+])("a bag of messages with sequences: %s preserves %s: %s", async (extra, lemma, isInductive) => {
+  const short = { "integerProofs.longQuery": 0.1, "z3.quantifiedQuery": 0.1 };
+  const verdict = await (isInductive
+    ? verdictOf(bags(extra, lemma))
+    : withTuning(short, () => verdictOf(bags(extra, lemma))));
+  expect(verdict === "proved").toBe(isInductive);
+});
