@@ -21,7 +21,7 @@ import type { Settings } from "./settings.ts";
 import type { Signals } from "./signals.ts";
 import type { Terminal } from "./terminal.ts";
 import { type WatchedFiles, watchFiles } from "./watch-files.ts";
-import { resultsFolder, writeInto } from "./write-files.ts";
+import { type OnBackup, resultsFolder, writeInto } from "./write-files.ts";
 
 /** The cache of earlier results, in `resultsFolder`. */
 const resultsFile = "results.json";
@@ -56,7 +56,7 @@ async function runOnce(
     ...(cachedResults === null ? {} : { results: cachedResults }),
     signal: signals.soon,
     onResults: (text) => {
-      cacheErrors = writeTo(resultsFolder, resultsFile, text);
+      cacheErrors = [writeInto(resultsFolder, [{ name: resultsFile, text, isStore: true }]) ?? []].flat();
     },
     onTested: (model, count) => progress?.report(model, count),
     onInput: (path, stamp) => files?.add(path, stamp),
@@ -91,7 +91,9 @@ function writeReports(suite: Suite, { junit, json }: Settings, terminal: Termina
   if (GITHUB_ACTIONS === "true" && !json) terminal.printCommands(githubAnnotations(suite, GITHUB_WORKSPACE));
   if (GITHUB_STEP_SUMMARY !== undefined && GITHUB_STEP_SUMMARY !== "") appendSummary(GITHUB_STEP_SUMMARY, suite);
   if (junit === null) return [];
-  return writeTo(dirname(junit), basename(junit), junitXml(suite));
+  const tell: OnBackup = (note) => terminal.tell(`${renderDiagnostic(note, new Map(), { color: terminal.errorColor })}\n`);
+  const error = writeInto(dirname(junit), [{ name: basename(junit), text: junitXml(suite) }], resultsFolder, tell);
+  return error === null ? [] : [error];
 }
 
 /** Appends to the summary file that the CI provides. A failure is ignored, since the results do not depend on it. */
@@ -129,12 +131,6 @@ function record(
       return error ?? [];
     }),
   };
-}
-
-/** Writes a file atomically. Returns a diagnostic on failure. */
-function writeTo(directory: string, name: string, text: string): readonly Diagnostic[] {
-  const error = writeInto(directory, [{ name, text }]);
-  return error === null ? [] : [error];
 }
 
 function textOf(path: string): string | null {

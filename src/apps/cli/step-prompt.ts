@@ -13,7 +13,7 @@ import { runSupervised } from "./run-supervised.ts";
 import type { Settings } from "./settings.ts";
 import type { Signals } from "./signals.ts";
 import type { Terminal } from "./terminal.ts";
-import { resultsFolder, writeInto, wroteText } from "./write-files.ts";
+import { type OnBackup, resultsFolder, writeInto, wroteText } from "./write-files.ts";
 
 const greeting = "Type a step, its number or an expression. Tab completes a step, and ? lists the commands.\n";
 
@@ -147,8 +147,9 @@ function undone({ path, outcome }: Visit, { options }: Settings): Path | null {
 
 /** Writes the behaviour, and returns whether that succeeded. */
 function save({ outcome: { files } }: Visit, folder: string, terminal: Terminal): boolean {
-  const failure = files.length === 0 ? null : writeInto(folder, files, resultsFolder);
-  if (failure !== null) terminal.tell(`${renderDiagnostic(failure, new Map(), { color: terminal.errorColor })}\n`);
+  const tell: OnBackup = (one) => terminal.tell(`${renderDiagnostic(one, new Map(), { color: terminal.errorColor })}\n`);
+  const failure = files.length === 0 ? null : writeInto(folder, files, resultsFolder, tell);
+  if (failure !== null) tell(failure);
   else terminal.print(files.length === 0 ? "There is no state to save yet.\n" : `${wroteText(folder, files)}\n`);
   return failure === null;
 }

@@ -1,9 +1,10 @@
-import { accessSync, constants, existsSync, lstatSync, mkdirSync, readFileSync, statSync } from "node:fs";
+import { accessSync, constants, existsSync, lstatSync, mkdirSync, readFileSync, rmSync, statSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import type { OutFile } from "../../commands/report/index.ts";
 import { noSpan } from "../../base/span.ts";
 import { type Diagnostic, visible } from "../../core/diagnostic/index.ts";
 import { cliDiagnostic } from "./catalogue.ts";
+import { isGenerated, recordGenerated } from "./generated-files.ts";
 import { backUp, editTextFile, writeAtomically, writeFailure } from "../../base/write-file.node.ts";
 import { encodeLike } from "../../base/encode-like.ts";
 import { sealed, sealOf } from "../../base/seal.ts";
@@ -11,13 +12,16 @@ import { sealed, sealOf } from "../../base/seal.ts";
 /** Where Talus keeps results that nobody has named a place for. */
 export const resultsFolder = ".talus";
 
+/** Receives a note for each backup (N719). */
+export type OnBackup = (note: Diagnostic) => void;
+
 /** Writes files into a directory, which is made where it is missing, each whole or not at all. Git is told to ignore
- *  `results`. Comes back with what went wrong (E704). `onBackup` receives a note for each backup (N719). */
+ *  `results`. Comes back with what went wrong (E704). */
 export function writeInto(
   directory: string,
   files: readonly OutFile[],
   results: string = resultsFolder,
-  onBackup?: (note: Diagnostic) => void,
+  onBackup?: OnBackup,
 ): Diagnostic | null {
   const needsGitignore = `${directory}/`.startsWith(`${results}/`) && !existsSync(join(results, ".gitignore"));
   return (
@@ -58,17 +62,15 @@ function makeDirectory(path: string): void {
 export function writeFiles(
   directory: string,
   files: readonly OutFile[],
-  onBackup?: (note: Diagnostic) => void,
+  onBackup?: OnBackup,
 ): Diagnostic | null {
   for (const file of files) {
     const path = join(directory, file.name);
     try {
-      if (needsBackup(path, file)) {
-        const backup = backUp(path);
-        onBackup?.(cliDiagnostic("N719", { path, backup }, noSpan));
-      }
+      if (needsBackup(path, file)) keepBackup(path, onBackup);
       if (file.isUserFile) editTextFile(path, file.text);
       else writeAtomically(path, bytesOf(file));
+      if (!file.isUserFile && !file.isStore) recordGenerated(path);
     } catch (error) {
       return cliDiagnostic("E704", { path, reason: writeFailure(error) }, noSpan);
     }
@@ -76,16 +78,42 @@ export function writeFiles(
   return null;
 }
 
+/** Removes obsolete output, with a backup of each file that may hold a user's text. Stops at the first failure (E704). */
+export function removeFiles(directory: string, names: readonly string[], onBackup: OnBackup): Diagnostic | null {
+  for (const path of names.map((name) => join(directory, name)))
+    try {
+      if (mayBeUsers(path)) keepBackup(path, onBackup);
+      rmSync(path, { force: true });
+    } catch (error) {
+      return cliDiagnostic("E704", { path, reason: writeFailure(error) }, noSpan);
+    }
+  return null;
+}
+
+/** Whether there is a file at `path` that Talus has not written, or that was edited since. A link is replaced, not
+ *  followed, so it loses no text. */
+export function mayBeUsers(path: string): boolean {
+  const status = lstatSync(path, { throwIfNoEntry: false });
+  return status?.isFile() === true && status.size > 0 && !isGenerated(path);
+}
+
+/** Copies a file to a free name. Throws on failure. */
+export function keepBackup(path: string, onBackup?: OnBackup): void {
+  const backup = backUp(path);
+  onBackup?.(cliDiagnostic("N719", { path, backup }, noSpan));
+}
+
 const isSource = (name: string): boolean => /\.(tla|cfg)$/.test(name);
 
-/** Whether the file at `path` may hold a user's text that `file` would replace. People go on to edit generated modules
- *  and configurations, and may have their own under the same name. */
-function needsBackup(path: string, { name, text, isUserFile, replaces }: OutFile): boolean {
-  if (replaces === undefined && !isSource(name)) return false;
-  // a link is replaced, not followed, unless it is the user's file
-  if ((isUserFile ? statSync : lstatSync)(path, { throwIfNoEntry: false })?.isFile() !== true) return false;
+/** Whether the file at `path` may hold a user's text that `file` would replace. */
+function needsBackup(path: string, file: OutFile): boolean {
+  const { text, isUserFile, isStore, replaces } = file;
+  const isAtRisk = isUserFile
+    ? replaces !== undefined && statSync(path, { throwIfNoEntry: false })?.isFile() === true
+    : !isStore && mayBeUsers(path);
+  if (!isAtRisk) return false;
   const old = readFileSync(path);
-  return !hasText(old, replaces ?? text) && sealOf(old.toString()) !== "intact";
+  return !old.equals(bytesOf(file)) && !hasText(old, replaces ?? text) && sealOf(old.toString()) !== "intact";
 }
 
 /** Whether these bytes are the text, in any encoding and with any line endings. */

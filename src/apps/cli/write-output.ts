@@ -1,6 +1,8 @@
 import { dirname } from "node:path";
 import { writeAtomically, writeFailure } from "../../base/write-file.node.ts";
-import { prepareDirectory } from "./write-files.ts";
+import { type Diagnostic, renderDiagnostic } from "../../core/diagnostic/index.ts";
+import { recordGenerated } from "./generated-files.ts";
+import { keepBackup, mayBeUsers, prepareDirectory } from "./write-files.ts";
 
 /** A file that another tool's command line asks for could not be written. */
 export class OutputError extends Error {}
@@ -11,15 +13,21 @@ export function prepareOutput(path: string): void {
   if (failure !== null) throw new OutputError(failure.message);
 }
 
-/** Writes the parts as one file, atomically, without holding them all in memory. Throws `OutputError`. */
+/** Writes the parts as one file, atomically, without holding them all in memory. A file that may hold a user's
+ *  text is backed up first. Throws `OutputError`. */
 export function writeOutput(path: string, parts: Iterable<string>): void {
   prepareOutput(path);
   try {
+    if (mayBeUsers(path)) keepBackup(path, tell);
     writeAtomically(path, blocks(parts));
+    recordGenerated(path);
   } catch (error) {
     throw new OutputError(`cannot write ${path}: ${writeFailure(error)}`);
   }
 }
+
+/** The note goes to stderr, since programs parse the stdout of these tools. */
+const tell = (note: Diagnostic): void => void process.stderr.write(`${renderDiagnostic(note, new Map(), { color: false })}\n`);
 
 const blockCharacters = 1 << 16;
 

@@ -195,12 +195,13 @@ function answerOf(
   const byFolder = new Map([[directory ?? folder, files]]);
   // never in `directory`, which for `init` is the folder of the spec
   if (isLong) byFolder.set(folder, [...(byFolder.get(folder) ?? []), { name: "answer.txt", text: `${whole}\n` }]);
+  const backups: string[] = [];
   const written = [...byFolder]
     .filter(([, folderFiles]) => folderFiles.length > 0)
-    .map(([to, folderFiles]) => writeInto(to, folderFiles, results)?.message ?? wroteText(to, shortNames(folderFiles)));
+    .map(([to, folderFiles]) => writeInto(to, folderFiles, results, ({ message }) => backups.push(message))?.message ?? wroteText(to, shortNames(folderFiles)));
   return {
     verdict: json.verdict,
-    answer: [isLong ? shortenAnswer(parts, maxAnswerLength) : whole, ...written].join("\n\n"),
+    answer: [isLong ? shortenAnswer(parts, maxAnswerLength) : whole, ...backups, ...written].join("\n\n"),
     ...(obligations === undefined ? {} : { checks: json["checks"] }),
   };
 }

@@ -15,6 +15,7 @@ import { explore } from "../../commands/api/explore.ts";
 import { type Sampled, sampleWalks } from "../../commands/api/sample-walks.ts";
 import { tuning } from "../../runtime/index.ts";
 import type { Session } from "../cli/drop-ins.ts";
+import { recordGenerated } from "../cli/generated-files.ts";
 import { OutputError, prepareOutput, writeOutput } from "../cli/write-output.ts";
 import type { Simulation, TlcRequest } from "./arguments.ts";
 import { closingMessages, coverageMessages, initialMessage, progressMessage } from "./count-messages.ts";
@@ -50,6 +51,7 @@ export async function runTlc(request: TlcRequest, session: Session): Promise<num
   try {
     const model = start(run);
     const sampled = simulation === null ? await search(model, run) : await walk(model, simulation, run);
+    if (request.userFile !== undefined) recordGenerated(request.userFile);
     const code = report(sampled, run);
     writeResults(sampled.answer, run);
     return code;

@@ -7,7 +7,7 @@ import { readIndependentModel } from "../../frontend/model/read-model.ts";
 import { withValueOrderOf } from "../../frontend/model/value-order.ts";
 import { type WhatIf, whatIf } from "../../commands/api/what-if.ts";
 import { readableValue, reviveTrace } from "../../core/trace/index.ts";
-import type { Handlers, TraceQueries } from "./queries.ts";
+import type { Handlers, PageModel, TraceQueries } from "./queries.ts";
 
 /** The time limit, in seconds, of the search that extends a path to the violation. */
 const searchSeconds = 20;
@@ -23,10 +23,16 @@ function withOpenedModel<T>(answer: (simulator: WhatIf, model: Model) => T): T {
   return withValueOrderOf(model, () => answer(simulator, model));
 }
 
+/** The host of a page without data files. They must not look missing, since `CSVRead` has a value for a missing file. */
+function withoutData(files: PageModel["files"]): Model["host"] {
+  const file = (path: string): string => `this page does not contain "${path}"; --embed-data writes one that does`;
+  return { ...memoryHost(files), restriction: { file, environment: null } };
+}
+
 /** The handlers of the queries about a trace. */
 export const traceHandlers: Handlers<TraceQueries> = {
   open: async ({ request, files }) => {
-    const model = readIndependentModel(request, memoryHost(files));
+    const model = readIndependentModel(request, request.embedsData === true ? memoryHost(files) : withoutData(files));
     const simulator = whatIf(model);
     opened = simulator && { model, simulator };
     return model.diagnostics.filter(({ severity }) => severity === "error").map(({ message }) => message);

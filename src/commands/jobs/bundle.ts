@@ -8,6 +8,7 @@ import { plainJson, type Induction } from "./job.ts";
 import { isAlwaysBuiltIn } from "../../frontend/module/standard-modules.ts";
 import { type Combination, withConstants } from "../api/sweep.ts";
 import { readModel } from "../../frontend/model/read-model.ts";
+import { sharedTexts } from "../../frontend/model/shared-texts.ts";
 import { checkAbilities } from "../runner/answer/merge-attempts.ts";
 import { readDataFiles } from "./read-data-files.ts";
 
@@ -20,7 +21,7 @@ export interface Bundle {
 }
 
 /** Packs the files that a model was read from, and the data files that the check reads under any of the combinations or
- *  in the induction. Environment variables are not packed, since they may hold secrets. */
+ *  in the induction. Environment variables and Java code are not packed, since they may hold secrets. */
 export function bundleOf(model: Model, combinations: readonly Combination[] = [], induction?: Induction): Bundle {
   const requests = combinations.map((constants) => withConstants(model.request, constants));
   const invariants = induction && [...induction.candidate, ...(induction.safety ?? [])];
@@ -31,17 +32,14 @@ export function bundleOf(model: Model, combinations: readonly Combination[] = []
     const { problem } = pose(variant, checkAbilities);
     if (problem !== null) readDataFiles(problem);
   }
-  // Absent Java overrides are left out, so that they do not change the hash.
-  const texts = [...model.texts]
-    .filter(([path, text]) => text !== null || !isJavaFile(path))
-    .sort(([a], [b]) => (a < b ? -1 : 1));
+  const texts = [...sharedTexts(model, { data: true })].sort(([a], [b]) => (a < b ? -1 : 1));
   const text = plainJson(Object.fromEntries(texts));
   return { hash: hashOf(text), text };
 }
 
 /** Returns the paths of the files that `bundleOf` has packed for this model. */
 export function packedFiles({ texts }: Model): readonly string[] {
-  return [...texts].flatMap(([path, text]) => (text === null ? [] : [path])).sort();
+  return [...texts].flatMap(([path, text]) => (text === null || isJavaFile(path) ? [] : [path])).sort();
 }
 
 /** Returns the bundle with this text; null if the text is malformed or does not match `hash`. */

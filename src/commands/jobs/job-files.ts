@@ -136,7 +136,7 @@ export function fileOfAnswer(name: string, job: Job, answer: Evidence<Details>):
 
 /** Returns the files that a finished job writes: its answer, and the stop file if that ends the run. */
 export function filesOfAnswer(name: string, job: Job, answer: Evidence<Details>): readonly OutFile[] {
-  const stop = stopsOthers(job, answer) ? [{ name: stopFileOf(job), text: `${name}\n` }] : [];
+  const stop = stopsOthers(job, answer) ? [{ name: stopFileOf(job), text: `${name}\n`, isStore: true as const }] : [];
   return [fileOfAnswer(name, job, answer), ...stop];
 }
 

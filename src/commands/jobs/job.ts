@@ -97,6 +97,7 @@ const requestFields: Readonly<Record<keyof ModelRequest, Kind>> = {
   first: "strings",
   typedItf: "boolean",
   portableItf: "boolean",
+  embedsData: "boolean",
   unrestricted: "boolean",
   onlyBehaviours: "boolean",
   omitsPossible: "boolean",

@@ -8,7 +8,9 @@ export interface OutFile {
   readonly encoding?: "latin1";
   /** The user maintains this file: keep its encoding and line ends, and follow a symbolic link. */
   readonly isUserFile?: true;
-  /** If this is present, back up an existing file first, unless it has this text. */
+  /** Only Talus reads this file, and it updates it: an existing one needs no backup. */
+  readonly isStore?: true;
+  /** An existing file with this text needs no backup. A user's file is backed up only if this is present. */
   readonly replaces?: string | null;
 }
 

@@ -3,6 +3,7 @@ import { type Explained, explainSoon, nameSteps } from "../../analysis/explain/i
 import { type Counterexample, isCounterexample } from "../../semantics/verdict/verdict.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import type { Model, ModelRequest } from "../../frontend/model/index.ts";
+import { sharedTexts } from "../../frontend/model/shared-texts.ts";
 import { byProcess, type PackedTrace, packTrace, readableValue, type Trace } from "../../core/trace/index.ts";
 import { printValue } from "../../core/value/index.ts";
 import { constantsOf } from "./constants-of.ts";
@@ -41,7 +42,7 @@ export interface TracePage {
   readonly singles?: Readonly<Record<string, string>>;
   /** Columns that ALIAS adds, with the text of their value in each state. */
   readonly aliases: readonly { readonly name: string; readonly values: readonly string[] }[];
-  /** The request and files from which the page reloads the model, to answer queries about it. */
+  /** The request and files from which the page reloads the model, to answer queries about it; see `sharedTexts`. */
   readonly request: ModelRequest;
   readonly files: Readonly<Record<string, string>>;
 }
@@ -98,6 +99,7 @@ export function pageOfTrace(
 }
 
 function pageOf(model: Model, trace: Trace, finding: string, shown: (trace: Trace) => Trace): Omit<TracePage, "trace"> {
+  const texts = sharedTexts(model, { data: model.request.embedsData === true });
   return {
     version,
     spec: model.name,
@@ -116,7 +118,7 @@ function pageOf(model: Model, trace: Trace, finding: string, shown: (trace: Trac
     places: [],
     aliases: aliasesOf(trace, shown(trace)),
     request: model.request,
-    files: Object.fromEntries([...model.texts].flatMap(([path, text]) => (text === null ? [] : [[path, text]]))),
+    files: Object.fromEntries([...texts].flatMap(([path, text]) => (text === null ? [] : [[path, text]]))),
   };
 }
 

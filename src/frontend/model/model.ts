@@ -58,6 +58,8 @@ export interface ModelRequest extends TextChoice {
   readonly typedItf?: boolean;
   /** Write ITF that the Rust crate `itf` and `itf-py` accept. */
   readonly portableItf?: boolean;
+  /** A trace page also contains the data files that the spec has read. Default false. */
+  readonly embedsData?: boolean;
   /** Ignore CONSTRAINT, ACTION_CONSTRAINT, SYMMETRY, VIEW, ALIAS and POSTCONDITION, as Apalache does. Default false. */
   readonly unrestricted?: boolean;
   /** Ignore SYMMETRY, VIEW, POSTCONDITION, _POSSIBLE and _PERIODIC, for a query about all behaviours. Default false. */

@@ -62,10 +62,20 @@ function overridesOf({ name, span, units }: ModuleNode, host: FileHost): readonl
   });
 }
 
+/** Returns a text without code, in which `javaOverrides` finds the same overrides as in this Java file; null if it
+ *  overrides nothing. `names` returns those of the spec's modules and operators. */
+export function overrideStub(path: string, text: string, names: () => readonly string[]): string | null {
+  const found = text.includes("tlc2") ? names().filter((name) => hasName(path, text, name)) : [];
+  const spelled = found.map((name) => (path.endsWith(".class") ? constantOf(name) : JSON.stringify(name)));
+  return found.length === 0 ? null : `// tlc2 overrides: ${spelled.join(" ")}\n`;
+}
+
+const constantOf = (name: string): string => String.fromCharCode(1, 0, name.length) + name;
+
 /** Whether Java source has `name` as a static method or a string, or a class has it in its constant pool (tag 1, two
  *  bytes of length, the text). */
 function hasName(path: string, text: string, name: string): boolean {
-  if (path.endsWith(".class")) return text.includes(String.fromCharCode(1, 0, name.length) + name);
+  if (path.endsWith(".class")) return text.includes(constantOf(name));
   const methods = [...text.matchAll(/\bstatic\s[^;=(){}]*?\b(\w+)\s*\(/g)];
   return text.includes(JSON.stringify(name)) || methods.some(([, method]) => method === name);
 }

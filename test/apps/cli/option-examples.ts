@@ -204,6 +204,7 @@ export const examples: Readonly<Record<string, string>> = {
   "replay --full": "| --next Jump",
   "--html": "",
   "--open": "",
+  "--embed-data": "",
   "--graph": "",
   "init --force": "| @/M.tla",
   "translate --force": "| @/Edited.tla",

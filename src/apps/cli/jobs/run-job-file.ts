@@ -7,7 +7,7 @@ import { runJob, sentenceOf } from "../../../commands/jobs/run-job.ts";
 import type { Settings } from "../settings.ts";
 import type { Signals } from "../signals.ts";
 import type { Terminal } from "../terminal.ts";
-import { writeInto } from "../write-files.ts";
+import { resultsFolder, writeInto } from "../write-files.ts";
 import { repeatEvery } from "../../../runtime/clock.ts";
 
 /** The interval at which a job checks whether another one has found an error. */
@@ -49,7 +49,7 @@ export async function runJobFile({ paths, json }: Settings, terminal: Terminal, 
     return signals.soon.aborted ? exitCodes.unknown.code : exitCodes.ok.code;
   }
 
-  const writeError = writeInto(folder, filesOfAnswer(name, job, answer));
+  const writeError = writeInto(folder, filesOfAnswer(name, job, answer), resultsFolder, reportError);
   if (writeError !== null) reportError(writeError);
   report(sentenceOf(answer));
   return writeError === null ? exitCodes.ok.code : exitCodes.usage.code;

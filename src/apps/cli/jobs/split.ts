@@ -1,15 +1,13 @@
-import { rmSync } from "node:fs";
-import { join } from "node:path";
 import { exitCodeOfErrors, exitCodes } from "../../../commands/answer/exit-code.ts";
 import { type Diagnostic, hasErrors, renderDiagnostics, type Sources } from "../../../core/diagnostic/index.ts";
 import type { OutFile } from "../../../commands/report/index.ts";
 import { continueRun, diagnoseSplit, splitRun } from "../../../commands/jobs/split-run.ts";
 import { diskHost } from "../../../frontend/model/disk-host.ts";
 import { readSpec } from "../../../commands/api/read-spec.ts";
-import { folderReader, obsoleteFiles, readRun, runFile } from "../../../commands/jobs/job-files.ts";
+import { folderReader, obsoleteFiles } from "../../../commands/jobs/job-files.ts";
 import type { Settings } from "../settings.ts";
 import type { Terminal } from "../terminal.ts";
-import { resultsFolder, writeInto } from "../write-files.ts";
+import { type OnBackup, removeFiles, resultsFolder, writeInto } from "../write-files.ts";
 import { packedFiles } from "../../../commands/jobs/bundle.ts";
 
 /** Runs `talus split`: writes the jobs of a check, and returns the exit code. */
@@ -20,17 +18,10 @@ export async function split(settings: Settings, terminal: Terminal): Promise<num
   const diagnostics = diagnoseSplit(model, options);
   printDiagnostics(terminal, diagnostics, model.sources);
   if (hasErrors(diagnostics)) return exitCodeOfErrors(diagnostics);
-  const [folder] = settings.paths;
-  // a run.json that is not a list of jobs may be the user's
-  const isForeign = "code" in readRun(folderReader(folder));
-  const files = splitRun(model, options, sweep).map((file) =>
-    isForeign && file.name === runFile ? { ...file, replaces: null } : file,
-  );
+  const files = splitRun(model, options, sweep);
   // the files of an earlier split are removed only after the new ones are written
-  const obsolete = obsoleteFiles(folderReader(folder), files);
-  const code = writeJobs(files, settings, terminal, packedFiles(model));
-  if (code === exitCodes.ok.code) for (const name of obsolete) rmSync(join(folder, name), { force: true });
-  return code;
+  const obsolete = obsoleteFiles(folderReader(settings.paths[0]), files);
+  return writeJobs(files, settings, terminal, packedFiles(model), obsolete);
 }
 
 /** Runs `talus split --continue`: splits the jobs that have timed out. */
@@ -47,8 +38,10 @@ function writeJobs(
   { paths: [folder], json }: Settings,
   terminal: Terminal,
   packed?: readonly string[],
+  obsolete: readonly string[] = [],
 ): number {
-  const writeError = writeInto(folder, files, resultsFolder, (note) => printDiagnostics(terminal, [note]));
+  const onBackup: OnBackup = (note) => printDiagnostics(terminal, [note]);
+  const writeError = writeInto(folder, files, resultsFolder, onBackup) ?? removeFiles(folder, obsolete, onBackup);
   if (writeError !== null) {
     printDiagnostics(terminal, [writeError]);
     return exitCodes.usage.code;

@@ -98,6 +98,12 @@ export const outputOptions = {
     commands: [...traceCommands],
     read: () => ({ html: true }),
   },
+  "embed-data": {
+    value: null,
+    text: "like --html, and include the data files that the spec reads in the pages",
+    commands: [...traceCommands],
+    read: () => ({ html: true, request: { embedsData: true } }),
+  },
   graph: {
     value: null,
     text: "write the state graph for Graphviz, and as HTML if it has at most 100 states",
