@@ -82,7 +82,12 @@ const rules: readonly Rule[] = [
     ignores: ["threshold"],
     reason: "with --mutant",
   },
-  { commands: ["trace"], when: ({ stdin }) => stdin, ignores: ["html", "open", "embed-data", "memory"], reason: "with --stdin" },
+  {
+    commands: ["trace"],
+    when: ({ stdin }) => stdin,
+    ignores: ["html", "open", "embed-data", "memory"],
+    reason: "with --stdin",
+  },
   {
     commands: ["split"],
     when: ({ options }) => options.continue === true,

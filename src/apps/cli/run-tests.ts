@@ -91,7 +91,8 @@ function writeReports(suite: Suite, { junit, json }: Settings, terminal: Termina
   if (GITHUB_ACTIONS === "true" && !json) terminal.printCommands(githubAnnotations(suite, GITHUB_WORKSPACE));
   if (GITHUB_STEP_SUMMARY !== undefined && GITHUB_STEP_SUMMARY !== "") appendSummary(GITHUB_STEP_SUMMARY, suite);
   if (junit === null) return [];
-  const tell: OnBackup = (note) => terminal.tell(`${renderDiagnostic(note, new Map(), { color: terminal.errorColor })}\n`);
+  const tell: OnBackup = (note) =>
+    terminal.tell(`${renderDiagnostic(note, new Map(), { color: terminal.errorColor })}\n`);
   const error = writeInto(dirname(junit), [{ name: basename(junit), text: junitXml(suite) }], resultsFolder, tell);
   return error === null ? [] : [error];
 }

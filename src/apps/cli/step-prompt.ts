@@ -147,7 +147,8 @@ function undone({ path, outcome }: Visit, { options }: Settings): Path | null {
 
 /** Writes the behaviour, and returns whether that succeeded. */
 function save({ outcome: { files } }: Visit, folder: string, terminal: Terminal): boolean {
-  const tell: OnBackup = (one) => terminal.tell(`${renderDiagnostic(one, new Map(), { color: terminal.errorColor })}\n`);
+  const tell: OnBackup = (one) =>
+    terminal.tell(`${renderDiagnostic(one, new Map(), { color: terminal.errorColor })}\n`);
   const failure = files.length === 0 ? null : writeInto(folder, files, resultsFolder, tell);
   if (failure !== null) tell(failure);
   else terminal.print(files.length === 0 ? "There is no state to save yet.\n" : `${wroteText(folder, files)}\n`);

@@ -59,11 +59,7 @@ function makeDirectory(path: string): void {
 
 /** Writes every file whole or not at all: under a temporary name first, renamed when its bytes are on the disk. A file
  *  that may hold a user's text is backed up first. Stops at the first that fails (E704) and leaves nothing half-written. */
-export function writeFiles(
-  directory: string,
-  files: readonly OutFile[],
-  onBackup?: OnBackup,
-): Diagnostic | null {
+export function writeFiles(directory: string, files: readonly OutFile[], onBackup?: OnBackup): Diagnostic | null {
   for (const file of files) {
     const path = join(directory, file.name);
     try {

@@ -27,7 +27,8 @@ export function writeOutput(path: string, parts: Iterable<string>): void {
 }
 
 /** The note goes to stderr, since programs parse the stdout of these tools. */
-const tell = (note: Diagnostic): void => void process.stderr.write(`${renderDiagnostic(note, new Map(), { color: false })}\n`);
+const tell = (note: Diagnostic): void =>
+  void process.stderr.write(`${renderDiagnostic(note, new Map(), { color: false })}\n`);
 
 const blockCharacters = 1 << 16;
 

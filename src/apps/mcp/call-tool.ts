@@ -198,7 +198,11 @@ function answerOf(
   const backups: string[] = [];
   const written = [...byFolder]
     .filter(([, folderFiles]) => folderFiles.length > 0)
-    .map(([to, folderFiles]) => writeInto(to, folderFiles, results, ({ message }) => backups.push(message))?.message ?? wroteText(to, shortNames(folderFiles)));
+    .map(
+      ([to, folderFiles]) =>
+        writeInto(to, folderFiles, results, ({ message }) => backups.push(message))?.message ??
+        wroteText(to, shortNames(folderFiles)),
+    );
   return {
     verdict: json.verdict,
     answer: [isLong ? shortenAnswer(parts, maxAnswerLength) : whole, ...backups, ...written].join("\n\n"),

@@ -335,7 +335,8 @@ class ScopeBuilder {
       );
       return false;
     }
-    this.#entries.set(key, { symbol, order, local, passedOn: false, leaks });
+    const passedOn = this.scope.library && this.scope.name === "TLCExt" && key === "Trace"; // TLC has dropped it
+    this.#entries.set(key, { symbol, order, local, passedOn, leaks });
     return true;
   }
 

@@ -30,8 +30,8 @@ export interface ScopeEntry {
   readonly symbol: ModuleSymbol;
   readonly order: number;
   readonly local: boolean;
-  /** A library module has it only by extending another one, as `SequencesExt` has the `Range` of `Functions`. Not in
-   *  every version of the library: it gives way to a name of the user's own. */
+  /** A library module has it only by extending another one, as `SequencesExt` has the `Range` of `Functions`, or
+   *  had it only in the past. Not in every version of the library: it gives way to a name of the user's own. */
   readonly passedOn: boolean;
   /** It is LOCAL, but declared RECURSIVE, and so SANY exports it all the same. Elsewhere it counts as `passedOn`. */
   readonly leaks?: boolean;

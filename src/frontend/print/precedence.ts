@@ -3,7 +3,13 @@
 // the numbers of *Specifying Systems*.
 import { invariant } from "../../base/invariant.ts";
 import { usualName } from "../lower/operator-names.ts";
-import { infixOperators, type OperatorSymbol, postfixOperators, prefixOperators } from "../syntax/operators.ts";
+import {
+  formerPrecedence,
+  infixOperators,
+  type OperatorSymbol,
+  postfixOperators,
+  prefixOperators,
+} from "../syntax/operators.ts";
 import { concat, type Doc, filled, group, joined, line, widthOf } from "./doc.ts";
 
 /** A printed expression, with all that decides whether it needs parentheses. */
@@ -50,8 +56,9 @@ export function selected(piece: Piece, selector: Doc): Piece {
 export function symbolOf(name: string, arity: number): OperatorSymbol | undefined {
   if (arity === 2) return infixOperators.get(name);
   const symbol = arity === 1 ? (prefixOperators.get(name) ?? postfixOperators.get(name)) : undefined;
-  // *Specifying Systems* and SANY give these different precedences, so the range covers both
-  return symbol !== undefined && ["SUBSET", "UNION", "DOMAIN"].includes(name) ? { ...symbol, low: 80 } : symbol;
+  const former = symbol && formerPrecedence(symbol);
+  // every version of SANY must read the text alike, so the range covers both precedences
+  return symbol && former ? { ...symbol, low: 80, high: former.high } : symbol;
 }
 
 const logical: ReadonlySet<string> = new Set(["=>", "/\\", "\\/", "~"]);

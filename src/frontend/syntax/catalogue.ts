@@ -125,6 +125,16 @@ export const syntaxCatalogue = {
     text: () => "this string has a character that is not valid UTF-8, so it is read as '\uFFFD'",
     hint: "save the file in UTF-8",
   },
+  W103: {
+    text: (p: { prefix: string; infix: string }) =>
+      `this is read as ${p.prefix} (a ${p.infix} b), but older versions of TLC read it as (${p.prefix} a) ${p.infix} b`,
+    hint: "add parentheses to make the grouping explicit",
+  },
+  N104: {
+    text: (p: { prefix: string; infix: string }) =>
+      `this is read as (${p.prefix} a) ${p.infix} b, as in older versions of TLC; the current one rejects it`,
+    hint: "add parentheses to make the grouping explicit",
+  },
   W101: {
     text: (p: { symbol: string }) =>
       `this '${p.symbol}' is not aligned with the bullets above it, so it belongs to the item before it`,

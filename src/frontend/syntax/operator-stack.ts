@@ -1,6 +1,6 @@
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import { syntaxDiagnostic } from "./catalogue.ts";
-import type { OperatorSymbol } from "./operators.ts";
+import { formerPrecedence, infixOperators, type OperatorSymbol } from "./operators.ts";
 import type { ExprNode, Name } from "./tree.ts";
 
 /** An operand with the range of its text, which is wider than its node's where it stands in parentheses. `grows` is set
@@ -25,7 +25,8 @@ interface Pending {
 /** Parses operators by precedence ranges (*Specifying Systems* 15.2.1), with the conflicts that SANY reports: an
  *  operator binds tighter than another when its whole range is higher; ranges that overlap are a conflict unless both
  *  are the same left-associative operator. After a conflict the left operator takes the operand, so that parsing goes
- *  on. Invariant: between calls there is one operand more than there are pending infix operators, or as many when an
+ *  on. `UNION S \cup T`, a conflict that older versions of SANY accept, is read as they do (N104).
+ *  Invariant: between calls there is one operand more than there are pending infix operators, or as many when an
  *  operand is due. */
 export class OperatorStack {
   readonly #operands: Operand[] = [];
@@ -99,11 +100,28 @@ export class OperatorStack {
       left = this.#pending[this.#pending.length - 1]
     ) {
       const sameChain = left.symbol === right.symbol && left.symbol.leftAssociative;
-      if (left.symbol.high < right.symbol.low) return;
-      if (left.symbol.low <= right.symbol.high && !sameChain) this.#conflict(left, right, between);
+      const wasTighter = (formerPrecedence(left.symbol)?.low ?? 0) > right.symbol.high;
+      const names = { prefix: left.name.text, infix: right.name.text };
+      if (left.symbol.high < right.symbol.low) {
+        if (wasTighter && this.#mayEndInSet()) this.#report(syntaxDiagnostic("W103", names, right.name.span));
+        return;
+      }
+      if (left.symbol.low <= right.symbol.high && !sameChain) {
+        if (wasTighter) this.#report(syntaxDiagnostic("N104", names, right.name.span));
+        else this.#conflict(left, right, between);
+      }
       this.#reduce();
       if (left.name.text === "&&" || left.name.text === "||") between = left;
     }
+  }
+
+  /** Whether SUBSET of the last operand alone had a value under the former precedence. Not so in `SUBSET 1..n`, nor in
+   *  `SUBSET i + 1..n`, which was a conflict. */
+  #mayEndInSet(): boolean {
+    const { node, start } = this.#operands[this.#operands.length - 1];
+    if (node.kind !== "operator-application" || node.span.start !== start) return node.kind !== "number";
+    const { text } = node.operator;
+    return text !== "-." && (infixOperators.get(text)?.low ?? Infinity) > 130;
   }
 
   /** `between`: an `&&` or `||` in the operand of both. */

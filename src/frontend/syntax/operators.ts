@@ -104,9 +104,9 @@ const prefixRows = String.raw`
 40 150 n <> ◇
 40 150 n ENABLED
 40 150 n UNCHANGED
-100 130 n SUBSET
-100 130 n UNION
-100 130 n DOMAIN
+80 80 n SUBSET
+80 80 n UNION
+90 90 n DOMAIN
 120 120 n -.`;
 
 const postfixRows = String.raw`
@@ -114,6 +114,11 @@ const postfixRows = String.raw`
 150 150 n ^+ ⁺
 150 150 n ^*
 150 150 n ^#`;
+
+/** Returns the precedence that SANY gave SUBSET, UNION and DOMAIN until November 2026; null for other operators. */
+export function formerPrecedence({ text }: OperatorSymbol): Pick<OperatorSymbol, "low" | "high"> | null {
+  return text === "SUBSET" || text === "UNION" || text === "DOMAIN" ? { low: 100, high: 130 } : null;
+}
 
 function table(fixity: OperatorSymbol["fixity"], rows: string): ReadonlyMap<string, OperatorSymbol> {
   const symbols = new Map<string, OperatorSymbol>();

@@ -1,6 +1,6 @@
 import { spend, ticks } from "../../runtime/index.ts";
 import type { IToken } from "chevrotain";
-import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
+import { type Diagnostic, hasErrors } from "../../core/diagnostic/index.ts";
 import { syntaxDiagnostic } from "./catalogue.ts";
 import { describeToken } from "./describe-token.ts";
 import { explain } from "./explain.ts";
@@ -79,7 +79,7 @@ export function parseExpression(
   const reader = new ModuleReader(layOut(text, tokens), text, file);
   const expression = reader.expression();
   const diagnostics = [...findings, ...reader.diagnostics];
-  return { expression: diagnostics.length > 0 ? null : expression, diagnostics };
+  return { expression: hasErrors(diagnostics) ? null : expression, diagnostics };
 }
 
 /** Reads the units of modules one after the other. Invariant: `#at` is the index of the next token. */

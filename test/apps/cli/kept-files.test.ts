@@ -61,7 +61,13 @@ test("gen-tests replaces an earlier suite, also in a copy of its folder", async 
   cpSync(join(directory, "made"), join(directory, "copy"), { recursive: true });
   edit("copy/M_Test2.ndjson");
   expect((await run("gen-tests M.tla --out copy --const N=1")).code).toBe(0);
-  expect(list("copy")).toEqual([".M_Tests", "M_Test1.itf.json", "M_Test1.ndjson", "M_Test2.ndjson.bak", "N_Test2.ndjson"]);
+  expect(list("copy")).toEqual([
+    ".M_Tests",
+    "M_Test1.itf.json",
+    "M_Test1.ndjson",
+    "M_Test2.ndjson.bak",
+    "N_Test2.ndjson",
+  ]);
   await run("gen-tests M.tla --out made --const N=Gone+1");
   expect(list("made")).toContain("M_Test2.ndjson");
 });

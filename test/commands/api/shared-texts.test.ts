@@ -26,7 +26,9 @@ async function pageOf(embedsData: boolean): Promise<TracePage> {
 
 async function evaluate(page: TracePage, expression: string): Promise<string> {
   expect(await traceHandlers.open(page)).toEqual([]);
-  return (await traceHandlers.values({ expression, trace: page.trace }))[0];
+  return (
+    await traceHandlers.values({ expression, trace: { variables: ["up"], states: [{ values: [3], action: null }] } })
+  )[0];
 }
 
 test("a page has only the modules and the configuration, and says which file it lacks", async () => {

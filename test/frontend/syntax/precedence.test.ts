@@ -32,10 +32,8 @@ describe("precedence and associativity", () => {
     ["1 .. n + 1", "(.. 1 (+ n 1))"],
     ["a :> b @@ c :> d", "(@@ (:> a b) (:> c d))"],
     ["s \\o t \\circ u", "(\\o (\\o s t) u)"],
-    ["SUBSET S \\cup T", "(\\union (SUBSET S) T)"],
     ["SUBSET UNION S", "(SUBSET (UNION S))"],
     ["DOMAIN f[x]", "(DOMAIN (at f x))"],
-    ["DOMAIN f \\X S", conflict("DOMAIN", "\\X")],
     ["x' = x + 1", "(= (' x) (+ x 1))"],
     ["a ^ b'", "(^ a (' b))"],
     ["UNCHANGED f[x]", "(UNCHANGED (at f x))"],
@@ -60,6 +58,29 @@ describe("precedence and associativity", () => {
     ["a * lab :: (b + c)", "(* a (label lab :: (+ b c)))"],
     ["f(x + 1) :: y", "E114 the text before this '::' is not a label"],
   ])("%s", checkExpression);
+});
+
+test.each([
+  ["x \\in SUBSET 1..N", "(\\in x (SUBSET (.. 1 N)))", ""],
+  ["SUBSET -1..1", "(SUBSET (.. (-. 1) 1))", ""],
+  ["SUBSET i + 1..N", "(SUBSET (.. (+ i 1) N))", ""],
+  ["SUBSET S \\X S", "(SUBSET (\\X S S))", ""],
+  ["DOMAIN s \\o t", "(DOMAIN (\\o s t))", ""],
+  ["DOMAIN f \\cup DOMAIN g", "(\\union (DOMAIN f) (DOMAIN g))", ""],
+  ["SUBSET DOMAIN f = S", "(= (SUBSET (DOMAIN f)) S)", ""],
+  ["UNION S \\cup T", "(\\union (UNION S) T)", "N104"],
+  ["SUBSET S \\ {T}", "(\\ (SUBSET S) {T})", "N104"],
+  ["R \\cap SUBSET S \\cap T", "(\\intersect (\\intersect R (SUBSET S)) T)", "N104"],
+  ["DOMAIN f ... g", "(... (DOMAIN f) g)", "N104"],
+  ["SUBSET S ... T", "(SUBSET (... S T))", "W103"],
+  ["UNION (R \\cup S) .. T", "(UNION (.. (\\union R S) T))", "W103"],
+])("%s is read as by the current SANY, or else by an older one", (text, tree, code) => {
+  const codes = parseExpression(text, "test").diagnostics.map((one) => one.code);
+  expect([printExpression(expressionOf(text)), codes.join()]).toEqual([tree, code]);
+});
+
+test("@ is not a bound variable", () => {
+  expect(printExpression(expressionOf("[f EXCEPT !.a = {@ \\in S}]"))).toContain("{(\\in @ S)}");
 });
 
 describe("every operator", () => {

@@ -17,7 +17,8 @@ import { traceHandlers } from "../trace-answers.ts";
 import type { Command, PlaygroundQueries, RunResult } from "./queries.ts";
 import { serveEngines } from "../../../commands/api/serve-engines.ts";
 
-const read = ({ request, files }: PageModel) => readIndependentModel({ ...request, embedsData: true }, memoryHost(files));
+const read = ({ request, files }: PageModel) =>
+  readIndependentModel({ ...request, embedsData: true }, memoryHost(files));
 const commandFunctions = { check, explore, prove, explain };
 
 serveEngines();
