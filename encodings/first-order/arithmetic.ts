@@ -157,7 +157,7 @@ const rules: Readonly<Partial<Record<BuiltinName, Rule>>> = {
     at: () => ground(1),
   })),
   BagToSet: onBags(0, ([bag]) => bagToSet(bag)),
-  BagIn: onBags(1, ([key, bag]) => truth(atMost("1", copiesIn(key, bag)))),
+  BagIn: onBags(1, ([key, bag], { declare }) => truth(setOf(bagToSet(bag), declare).has(key))),
   CopiesIn: onBags(1, ([key, bag]) => integer(copiesIn(key, bag))),
   "\\oplus": onBags(0, ([a, b], vocabulary) => combinedBags("+", a, b, vocabulary)),
   "\\ominus": onBags(0, ([a, b], vocabulary) => combinedBags("-", a, b, vocabulary)),

@@ -272,6 +272,15 @@ const rows = [
   "IsFiniteSet(SUBSET Nat)",
   "IsFiniteSet([{1} -> Int])",
   "IsFiniteSet(SUBSET s)",
+  "IsFiniteSet(s \\X Nat)",
+  "IsFiniteSet([s -> Int])",
+  "IsFiniteSet([Nat -> s])",
+  "IsFiniteSet(Seq(i..j))",
+  "IsFiniteSet(SUBSET [a : s, e : Seq(t)])",
+  "[s -> Nat] = [t -> Int]",
+  "s \\X Nat = {}",
+  "Cardinality(Seq(s))",
+  "\\E x \\in [Nat -> s] : TRUE",
 ];
 
 /** What TLC meets before the element that decides is an error, what comes after it is not. */

@@ -97,7 +97,7 @@ export function copiesIn(cx: Context, element: Sym, bag: Sym, span: Span): Sym {
 }
 
 export function bagIn(cx: Context, element: Sym, bag: Sym, span: Span): Term {
-  return not(lessOrEqual(cx, copiesIn(cx, element, bag, span), cx.m.ground(0), span));
+  return member(cx, element, bagToSet(cx, bag, span), span);
 }
 
 export function bagCardinality(cx: Context, bag: Sym, span: Span): Sym {

@@ -14,11 +14,11 @@ import { type Context, fail, Unsupported, under } from "../context.ts";
 import { equal } from "../values/equal.ts";
 import { evaluate, evaluateBool, truth } from "../evaluate.ts";
 import { evaluateForErrors } from "./evaluate-for-errors.ts";
-import { isInfinite } from "../values/infinite.ts";
+import { isFiniteSet } from "../values/finiteness.ts";
 import { less, lessOrEqual } from "./integers.ts";
 import { member, subset } from "./member.ts";
 import { type BuiltinExpr, binary, operand, type Rule, unary, valueOf } from "./operands.ts";
-import { isSet, partsOf } from "../values/parts.ts";
+import { partsOf } from "../values/parts.ts";
 import type { Sym } from "../values/sym.ts";
 import { listedInside } from "./pointwise.ts";
 import { isHuge } from "./intervals.ts";
@@ -129,24 +129,3 @@ function memberOfExpression(cx: Context, x: Sym, set: Expr, span: Span): Term {
 /** Whether TLC would enumerate the set, as opposed to keeping it lazy. */
 const isListed = ({ m }: Context, s: Sym): boolean =>
   !isHuge(m, s) && partsOf(s).every((part) => part.value.kind !== "lazy" || part.value.set.kind === "interval");
-
-/** Encodes IsFiniteSet. It fails for a value that is not a set, and for a set whose finiteness TLC does not decide. */
-function isFiniteSet(cx: Context, s: Sym, span: Span): Term {
-  const infinite: Term[] = [];
-  for (const part of partsOf(s)) {
-    if (!isSet(part.value)) fail(cx, part.guard, "kind", span);
-    else if (isInfinite(part.value)) {
-      infinite.push(part.guard);
-      if (mayBeFinite(part.value)) fail(cx, part.guard, "infinite", span);
-    }
-  }
-  return not(cx.m.terms.any(infinite));
-}
-
-/** Whether `s` is a filter, intersection or difference of infinite sets, whose finiteness TLC does not decide. */
-const mayBeFinite = (s: Sym): boolean =>
-  s.kind === "lazy" &&
-  (s.set.kind === "filter" ||
-    s.set.kind === "bounded" ||
-    s.set.kind === "intersection" ||
-    (s.set.kind === "difference" && isInfinite(s.set.right)));

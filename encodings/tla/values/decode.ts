@@ -8,6 +8,8 @@ import type { LabelSym } from "../actions/outcome.ts";
 import type { Guarded, Sym } from "./sym.ts";
 import { type SymTable, fromBigInt } from "./sym-table.ts";
 import { type StateSym, Unsupported } from "../context.ts";
+import { isInfinite } from "./infinite.ts";
+import { factorsOf } from "./lazy-set.ts";
 import { isInteger } from "./parts.ts";
 import { intervalSize } from "../../../src/core/value/sizes.ts";
 import { noSpan } from "../../../src/base/span.ts";
@@ -73,6 +75,11 @@ function decodeLazy(m: SymTable, set: Extract<Sym, { kind: "lazy" }>["set"], mod
         )
         .map((row) => makeFunction(row)),
     );
+  // an empty operand outweighs an infinite one, which cannot be decoded
+  const isEmpty = (s: Sym): boolean => equalValues(tryDecode(m, s, model) ?? false, makeSet([]));
+  if (factorsOf(set)?.some(isEmpty) === true) return makeSet([]);
+  if (set.kind === "sequences" && isEmpty(set.base)) return functions([]);
+  if (set.kind === "functions" && isInfinite(set.domain) && isEmpty(set.range)) return makeSet([]);
   switch (set.kind) {
     case "powerset":
       return makeSet(

@@ -5,6 +5,7 @@ import { cellsOfFunction, cellsOfSet } from "./cells.ts";
 import { type Context, derive, dropFailures, fail, inOrder, onlyWhere, under } from "../context.ts";
 import { decided } from "../path.ts";
 import { expand } from "./expand.ts";
+import { isEnumerable } from "./finiteness.ts";
 import { incomparableIn, isInfinite, unlistedIn } from "./infinite.ts";
 import { integerOf } from "./integer-of.ts";
 import { member, subset } from "../operators/member.ts";
@@ -145,6 +146,9 @@ function equalPointwise(cx: Context, a: PlainSym, b: PlainSym, span: Span): Term
 
 /** Two sets one of which is infinite: TLC knows the answer where it need not list them. */
 function equalInfinite(cx: Context, a: PlainSym, b: PlainSym, span: Span): Term {
+  const unit = cx.m.set([{ guard: TRUE, value: cx.m.function([]) }]); // Seq({})
+  const other = a === unit ? b : b === unit ? a : null;
+  if (other?.kind === "lazy" && other.set.kind === "sequences") return equal(cx, other.set.base, cx.m.set([]), span);
   if (a.kind === "lazy" && b.kind === "lazy") {
     const [s, t] = [a.set, b.set];
     if (s.kind === "sequences" && t.kind === "sequences") return equal(cx, s.base, t.base, span);
@@ -163,7 +167,18 @@ function equalInfinite(cx: Context, a: PlainSym, b: PlainSym, span: Span): Term 
 function equalSets(cx: Context, a: PlainSym, b: PlainSym, span: Span): Term {
   if (a.kind === "lazy" && b.kind === "lazy" && a.set.kind === "powerset" && b.set.kind === "powerset")
     return equal(cx, a.set.base, b.set.base, span);
-  if (isInfinite(a) || isInfinite(b)) return equalInfinite(cx, a, b, span);
+  if (!isInfinite(a) && !isInfinite(b)) return equalListed(cx, a, b, span);
+  const { terms } = cx.m;
+  const areListed = terms.and(isEnumerable(cx, a, span), isEnumerable(cx, b, span));
+  const [listable, other] = [under(cx, areListed), under(cx, not(areListed))];
+  return terms.ite(
+    areListed,
+    listable === null ? FALSE : equalListed(listable, a, b, span),
+    other === null ? FALSE : equalInfinite(other, a, b, span),
+  );
+}
+
+function equalListed(cx: Context, a: PlainSym, b: PlainSym, span: Span): Term {
   if (isHuge(cx.m, a) || isHuge(cx.m, b)) return cx.m.terms.and(subset(cx, a, b, span), subset(cx, b, a, span));
   const x = a.kind === "lazy" ? expand(cx, a, span) : a;
   const y = b.kind === "lazy" ? expand(cx, b, span) : b;

@@ -6,7 +6,8 @@ import { alternativesOf, type Effort, fullEffort } from "./alternatives.ts";
 import { cardinality } from "../operators/cardinality.ts";
 import { cellsOfSet } from "./cells.ts";
 import { type Context, type Failure, Unsupported, derive, fail, possible, under } from "../context.ts";
-import type { LazySet } from "./lazy-set.ts";
+import { isEmpty, isEnumerable } from "./finiteness.ts";
+import { factorsOf, type LazySet } from "./lazy-set.ts";
 import { enumerateInterval } from "./enumerate-interval.ts";
 import { equal } from "./equal.ts";
 import { isInfinite, unlistedIn } from "./infinite.ts";
@@ -189,36 +190,25 @@ function expandForm(cx: Context, set: LazySet, span: Span): PlainSym {
   switch (set.kind) {
     case "powerset":
       return asSet(powerset(cx, elementsOf(cx, set.base, span), span));
-    case "functions": {
-      const domain = listed(cx, elementsOf(cx, set.domain, span), cx.machine.limits.expansion, span);
-      const columns = domain.map((key) => {
-        const inside = under(cx, key.guard);
-        return { key, values: inside === null ? [] : elementsOf(inside, set.range, span) };
+    case "functions":
+      return productsUnlessEmpty(cx, set, span, (at) => {
+        const domain = listed(at, elementsOf(at, set.domain, span), cx.machine.limits.expansion, span);
+        return domain.map((key) => {
+          const inside = under(at, key.guard);
+          return { key, values: inside === null ? [] : elementsOf(inside, set.range, span) };
+        });
       });
-      return asSet(products(cx, columns, span));
-    }
     case "records":
-      return asSet(
-        products(
-          cx,
-          set.fields.map((f) => ({
-            key: { guard: TRUE, value: m.ground(f.name) },
-            values: elementsOf(cx, f.set, span),
-          })),
-          span,
-        ),
-      );
-    case "product":
-      return asSet(
-        products(
-          cx,
-          set.factors.map((f, i) => ({
-            key: { guard: TRUE, value: m.ground(i + 1) },
-            values: elementsOf(cx, f, span),
-          })),
-          span,
-        ),
-      );
+    case "product": {
+      const factors = factorsOf(set) ?? [];
+      const keyAt = (i: number): Sym => m.ground(set.kind === "records" ? set.fields[i].name : i + 1);
+      const columns = (at: Context): readonly Column[] =>
+        factors.map((factor, i) => ({ key: { guard: TRUE, value: keyAt(i) }, values: elementsOf(at, factor, span) }));
+      return productsUnlessEmpty(cx, set, span, columns);
+    }
+    case "sequences":
+      fail(cx, not(isEnumerable(cx, m.lazy(set), span)), "infinite", span);
+      return asSet(m.set([{ guard: TRUE, value: m.function([]) }]));
     case "interval":
       return asSet(enumerateInterval(cx, set, span));
     case "union":
@@ -231,7 +221,6 @@ function expandForm(cx: Context, set: LazySet, span: Span): PlainSym {
       return asSet(m.set([]));
     case "intersection":
     case "filter":
-    case "sequences":
     case "partial":
     case "naturals":
     case "integers":
@@ -240,6 +229,24 @@ function expandForm(cx: Context, set: LazySet, span: Span): PlainSym {
       fail(cx, TRUE, "infinite", span);
       return asSet(m.set([]));
   }
+}
+
+/** Lists a set of functions, records or tuples. Where an operand is empty, an infinite one is not enumerated. */
+function productsUnlessEmpty(
+  cx: Context,
+  set: LazySet,
+  span: Span,
+  columnsOf: (cx: Context) => readonly Column[],
+): PlainSym {
+  const { m } = cx;
+  const operands = set.kind === "functions" ? [set.domain, set.range] : (factorsOf(set) ?? []);
+  if (!operands.some(isInfinite)) return asSet(products(cx, columnsOf(cx), span));
+  const whole = m.lazy(set);
+  const listable = under(cx, isEnumerable(cx, whole, span));
+  const empty = listable === null ? FALSE : m.terms.and(isEnumerable(cx, whole, span), isEmpty(listable, whole, span));
+  const inside = under(cx, not(empty));
+  const cells = inside === null ? [] : cellsOfSet(m, asSet(products(inside, columnsOf(inside), span)));
+  return asSet(m.set(cells.map((cell) => ({ ...cell, guard: m.terms.and(cell.guard, not(empty)) }))));
 }
 
 function asSet(s: Sym): PlainSym {

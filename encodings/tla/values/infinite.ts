@@ -1,9 +1,27 @@
 import { FALSE, TRUE, type Term } from "../../../src/solver/term/term-table.ts";
+import { factorsOf, inhabitedKinds } from "./lazy-set.ts";
 import type { Lazy, Sym } from "./sym.ts";
 import type { SymTable } from "./sym-table.ts";
 
-/** Is `s` a set made from an infinite one in a way that TLC takes for infinite: {} \X Nat as well? A union of kinds is
- *  not looked into. */
+/** Whether the form of `s` shows that it is the empty set in every state. */
+export function isPlainlyEmpty(s: Sym): boolean {
+  if (s.kind === "ground")
+    return typeof s.value === "object" && s.value.kind === "set" && s.value.elements.length === 0;
+  if (s.kind !== "lazy") return false;
+  const { set } = s;
+  if (set.kind === "functions") return isPlainlyEmpty(set.range) && isPlainlyInhabited(set.domain);
+  return factorsOf(set)?.some(isPlainlyEmpty) === true;
+}
+
+const isPlainlyInhabited = (s: Sym): boolean => {
+  if (s.kind !== "lazy") return s.kind === "ground" && !isPlainlyEmpty(s);
+  const { set } = s;
+  if (set.kind === "functions") return isPlainlyInhabited(set.range);
+  return factorsOf(set)?.every(isPlainlyInhabited) ?? inhabitedKinds.includes(set.kind);
+};
+
+/** Is `s` a set that is made from an infinite one, and cannot be enumerated in some state? `S \X Nat` is, unless S is
+ *  empty in every state. A union of kinds is not looked into. */
 export function isInfinite(s: Sym): boolean {
   if (s.kind !== "lazy") return false;
   const { set } = s;
@@ -12,19 +30,19 @@ export function isInfinite(s: Sym): boolean {
     case "integers":
     case "reals":
     case "strings":
-    case "sequences":
     case "partial":
       return true;
+    case "sequences":
+      return !isPlainlyEmpty(set.base);
     case "bounded":
       return isInfinite(set.set);
     case "powerset":
       return isInfinite(set.base);
     case "functions":
-      return isInfinite(set.domain) || isInfinite(set.range);
+      return [set.domain, set.range].some(isInfinite) && ![set.domain, set.range].some(isPlainlyEmpty);
     case "records":
-      return set.fields.some((f) => isInfinite(f.set));
     case "product":
-      return set.factors.some(isInfinite);
+      return factorsOf(set)?.some(isInfinite) === true && !isPlainlyEmpty(s);
     case "union":
       return isInfinite(set.left) || isInfinite(set.right);
     case "difference":

@@ -25,3 +25,19 @@ export type LazySet =
   | { readonly kind: "integers" }
   | { readonly kind: "reals" }
   | { readonly kind: "strings"; readonly suffix?: string | undefined };
+
+/** The kinds of sets that have an element, whatever their operands are. */
+export const inhabitedKinds: readonly LazySet["kind"][] = [
+  "powerset",
+  "sequences",
+  "partial",
+  "bounded",
+  "naturals",
+  "integers",
+  "reals",
+  "strings",
+];
+
+/** The operands of a set of tuples or records; null for any other set. */
+export const factorsOf = (set: LazySet): readonly Sym[] | null =>
+  set.kind === "product" ? set.factors : set.kind === "records" ? set.fields.map((field) => field.set) : null;

@@ -14,7 +14,8 @@ export function mostElements(m: SymTable, sym: Sym): number {
       if (value.kind !== "lazy") return cellsOfSet(m, value).length;
       // a lazy set is described by its constructor, so its size follows from those of the operands
       const size = (operand: Sym): number => mostElements(m, operand);
-      const product = (factors: readonly Sym[]): number => factors.reduce((n, operand) => n * size(operand), 1);
+      const product = (factors: readonly Sym[]): number =>
+        factors.map(size).reduce((n, m) => (n === 0 || m === 0 ? 0 : n * m), 1);
       const { set } = value;
       switch (set.kind) {
         case "powerset":

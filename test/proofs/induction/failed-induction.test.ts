@@ -252,13 +252,13 @@ test("the search for conjectures says that it has run out of work", async () => 
   expect(text).toContain("The search for conjectures ran out of work");
 });
 
-test("a key with no copies is not in a bag, even in a hypothesis", async () => {
+test("a key with no copies is in a bag, even in a hypothesis", async () => {
   const { kind } = await inductOn([
     "VARIABLES n, q",
     "INSTANCE Bags",
     "Init == n \\in Nat /\\ q = <<>>",
     "Next == q' = Append(q, 0) /\\ UNCHANGED n",
-    "Inv == n \\in Nat /\\ q \\in Seq(Nat) /\\ (n = 7777 => ~BagIn(1, <<n - 7777>>)) /\\ (n = 7777 => Len(q) # 500)",
+    "Inv == n \\in Nat /\\ q \\in Seq(Nat) /\\ (n = 7777 => BagIn(1, <<n - 7777>>)) /\\ (n = 7777 => Len(q) # 500)",
   ]);
   expect(kind).toBe("unknown");
 });

@@ -13,7 +13,7 @@ FlattenSet(S) == UNION S
 SymDiff(A, B) == (A \ B) \union (B \ A)
 
 Quantify(S, P(_)) == Cardinality({x \in S : P(x)})
-kSubset(k, S) == {T \in SUBSET S : Cardinality(T) = k}
+kSubset(k, S) == {T \in SUBSET (IF k > 0 THEN S ELSE {}) : Cardinality(T) = k}
 
 \* CHOOSE fails on the empty set, as it should.
 Max(S) == FoldElements(LAMBDA x, most : IF x > most THEN x ELSE most, CHOOSE x \in S : TRUE, S)

@@ -38,20 +38,23 @@ export function setToBag(outcome: Outcome, site: Site): Value {
   return functionOfSorted(elements, new Array<Value>(elements.length).fill(1));
 }
 
-function copies(element: Outcome, bag: Outcome, operator: string, site: Site): Value {
+/** The count of an element; undefined if it is outside the domain. */
+function countOf(element: Outcome, bag: Outcome, operator: string, site: Site): Value | undefined {
   const f = functionOperand(bag, operator, site);
   const value = force(element, site);
   const count = applyFunction(f, value);
-  if (count !== undefined) return integer(count, operator, site);
+  if (count !== undefined) return count;
   requireComparable([value], domainList(f));
   requireAlike(value, domainList(f), site);
-  return 0;
+  return undefined;
 }
 
-export const copiesIn = (element: Outcome, bag: Outcome, site: Site): Value => copies(element, bag, "CopiesIn", site);
+export const copiesIn = (element: Outcome, bag: Outcome, site: Site): Value =>
+  integer(countOf(element, bag, "CopiesIn", site) ?? 0, "CopiesIn", site);
 
+/** Membership in the domain, whatever the count. */
 export const bagIn = (element: Outcome, bag: Outcome, site: Site): boolean =>
-  less(0, copies(element, bag, "BagIn", site), "BagIn", site);
+  countOf(element, bag, "BagIn", site) !== undefined;
 
 export function bagCardinality(bag: Outcome, site: Site): Value {
   return rangeList(bagOperand(bag, "BagCardinality", site)).reduce((sum, n) => add(sum, n, site), 0);

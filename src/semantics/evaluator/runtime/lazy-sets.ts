@@ -1,5 +1,7 @@
 import { spend, ticks } from "../../../runtime/index.ts";
 import {
+  emptySet,
+  emptyTuple,
   functionOfSorted,
   makeTuple,
   modelType,
@@ -7,6 +9,7 @@ import {
   recordOfSorted,
   setOfSorted,
 } from "../../../core/value/construct.ts";
+import { equalValues } from "../../../core/value/compare.ts";
 import { domainList, rangeList } from "../../../core/value/apply.ts";
 import type { SetValue, Value } from "../../../core/value/value.ts";
 import { evaluationDiagnostic } from "../catalogue.ts";
@@ -243,6 +246,7 @@ export class FunctionSet extends LazySet {
     return areMembers(rangeList(value), this.range, site);
   }
   protected *walk(site: Site): Iterable<Value> {
+    if (this.size === 0) return;
     const keys = listOf(this.domain, site);
     const range = keys.length === 0 ? [] : listOf(this.range, site);
     for (const values of choices(keys.map(() => range))) yield functionOfSorted(keys, values);
@@ -282,6 +286,7 @@ export class RecordSet extends LazySet {
     return true;
   }
   protected *walk(site: Site): Iterable<Value> {
+    if (this.size === 0) return;
     for (const values of choices(this.sets.map((s) => listOf(s, site)))) yield recordOfSorted(this.fields, values);
   }
 }
@@ -312,6 +317,7 @@ export class ProductSet extends LazySet {
     return true;
   }
   protected *walk(site: Site): Iterable<Value> {
+    if (this.size === 0) return;
     for (const values of choices(this.factors.map((s) => listOf(s, site)))) yield makeTuple(values);
   }
 }
@@ -319,16 +325,20 @@ export class ProductSet extends LazySet {
 /** Seq(S). */
 export class SequenceSet extends LazySet {
   readonly base: AnySet;
-  readonly size = Infinity;
+  readonly size: number;
   constructor(base: AnySet) {
     super();
     this.base = base;
+    this.size = sizeOf(base) === 0 ? 1 : Infinity;
   }
   text(): string {
     return `Seq(${textOf(this.base)})`;
   }
   override get comparable(): boolean {
     return isComparable(this.base);
+  }
+  override inSameForm(listed: Value): LazySet | null {
+    return equalValues(listed, setOfSorted([emptyTuple])) ? new SequenceSet(emptySet) : null;
   }
   override orderOf(other: LazySet, site: Site): number | null {
     return other instanceof SequenceSet ? compareSets(this.base, other.base, site) : null;
@@ -339,7 +349,7 @@ export class SequenceSet extends LazySet {
     return true;
   }
   protected walk(): Iterable<Value> {
-    return [];
+    return [emptyTuple];
   }
 }
 
@@ -360,10 +370,6 @@ export class CombinedSet extends LazySet {
     const r = sizeOf(right);
     this.size = operator === "\\union" ? l + r : operator === "\\" ? l : Math.min(l, r);
     this.ordered = operator !== "\\union";
-  }
-  /** Both sides are infinite, and what is left may still be finite: TLC does not say which. */
-  get mayBeFinite(): boolean {
-    return this.operator !== "\\union" && !this.finite && sizeOf(this.right) === Infinity;
   }
   text(): string {
     return `(${textOf(this.left)} ${this.operator} ${textOf(this.right)})`;

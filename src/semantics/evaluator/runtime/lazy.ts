@@ -86,6 +86,11 @@ export abstract class LazySet {
     return null;
   }
 
+  /** Returns a listed value as a lazy set that this one can be compared with; null if there is none. */
+  inSameForm(_listed: Value): LazySet | null {
+    return null;
+  }
+
   /** Equality of two infinite sets; null where TLC does not know. */
   sameAs(other: LazySet, site: Site): boolean | null {
     const order = this.orderOf(other, site);

@@ -4,6 +4,7 @@ import type { SetValue, Value } from "../../../core/value/value.ts";
 import { resetBetweenCalls, spend, ticks } from "../../../runtime/index.ts";
 import { evaluationDiagnostic } from "../catalogue.ts";
 import { Failure, failKind, type Site } from "./failure.ts";
+import { emptyIfSo, isFiniteSet } from "./finiteness.ts";
 import { finiteSet, force, set, showOutcome } from "./force.ts";
 import { failSize, maxSetSize, type Outcome } from "./lazy.ts";
 import {
@@ -209,23 +210,27 @@ export function powerSet(base: Outcome, site: Site): Outcome {
   return new PowerSet(set(base, "SUBSET", site));
 }
 
+/** The operands of a constructor of sets, for which an empty one outweighs an infinite one. */
+function factors(operands: readonly Outcome[], operator: string, site: Site): readonly AnySet[] {
+  const sets = operands.map((operand) => set(operand, operator, site));
+  return sets.every((one) => one.kind === "set" || one.finite) ? sets : sets.map((one) => emptyIfSo(one, site));
+}
+
 export function functionSet(domain: Outcome, range: Outcome, site: Site): Outcome {
-  return new FunctionSet(set(domain, "->", site), set(range, "->", site));
+  const [keys, values] = factors([domain, range], "->", site);
+  return new FunctionSet(keys, values);
 }
 
 export function recordSet(fields: readonly string[], sets: readonly Outcome[], site: Site): Outcome {
-  return new RecordSet(
-    fields,
-    sets.map((s) => set(s, "a set of records", site)),
-  );
+  return new RecordSet(fields, factors(sets, "a set of records", site));
 }
 
-export function productSet(factors: readonly Outcome[], site: Site): Outcome {
-  return new ProductSet(factors.map((s) => set(s, "\\X", site)));
+export function productSet(sets: readonly Outcome[], site: Site): Outcome {
+  return new ProductSet(factors(sets, "\\X", site));
 }
 
 export function sequenceSet(base: Outcome, site: Site): Outcome {
-  return new SequenceSet(set(base, "Seq", site));
+  return new SequenceSet(emptyIfSo(set(base, "Seq", site), site));
 }
 
 /** `{x \in base : test(x)}`. Where TLC tests every element at once, so does this, and meets the same errors. */
@@ -288,17 +293,6 @@ export function cardinality(value: Outcome, site: Site): Value {
   return lazy.count(site);
 }
 
-/** TLC asks the sets that a set is made from, also where one that is empty leaves few elements or none. */
-function isMadeOfFinite(s: AnySet): boolean {
-  if (s instanceof FunctionSet) return isMadeOfFinite(s.domain) && isMadeOfFinite(s.range);
-  if (s instanceof ProductSet) return s.factors.every(isMadeOfFinite);
-  if (s instanceof RecordSet) return s.sets.every(isMadeOfFinite);
-  return s.kind === "set" || s.finite;
-}
-
 export function isFinite(value: Outcome, site: Site): boolean {
-  const found = set(value, "IsFiniteSet", site);
-  if ((found instanceof FilteredSet && !found.finite) || (found instanceof CombinedSet && found.mayBeFinite))
-    found.expand(site); // fails
-  return isMadeOfFinite(found);
+  return isFiniteSet(set(value, "IsFiniteSet", site), site);
 }

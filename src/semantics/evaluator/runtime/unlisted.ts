@@ -34,10 +34,14 @@ export class UnlistedSet extends Unlisted implements SetValue {
     return this;
   }
   compare(other: Value): number {
-    return (other instanceof UnlistedSet ? this.lazy.orderOf(other.lazy, this.#site) : null) ?? this.#fail();
+    return this.#with(other, (lazy) => this.lazy.orderOf(lazy, this.#site));
   }
   equals(other: Value): boolean {
-    return (other instanceof UnlistedSet ? this.lazy.sameAs(other.lazy, this.#site) : null) ?? this.#fail();
+    return this.#with(other, (lazy) => this.lazy.sameAs(lazy, this.#site));
+  }
+  #with<T>(other: Value, compare: (lazy: LazySet) => T | null): T {
+    const lazy = other instanceof UnlistedSet ? other.lazy : this.lazy.inSameForm(other);
+    return (lazy === null ? null : compare(lazy)) ?? this.#fail();
   }
   #fail(): never {
     throw new Failure(this.#site, (span) => evaluationDiagnostic("E514", { set: this.text() }, span));

@@ -187,7 +187,7 @@ export const libraryRows: readonly LibraryRow[] = [
   ["Bags", "(<<0, 2>> (-) <<1, -3>>)", "(2 :> 5)"],
   ["Bags", '(<<1>> (-) <<1, "a">>)', "<<>>"],
   ["Bags", "(<<0>> \\sqsubseteq <<>>)", "TRUE"],
-  ["Bags", "BagIn(1, <<0>>)", "FALSE"],
+  ["Bags", "BagIn(1, <<0>>)", "TRUE"],
   ["Bags", "CopiesIn(1, <<-2>>)", "-2"],
   ["Bags", "BagUnion({<<0>>, <<1, 2>>})", "<<1, 2>>"],
   ["Bags", "([a |-> 3] (-) [a |-> 1, b |-> 2])", "[a |-> 2]"],
