@@ -38,7 +38,3 @@ export function commonOffset(body: Formula, x: string): Formula | null {
   if (offsets.size !== 1 || plainArgument.test(body)) return null;
   return [...offsets][0];
 }
-
-/** Whether the body applies an uninterpreted function to x, after arguments that are symbols or numerals. */
-export const isArgument = (body: Formula, x: string): boolean =>
-  new RegExp(`\\((?:f\\d+|Q\\d+_has) (?:\\w+ |\\(- \\d+\\) )*${x}[ )]`).test(body);

@@ -39,7 +39,7 @@ function elementsOf(
     has: (value) => test(value, (v) => (type.has(v) === no ? no : some((x) => same(x, v)))),
     pick(check) {
       const index = vocabulary.declare([], sort)([]);
-      return all([vocabulary.trigger(sort, index), passesAt(check)(index)]);
+      return passesAt(check)(index);
     },
     choose: (check, { witness }) => element(witness(sort, passesAt(check))),
   });

@@ -45,7 +45,7 @@ export function integers(vocabulary: Vocabulary, holds: (term: Formula) => Formu
     some,
     pick(check) {
       const x = vocabulary.declare([], "Int")([]);
-      return all([vocabulary.trigger("Int", x), holds(x), check(member(x))]);
+      return all([holds(x), check(member(x))]);
     },
     sample: some,
     choose: (check, { witness }) => integer(witness("Int", (x) => all([holds(x), check(integer(x))]))),

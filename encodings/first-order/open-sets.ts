@@ -63,12 +63,7 @@ export class OpenSets {
     const withIntegers: Refuted = (lines) => refuted([...this.#integerLines, ...lines]);
     return [
       ...[...this.#named.values()].flatMap((constants) => distinct([...constants.values()])),
-      ...(await quorumAxioms(
-        [...this.#quorums.values()],
-        inUniverse,
-        (...args) => this.#vocabulary.trigger(...args),
-        withIntegers,
-      )),
+      ...(await quorumAxioms([...this.#quorums.values()], inUniverse, withIntegers)),
     ];
   }
 

@@ -3,7 +3,7 @@
 import type { Span } from "../../src/base/span.ts";
 import type { DefId } from "../../src/core/ir/ir.ts";
 import type { Value } from "../../src/core/value/index.ts";
-import { all, any, call, type Formula, not } from "./formula.ts";
+import { all, call, type Formula } from "./formula.ts";
 import { haveCommonMembers } from "./free-sets.ts";
 import { type LiftedSet, NotLifted } from "./lifted.ts";
 
@@ -41,7 +41,6 @@ export interface QuorumSort {
 export async function quorumAxioms(
   sorts: readonly QuorumSort[],
   inUniverse: (of: Universe, term: Formula) => Formula,
-  trigger: (sort: string, term: Formula) => Formula,
   refuted: Refuted,
 ): Promise<readonly string[]> {
   const axioms: string[] = [];
@@ -70,12 +69,8 @@ export async function quorumAxioms(
         quorums.kind === "counted" && theirs.kind === "counted"
           ? await isImpossible([withSize(quorums.condition, "p"), withSize(theirs.condition, "r"), "(<= (+ p r) n)"])
           : quorums.kind === "listed" && theirs.kind === "listed" && haveCommonMembers(quorums.sets, theirs.sets);
-      const isTriggered = all([trigger(sort, "a"), trigger(b.sort, "b")]);
       const both = all([has("a", "x"), has("b", "x", b.sort)]);
-      if (intersect)
-        axioms.push(
-          `(assert (forall ((a ${sort}) (b ${b.sort})) ${any([not(isTriggered), `(exists ((x ${of.sort})) ${both})`])}))`,
-        );
+      if (intersect) axioms.push(`(assert (forall ((a ${sort}) (b ${b.sort})) (exists ((x ${of.sort})) ${both})))`);
       else if (a === b && quorums.kind === "counted" && (await isImpossible([withSize(quorums.condition, "0")])))
         axioms.push(`(assert (forall ((a ${sort})) (exists ((x ${of.sort})) ${has("a", "x")})))`);
     }

@@ -18,9 +18,8 @@ import {
   withOpenIntegers,
 } from "./open-constants.ts";
 import type { Refuted } from "./quorum-axioms.ts";
-import { Vocabulary, type Z3Settings } from "./sorts.ts";
+import { Vocabulary } from "./sorts.ts";
 import { type States, take } from "./take.ts";
-import { withTriggeredWitnesses } from "./with-triggered-witnesses.ts";
 
 const emptyScope: FirstOrderScope = { locals: new Map(), now: [], next: [], primed: false };
 
@@ -54,7 +53,6 @@ export class SizeQuestions {
   /** The evaluator without the values of the open integers. */
   readonly #opened: Evaluator;
   readonly #refuted: Refuted;
-  readonly #settings: Z3Settings | undefined;
   readonly #isOver: () => boolean;
   readonly #hasFiniteStates: boolean;
   readonly #isTextRefuted: (text: string) => Promise<boolean>;
@@ -64,16 +62,16 @@ export class SizeQuestions {
   #path: readonly Expr[] | null = null;
 
   /** The `open` constants have any values that meet their conditions, and the others their configured ones. Once `isOver`
-   *  is true, nothing more is proved; it is polled because encoding a query may take a second. */
+   *  is true, nothing more is proved; it is polled because encoding a query may take a second. `refutesArithmetic` gets
+   *  the queries that justify the axioms of quorums. */
   constructor(
     problem: Problem,
     open: readonly OpenConstant[],
     evaluator: Evaluator,
     refuted: Refuted,
     isOver: () => boolean = () => false,
-    settings?: Z3Settings,
+    refutesArithmetic: Refuted = refuted,
   ) {
-    this.#settings = settings;
     this.#isOver = isOver;
     this.#problem = problem;
     this.#open = open;
@@ -81,7 +79,7 @@ export class SizeQuestions {
     this.#evaluator = evaluator;
     this.#opened = withoutValues(evaluator, integersAmong(open));
     this.#refuted = refuted;
-    this.#isTextRefuted = remember((text: string) => refuted([text]));
+    this.#isTextRefuted = remember((text: string) => refutesArithmetic([text]));
   }
 
   /** The premises of the queries so far. */
@@ -171,15 +169,14 @@ export class SizeQuestions {
   /** Encodes the formula with a fresh vocabulary, and returns whether the solver proves it unsatisfiable. */
   async #isRefuted(formula: (lifter: Lifter) => Formula): Promise<boolean> {
     if (this.#isOver()) return false;
-    const vocabulary = new Vocabulary(this.#settings);
+    const vocabulary = new Vocabulary();
     const text = formula(new Lifter(this.#opened, this.#open, vocabulary, this.#isOver, this.#hasFiniteStates));
     const { open } = vocabulary;
     open.listed.forEach((name) => this.#quorums.add(name));
     open.namedElements.forEach((name) => this.#elements.add(name));
     // even a trivial query needs this call, which throws if the quorums cannot be a sort
     const axioms = await open.axioms((lines) => this.#isTextRefuted(lines.join("\n")));
-    const asserted = this.#settings === "guarded" ? withTriggeredWitnesses(text) : text;
-    return text === "false" || this.#refuted([...vocabulary.lines, ...axioms, `(assert ${asserted})`]);
+    return text === "false" || this.#refuted([...vocabulary.lines, ...axioms, `(assert ${text})`]);
   }
 }
 

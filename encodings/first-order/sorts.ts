@@ -4,8 +4,8 @@
 // Symbols are numbered: `set_0` is a parameter set, `c0` an open integer, `Q0` a sort of quorums, `E0` an enumeration,
 // `f1` an uninterpreted function, `d0` a named term, and `x1` the outermost bound variable.
 import { Auxiliaries, type Template } from "./auxiliaries.ts";
-import { commonOffset, freeVariables, isArgument } from "./bound-variables.ts";
-import { all, call, type Formula, no, yes } from "./formula.ts";
+import { commonOffset, freeVariables } from "./bound-variables.ts";
+import { call, type Formula, no, yes } from "./formula.ts";
 import type { Declare } from "./lifted.ts";
 import { OpenSets } from "./open-sets.ts";
 
@@ -13,16 +13,12 @@ import { OpenSets } from "./open-sets.ts";
 const maxUnnamed = 200;
 
 /** Z3's options for a query. Each line sets both, since they outlast the query. The fields of a record are bound one by one,
- *  and only all of them together have a trigger, so "pulled" joins nested quantifiers; those over nodes are better left
- *  "nested". The default "tactic" decides pure arithmetic, but may spend the budget on contextual simplification. */
+ *  and only all of them together have a trigger, so nested quantifiers are joined. The default tactic decides pure
+ *  arithmetic, but may spend the budget of other queries on contextual simplification. */
 const z3Settings = {
-  pulled: "(set-option :smt.pull_nested_quantifiers true) (set-option :combined_solver.ignore_solver1 true)",
-  nested: "(set-option :smt.pull_nested_quantifiers false) (set-option :combined_solver.ignore_solver1 true)",
-  tactic: "(set-option :smt.pull_nested_quantifiers false) (set-option :combined_solver.ignore_solver1 false)",
+  functions: "(set-option :smt.pull_nested_quantifiers true) (set-option :combined_solver.ignore_solver1 true)",
+  arithmetic: "(set-option :smt.pull_nested_quantifiers false) (set-option :combined_solver.ignore_solver1 false)",
 } as const;
-
-/** "guarded" is "pulled", with a trigger for each quantifier that lacks one; see `Vocabulary.trigger`. */
-export type Z3Settings = keyof typeof z3Settings | "guarded";
 
 /** Declares the sorts and functions of one query as the encoding needs them. */
 export class Vocabulary {
@@ -41,21 +37,6 @@ export class Vocabulary {
   /** Whether the subsets that are being chosen may be assumed finite. `take` sets this while it assigns a variable. */
   choosesFiniteSets = false;
   readonly open = new OpenSets(this, (line) => this.#lines.push(line));
-
-  readonly #settings: Z3Settings;
-
-  constructor(settings: Z3Settings = "pulled") {
-    this.#settings = settings;
-  }
-
-  /** Returns a formula that is true of every real value. With the settings "guarded", it is an uninterpreted predicate, and
-   *  so a trigger: Z3 then instantiates a lemma over ballots, values and quorums with the Skolem constants of the goal. */
-  trigger(sort: string, term: Formula): Formula {
-    if (this.#settings !== "guarded") return yes;
-    const line = `(declare-fun is${sort} (${sort}) Bool)`;
-    if (!this.#lines.includes(line)) this.#lines.push(line);
-    return `(is${sort} ${term})`;
-  }
 
   /** Returns an enumeration sort with `size` constants, the same for the same key. */
   enumeration(key: string, size: number): { readonly sort: string; readonly constants: readonly Formula[] } {
@@ -76,8 +57,7 @@ export class Vocabulary {
       if (body === yes || body === no) return body;
       const offset = sort === "Int" ? commonOffset(body, name) : null;
       const shifted = offset === null ? body : `(let ((${name} (- ${name} ${offset}))) ${body})`;
-      const lacksTrigger = this.#settings === "guarded" && (sort.startsWith("Q") || !isArgument(body, name));
-      return `(exists ((${name} ${sort})) ${lacksTrigger ? all([this.trigger(sort, name), shifted]) : shifted})`;
+      return `(exists ((${name} ${sort})) ${shifted})`;
     } finally {
       this.#bound.pop();
     }
@@ -147,9 +127,8 @@ export class Vocabulary {
 
   /** The options for Z3, followed by the declarations. */
   get lines(): readonly string[] {
-    const settings = this.#settings === "guarded" ? "pulled" : this.#settings;
     const hasFunctions = this.#lines.some((line) => /^\(declare-fun \w+ \(\w/.test(line));
-    return [z3Settings[hasFunctions ? settings : "tactic"], ...this.#lines];
+    return [z3Settings[hasFunctions ? "functions" : "arithmetic"], ...this.#lines];
   }
 
   readonly declare: Declare = (parameters, result) => {

@@ -179,7 +179,7 @@ async function isInductive(text: string, nodes: number, values: number, quote = 
 async function isProvedForAllSizes(text: string, resized: number, quote = ""): Promise<boolean> {
   const { problem, candidate } = problemAtSize(text, 2, 2, quote);
   const sized = freeSets(problem.program).slice(0, resized);
-  const found = await holdForAll(problem, candidate, sized, createEvaluator(problem.program), solver.refutes);
+  const found = await holdForAll(problem, candidate, sized, createEvaluator(problem.program), solver);
   return found.kind === "holds";
 }
 

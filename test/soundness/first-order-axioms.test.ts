@@ -6,7 +6,6 @@ import { createEvaluator } from "../../src/semantics/evaluator/index.ts";
 import { freeVariables } from "../../encodings/first-order/bound-variables.ts";
 import { NotLifted } from "../../encodings/first-order/lifted.ts";
 import { SizeQuestions } from "../../encodings/first-order/size-questions.ts";
-import type { Z3Settings } from "../../encodings/first-order/sorts.ts";
 import { pose } from "../../src/frontend/model/index.ts";
 import { quantifiedSolver } from "../../src/solver/index.ts";
 import { modelOfLines } from "./model-of-lines.ts";
@@ -15,7 +14,7 @@ const solver = await quantifiedSolver(new AbortController().signal);
 afterAll(() => solver.dispose());
 
 /** Whether the encoding proves the claim in all states that satisfy `known`. */
-async function follows(claim: string, known = "k \\in Nat /\\ k = 3", settings?: Z3Settings): Promise<boolean> {
+async function follows(claim: string, known = "k \\in Nat /\\ k = 3", refutes = solver.refutes): Promise<boolean> {
   const model = modelOfLines(
     [
       "VARIABLE k",
@@ -33,7 +32,7 @@ async function follows(claim: string, known = "k \\in Nat /\\ k = 3", settings?:
   );
   const problem = pose(model).problem ?? expect.unreachable("the model is valid");
   const [hypothesis, goal] = checksOf(problem, "required", "state");
-  const queries = new SizeQuestions(problem, [], createEvaluator(problem.program), solver.refutes, undefined, settings);
+  const queries = new SizeQuestions(problem, [], createEvaluator(problem.program), refutes);
   return queries.follows(hypothesis.expr, goal);
 }
 
@@ -145,7 +144,9 @@ test.each([
   ["~\\E n \\in k : n = 3 \\/ n = 2", true],
   ["\\A n \\in k : n > 4", false],
   ["\\E n \\in k : n > 3", false],
-])("with triggers, a lemma over Nat applies to the witnesses of the goal %s: %s", async (claim, isProved) => {
+])("by instances, a lemma over Nat applies to the witnesses of the goal %s: %s", async (claim, isProved) => {
   const known = "k \\in SUBSET Nat /\\ \\A b \\in Nat : \\A m \\in k : m = b => b > 3";
-  expect(await follows(claim, known, "guarded")).toBe(isProved);
+  const byInstances = async (lines: readonly string[]) =>
+    (await solver.instantiate(lines, [], 2, 0)).kind === "refuted";
+  expect(await follows(claim, known, byInstances)).toBe(isProved);
 });

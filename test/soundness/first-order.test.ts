@@ -35,7 +35,7 @@ async function holdsForAnySize(model: Model): Promise<boolean> {
   const problem = pose(model).problem ?? expect.unreachable("the model is valid");
   const { program } = problem;
   const [candidate] = checksOf(problem, "required", "state");
-  const { kind } = await holdForAll(problem, candidate, freeSets(program), createEvaluator(program), solver.refutes);
+  const { kind } = await holdForAll(problem, candidate, freeSets(program), createEvaluator(program), solver);
   return kind === "holds";
 }
 

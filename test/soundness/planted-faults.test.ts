@@ -12,6 +12,7 @@ import { check } from "../../src/index.ts";
 import { begin } from "../../src/commands/task/run.ts";
 import { crossChecked } from "../../src/engines/shared/cross-check/cross-checked.ts";
 import { Budget } from "../../src/runtime/index.ts";
+import { quantifiedSolver as decidingNothing } from "../../src/solver/z3/quantified.browser.ts";
 import { FALSE } from "../../src/solver/term/term-table.ts";
 import { bounded, complete, proved, unknown } from "../tables/verdicts.ts";
 import { modelOfLines } from "./model-of-lines.ts";
@@ -91,12 +92,10 @@ test.each(["holdsAtFirst", "follows", "holdsAfter", "hasSuccessor"] as const)(
   "a proof for any size is refuted if %s excludes a real state",
   async (query) => {
     const problem = problemOf(free, r`x \in 0..3`, "INVARIANT P");
-    const [candidate, refutes] = [
-      { ...problem.checks[0], name: "Ind", expr: { ...problem.checks[0].expr } },
-      async () => false,
-    ];
-    const obligations = new SizeObligations(problem, candidate, createEvaluator(problem.program), refutes);
-    const run = () => crossCheckAnySize(problem, candidate, [], obligations, refutes, new Budget());
+    const candidate = { ...problem.checks[0], name: "Ind", expr: { ...problem.checks[0].expr } };
+    const solver = await decidingNothing();
+    const obligations = new SizeObligations(problem, candidate, createEvaluator(problem.program), solver);
+    const run = () => crossCheckAnySize(problem, candidate, [], obligations, solver, new Budget());
     expect(await run()).toBe(1);
     vi.spyOn(SizeQuestions.prototype, query).mockResolvedValue(true);
     await expect(run()).rejects.toThrow("excludes real states");

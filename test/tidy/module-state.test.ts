@@ -56,6 +56,7 @@ const harmless: Readonly<Record<string, readonly string[]>> = {
     "runtime/work.ts: current",
     "runtime/work.ts: meter",
     "runtime/worker-pool.node.ts: pool",
+    "solver/z3/z3-worker.ts: instantiation",
     "solver/z3/z3-worker.ts: printed",
     "solver/z3/z3-worker.ts: session",
   ],

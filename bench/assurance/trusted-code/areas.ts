@@ -33,7 +33,8 @@ export const areas: Readonly<Record<string, readonly string[]>> = {
     "proofs/sizes/hold-for-all.ts",
     "proofs/sizes/size-proof.ts",
     "proofs/sizes/conditions.ts",
-    "proofs/sizes/split-claim.ts",
+    ...["is-among", "quantified-prover", "split-claim"].map((name) => `proofs/induction/${name}.ts`),
+    "solver/z3/instances/kernel",
   ],
   fairness: [
     "frontend/config/split-specification.ts",

@@ -1,7 +1,8 @@
-import type { Argument, Problem, Program, VariableId } from "../../core/ir/ir.ts";
-import { evaluatedParts, reachable } from "../../core/ir/reachable.ts";
+import type { Problem } from "../../core/ir/ir.ts";
 import type { Evaluator } from "../../semantics/evaluator/index.ts";
+import { freeSets } from "../../../encodings/first-order/free-sets.ts";
 import { NotLifted, tooLarge } from "../../../encodings/first-order/lifted.ts";
+import type { OpenConstant } from "../../../encodings/first-order/open-constants.ts";
 import { SizeQuestions } from "../../../encodings/first-order/size-questions.ts";
 import { every, stopwatch, tuning } from "../../runtime/index.ts";
 import type { QuantifiedPool, QuantifiedSolver } from "../../solver/index.ts";
@@ -13,10 +14,10 @@ import {
   type Goal,
   goalsOf,
   type Hypothesis,
-  type Lemma,
   type ObligationGroup,
 } from "./first-order-obligations.ts";
 import type { FirstOrderResults } from "./join-proofs.ts";
+import { asInProofs, type GoalProof, QuantifiedProver, type Round } from "./quantified-prover.ts";
 import type { Subject } from "./proof-cache.ts";
 import {
   describe,
@@ -40,46 +41,25 @@ export interface GoalContext {
   readonly groups: readonly ObligationGroup[];
 }
 
-/** The settings of one query for a goal. */
-interface Attempt {
-  /**
-   * The hypotheses: "own" is the claim itself, and "related" the lemmas that read only variables of the claim and the
-   * action.
-   */
-  readonly lemmas: "own" | "related" | "all";
-  readonly seconds: number;
-  /** Whether each lemma gets a selector. That yields an unsat core, but keeps Z3 from simplifying with the lemma. */
-  readonly hasCore: boolean;
-}
-
-const ownLemmaOnly = (): Attempt => ({ lemmas: "own", seconds: tuning.integerProofs.shortQuery, hasCore: false });
-const allLemmas = (): Attempt => ({ lemmas: "all", seconds: tuning.z3.quantifiedQuery, hasCore: false });
-/** The attempts of each round. Later rounds retry the goals that are still open, with more work. */
-const rounds = {
-  short: () => [
-    ownLemmaOnly(),
-    { lemmas: "related", seconds: tuning.integerProofs.shortQuery, hasCore: true },
-    { lemmas: "all", seconds: tuning.integerProofs.shortQuery, hasCore: true },
-  ],
-  usual: () => [{ lemmas: "related", seconds: tuning.z3.quantifiedQuery, hasCore: true }, allLemmas()],
-  long: () => [
-    { lemmas: "related", seconds: tuning.integerProofs.longQuery / 2, hasCore: true },
-    { lemmas: "all", seconds: tuning.integerProofs.longQuery, hasCore: false },
-  ],
-} as const satisfies Record<string, () => readonly Attempt[]>;
-
 const noHypothesis: Hypothesis = { types: [], lemmas: [] };
 
 type Outcome = Omit<Obligation, keyof Question>;
 
-/** Proves first-order goals, trying few lemmas first. Invariant: the outcome of a goal depends only on its own queries
+/** Proves the first-order goals of the configured model. Invariant: the outcome of a goal depends only on its own queries
  *  and on whether its action can be evaluated, not on the order in which the pool runs them. */
 export class GoalProver {
   readonly #cx: GoalContext;
+  readonly #prover: QuantifiedProver;
   readonly #outcomes = new Map<Goal, Outcome>();
+  readonly #proofs = new Map<Goal, readonly GoalProof[]>();
 
   constructor(context: GoalContext) {
     this.#cx = context;
+    this.#prover = new QuantifiedProver(
+      context.problem,
+      context.evaluator,
+      () => context.options.budget.spent() !== null,
+    );
     for (const goal of context.groups.flatMap(goalsOf)) {
       const support = goal.question.kind === "initiation" ? null : context.options.cache?.lookUp(subjectOf(goal));
       if (support != null) this.#outcomes.set(goal, fromCache(support));
@@ -89,7 +69,7 @@ export class GoalProver {
   /** Encodes the open groups without a solver, and returns why the first that has no encoding is rejected; else null. */
   async refusal(): Promise<Refusal | null> {
     const { groups, proof, options } = this.#cx;
-    const queries = this.#queries(async () => true);
+    const queries = this.#queries([], async () => true);
     try {
       for (const group of groups.filter((one) => !goalsOf(one).every((goal) => this.#isProved(goal)))) {
         const { types } = group.section === "initiation" ? noHypothesis : await proof.hypothesis();
@@ -105,14 +85,14 @@ export class GoalProver {
   }
 
   /** Tries all open goals in parallel, and calls `onProgress` periodically. */
-  async round(name: keyof typeof rounds, onProgress: () => void): Promise<void> {
+  async round(name: Round, onProgress: () => void): Promise<void> {
     const { groups, pool, options } = this.#cx;
     const isDue = every(tuning.integerProofs.progress);
     const tryAll = (goals: readonly Goal[]): Promise<void> =>
       pool.each(
         goals.filter((goal) => !this.#isProved(goal) && options.budget.spent() === null),
         async (goal, solver) => {
-          const outcome = await this.#prove(goal, rounds[name](), solver);
+          const outcome = await this.#prove(goal, [name], solver);
           this.#outcomes.set(goal, outcome);
           if (outcome.support !== undefined) options.cache?.record([{ ...subjectOf(goal), support: outcome.support }]);
           if (isDue() && options.budget.spent() === null) onProgress();
@@ -129,12 +109,9 @@ export class GoalProver {
     let isComplete = true;
     await this.#cx.pool.each([this.#cx.groups], async (groups, solver) => {
       for (const group of groups) {
-        const goals = goalsOf(group);
-        const whole = await this.#prove({ ...goals[0], proves: group.together }, [allLemmas()], solver);
-        const isDecided = whole.answer === "holds" || goals.length === 1;
-        for (const goal of goals) {
-          const shared = { ...whole, seconds: whole.seconds / goals.length };
-          const outcome = isDecided ? shared : await this.#prove(goal, [ownLemmaOnly(), allLemmas()], solver);
+        const shared = await this.#together(group, solver);
+        for (const goal of goalsOf(group)) {
+          const outcome = shared?.(goal) ?? (await this.#prove(goal, ["short", "usual"], solver));
           this.#outcomes.set(goal, outcome);
           isComplete = this.#isProved(goal);
           if (!isComplete) return;
@@ -159,10 +136,19 @@ export class GoalProver {
     const isInitiation = groups.every(({ section }) => section === "initiation");
     const hypothesis = isInitiation ? noHypothesis : await proof.hypothesis();
     const proved = { problem, candidate: assumedBy(options), groups, hypothesis, sample: await sample(), models };
+    const proofsOf = (group: ObligationGroup): readonly GoalProof[] =>
+      goalsOf(group).flatMap((goal) => this.#proofs.get(goal) ?? []);
+    // a goal that was proved for any size rests on that encoding, so it is tested too
+    const general = groups.filter((group) => proofsOf(group).some((one) => one.open.length > 0));
     let tested: readonly QueryGroup[] = [];
     await pool.each([proved], async (_, solver) => {
-      const queries = this.#queries((lines) => solver.refutes(lines, tuning.crossCheck.firstOrder.query));
-      tested = await crossCheckFirstOrder(proved, queries, budget);
+      const refutes = asInProofs(groups.flatMap(proofsOf), solver);
+      tested = await crossCheckFirstOrder(proved, this.#queries([], refutes), budget);
+      if (general.length === 0) return;
+      const queries = this.#queries(freeSets(problem.program), refutes);
+      const testedInGeneral = await crossCheckFirstOrder({ ...proved, groups: general }, queries, budget);
+      const untested = new Set<QueryGroup>(general.filter((group) => !testedInGeneral.includes(group)));
+      tested = tested.filter((group) => !untested.has(group));
     });
     const isAction = ({ evaluable }: QueryGroup): boolean => evaluable !== null;
     return groups.some(isAction) ? tested.filter(isAction).length : undefined;
@@ -199,27 +185,38 @@ export class GoalProver {
     return goal === null || this.#outcomes.get(goal)?.answer === "holds";
   }
 
-  /** Runs the attempts in order until one proves the goal. */
-  async #prove(goal: Goal, attempts: readonly Attempt[], solver: QuantifiedSolver): Promise<Outcome> {
-    const { problem, proof, options } = this.#cx;
+  /** Tries all goals of a group in one query. Returns the outcome for each of them; null if that proves nothing. */
+  async #together(group: ObligationGroup, solver: QuantifiedSolver): Promise<((goal: Goal) => Outcome) | null> {
+    const goals = goalsOf(group);
+    const elapsed = stopwatch();
+    try {
+      const posed = { proves: group.together, hypothesis: await this.#hypothesisFor(goals[0]), open: [] };
+      const proof = await this.#prover.together(posed, solver);
+      const seconds = elapsed() / goals.length;
+      return proof && ((goal) => provedBy(goal, [proof], seconds));
+    } catch (error) {
+      if (error instanceof NotLifted) return null;
+      throw error;
+    }
+  }
+
+  /**
+   * The goal may be proved for parameter sets of any size. That covers the configured model: its sets are not empty and
+   * have the named elements, the axioms of listed quorums are read off its own, and no ASSUME is used.
+   */
+  async #prove(goal: Goal, rounds: readonly Round[], solver: QuantifiedSolver): Promise<Outcome> {
+    const { problem, options } = this.#cx;
     const elapsed = stopwatch();
     const seconds = (): number => elapsed() + (this.#outcomes.get(goal)?.seconds ?? 0);
     let reason = `Z3 did not prove ${describe(goal.question, options.candidate.name)}`;
     if (goal.claim === null) reason += ` for ${goal.action?.name}`;
     try {
-      const hypothesis = goal.question.kind === "initiation" ? noHypothesis : await proof.hypothesis();
-      const posed = attempts.map((attempt) => ({
-        attempt,
-        lemmas: lemmasFor(problem.program, goal, hypothesis, attempt),
-      }));
-      for (const [i, { attempt, lemmas }] of posed.entries()) {
-        // the sets of lemmas are nested, and a later attempt has at least the budget of an earlier one
-        const isRepeated = posed[i + 1]?.lemmas.length === lemmas.length;
-        if (isRepeated || options.budget.spent() !== null) continue;
-        const support = await this.#runAttempt(goal, { ...hypothesis, lemmas }, attempt, solver);
-        if (support === null) continue;
-        const proved = { answer: "holds", seconds: seconds(), counterexamples: [], reason: null } as const;
-        return goal.question.kind === "initiation" ? proved : { ...proved, support };
+      const hypothesis = await this.#hypothesisFor(goal);
+      const task = { goal, hypothesis, open: [], wider: freeSets(problem.program), findsSupport: true };
+      const proofs = await this.#prover.prove(task, rounds, solver);
+      if (typeof proofs !== "string") {
+        this.#proofs.set(goal, proofs);
+        return provedBy(goal, proofs, seconds());
       }
     } catch (error) {
       if (!(error instanceof NotLifted)) throw error;
@@ -228,52 +225,23 @@ export class GoalProver {
     return { ...undecided, seconds: seconds(), reason };
   }
 
-  /** Runs one attempt. Returns the names of the lemmas that its proof uses, or null if it finds no proof. */
-  async #runAttempt(
-    goal: Goal,
-    { types, lemmas }: Hypothesis,
-    { seconds, hasCore }: Attempt,
-    solver: QuantifiedSolver,
-  ): Promise<readonly string[] | null> {
-    const selectors = hasCore && lemmas.length > 0 ? lemmas.map((_, i) => `lemma${i}`) : null;
-    let used = selectors === null ? lemmas : []; // the formula may be false without any query
-    const queries = this.#queries(async (lines) => {
-      if (selectors === null) return solver.refutes(lines, seconds);
-      const declared = selectors.map((name) => `(declare-const ${name} Bool)`);
-      const core = await solver.unsatCore([...declared, ...lines], selectors, seconds);
-      used = lemmas.filter((_, i) => core?.includes(selectors[i]));
-      return core !== null;
-    });
-    const isProved = await goal.proves(queries, { types, lemmas, selectors });
-    return isProved ? supportOf(goal.question, used) : null;
+  async #hypothesisFor({ question }: Goal): Promise<Hypothesis> {
+    return question.kind === "initiation" ? noHypothesis : this.#cx.proof.hypothesis();
   }
 
-  #queries(refutes: (lines: readonly string[]) => Promise<boolean>): SizeQuestions {
+  #queries(open: readonly OpenConstant[], refutes: (lines: readonly string[]) => Promise<boolean>): SizeQuestions {
     const { problem, evaluator, options } = this.#cx;
-    return new SizeQuestions(problem, [], evaluator, refutes, () => options.budget.spent() !== null);
+    return new SizeQuestions(problem, open, evaluator, refutes, () => options.budget.spent() !== null);
   }
+}
+
+function provedBy({ question }: Goal, proofs: readonly GoalProof[], seconds: number): Outcome {
+  const proved = { answer: "holds", seconds, counterexamples: [], reason: null } as const;
+  const used = [...new Set(proofs.flatMap(({ lemmas }) => lemmas))];
+  return question.kind === "initiation" ? proved : { ...proved, support: supportOf(question, used) };
 }
 
 function subjectOf({ question, claim, action }: Goal): Subject {
   const reads = [claim, action?.expr].filter((e) => e != null);
   return { method: "first-order", question: { ...question, action: action?.name ?? null }, reads, size: null };
-}
-
-/** Returns the lemmas that an attempt assumes. */
-export function lemmasFor(
-  program: Program,
-  goal: Goal,
-  { lemmas }: Hypothesis,
-  attempt: Pick<Attempt, "lemmas">,
-): readonly Lemma[] {
-  if (attempt.lemmas === "all") return lemmas;
-  if (attempt.lemmas === "own") return lemmas.filter(({ name }) => name === goal.question.conjunct.name);
-  const read = new Set([goal.claim, goal.action?.expr].flatMap((e) => (e == null ? [] : readVariables(program, e))));
-  return lemmas.filter(({ variables }) => variables.every((v) => read.has(v)));
-}
-
-/** The variables that `e` mentions outside UNCHANGED. */
-function readVariables(program: Program, e: Argument): readonly VariableId[] {
-  const parts = reachable(e, (part) => (part.kind === "unchanged" ? [] : evaluatedParts(part, program)));
-  return [...parts].flatMap((part) => (part.kind === "variable" ? [part.variable] : []));
 }

@@ -15,17 +15,6 @@ export function strongest(c: OpenConstant, raisesSets: boolean): OpenConstant {
   return c.min === min && c.contains.length === minSize ? c : { ...c, min, minSize, contains: c.elements };
 }
 
-/** Whether each instance that the `narrow` constants allow is one that the `wide` ones do. */
-export const isAmong = (narrow: readonly OpenConstant[], wide: readonly OpenConstant[]): boolean =>
-  narrow.every((c) => wide.some((other) => other.definition === c.definition && implies(c, other)));
-
-function implies(a: OpenConstant, b: OpenConstant): boolean {
-  if (a.kind === "set" || b.kind === "set")
-    return a.kind === "set" && b.kind === "set" && (a.minSize ?? 1) >= (b.minSize ?? 1);
-  if (a.kind === "integer" || b.kind === "integer") return a.min >= b.min;
-  return a.min >= b.min && a.minSize >= b.minSize && b.contains.every((n) => a.contains.includes(n));
-}
-
 /** Returns as many of the constants as `holds` allows, in their order. It is known to fail for all of them together. */
 export async function greedySubset(constants: readonly OpenConstant[], holds: Holds): Promise<readonly OpenConstant[]> {
   let kept: readonly OpenConstant[] = [];

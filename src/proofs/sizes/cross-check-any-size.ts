@@ -2,10 +2,11 @@ import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
 import { createEvaluator } from "../../semantics/evaluator/index.ts";
 import type { OpenConstant } from "../../../encodings/first-order/open-constants.ts";
 import { SizeQuestions } from "../../../encodings/first-order/size-questions.ts";
-import { type Budget, tuning } from "../../runtime/index.ts";
+import type { Budget } from "../../runtime/index.ts";
 import { seededSampleOf, withSmallChoices } from "../../engines/shared/cross-check/index.ts";
 import { crossCheckFirstOrder } from "../induction/cross-check-first-order.ts";
-import type { Refutes, SizeObligations } from "./hold-for-all.ts";
+import { asInProofs, type GoalSolver } from "../induction/quantified-prover.ts";
+import type { SizeObligations } from "./hold-for-all.ts";
 
 /**
  * Cross-checks the proved `SizeObligations`. The configured sizes are among all sizes, so their queries must admit the
@@ -17,16 +18,15 @@ export async function crossCheckAnySize(
   problem: Problem,
   candidate: NamedExpr,
   open: readonly OpenConstant[],
-  { groups, hypothesis }: SizeObligations,
-  solve: Refutes,
+  { groups, hypothesis, proofs }: SizeObligations,
+  solver: GoalSolver,
   budget: Budget,
 ): Promise<number> {
-  const refutes = (lines: readonly string[]): Promise<boolean> => solve(lines, tuning.crossCheck.firstOrder.query);
   const queries = new SizeQuestions(
     problem,
     open,
     createEvaluator(problem.program),
-    refutes,
+    asInProofs(proofs, solver),
     () => budget.spent() !== null,
   );
   const proof = {

@@ -54,7 +54,7 @@ export async function generalCertificate(
       inductiveClaims,
       resizable,
       createEvaluator(parsed.program),
-      solver.refutes,
+      solver,
       isOver,
     );
     const conjuncts = general?.map(({ expr }) => expr);

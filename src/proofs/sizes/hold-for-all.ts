@@ -1,16 +1,12 @@
 // Parameterized verification: checks that an invariant is inductive for all values of some open constants.
 import type { Evaluator } from "../../semantics/evaluator/index.ts";
-import { remember } from "../../base/remember.ts";
 import { implication, junction, literal, prime } from "../../core/ir/build.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
 import type { Check, NamedExpr, Problem } from "../../core/ir/ir.ts";
 import { mentionedVariables } from "../../core/ir/mentioned-variables.ts";
-import { choosesQuorums } from "../../../encodings/first-order/free-sets.ts";
 import { NotLifted } from "../../../encodings/first-order/lifted.ts";
 import type { OpenConstant } from "../../../encodings/first-order/open-constants.ts";
 import { type SizePremises, SizeQuestions } from "../../../encodings/first-order/size-questions.ts";
-import type { Z3Settings } from "../../../encodings/first-order/sorts.ts";
-import { tuning } from "../../runtime/index.ts";
 import { splitConjuncts } from "../../semantics/problem/split-conjuncts.ts";
 import { assignmentsAndTests, untypedVariables } from "../induction/candidate-states.ts";
 import {
@@ -18,33 +14,15 @@ import {
   type Goal,
   goalsOf,
   type Hypothesis,
-  type Lemma,
   type ObligationGroup,
   stateGroup,
 } from "../induction/first-order-obligations.ts";
-import { lemmasFor } from "../induction/goal-prover.ts";
 import { evaluable, keyOf, noDeadlock, type Obligation } from "../induction/obligation.ts";
-import { isAmong } from "./conditions.ts";
-import { splitClaim } from "./split-claim.ts";
-
-/** Whether the solver refutes the lines within so many work seconds. */
-export type Refutes = (lines: readonly string[], maxSeconds?: number) => Promise<boolean>;
+import { type GoalProof, type GoalSolver, QuantifiedProver } from "../induction/quantified-prover.ts";
+import { splitClaim } from "../induction/split-claim.ts";
 
 /** How hard a goal is tried. */
 export type Effort = "usual" | "long";
-
-/** The settings of one query. Z3's effort varies so much with them that several short queries beat a long one. */
-interface Attempt {
-  readonly lemmas: readonly Lemma[];
-  readonly seconds: number;
-  readonly settings: Z3Settings;
-}
-
-const includes = (a: Attempt, b: Attempt): boolean =>
-  a.settings === b.settings &&
-  a.seconds >= b.seconds &&
-  a.lemmas.length === b.lemmas.length &&
-  a.lemmas.every((lemma) => b.lemmas.includes(lemma));
 
 /** The obligations Init => P, P /\ Next => P' and P => Safety, for all values of the open constants that each method is
  *  given. It ignores the ASSUMEs, and assumes no CONSTRAINT. Each method throws NotLifted for a formula without an
@@ -58,15 +36,14 @@ const includes = (a: Attempt, b: Attempt): boolean =>
 export class SizeObligations {
   readonly groups: readonly ObligationGroup[];
   readonly hypothesis: Hypothesis;
-  /** Those of the queries that were refuted. */
+  readonly proofs: GoalProof[] = [];
+  /** Those of the proofs, and of the assumptions. */
   readonly premises: SizePremises[] = [];
   readonly #problem: Problem;
   readonly #evaluator: Evaluator;
-  readonly #refutes: Refutes;
+  readonly #solver: GoalSolver;
+  readonly #prover: QuantifiedProver;
   readonly #isOver: () => boolean;
-  /** The constants for which each goal was last proved. */
-  readonly #provedFor = new Map<Goal, readonly OpenConstant[]>();
-  readonly #hasQuorums: boolean;
   readonly #supports: ReadonlyMap<string, readonly string[] | undefined>;
 
   /** The supports of the obligations that are `proved` for the configured constants are tried first. */
@@ -74,15 +51,15 @@ export class SizeObligations {
     problem: Problem,
     candidate: NamedExpr,
     evaluator: Evaluator,
-    refutes: Refutes,
+    solver: GoalSolver,
     isOver: () => boolean = () => false,
     proved: readonly Obligation[] = [],
   ) {
     this.#problem = withoutConstraints(problem);
     this.#evaluator = evaluator;
-    this.#refutes = refutes;
+    this.#solver = solver;
+    this.#prover = new QuantifiedProver(this.#problem, evaluator, isOver);
     this.#isOver = isOver;
-    this.#hasQuorums = problem.next !== null && choosesQuorums(problem.program, problem.next);
     this.#supports = new Map(proved.map((o) => [keyOf(o), o.support]));
     const safety = checksOf(this.#problem, "required", "state").filter(({ expr }) => expr !== candidate.expr);
     const initial = checksOf(problem, "required", "initial state");
@@ -100,78 +77,27 @@ export class SizeObligations {
   }
 
   /** Whether one short query proves all goals of the group. */
-  provesAll(group: ObligationGroup, open: readonly OpenConstant[]): Promise<boolean> {
-    return this.#ask(group.together, open, {
-      lemmas: this.hypothesis.lemmas,
-      seconds: tuning.integerProofs.shortQuery,
-      settings: "nested",
-    });
-  }
-
-  /** Whether the goal is proved. Unless it is easy, the parts of its conjunct are proved one by one. */
-  async proves(goal: Goal, open: readonly OpenConstant[], effort: Effort): Promise<boolean> {
-    const parts = this.#partsOf(goal);
-    if (parts.length > 1 && effort === "usual" && (await this.#provesPart(goal, open, "short"))) return true;
-    for (const part of parts) {
-      const known = this.#provedFor.get(part);
-      if (known !== undefined && isAmong(open, known)) continue;
-      if (!(await this.#provesPart(part, open, effort))) return false;
-      this.#provedFor.set(part, open);
-    }
-    return true;
-  }
-
-  readonly #partsOf = remember((goal: Goal): readonly Goal[] => {
-    const { claim, forPart } = goal;
-    return claim === null || forPart === undefined ? [goal] : splitClaim(this.#problem.program, claim).map(forPart);
-  });
-
-  /** Fewer hypotheses make a query easier, so they come first. */
-  async #provesPart(goal: Goal, open: readonly OpenConstant[], effort: Effort | "short"): Promise<boolean> {
-    const [own, related, all] = (["own", "related", "all"] as const).map((lemmas) =>
-      lemmasFor(this.#problem.program, goal, this.hypothesis, { lemmas }),
+  async provesAll(group: ObligationGroup, open: readonly OpenConstant[]): Promise<boolean> {
+    const proof = await this.#prover.together(
+      { proves: group.together, hypothesis: this.hypothesis, open },
+      this.#solver,
     );
-    const support = this.#supports.get(keyOf(goal.question)) ?? [];
-    const supporting = all.filter((lemma) => own.includes(lemma) || support.includes(lemma.name));
-    const { shortQuery } = tuning.integerProofs;
-    const { longQuery } = tuning.sizes;
-    const likely = supporting.length > own.length ? supporting : related;
-    const usual = tuning.z3.quantifiedQuery;
-    const attempt = (lemmas: readonly Lemma[], seconds: number, settings: Attempt["settings"] = "nested"): Attempt => ({
-      lemmas,
-      seconds,
-      settings,
-    });
-    const attempts = {
-      short: [attempt(supporting, shortQuery)],
-      usual: [
-        attempt(supporting, shortQuery),
-        attempt(supporting, shortQuery, "pulled"),
-        attempt(related, shortQuery),
-        ...(this.#hasQuorums ? [attempt(likely, usual, "guarded")] : []),
-        attempt(all, usual / 2, "tactic"),
-        attempt(all, usual / 2),
-        attempt(all, usual / 2, "pulled"),
-      ],
-      long: [attempt(supporting.length > own.length ? supporting : all, longQuery), attempt(all, longQuery, "pulled")],
-    }[effort];
-    for (const [i, one] of attempts.entries()) {
-      const isRepeated = attempts.slice(0, i).some((earlier) => includes(earlier, one));
-      if (!isRepeated && (await this.#ask(goal.proves, open, one))) return true;
-    }
-    return false;
+    if (proof !== null) this.#record([proof]);
+    return proof !== null;
   }
 
-  async #ask(
-    proves: Goal["proves"],
-    open: readonly OpenConstant[],
-    { lemmas, seconds, settings }: Attempt,
-  ): Promise<boolean> {
-    const refutes: Refutes = (lines) => this.#refutes(lines, seconds);
-    const queries = new SizeQuestions(this.#problem, open, this.#evaluator, refutes, this.#isOver, settings);
-    const isProved = await proves(queries, { ...this.hypothesis, lemmas, selectors: null });
-    if (isProved) this.premises.push(queries.premises);
-    return isProved;
+  /** Whether the goal is proved. */
+  async proves(goal: Goal, open: readonly OpenConstant[], effort: Effort): Promise<boolean> {
+    const support = this.#supports.get(keyOf(goal.question));
+    const task = { goal, hypothesis: this.hypothesis, support, open, findsSupport: false };
+    const proofs = await this.#prover.prove(task, effort === "usual" ? ["short", "usual"] : ["long"], this.#solver);
+    if (typeof proofs !== "string") this.#record(proofs);
+    return typeof proofs !== "string";
+  }
+
+  #record(proofs: readonly GoalProof[]): void {
+    this.proofs.push(...proofs);
+    this.premises.push(...proofs.map(({ premises }) => premises));
   }
 }
 
@@ -228,10 +154,10 @@ export async function holdForAll(
   candidate: NamedExpr,
   open: readonly OpenConstant[],
   evaluator: Evaluator,
-  refutes: Refutes,
+  solver: GoalSolver,
   isOver?: () => boolean,
 ): Promise<ForAll> {
-  const obligations = new SizeObligations(problem, candidate, evaluator, refutes, isOver);
+  const obligations = new SizeObligations(problem, candidate, evaluator, solver, isOver);
   try {
     for (const group of obligations.groups)
       for (const goal of (await obligations.provesAll(group, open)) ? [] : goalsOf(group))

@@ -4,7 +4,8 @@ import type { Expr, NamedExpr, Problem } from "../../core/ir/ir.ts";
 import { splitNext } from "../../core/ir/split-next.ts";
 import type { OpenConstant } from "../../../encodings/first-order/open-constants.ts";
 import { untypedVariables } from "../induction/candidate-states.ts";
-import { holdForAll, type Refutes } from "./hold-for-all.ts";
+import type { GoalSolver } from "../induction/quantified-prover.ts";
+import { holdForAll } from "./hold-for-all.ts";
 import { NotLifted } from "../../../encodings/first-order/lifted.ts";
 import { SizeQuestions } from "../../../encodings/first-order/size-questions.ts";
 
@@ -16,12 +17,12 @@ export async function partForAll(
   claims: readonly NamedExpr[],
   open: readonly OpenConstant[],
   evaluator: Evaluator,
-  refuted: Refutes,
+  solver: GoalSolver,
   isOver: () => boolean,
 ): Promise<readonly NamedExpr[] | null> {
   const { next, program } = problem;
   if (next === null) return null;
-  const queries = new SizeQuestions(problem, open, evaluator, refuted, isOver);
+  const queries = new SizeQuestions(problem, open, evaluator, solver.refutes, isOver);
   const actions = splitNext(program, next);
   const initiallyTrue = await provedBy(claims, (claim) => queries.holdsAtFirst(claim));
   const inductive = await houdini(queries, await encodable(queries, initiallyTrue), actions, isOver);
@@ -29,7 +30,7 @@ export async function partForAll(
   const isEnough = async (subset: readonly NamedExpr[]): Promise<boolean> => {
     const [{ name, span }] = subset;
     const candidate = { name, expr: conjunction(subset), span };
-    const outcome = await holdForAll(problem, candidate, open, evaluator, refuted, isOver);
+    const outcome = await holdForAll(problem, candidate, open, evaluator, solver, isOver);
     return outcome.kind === "holds";
   };
   if (!(await isEnough(inductive))) return null;

@@ -15,11 +15,12 @@ import { type QuantifiedSolver, quantifiedSolver } from "../../solver/index.ts";
 import { type Budget, stopwatch, timeoutSignal, tuning } from "../../runtime/index.ts";
 import { printValue } from "../../core/value/index.ts";
 import type { Obligation } from "../induction/obligation.ts";
+import type { GoalSolver } from "../induction/quantified-prover.ts";
 import type { ProofRun } from "../task.ts";
 import { claimOf } from "./claim-of.ts";
 import { crossCheckAnySize } from "./cross-check-any-size.ts";
 import { fixedConstants } from "./fixed-constants.ts";
-import { type Refutes, SizeObligations } from "./hold-for-all.ts";
+import { SizeObligations } from "./hold-for-all.ts";
 import { formulasOf, groupedObstacles, noSize, reusedByAssumption, tiedConstants } from "./obstacles.ts";
 import { assumptionProblem, assumptionsAbout } from "./size-assumptions.ts";
 import { SizeProof, spent } from "./size-proof.ts";
@@ -82,11 +83,9 @@ export async function provedSizes(
   const proof = new SizeProof(candidates, isOver);
   // an unchecked assumption may name a string of a set, or use a copy of it or the Toolbox's name for its value
   proof.close((c) => sameIn(assumed.program, c)?.name !== c.name, reusedByAssumption);
-  let solver: QuantifiedSolver | undefined;
-  const refutes: Refutes = async (lines, seconds = tuning.z3.quantifiedQuery) =>
-    (solver ??= await quantifiedSolver(budget.signal)).refutes(lines, Math.min(seconds, query));
+  const solver = solverOnDemand(budget.signal, query);
   const obligationsOf = (invariant: NamedExpr): SizeObligations =>
-    new SizeObligations(problem, invariant, createEvaluator(program), refutes, isOver, proved);
+    new SizeObligations(problem, invariant, createEvaluator(program), solver, isOver, proved);
   const sizesWith = (anySize: AnySize, possible: readonly OpenConstant[]): ProvedSizes => {
     const failures = [...proof.failures].map(([c, failure]) => ({
       ...failure,
@@ -109,7 +108,7 @@ export async function provedSizes(
     await proof.encode(obligationsOf(types));
     if (options.provesNothing === true) return sizesWith(noClaim, proof.claimed);
     const obligations = obligationsOf(candidate);
-    await proof.proveAssumptions(assumed, obligations, refutes);
+    await proof.proveAssumptions(assumed, obligations, solver.refutes);
     const possible = proof.claimed;
     proof.close((c) => c.kind === "set" && c.elements.some((v) => named.includes(printValue(v))), namesElements);
     if (types !== candidate) await proof.encode(obligations);
@@ -127,11 +126,25 @@ export async function provedSizes(
     if (!run.crossCheck || proof.open.length === 0) return sizes;
     return {
       ...sizes,
-      stats: { crossCheckedActions: await crossCheckAnySize(problem, candidate, open, obligations, refutes, budget) },
+      stats: { crossCheckedActions: await crossCheckAnySize(problem, candidate, open, obligations, solver, budget) },
     };
   } finally {
-    solver?.dispose();
+    solver.dispose();
   }
+}
+
+/** Returns a solver that starts with its first query, and gives none more than `maxSeconds`. */
+function solverOnDemand(signal: AbortSignal, maxSeconds: number): GoalSolver & Pick<QuantifiedSolver, "dispose"> {
+  let solver: QuantifiedSolver | undefined;
+  const started = async (): Promise<QuantifiedSolver> => (solver ??= await quantifiedSolver(signal));
+  const limit = (seconds: number = tuning.z3.quantifiedQuery): number => Math.min(seconds, maxSeconds);
+  return {
+    refutes: async (lines, seconds) => (await started()).refutes(lines, limit(seconds)),
+    unsatCore: async (lines, assumed, seconds) => (await started()).unsatCore(lines, assumed, limit(seconds)),
+    instantiate: async (lines, assumed, seconds, seed) =>
+      (await started()).instantiate(lines, assumed, limit(seconds), seed),
+    dispose: () => solver?.dispose(),
+  };
 }
 
 /** Whether the problem, the candidate or an assumption may depend on the constant. */

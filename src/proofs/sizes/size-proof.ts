@@ -2,10 +2,11 @@ import { checksOf } from "../../core/ir/checks-of.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { NotLifted } from "../../../encodings/first-order/lifted.ts";
 import type { OpenConstant } from "../../../encodings/first-order/open-constants.ts";
+import type { Refuted } from "../../../encodings/first-order/quorum-axioms.ts";
 import type { SizeObstacle } from "../../semantics/verdict/verdict.ts";
 import { goalsOf } from "../induction/first-order-obligations.ts";
 import { greedySubset, type Holds, strongest, weakened } from "./conditions.ts";
-import { type Effort, type Refutes, type SizeObligations, statementOf } from "./hold-for-all.ts";
+import { type Effort, type SizeObligations, statementOf } from "./hold-for-all.ts";
 import { assumptionsAbout, proveAssumption } from "./size-assumptions.ts";
 
 /** Why a goal was not proved. */
@@ -68,7 +69,7 @@ export class SizeProof {
   }
 
   /** Proves the assumptions of `assumptionProblem`, whose premises join those of the obligations. */
-  async proveAssumptions(assumed: Problem, { premises }: SizeObligations, refutes: Refutes): Promise<void> {
+  async proveAssumptions(assumed: Problem, { premises }: SizeObligations, refutes: Refuted): Promise<void> {
     for (const assumption of assumptionsAbout(assumed, this.open)) {
       const holds: Holds = async (open) => {
         const found = await proveAssumption(assumed, assumption, open, refutes, this.#isOver);

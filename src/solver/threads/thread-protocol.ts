@@ -21,11 +21,36 @@ export const op = {
 } as const;
 
 /** From the main thread. A script is SMT-LIB text, which runs each time in a new context. */
-export type ThreadRequest = CheckRequest | { readonly kind: "script"; readonly text: string };
+export type ThreadRequest = CheckRequest | InstancesRequest | { readonly kind: "script"; readonly text: string };
 
 /** To the main thread. After "died", the thread cannot answer further requests. */
 export type ThreadReply =
-  CheckReply | { readonly kind: "output"; readonly text: string } | { readonly kind: "died"; readonly detail: string };
+  | CheckReply
+  | InstancesReply
+  | { readonly kind: "output"; readonly text: string }
+  | { readonly kind: "died"; readonly detail: string };
+
+/** One slice of a refutation by instances. */
+export interface InstancesRequest {
+  readonly kind: "instances";
+  /** SMT-LIB, with the Boolean constants to assume. Null resumes the query that is paused. */
+  readonly query: { readonly text: string; readonly assumed: readonly string[]; readonly seed: number } | null;
+  /** No round starts after so many steps. */
+  readonly sliceSteps: number;
+  /** The steps that the query has left. */
+  readonly maxSteps: number;
+  /** Whether a refutation comes with its ground formulas. */
+  readonly wantsScript: boolean;
+}
+
+export interface InstancesReply {
+  readonly kind: "instances";
+  readonly state:
+    | { readonly kind: "refuted"; readonly core: readonly string[]; readonly script: readonly string[] }
+    | { readonly kind: "saturated" | "unknown" | "paused" };
+  /** The work of this slice. */
+  readonly steps: number;
+}
 
 /** The terms and assertions that are new since the last request, and a query. `constants` are decimal integers that
  *  `integerConstant` refers to by index. */

@@ -103,7 +103,7 @@ export class ThreadSolver implements Solver {
   }
 
   #answer(reply: ThreadReply | NoReply, assumptions: readonly Term[]): Answer {
-    invariant(reply.kind !== "output", "only a script has an output");
+    invariant(reply.kind !== "output" && reply.kind !== "instances", "a check gets the reply to a check");
     if (!("counts" in reply)) {
       this.#endWorker();
       if (reply.kind === "died") return { kind: "unknown", reason: reasonOf(reply.detail), detail: reply.detail };

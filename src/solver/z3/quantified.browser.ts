@@ -5,6 +5,7 @@ export const quantifiedSolver = (): Promise<QuantifiedSolver> =>
   Promise.resolve({
     refutes: () => Promise.resolve(false),
     unsatCore: () => Promise.resolve(null),
+    instantiate: () => Promise.resolve({ kind: "unknown" }),
     solveHorn: () => Promise.resolve(null),
     dispose: () => {},
   });

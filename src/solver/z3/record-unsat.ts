@@ -10,18 +10,21 @@ import { FALSE, type Term, type TermTable } from "../term/term-table.ts";
 
 const header = "(set-logic ALL)\n";
 
+/** Whether refuted queries are written to a folder. */
+export const isRecording = (): boolean => (process.env.TALUS_UNSAT_FOLDER ?? "") !== "";
+
 /** Returns the path of a script; null if nothing is recorded. */
 function pathOf(name: () => string): string | null {
-  const folder = process.env.TALUS_UNSAT_FOLDER;
-  if (folder === undefined || folder === "") return null;
+  if (!isRecording()) return null;
+  const folder = process.env.TALUS_UNSAT_FOLDER ?? "";
   mkdirSync(folder, { recursive: true });
   return join(folder, `${name()}.smt2`);
 }
 
 /** Records that these lines are unsatisfiable, omitting Z3's options. Equal queries share a file. */
-export function recordRefuted(lines: readonly string[]): void {
+export function recordRefuted(lines: readonly string[], kind: "quantified" | "ground" = "quantified"): void {
   const text = (): string => `${header}${lines.join("\n").replaceAll(/^\(set-option .*\n/gm, "")}\n(check-sat)\n`;
-  const path = pathOf(() => `quantified-${sha256(text()).slice(0, 24)}`);
+  const path = pathOf(() => `${kind}-${sha256(text()).slice(0, 24)}`);
   if (path !== null) writeFileSync(path, text());
 }
 

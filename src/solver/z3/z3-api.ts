@@ -32,6 +32,8 @@ export interface Z3Module {
   _Z3_inc_ref(c: number, ast: number): void;
   _Z3_mk_bool_sort(c: number): number;
   _Z3_mk_int_sort(c: number): number;
+  _Z3_mk_uninterpreted_sort(c: number, symbol: number): number;
+  _Z3_mk_enumeration_sort(c: number, symbol: number, n: number, names: number, made: number, tests: number): number;
   _Z3_mk_int_symbol(c: number, n: number): number;
   _Z3_mk_true(c: number): number;
   _Z3_mk_func_decl(c: number, symbol: number, arity: number, domain: number, range: number): number;
@@ -67,10 +69,12 @@ export interface Z3Module {
   _Z3_stats_get_double_value(c: number, stats: number, i: number): number;
   _Z3_mk_params(c: number): number;
   _Z3_params_inc_ref(c: number, params: number): void;
+  _Z3_params_dec_ref(c: number, params: number): void;
   _Z3_params_set_uint(c: number, params: number, symbol: number, value: number): void;
   _Z3_model_inc_ref(c: number, model: number): void;
   _Z3_model_dec_ref(c: number, model: number): void;
   _Z3_model_get_const_interp(c: number, model: number, decl: number): number;
+  _Z3_model_eval(c: number, model: number, ast: number, completes: number, result: number): number;
   _Z3_get_bool_value(c: number, ast: number): number;
   _Z3_ast_vector_inc_ref(c: number, vector: number): void;
   _Z3_ast_vector_dec_ref(c: number, vector: number): void;

@@ -2,6 +2,7 @@
 import { parentPort, workerData } from "node:worker_threads";
 import { invariant } from "../../base/invariant.ts";
 import { isOutOfMemory } from "../../runtime/is-out-of-memory.ts";
+import { Instantiation } from "./instances/index.ts";
 import { runScript, startZ3 } from "./z3-api.ts";
 import type { ThreadReply, ThreadRequest, Z3Start } from "../threads/thread-protocol.ts";
 import { z3Script } from "./z3-module.ts";
@@ -16,11 +17,13 @@ const started = startZ3(z3Script(), module, megabytes, (text) => {
   printed = text;
 });
 let session: Z3Session | undefined;
+let instantiation: Instantiation | undefined;
 
 async function answer(request: ThreadRequest): Promise<ThreadReply> {
   try {
     const z3 = await started;
     if (request.kind === "script") return { kind: "output", text: runScript(z3, request.text) };
+    if (request.kind === "instances") return (instantiation ??= new Instantiation(z3)).answer(request);
     return (session ??= new Z3Session(z3)).answer(request);
   } catch (error) {
     const message = isOutOfMemory(error) ? "out of memory" : error instanceof Error ? error.message : String(error);

@@ -42,7 +42,7 @@ Inv == /\\ in \\in SUBSET Node /\\ map \\in [Node -> Value \\union {None}] /\\ s
   const problem = problemOf(text, config + extraConfig);
   const free = freeSets(problem.program);
   const [candidate] = checksOf(problem, "required", "state");
-  const found = await holdForAll(problem, candidate, free, createEvaluator(problem.program), solver.refutes);
+  const found = await holdForAll(problem, candidate, free, createEvaluator(problem.program), solver);
   return found.kind === "holds"
     ? ["holds", ...new Set(found.premises.flatMap(({ quorums }) => quorums))].join(" ")
     : found.reason;
@@ -116,7 +116,8 @@ test("the solver's input does not depend on the name of a set", async () => {
     const scripts: string[] = [];
     // stands in for the solver: it records each script, and calls it refuted
     const record = async (script: readonly string[]): Promise<boolean> => scripts.push(script.join("\n")) > 0;
-    await holdForAll(problem, candidate, freeSets(problem.program), createEvaluator(problem.program), record);
+    const recorder = { ...solver, refutes: record };
+    await holdForAll(problem, candidate, freeSets(problem.program), createEvaluator(problem.program), recorder);
     return scripts;
   };
   const scripts = await scriptsFor("Node");

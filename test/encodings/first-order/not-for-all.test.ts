@@ -29,7 +29,7 @@ ${definitions}
   const problem = problemOf(text, `INIT Init\nNEXT Next\nINVARIANT Inv\nCHECK_DEADLOCK FALSE\n${config}`);
   const free = freeSets(problem.program);
   const [candidate] = checksOf(problem, "required", "state");
-  const found = await holdForAll(problem, candidate, free, createEvaluator(problem.program), solver.refutes);
+  const found = await holdForAll(problem, candidate, free, createEvaluator(problem.program), solver);
   return [free.map((set) => set.name).join(), found.kind === "holds" ? "holds" : found.reason].join(": ");
 }
 

@@ -118,7 +118,7 @@ test.each([
   const { problem, formulas, free, evaluator } = read([r`x \subseteq Node /\ ${text}`]);
   const askable = async (sets: typeof free) => {
     const proof = new SizeProof(sets, () => false);
-    await proof.encode(new SizeObligations(problem, formulas[0], evaluator, solver.refutes));
+    await proof.encode(new SizeObligations(problem, formulas[0], evaluator, solver));
     return names(proof.open);
   };
   expect([await askable(free), await askable(free.slice(0, 1))]).toEqual([
@@ -133,7 +133,7 @@ test.each([
 ])("the lemmas that prove %s for any size are %j", async (invariant, expected) => {
   const lemmas = rows`x \subseteq Node ;; x # {} ;; Cardinality(x) < 2 ;; x = {} ;; Cardinality(x) % 9 < 9 ;; N \notin x`;
   const { problem, formulas, free, evaluator } = read(lemmas, `Inv == ${invariant}`, "INVARIANT Inv");
-  const part = await partForAll(problem, formulas, free, evaluator, solver.refutes, () => false);
+  const part = await partForAll(problem, formulas, free, evaluator, solver, () => false);
   expect(part && names(part)).toEqual(expected);
 });
 
@@ -195,7 +195,7 @@ test.each([
   [r`x' \subseteq x`, "unknown"],
 ])("for any size, the action property %s: %s", async (action, expected) => {
   const { problem, formulas, free, evaluator } = read([r`x \subseteq Node`], `P == [][${action}]_x`, "PROPERTY P");
-  expect((await holdForAll(problem, formulas[0], free, evaluator, solver.refutes)).kind).toBe(expected);
+  expect((await holdForAll(problem, formulas[0], free, evaluator, solver)).kind).toBe(expected);
 });
 
 test.each([

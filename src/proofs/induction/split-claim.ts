@@ -8,7 +8,7 @@ const isCompound = reaches(
 
 /**
  * Splits a predicate at the conjunctions under its universal quantifiers, implications, LETs and definitions. The predicate
- * is TRUE exactly if all parts are, and Z3 finds a part much easier than the whole.
+ * is TRUE exactly if all parts are, and a part is much easier to prove than the whole.
  *
  * `\A i \in S : A /\ B` gives `\A i \in S : A` and `\A i \in S : A => B`. A simple conjunct stays as a premise,
  * since it may guard the evaluation of a later one. Without the others, a part can only be harder to prove.
