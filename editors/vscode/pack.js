@@ -33,6 +33,7 @@ async function stageClient(folder) {
     entryPoints: ["editors/vscode/src/extension.ts"],
     format: "cjs",
     outExtension: { ".js": ".cjs" },
+    target: "node22", // of the oldest VS Code in package.json, which runs only the client
     external: ["vscode"],
     minify: true,
     metafile: true,

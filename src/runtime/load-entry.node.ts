@@ -10,16 +10,10 @@ declare const TALUS_BUNDLE_HASH: string;
 /** The value of the bundle's text. It returns a function for each entry, which initializes that entry's modules. */
 type Bundle = (require: NodeJS.Require, url: string, saveCode: () => void) => Record<string, () => unknown>;
 
-/** The extension for VS Code runs on the editor's own Node, which is older than the one that the package asks for.
- *  This is the first version with zstd. */
-const oldestNode = [22, 15];
-
 /** Runs an entry of the bundle, and returns its exports. */
 export function loadEntry(name: string): unknown {
   const { node } = process.versions;
-  const [[major, minor], [oldestMajor, oldestMinor]] = [node.split(".").map(Number), oldestNode];
-  if (major < oldestMajor || (major === oldestMajor && minor < oldestMinor))
-    throw new Error(`Node ${node} is too old; install Node 26 or later`);
+  if (Number.parseInt(node, 10) < 26) throw new Error(`Node ${node} is too old; install Node 26 or later`);
   const url = new URL("./talus.bundle", import.meta.url);
   const { script, save } = compileCached(fileURLToPath(url), `${name}-${TALUS_BUNDLE_HASH}`);
   process.once("exit", save);

@@ -29,6 +29,9 @@ const quietSettings = {
   "workbench.startupEditor": "none",
 };
 
+/** The first Node on the editor's PATH is code-server's, which is too old for Talus. */
+const ownNode = { "talus.nodePath": process.execPath };
+
 /** A running editor. `end` closes the browser and the server, and removes their files. */
 export interface Shown {
   readonly page: Page;
@@ -62,7 +65,7 @@ async function prepareFolders(
   symlinkSync(extensions, linked); // code-server finds no extension in a path with a space
   for (const path of [folder, join(data, "User")]) mkdirSync(path, { recursive: true });
   for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
-  writeFileSync(join(data, "User/settings.json"), JSON.stringify({ ...quietSettings, ...settings }));
+  writeFileSync(join(data, "User/settings.json"), JSON.stringify({ ...quietSettings, ...ownNode, ...settings }));
   return { home, folder, data, extensions, linked };
 }
 

@@ -1,13 +1,17 @@
+import type { ChildProcess } from "node:child_process";
 import { languages } from "vscode";
 import { LanguageClient, WorkDoneProgressCancelNotification } from "vscode-languageclient/node";
 import { type Answer, type Question, toneOf, type Verdict } from "./answer.ts";
 import type { AnswerPanel } from "./answer-panel.ts";
 import { runProgress } from "./run-progress.ts";
-import { startServer } from "./start-server.ts";
 import type { VerdictLines } from "./verdict-lines.ts";
 
-/** A client of `talus lsp` that shows progress and answers. `bundled`: the path of the command that comes with the extension. */
-export function createClient(bundled: string, panel: AnswerPanel, lines: VerdictLines): LanguageClient {
+/** A client of `talus lsp` that shows progress and answers. `start` starts that server. */
+export function createClient(
+  start: () => Promise<ChildProcess>,
+  panel: AnswerPanel,
+  lines: VerdictLines,
+): LanguageClient {
   const documentSelector = [{ language: "tlaplus" }, { language: "tlaplus_cfg" }];
   const status = languages.createLanguageStatusItem("talus", documentSelector);
   status.text = "Talus";
@@ -19,7 +23,7 @@ export function createClient(bundled: string, panel: AnswerPanel, lines: Verdict
     if (question.command === "explain" || question.command === "induct" || toneOf(answer.verdict) === "bad")
       panel.open();
   };
-  const client = new LanguageClient("talus", "Talus", () => startServer(bundled), {
+  const client = new LanguageClient("talus", "Talus", start, {
     documentSelector,
     initializationOptions: { showsAnswers: true },
     middleware: {

@@ -4,6 +4,7 @@ import type { Question } from "./answer.ts";
 import { AnswerPanel } from "./answer-panel.ts";
 import { createClient } from "./create-client.ts";
 import { nameConfigurations } from "./name-configurations.ts";
+import { findObstacle, type ServerSettings, startServer } from "./start-server.ts";
 import { VerdictLines } from "./verdict-lines.ts";
 
 let client: LanguageClient | undefined;
@@ -12,9 +13,27 @@ let client: LanguageClient | undefined;
 export async function activate(context: ExtensionContext): Promise<void> {
   const panel = new AnswerPanel();
   const lines = new VerdictLines();
-  client = createClient(context.asAbsolutePath("server/bin/talus.js"), panel, lines);
+  const bundled = context.asAbsolutePath("server/bin/talus.js");
+  client = createClient(() => startServer(serverSettings(), bundled), panel, lines);
   context.subscriptions.push(panel, lines, nameConfigurations(), ...offerCommands(client, panel));
-  await client.start();
+  await restart(client);
+}
+
+function serverSettings(): ServerSettings {
+  const settings = workspace.getConfiguration("talus");
+  const [path, nodePath] = ["path", "nodePath"].map((name) => settings.get(name, "").trim());
+  return { path, nodePath, arguments: settings.get<readonly string[]>("arguments", []) };
+}
+
+/** Starts the server anew, or says why it cannot. A client whose start has failed cannot be started again, so the
+ *  settings are tested first. */
+async function restart(client: LanguageClient): Promise<void> {
+  const obstacle = await findObstacle(serverSettings());
+  if (client.isRunning()) await client.stop();
+  if (obstacle === null) return client.start();
+  void window.showErrorMessage(obstacle.message, "Open Settings").then((choice) => {
+    if (choice !== undefined) void commands.executeCommand("workbench.action.openSettings", obstacle.setting);
+  });
 }
 
 /** Ends the server. */
@@ -36,7 +55,7 @@ function offerCommands(client: LanguageClient, panel: AnswerPanel): readonly Dis
     commands.registerCommand("talus.explain", ask("explain")),
     commands.registerCommand("talus.showAnswer", () => panel.open()),
     commands.registerCommand("talus.showOutput", () => client.outputChannel.show()),
-    commands.registerCommand("talus.restart", () => client.restart()),
-    workspace.onDidChangeConfiguration((event) => (event.affectsConfiguration("talus") ? client.restart() : null)),
+    commands.registerCommand("talus.restart", () => restart(client)),
+    workspace.onDidChangeConfiguration((event) => (event.affectsConfiguration("talus") ? restart(client) : null)),
   ];
 }

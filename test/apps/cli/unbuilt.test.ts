@@ -52,7 +52,7 @@ test("the action builds Talus in a job that turns npm's scripts off", () => {
   expect(start(folder).stdout).toBe("built\n");
 });
 
-test.each(["20.19.0", "22.14.0"])("Node %s is too old, and is named as the cause", (version) => {
+test.each(["20.19.0", "25.9.0"])("Node %s is too old, and is named as the cause", (version) => {
   const folder = temporaryFolder({
     ...packageFiles,
     "dist/main.js": `export { main } from "${pathToFileURL(join(inject("dist"), "main.js"))}";`,
