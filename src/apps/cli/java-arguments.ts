@@ -1,4 +1,5 @@
 import { delimiter } from "node:path";
+import { parseArgsStringToArgv } from "string-argv";
 import { UsageError } from "./usage-error.ts";
 
 /** A `java` command line, split at the program's first argument. */
@@ -58,7 +59,7 @@ function takeJvmOptions(
 ): { readonly options: readonly string[]; readonly jar: string; readonly classPath: string } {
   // launch scripts put JAVA_OPTS on the command line, so it overrides the variables that Java reads itself
   const { JAVA_TOOL_OPTIONS = "", JDK_JAVA_OPTIONS = "", JAVA_OPTS = "", CLASSPATH = "" } = environment;
-  const options = `${JAVA_TOOL_OPTIONS} ${JDK_JAVA_OPTIONS} ${JAVA_OPTS}`.split(/\s+/);
+  const options = [JAVA_TOOL_OPTIONS, JDK_JAVA_OPTIONS, JAVA_OPTS].flatMap((text) => parseArgsStringToArgv(text));
   let jar = "";
   let classPath = options.findLast((_, i) => classPathOptions.includes(options[i - 1])) ?? CLASSPATH;
   while (withValue.includes(words[0]) || withoutValue.test(words[0] ?? "")) {

@@ -298,6 +298,15 @@ test.each<[javaArguments: string, warnedSource: string | null]>([
   expect([code, /W215.* overrides that (\S+) may/.exec(output)?.[1] ?? null]).toEqual([0, source]);
 });
 
+test.each([
+  ["JAVA_TOOL_OPTIONS", '-DTLA-Library="my lib"', "my lib"],
+  ["JDK_JAVA_OPTIONS", "-Xss4m '-DTLA-Library=my lib'", "my lib"],
+  ["JAVA_OPTS", `-cp "Ann's lib"`, "Ann's lib"],
+  ["JAVA_TOOL_OPTIONS", '-DTLA-Library="\\my lib\\new\\" -Xss4m', "\\my lib\\new\\"],
+])("quotes in %s=%s keep a word together, with its backslashes", (name, value, library) => {
+  expect(readTlcArguments(["A"], { [name]: value })).toMatchObject({ libraries: [library] });
+});
+
 test("JAVA_OPTS overrides Java's own variables, and the command line overrides it", () => {
   const env = { JAVA_TOOL_OPTIONS: "-DTLA-Library=a", JAVA_OPTS: "-DTLA-Library=b -cp c -Dtlc2.TLC.stopAfter=5" };
   expect(readTlcArguments(["A"], env)).toMatchObject({ libraries: ["b", "c"], timeoutSeconds: 5 });
