@@ -1,26 +1,9 @@
+// Widths come from the table behind string-width. That package itself compiles a pattern of all emoji sequences when it
+// is loaded, which would add a tenth of a second to the start of each thread.
+import { eastAsianWidth } from "get-east-asian-width";
 import { visible } from "./terminal-text.ts";
 
 const zeroWidth = /^[\p{Mn}\p{Me}\p{Cf}]$/u;
-
-/** Ranges of code points that terminals draw two columns wide (East Asian Wide and Fullwidth, and emoji), after UAX
- *  #11. */
-const wide: readonly (readonly [number, number])[] = [
-  [0x1100, 0x115f],
-  [0x2e80, 0x303e],
-  [0x3041, 0x33ff],
-  [0x3400, 0x4dbf],
-  [0x4e00, 0x9fff],
-  [0xa000, 0xa4cf],
-  [0xac00, 0xd7a3],
-  [0xf900, 0xfaff],
-  [0xfe30, 0xfe6f],
-  [0xff00, 0xff60],
-  [0xffe0, 0xffe6],
-  [0x1f300, 0x1f64f],
-  [0x1f680, 0x1f6ff],
-  [0x1f900, 0x1faff],
-  [0x20000, 0x3fffd],
-];
 
 /** Columns that a terminal uses for `text`, which holds no tabs or control characters (see `showLine`). */
 export function displayWidth(text: string): number {
@@ -43,7 +26,5 @@ export function showLine(text: string): string {
 }
 
 function charWidth(char: string): number {
-  if (zeroWidth.test(char)) return 0;
-  const code = char.codePointAt(0) ?? 0;
-  return wide.some(([low, high]) => code >= low && code <= high) ? 2 : 1;
+  return zeroWidth.test(char) ? 0 : eastAsianWidth(char.codePointAt(0) ?? 0);
 }

@@ -60,6 +60,19 @@ error E200: wrong
   );
 });
 
+test.each(["✅", "⏰", "🟢", "🀄"])("the caret after %s moves by two columns", (wide) => {
+  check(
+    `"${wide.repeat(4)}" \\o «foo»`,
+    `
+error E200: wrong
+  at X.tla:1:11
+   |
+ 1 | "${wide.repeat(4)}" \\o foo
+   |               ^^^
+`,
+  );
+});
+
 test("tabs are widened, wide and combining characters are measured", () => {
   check(
     '\tx == "漢字\u0301🙂" «+» 1',
