@@ -1,4 +1,5 @@
 // JSON values in logs: exact parsing, and conversion from TLA+ values.
+import { parseJson } from "../outside/parse-json.ts";
 import { printValue, type Value } from "../value/index.ts";
 
 /** A JSON value. Objects with a key that begins with `#` are values of the Informal Trace Format. */
@@ -62,22 +63,15 @@ export const nullName = "<null>";
 /** Parses JSON; returns null if it is invalid. Numbers that a double might round become `#bigint` or `#decimal`. */
 export function readJson(text: string): { readonly json: Json } | null {
   try {
-    const json: Json = JSON.parse(text);
-    const hasLongNumber = /[\d.]{16}/.test(text);
-    return { json: hasLongNumber ? JSON.parse(text.replace(stringOrNumber, wrapLongNumber)) : json };
+    return { json: parseJson(text, wrapLongNumber, wrapLongNumber) as Json }; // the wrapped numbers are JSON too
   } catch {
     return null;
   }
 }
 
-/** Strings are matched too, so that the digits inside them are skipped. */
-const stringOrNumber = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
-
-/** Rewrites a number of 16 characters or more, since a double keeps only 15 digits. Other tokens stay as they are. */
-function wrapLongNumber(token: string): string {
-  if (token.length < 16 || !/^-?\d+(\.\d+)?(e[+-]?\d+)?$/i.test(token)) return token;
-  const [, integer] = /^(-?\d+)(?:\.0+)?$/.exec(token) ?? [];
-  return JSON.stringify(integer === undefined ? { "#decimal": token } : { "#bigint": integer });
+function wrapLongNumber(source: string): Json {
+  const [, integer] = /^(-?\d+)(?:\.0+)?$/.exec(source) ?? [];
+  return integer === undefined ? { "#decimal": source } : { "#bigint": integer };
 }
 
 /** Returns the digits of a JSON number, a `#bigint` or a `#decimal`; null for any other value. */
