@@ -3,7 +3,6 @@
 import fs from "node:fs";
 import { availableParallelism, userInfo } from "node:os";
 import { posix, win32 } from "node:path";
-import { quoteForWindows } from "./quote-for-windows.ts";
 
 /** The calls to the operating system. Each throws on failure. */
 export interface System {
@@ -60,7 +59,8 @@ function windowsVariable(name: string, { environment }: System): string | undefi
 const windowsTool = (path: string, system: System): string =>
   win32.join(windowsVariable("SYSTEMROOT", system) ?? "C:\\Windows", "System32", path);
 
-/** Returns the path of a program on PATH, or null. */
+/** Returns the path of a program on PATH, or null. The package `which` would look in the working directory first on
+ *  Windows, so that a file in a checkout could pose as a solver. */
 export function findProgram(name: string, system: System = thisSystem): string | null {
   const paths =
     system.platform === "win32"
@@ -83,18 +83,6 @@ export function killTree(pid: number, system: System = thisSystem): void {
   }
   const output = attempt(() => system.run(windowsTool("taskkill.exe", system), ["/pid", `${pid}`, "/t", "/f"]));
   if (output === null) attempt(() => system.kill(pid, "SIGKILL"));
-}
-
-/** Returns the arguments of `spawn` for a command that the user has named. On Windows, npm installs commands as
- *  scripts, which need a shell, and Node quotes nothing for it. */
-export function commandLine(
-  program: string,
-  args: readonly string[],
-  { platform }: System = thisSystem,
-): { readonly program: string; readonly args: readonly string[]; readonly shell: boolean } {
-  if (platform !== "win32" || /\.exe$/i.test(program)) return { program, args, shell: false };
-  // Quote only where necessary: a script that is called by a quoted bare name cannot find its own folder.
-  return { program: [program, ...args].map(quoteForWindows).join(" "), args: [], shell: true };
 }
 
 /** Returns the start time of a process, which distinguishes it from others with the same id: empty if the system does
@@ -155,22 +143,6 @@ export function replaceFile(from: string, to: string, system: System = thisSyste
       system.sleep(pause);
     }
   }
-}
-
-/** The result of `statfs`. Only recent versions of Node have `frsize`. */
-interface Blocks {
-  readonly bavail: number;
-  readonly bsize: number;
-  readonly frsize?: number;
-}
-
-const usualBlockBytes = 4096;
-
-/** Returns the free bytes of a folder's file system. Linux counts blocks in `frsize`, whereas `bsize` is the preferred size
- *  of a transfer: 1 MiB in a folder that Docker on macOS shares. Without `frsize`, `stat` is asked about a large `bsize`. */
-export function freeBytes(folder: string, { bavail, bsize, frsize }: Blocks, system: System = thisSystem): number {
-  if (frsize || system.platform !== "linux" || bsize <= usualBlockBytes) return bavail * (frsize || bsize);
-  return bavail * (Number(attempt(() => system.run("stat", ["-f", "-c", "%S", "--", folder]))) || usualBlockBytes);
 }
 
 /** Returns the user's name, or the id if the user has no name, as under `docker run --user 1234`. */

@@ -4,7 +4,6 @@ import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import {
-  commandLine,
   findProgram,
   killTree,
   memoryLimit,
@@ -74,26 +73,11 @@ describe("process trees", () => {
 
   test("no child opens a console window", () => {
     const starting = sourceFiles(["src", "encodings", "editors/vscode/src"], [".ts"]).filter(({ text }) =>
-      /^(?!import type ).*child_process/m.test(text),
+      /^(?!import type ).*(?:child_process|"cross-spawn")/m.test(text),
     );
     expect(starting).not.toEqual([]);
     expect(starting.filter(({ text }) => !/windowsHide|treeOptions\(/.test(text)).map(({ path }) => path)).toEqual([]);
   });
-});
-
-test.each<[platform: NodeJS.Platform, program: string, args: string[], started: string, usesShell: boolean]>([
-  ["win32", "talus", ["lsp"], "talus lsp", true],
-  [
-    "win32",
-    "C:\\My Tools\\talus.cmd",
-    ["--library=a b\\", "x&y"],
-    '"C:\\My Tools\\talus.cmd" "--library=a b\\\\" "x&y"',
-    true,
-  ],
-  ["win32", "C:\\My Tools\\talus.exe", ["a b"], "C:\\My Tools\\talus.exe", false],
-  ["linux", "/my tools/talus", ["a b"], "/my tools/talus", false],
-])("on %s, %s %j is started as %s", (platform, program, args, started, shell) => {
-  expect(commandLine(program, args, simulated(platform))).toEqual({ program: started, args: shell ? [] : args, shell });
 });
 
 test.each<[platform: NodeJS.Platform, error: string, failures: number, tries: number, throws: boolean]>([

@@ -1,10 +1,10 @@
 import { killTree, treeOptions } from "../../base/platform.node.ts";
 import { deadlineIn } from "../../runtime/index.ts";
 import { spawn } from "node:child_process";
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { delimiter, dirname, join, resolve } from "node:path";
 import { type Leftover, noteLeftover } from "../../base/leftover.ts";
+import { temporaryFolder } from "../../base/temporary-folder.node.ts";
 import { parseTlcOutput, type TlcRun } from "./parse-output.ts";
 
 /** A model that TLC is started with: files of one directory by their names, root module and configuration among
@@ -39,37 +39,31 @@ export type TlcAnswer =
 export async function runTlc(model: TlcModel, settings: TlcSettings): Promise<TlcAnswer> {
   const path = classPath(settings.jar);
   if (typeof path !== "string") return { kind: "missing", reason: `was not found at ${path.missing}` };
-  const directory = mkdtempSync(join(tmpdir(), "talus-tlc-"));
-  const leftover: Leftover = { kind: "directory", path: directory };
-  noteLeftover(leftover, true);
-  try {
-    for (const [name, text] of model.files) writeFileSync(join(directory, name), text);
-    const options = [
-      "-XX:+UseParallelGC",
-      "-Dtlc2.tool.impl.Tool.cdot=true", // actions with \cdot, which TLC leaves out otherwise
-      "-cp",
-      path,
-      "tlc2.TLC",
-      "-tool",
-      "-workers",
-      "1",
-      "-noGenerateSpecTE",
-      "-metadir",
-      join(directory, "states"),
-    ];
-    const answer = await start(
-      [...options, ...model.arguments, "-config", model.config, model.root],
-      directory,
-      settings,
-    );
-    const result = model.result === undefined ? null : join(directory, model.result);
-    return answer.kind === "ran" && result !== null && existsSync(result)
-      ? { ...answer, result: readFileSync(result, "utf8") }
-      : answer;
-  } finally {
-    rmSync(directory, { recursive: true, force: true });
-    noteLeftover(leftover, false);
-  }
+  using folder = temporaryFolder("tlc");
+  const directory = folder.path;
+  for (const [name, text] of model.files) writeFileSync(join(directory, name), text);
+  const options = [
+    "-XX:+UseParallelGC",
+    "-Dtlc2.tool.impl.Tool.cdot=true", // actions with \cdot, which TLC leaves out otherwise
+    "-cp",
+    path,
+    "tlc2.TLC",
+    "-tool",
+    "-workers",
+    "1",
+    "-noGenerateSpecTE",
+    "-metadir",
+    join(directory, "states"),
+  ];
+  const answer = await start(
+    [...options, ...model.arguments, "-config", model.config, model.root],
+    directory,
+    settings,
+  );
+  const result = model.result === undefined ? null : join(directory, model.result);
+  return answer.kind === "ran" && result !== null && existsSync(result)
+    ? { ...answer, result: readFileSync(result, "utf8") }
+    : answer;
 }
 
 function classPath(jar: string): string | { readonly missing: string } {

@@ -1,9 +1,8 @@
 // `talus quint`: the command line, output and exit codes of `quint verify`. Other subcommands go to the user's Quint.
 // This process reads the arguments and prints; `run-verify.ts` does the rest in a supervised one.
-import { spawn } from "node:child_process";
 import { constants } from "node:os";
+import { spawn } from "cross-spawn";
 import { whyUnknown } from "../../commands/answer/headline.ts";
-import { commandLine } from "../../base/platform.node.ts";
 import { cutCauses } from "../../runtime/cut-causes.ts";
 import { supervise } from "../../runtime/supervise.node.ts";
 import type { DropInMain } from "../cli/drop-ins.ts";
@@ -75,9 +74,7 @@ function reportJson({ warnings = [], errors = [], ...report }: Report): string {
 function forward(words: readonly string[], { soon, now }: Signals): Promise<number> {
   if (process.env.TALUS_CALLS_QUINT !== undefined)
     throw new UsageError("the `quint` on the PATH is Talus itself", "Talus needs Quint's compiler under that name");
-  const { program, args, shell } = commandLine("quint", words);
-  const child = spawn(program, args, {
-    shell,
+  const child = spawn("quint", words, {
     stdio: "inherit",
     windowsHide: true,
     env: { ...process.env, TALUS_CALLS_QUINT: "1" },

@@ -1,11 +1,10 @@
 import { createReadStream, createWriteStream } from "node:fs";
-import { type FileHandle, mkdtemp, open, rm, stat } from "node:fs/promises";
-import { tmpdir } from "node:os";
+import { type FileHandle, open, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { pipeline as connect } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import { createGunzip } from "node:zlib";
-import { noteLeftover } from "../../base/leftover.ts";
+import { temporaryFolder } from "../../base/temporary-folder.node.ts";
 import type { TextStream } from "../module/loaded.ts";
 import { encodingOf } from "../../base/encoding-of.ts";
 
@@ -22,23 +21,13 @@ export async function openStream(path: string): Promise<TextStream | null> {
 
 /** Copies standard input to a temporary file, because a pipe can be read only once. */
 async function openStandardInput(): Promise<TextStream> {
-  const leftover = { kind: "directory", path: await mkdtemp(join(tmpdir(), "talus-log-")) } as const;
-  // register the directory, so that it is also removed if the run is cut short
-  noteLeftover(leftover, true);
-  const remove = async (): Promise<void> => {
-    await rm(leftover.path, { recursive: true, force: true });
-    noteLeftover(leftover, false);
-  };
-  try {
-    const path = join(leftover.path, "input");
-    const copy = createWriteStream(path);
-    await pipeline(createReadStream("", { fd: 0, autoClose: false }), copy);
-    const file = await open(path);
-    return { chunks: () => decode(file, copy.bytesWritten), close: () => file.close().finally(remove) };
-  } catch (error) {
-    await remove();
-    throw error;
-  }
+  await using resources = new AsyncDisposableStack();
+  const path = join(resources.use(temporaryFolder("log")).path, "input");
+  const copy = createWriteStream(path);
+  await pipeline(createReadStream("", { fd: 0, autoClose: false }), copy);
+  const file = resources.use(await open(path));
+  const kept = resources.move();
+  return { chunks: () => decode(file, copy.bytesWritten), close: () => kept.disposeAsync() };
 }
 
 /** Yields the text of the first `size` bytes of the file, decompressed if they start with gzip's magic number. */

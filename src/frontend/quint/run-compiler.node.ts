@@ -1,10 +1,10 @@
-import { spawn } from "node:child_process";
-import { existsSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { existsSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
+import { spawn } from "cross-spawn";
 import { type Leftover, noteLeftover } from "../../base/leftover.ts";
-import { commandLine, thisSystem, treeOptions } from "../../base/platform.node.ts";
+import { thisSystem, treeOptions } from "../../base/platform.node.ts";
 import { noSpan } from "../../base/span.ts";
+import { temporaryFolder } from "../../base/temporary-folder.node.ts";
 import { parseJson } from "../../core/outside/parse-json.ts";
 import { isJsonObject } from "../../core/trace/from-tlc-json.ts";
 import { quintDiagnostic, Rejection } from "./catalogue.ts";
@@ -23,38 +23,28 @@ export async function runCompiler(
   const cached = entry?.read() ?? null;
   if (cached !== null) return cached;
   onStart();
-  const folder = mkdtempSync(join(tmpdir(), "talus-quint-"));
-  const startedAt = statSync(folder).ctimeMs;
-  const [compiled, sourceMap, hook] = ["compiled", "map", "hook.cjs"].map((name) => join(folder, name));
-  // a leftover is registered so that it is also cleaned up if the run is cut short
-  const leftover: Leftover = { kind: "directory", path: folder };
-  noteLeftover(leftover, true);
-  try {
-    writeFileSync(hook, compilerHook);
-    const options = `${thisSystem.environment.NODE_OPTIONS ?? ""} --require ${JSON.stringify(hook)}`;
-    await run([...words, `--out=${compiled}`], compiled, { ...thisSystem.environment, NODE_OPTIONS: options });
-    if (!existsSync(sourceMap)) await run(["parse", resolve(path), `--source-map=${sourceMap}`]);
-    const output = { compiled: trimmed(compiled), sourceMap: JSON.parse(readFileSync(sourceMap, "utf8")) };
-    entry?.write(output, startedAt);
-    return output;
-  } finally {
-    rmSync(folder, { recursive: true, force: true });
-    noteLeftover(leftover, false);
-  }
+  using folder = temporaryFolder("quint");
+  const startedAt = statSync(folder.path).ctimeMs;
+  const [compiled, sourceMap, hook] = ["compiled", "map", "hook.cjs"].map((name) => join(folder.path, name));
+  writeFileSync(hook, compilerHook);
+  const options = `${thisSystem.environment.NODE_OPTIONS ?? ""} --require ${JSON.stringify(hook)}`;
+  await run([...words, `--out=${compiled}`], compiled, { ...thisSystem.environment, NODE_OPTIONS: options });
+  if (!existsSync(sourceMap)) await run(["parse", resolve(path), `--source-map=${sourceMap}`]);
+  const output = { compiled: trimmed(compiled), sourceMap: JSON.parse(readFileSync(sourceMap, "utf8")) };
+  entry?.write(output, startedAt);
+  return output;
 }
 
 /** Reads the compiler's output without the parts that the translation does not use. */
 function trimmed(path: string): string {
-  // long integers stay text, behind a mark that no Quint string can hold
-  const json = parseJson(readFileSync(path, "utf8"), (digits) => `"${digits}`);
+  const json = parseJson(readFileSync(path, "utf8"), JSON.rawJSON);
   if (!isJsonObject(json) || !isJsonObject(json.table)) return "null";
   const { modules, types } = json;
   const entries = Object.entries(json.table).map(([key, item]) => [
     key,
     isJsonObject(item) ? { id: item.id, type: item.type } : item,
   ]);
-  const text = JSON.stringify({ modules, types, table: Object.fromEntries(entries) });
-  return text.replaceAll(/"value":"\\"(-?\d+)"/g, '"value":$1');
+  return JSON.stringify({ modules, types, table: Object.fromEntries(entries) });
 }
 
 /** The part of the compiler's output that describes a failure. Lines and columns count from 0. */
@@ -79,8 +69,7 @@ function errorsIn(path: string | undefined): string {
 
 /** Runs `quint` with these arguments. `out` is the file of its `--out`, which then has its errors. */
 function run(words: readonly string[], out?: string, env?: NodeJS.ProcessEnv): Promise<void> {
-  const { program, args, shell } = commandLine("quint", words);
-  const child = spawn(program, args, { shell, env, stdio: ["ignore", "ignore", "pipe"], ...treeOptions() });
+  const child = spawn("quint", words, { env, stdio: ["ignore", "ignore", "pipe"], ...treeOptions() });
   const leftover: Leftover | null = child.pid === undefined ? null : { kind: "processes", group: child.pid };
   if (leftover !== null) noteLeftover(leftover, true);
   let errors = "";
@@ -97,8 +86,6 @@ function run(words: readonly string[], out?: string, env?: NodeJS.ProcessEnv): P
       if (code === 1) errors ||= errorsIn(out);
       if (code === 0) succeed();
       else if (code === null) cannotRun(`it was ended by ${killedBy}`);
-      // a shell reports a missing program as an ordinary failure
-      else if (shell && !/error|QNT/i.test(errors) && !existsSync(out ?? "")) cannotRun(errors.trim());
       else fail(new Rejection(quintDiagnostic("E290", { output: errors.trim() || `exit code ${code}` }, noSpan)));
     });
   });

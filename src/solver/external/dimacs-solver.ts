@@ -1,7 +1,7 @@
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { noteLeftover } from "../../base/leftover.ts";
+import { temporaryFolder } from "../../base/temporary-folder.node.ts";
 import { writeFailure } from "../../base/write-file.node.ts";
 import { stopwatch } from "../../runtime/index.ts";
 import { Evaluator } from "../term/evaluate.ts";
@@ -14,22 +14,15 @@ export type DimacsCommand = "cadical" | "kissat" | "minisat";
 
 /** MiniSat writes its model only to a named file. The output is that file, or else what MiniSat printed. */
 async function runMinisat(input: readonly string[], limits: CheckLimits): Promise<CommandResult> {
-  let path: string | undefined;
   try {
-    path = mkdtempSync(join(tmpdir(), "talus-minisat-"));
-    noteLeftover({ kind: "directory", path }, true);
-    const [formula, model] = [join(path, "formula.cnf"), join(path, "model.txt")];
+    using folder = temporaryFolder("minisat");
+    const [formula, model] = [join(folder.path, "formula.cnf"), join(folder.path, "model.txt")];
     writeFileSync(formula, input.join(""));
     const result = await runCommand("minisat", ["-verb=0", formula, model], [], limits);
     return result.kind === "done" && existsSync(model) ? { ...result, output: readFileSync(model, "utf8") } : result;
   } catch (error) {
     if (!(error instanceof Error && "syscall" in error)) throw error;
     return { kind: "failed", detail: `cannot use MiniSat's files in ${tmpdir()}: ${writeFailure(error)}` };
-  } finally {
-    if (path !== undefined) {
-      rmSync(path, { recursive: true, force: true, maxRetries: 3 });
-      noteLeftover({ kind: "directory", path }, false);
-    }
   }
 }
 

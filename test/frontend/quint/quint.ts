@@ -1,8 +1,8 @@
-import { spawnSync } from "node:child_process";
 import { createRequire } from "node:module";
 import { join } from "node:path";
+import { spawnSync } from "cross-spawn";
 import { afterAll, beforeAll, inject, vi } from "vitest";
-import { commandLine, findProgram } from "../../../src/base/platform.node.ts";
+import { findProgram } from "../../../src/base/platform.node.ts";
 import { installed } from "../../installed.ts";
 
 /** npm puts the `quint` of the development dependencies on the PATH of its scripts. */
@@ -19,8 +19,7 @@ export function useOwnCache(): void {
 
 /** Runs Quint, and throws if it fails. */
 export function quint(words: readonly string[], cwd: string): void {
-  const { program, args, shell } = commandLine("quint", words);
-  const { status, stdout, stderr } = spawnSync(program, args, { cwd, shell, encoding: "utf8" });
+  const { status, stdout, stderr } = spawnSync("quint", words, { cwd, encoding: "utf8" });
   if (status !== 0) throw new Error(`quint ${words.join(" ")}: ${stdout}${stderr}`);
 }
 
