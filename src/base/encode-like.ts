@@ -1,3 +1,5 @@
+import { isUtf8 } from "node:buffer";
+
 /** Encodes `text`, an edited version of the file `old`, as that file is encoded. Lines before and after the edit keep
  *  their bytes, so the name of a legacy encoding need not be known. New lines end as the file's first line does.
  *  Throws if a new line has a character whose bytes cannot be determined. */
@@ -12,7 +14,7 @@ export function encodeLike(old: Buffer, text: string): Buffer {
     return isBigEndian ? encoded.swap16() : encoded;
   }
   const body = bytes.slice(byteOrderMark.length);
-  return Buffer.from(byteOrderMark + splice(body, text, fromUtf8, encoderOf(body)), "latin1");
+  return Buffer.from(byteOrderMark + splice(body, text, fromUtf8, isUtf8(old) ? toUtf8 : toUtf8IfIntact), "latin1");
 }
 
 /** Converts between text and bytes, where the bytes are held in a string with one character for each. */
@@ -39,18 +41,8 @@ function splice(old: string, text: string, decode: Convert, encode: Convert): st
   return [...before.slice(0, head), ...changed, ...before.slice(before.length - tail)].join("");
 }
 
-/**
- * Returns the encoder for new lines. Bytes that are not UTF-8 were read as U+FFFD, so a word that contains U+FFFD gets
- * the bytes of the word that it was copied from.
- */
-function encoderOf(bytes: string): Convert {
-  const words = /[\w\x80-\uffff]+/g;
-  const originals = [...new Set(bytes.match(words))];
-  return (line) =>
-    line.replace(words, (word) => {
-      if (!word.includes("\ufffd")) return toUtf8(word);
-      const spellings = originals.filter((original) => fromUtf8(original) === word);
-      if (spellings.length === 1) return spellings[0];
-      throw new Error(`it is not in UTF-8, and the word '${word}' cannot be copied exactly; convert the file to UTF-8`);
-    });
+/** Bytes that are not UTF-8 were read as U+FFFD, and cannot be written again. */
+function toUtf8IfIntact(line: string): string {
+  if (!line.includes("\ufffd")) return toUtf8(line);
+  throw new Error(`it is not in UTF-8, and the line '${line.trim()}' cannot be written exactly; convert it to UTF-8`);
 }

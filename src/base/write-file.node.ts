@@ -18,15 +18,20 @@ import { replaceFile } from "./platform.node.ts";
 import { encodeLike } from "./encode-like.ts";
 
 /** Writes a file completely or not at all: under a temporary name, then synced and renamed. A string is written as
- *  UTF-8. The file gets the mode and owner of `like`, or keeps its own. A symbolic link is replaced, so that a link in
- *  a checkout cannot redirect generated output. Throws on failure; see `writeFailure`. */
-export function writeAtomically(path: string, content: string | Uint8Array | Iterable<Uint8Array>, like?: Stats): void {
+ *  UTF-8. The file gets the mode and owner of `like`, or keeps its own; only this user can access a "private" one. A
+ *  symbolic link is replaced, so that a link in a checkout cannot redirect generated output. write-file-atomic would
+ *  follow it, and takes a short write to a full disk for a success. Throws on failure; see `writeFailure`. */
+export function writeAtomically(
+  path: string,
+  content: string | Uint8Array | Iterable<Uint8Array>,
+  like?: Stats | "private",
+): void {
   const old = lstatSync(path, { throwIfNoEntry: false });
-  const replaced = like ?? (old?.isSymbolicLink() ? undefined : old);
+  const replaced = like === "private" ? undefined : (like ?? (old?.isSymbolicLink() ? undefined : old));
   if (replaced !== undefined) requireRegular(replaced);
   const temporary = join(dirname(path), `.talus-${crypto.randomUUID()}.tmp`);
   // A replacement stays private until it has the permissions of the old file.
-  const file = openSync(temporary, "wx", replaced === undefined ? 0o666 : 0o600);
+  const file = openSync(temporary, "wx", (like ?? replaced) === undefined ? 0o666 : 0o600);
   try {
     try {
       const chunks = typeof content === "string" || content instanceof Uint8Array ? [content] : content;

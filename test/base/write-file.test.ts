@@ -13,7 +13,7 @@ const algorithm = `---- MODULE Alg ----
 (* --algorithm Alg
 variables x = "zu";
 begin
- A: x := "geöffnet";
+ A: x := "open"; \\* geöffnet
 end algorithm; *)
 \\* Schluß
 ====
@@ -37,8 +37,7 @@ test.each<[encoding: string, encode: (text: string) => Buffer]>([
   expect(writeFiles(folder, filesOf(answer, new Date(), new Date()))).toBeNull();
   const [translation = ""] = /\\\* BEGIN.*END TRANSLATION\n/s.exec(answer.text?.replaceAll("\r", "") ?? "") ?? [];
   expect(translation).toContain("x' = ");
-  // In Latin-1, the "ö" was read as U+FFFD, but the file must get its original byte.
-  const expected = algorithm.replace("*)\n", `*)\n${translation.replace("\ufffd", "ö")}`);
+  const expected = algorithm.replace("*)\n", `*)\n${translation}`);
   expect(readFileSync(target)).toEqual(encode(expected));
   expect(lstatSync(target).mode).toBe(mode);
   expect(lstatSync(spec).isSymbolicLink()).toBe(true);
@@ -48,9 +47,10 @@ test("unchanged lines keep their line ends, and new ones follow the first", () =
   expect(encodeLike(Buffer.from("a\r\nb\nc\nd"), "a\nb\nnew\nc\nd").toString()).toBe("a\r\nb\nnew\r\nc\nd");
 });
 
-test("a word with two possible spellings is refused", () => {
-  const old = Buffer.from("Bär Bör\n", "latin1"); // both words are read as "B\ufffdr"
-  expect(() => encodeLike(old, `${old}B\ufffdr\n`)).toThrow("convert the file to UTF-8");
+test("a new line with bytes that were not decoded is refused, but one with a real U+FFFD is not", () => {
+  const old = Buffer.from("Bär\n", "latin1");
+  expect(() => encodeLike(old, `${old}${old}`)).toThrow("convert it to UTF-8");
+  expect(encodeLike(Buffer.from(`${old}`), `${old}${old}`).toString()).toBe("B\ufffdr\nB\ufffdr\n");
 });
 
 test("a failed write leaves the old file and nothing else", () => {
