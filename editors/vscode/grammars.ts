@@ -26,8 +26,7 @@ export interface Grammar {
 
 const { raw } = String;
 const words = (text: string): string => raw`\b(?:${text.trim().split(/\s+/).join("|")})\b`;
-const oneOf = (texts: readonly string[]): string =>
-  texts.map((text) => text.replace(/[\\^$.*+?()[\]{}|/]/g, "\\$&")).join("|");
+const oneOf = (texts: readonly string[]): string => texts.map(RegExp.escape).join("|");
 
 const name = raw`[0-9_]*[A-Za-z]\w*`;
 const moduleStart = raw`(-{4,} *MODULE)\s+(${name})\s*(-{4,})?`;

@@ -1,4 +1,5 @@
 // Minimal path operations for both slashes and backslashes. They need no `node:path`, so they also work in a browser.
+// They keep the spelling of a path. pathe would rewrite its backslashes, and resolve `..`, which is wrong after a link.
 import { isWindows } from "./is-windows.ts";
 
 /** Returns the directory without a trailing slash: "" for a bare file name, "/" for a file in the root. */

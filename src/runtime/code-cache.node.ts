@@ -1,5 +1,7 @@
 // V8's code cache for a bundle: the bytecode of the functions that earlier runs have called. Loading it takes a quarter
 // of the time of compiling them. V8 runs it unverified, so it is used only if it is intact and private.
+// `module.enableCompileCache` stores a file before it runs, and so lacks the functions that V8 compiles on their first
+// call. With it, a small check takes over a third longer.
 import { closeSync, fstatSync, openSync, readFileSync, type Stats, statSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { cachedDataVersionTag } from "node:v8";

@@ -1,3 +1,4 @@
+import { styleText } from "node:util";
 import { terminalText } from "../../core/diagnostic/terminal-text.ts";
 import { escapeGithubLog } from "../../base/escape.ts";
 import { isInForeground } from "../../base/platform.node.ts";
@@ -33,7 +34,7 @@ export interface Terminal {
   failure(): string | null;
 }
 
-/** The terminal of this process. NO_COLOR switches colours off, FORCE_COLOR on, else they follow whether the stream is
+/** The terminal of this process. FORCE_COLOR switches colours on, NO_COLOR off, else they follow whether the stream is
  *  a terminal. A reader that goes away (`talus ... | head`) is not an error: what is printed afterwards is dropped, and the
  *  exit code stays that of the verdict. */
 export function processTerminal(): Terminal {
@@ -93,15 +94,14 @@ function columnsOf({ columns }: NodeJS.WriteStream): number {
   return columns > 0 ? columns : Infinity; // undefined where it is not a terminal
 }
 
+/** is-unicode-supported ignores the locale, and would let UTF-8 reach a terminal in Latin-1. */
 function lacksUnicode(): boolean {
   const { LC_ALL, LC_CTYPE, LANG, TERM } = process.env;
   const locale = LC_ALL || LC_CTYPE || LANG || "UTF-8";
   return !/utf-?8/i.test(locale) || TERM === "linux" || TERM === "dumb";
 }
 
+/** Asks Node whether it would colour the stream. The colours themselves come from marks: see NOTE(marks). */
 function wantsColor(stream: NodeJS.WriteStream): boolean {
-  const { NO_COLOR, FORCE_COLOR, TERM } = process.env;
-  if (NO_COLOR !== undefined && NO_COLOR !== "") return false;
-  if (FORCE_COLOR !== undefined) return FORCE_COLOR !== "0" && FORCE_COLOR !== "false";
-  return stream.isTTY === true && TERM !== "dumb";
+  return styleText("bold", "x", { stream }) !== "x";
 }

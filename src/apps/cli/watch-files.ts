@@ -1,4 +1,5 @@
 // The loop of `--watch`. It polls paths, so it also follows a file that an editor replaces by renaming another.
+// `fs.watchFile` compares with its own first look, and would miss a change between the read of a file and that look.
 import { resolve } from "node:path";
 import { paintFor } from "../../core/diagnostic/index.ts";
 import { fileStamp } from "../../base/file-stamp.node.ts";

@@ -10,7 +10,8 @@ export const isToolFolder = (name: string): boolean => /^(?:\..*|node_modules|st
 
 /**
  * Lists the files of a folder, recursively if `deep`, as sorted paths that begin with the folder's. Links to folders
- * are not followed, and unreadable folders are skipped.
+ * are not followed, and unreadable folders are skipped. With `fs.globSync`, a pattern would have to repeat `isSearched`,
+ * by which `left-out.ts` warns of the other folders.
  */
 export function filesBelow(folder: string, { deep }: { readonly deep: boolean }): readonly string[] {
   return entriesOf(folder)

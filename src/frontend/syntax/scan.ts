@@ -66,7 +66,7 @@ export function symbols(): readonly string[] {
 
 /** A run of underscores and digits without a letter is not a word. It is one token, so that it is looked at once. */
 function symbolPattern(): RegExp {
-  return new RegExp(["_[0-9_]+", ...symbols().map((text) => text.replace(/[\\^$.*+?()[\]{}|/]/g, "\\$&"))].join("|"));
+  return new RegExp(["_[0-9_]+", ...symbols().map(RegExp.escape)].join("|"));
 }
 
 function symbolStarts(): string[] {

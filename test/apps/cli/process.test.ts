@@ -145,7 +145,7 @@ test("a reader that goes away is not an error", async () => {
 test("colours follow FORCE_COLOR and NO_COLOR", async () => {
   const forced = await talus.run(["check", "Spec.tla"], files, { environment: { FORCE_COLOR: "1" } });
   expect(forced.stdout).toContain("\u001b[");
-  const plain = await talus.run(["check", "Spec.tla"], files, { environment: { NO_COLOR: "1", FORCE_COLOR: "1" } });
+  const plain = await talus.run(["check", "Spec.tla"], files, { environment: { NO_COLOR: "1" } });
   expect(plain.code).toBe(12);
   expect(plain.stdout + plain.stderr).not.toContain("\u001b[");
 });

@@ -80,7 +80,7 @@ function orUnavailable<T>(run: () => T): T {
 
 /** Compiles the kernel, and tests that it can be instantiated. Throws `NoCircuit`. */
 export function kernelCode(): KernelCode {
-  const bytes = Uint8Array.from(atob(kernelBase64), (character) => character.charCodeAt(0));
+  const bytes = Uint8Array.fromBase64(kernelBase64);
   return orUnavailable(() => {
     const code = new WebAssembly.Module(bytes);
     new WebAssembly.Instance(code);
