@@ -3,7 +3,8 @@ import type { Span } from "../../base/span.ts";
 import { boundTo, close, type Frame, type Part, unfold } from "../../frontend/config/part.ts";
 import { EvaluationError, evaluationDiagnostic, type Evaluator, witnessesIn } from "../evaluator/index.ts";
 import { Instances } from "../temporal/instances.ts";
-import { readsPosition } from "../temporal/translate.ts";
+import { readsPosition } from "../temporal/reads-position.ts";
+import { unfoldRecursion } from "../temporal/unfold-recursion.ts";
 import type { Binding, Expr, Program } from "../../core/ir/ir.ts";
 import { levelOf } from "../../frontend/lower/levels.ts";
 import { printValue } from "../../core/value/print.ts";
@@ -207,6 +208,8 @@ class LassoSemantics {
   }
 
   #meaning(part: Part): TruthAt {
+    const expanded = unfoldRecursion(this.#evaluator, part);
+    if (expanded !== null) return this.truth(expanded);
     const { expr, frames } = part;
     const connective = connectiveOf(expr, (inner) => this.truth({ expr: inner, frames }));
     if (connective !== null) return connective;

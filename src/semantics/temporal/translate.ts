@@ -1,7 +1,6 @@
 import { remember } from "../../base/remember.ts";
 import { close, type Part, unfold } from "../../frontend/config/part.ts";
 import { EvaluationError, evaluationDiagnostic, type Evaluator } from "../evaluator/index.ts";
-import { mayHave } from "../../core/ir/effects.ts";
 import { freeLocals } from "../../core/ir/free-locals.ts";
 import type { Expr, Program } from "../../core/ir/ir.ts";
 import { printValue } from "../../core/value/print.ts";
@@ -10,6 +9,8 @@ import { Instances } from "./instances.ts";
 import { isEveryChange, variablesIn } from "./is-every-change.ts";
 import { partsOfNext } from "./parts-of-next.ts";
 import { NotCheckable, quantifierScopes } from "./quantifier-scopes.ts";
+import { readsPosition } from "./reads-position.ts";
+import { unfoldRecursion } from "./unfold-recursion.ts";
 
 /** A predicate of a state, or of a step, that formulas are built from. */
 export interface Atom {
@@ -20,9 +21,6 @@ export interface Atom {
    *  there. */
   readonly change: "some" | "every" | null;
 }
-
-/** Such an expression has constant level, but its value changes along a behaviour. A computed key may be "level". */
-export const readsPosition = mayHave(["level", "queue", "behaviour", "other"]);
 
 type Temporal = Extract<Expr, { kind: "temporal" }>;
 
@@ -62,6 +60,8 @@ export class Translator {
     if (level === 0 && freeLocals(closed).size === 0 && !readsPosition(this.#program, closed))
       return this.#constant(closed) === positive ? this.table.true : this.table.false;
     if (level <= 1) return this.#atom(closed, false, positive);
+    const expanded = level > 2 ? unfoldRecursion(this.#evaluator, part) : null;
+    if (expanded !== null) return this.#part(expanded, positive);
     const { expr, frames } = part;
     const at = (inner: Expr): Part => ({ expr: inner, frames });
     const connective = this.#connective(expr, at, positive);

@@ -12,10 +12,10 @@ const spec = [
   "VARIABLE t",
   "Next == t' = IF t < 3 THEN t + 1 ELSE t",
   "Spec == t = 0 /\\ [][Next]_t /\\ WF_t(Next)",
-  // a recursive temporal formula, which no engine supports
+  // no engine supports a temporal formula whose recursion depends on the state
   "RECURSIVE Down(_)",
   "Down(n) == IF n = 0 THEN TRUE ELSE <>(t = n /\\ Down(n - 1))",
-  "Visits == Down(2)",
+  "Visits == Down(t)",
   "Last == t = 3",
   "Ends == <>Last",
   "Always == TRUE",
