@@ -1,4 +1,5 @@
 import type { Expr } from "../../../src/core/ir/ir.ts";
+import { mentionsPrime } from "../../../src/core/ir/mentions-prime.ts";
 import { type Term, not } from "../../../src/solver/term/term-table.ts";
 import { type ActionContext, at, explore, guard } from "./action.ts";
 import { type Context, derive, fail, under } from "../context.ts";
@@ -9,6 +10,7 @@ import { apply } from "../operators/functions.ts";
 import { member } from "../operators/member.ts";
 import type { Outcome } from "./outcome.ts";
 import { assume } from "../path.ts";
+import { leadsTo, unfold } from "../see-through.ts";
 import { domainOfLazy, lazyFunction } from "../operators/lazy-function.ts";
 import type { Sym } from "../values/sym.ts";
 
@@ -48,7 +50,7 @@ export function appliedBody(
   return { expr: body, env: inside.env, inDomain };
 }
 
-/** The function constructor that `e` denotes, through definitions; null for all else. */
+/** The function constructor that `e` denotes, through definitions and through calls with primes; null for all else. */
 export function functionBehind(
   cx: Context,
   e: Expr,
@@ -57,6 +59,10 @@ export function functionBehind(
   if (e.kind === "apply" && e.arguments.length === 0) {
     const { body, recursive } = cx.machine.program.definitions[e.definition];
     return recursive ? null : functionBehind(derive(cx, { env: null }), body);
+  }
+  if (e.kind === "apply") {
+    const inside = leadsTo(cx, e, mentionsPrime) ? unfold({ cx, expr: e }) : null;
+    return inside && functionBehind(inside.cx, inside.expr);
   }
   if (e.kind !== "local") return null;
   const binding = lookup(cx.env, e.id, e.name);

@@ -1,7 +1,7 @@
 import type { Expr } from "../../../core/ir/ir.ts";
 import { type ActionContext, allMaybe, type Continuation, noneAssigned } from "./action-context.ts";
 import { compileAction, guard } from "./action.ts";
-import { changesMeanwhile, computedAnew, namedBy } from "./arguments.ts";
+import { changesMeanwhile, computedAnew, dependsOnNextState, inlineArguments, namedBy } from "./arguments.ts";
 import {
   type Access,
   bind,
@@ -48,17 +48,18 @@ function callAction(action: string, e: Select, context: ActionContext, next: Con
   else generate();
 }
 
-/** The function constructor that an expression denotes, through definitions; null for all else, also for a constant
- *  function. */
+/** The function constructor that an expression denotes, through definitions and through calls with primes; null for all
+ *  else, also for a constant function. */
 export function functionBehind(
   e: Expr,
   environment: Environment,
   context: ActionContext,
 ): { readonly expr: FunctionExpr; readonly environment: Environment } | null {
   if (e.kind === "function") return context.unit.analysis.isConstant(e) ? null : { expr: e, environment };
-  if (e.kind === "apply" && e.arguments.length === 0) {
-    const { body, recursive } = context.unit.analysis.program.definitions[e.definition];
-    return recursive ? null : functionBehind(body, emptyEnvironment, context);
+  if (e.kind === "apply" && (e.arguments.length === 0 || dependsOnNextState(e, environment, context))) {
+    const { body, parameters, recursive } = context.unit.analysis.program.definitions[e.definition];
+    const inner = inlineArguments(parameters, e.arguments, { ...context, environment }, emptyEnvironment);
+    return recursive ? null : functionBehind(body, inner, context);
   }
   const named = e.kind === "local" ? namedBy(e, environment) : null;
   return named === null ? null : functionBehind(named.expr, named.environment, context);
