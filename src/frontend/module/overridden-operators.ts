@@ -8,6 +8,7 @@ const byModule = (table: Readonly<Record<string, string>>): ReadonlyMap<string, 
  *  meaning. */
 const alwaysOverridden = byModule({
   Apalache: "Gen Guess",
+  CBOR: "CBORDeserialize CBORSerialize FromCBOR ToCBOR",
   CSV: "CSVRead CSVRecords CSVWrite CSVWriteRecord",
   GraphViz: "DotDiGraph",
   IOUtils:

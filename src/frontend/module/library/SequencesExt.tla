@@ -79,7 +79,7 @@ FlattenSeq(seqs) ==
 Zip(s, t) == [i \in 1..(IF Len(s) <= Len(t) THEN Len(s) ELSE Len(t)) |-> <<s[i], t[i]>>]
 \* For sequences of one length: <<s[1]>>, <<t[1]>>, <<s[2]>>, and so on.
 Interleave(s, t) ==
-  CASE Len(s) = Len(t) /\ Len(s) = 0 -> << <<>>, <<>> >>
+  CASE Len(s) = Len(t) /\ Len(s) = 0 -> <<>>
     [] Len(s) = Len(t) /\ Len(s) > 0 ->
          [i \in 1..(2 * Len(s)) |-> IF i % 2 = 1 THEN <<s[(i + 1) \div 2]>> ELSE <<t[i \div 2]>>]
 

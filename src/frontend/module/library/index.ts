@@ -9,6 +9,7 @@ import bags from "./Bags.tla";
 import bagsExt from "./BagsExt.tla";
 import bagsTheorems from "./BagsTheorems.tla";
 import bitwise from "./Bitwise.tla";
+import cbor from "./CBOR.tla";
 import csv from "./CSV.tla";
 import combinatorics from "./Combinatorics.tla";
 import differentialEquations from "./DifferentialEquations.tla";
@@ -57,6 +58,7 @@ export const libraryModules: ReadonlyMap<string, string> = new Map(
     BagsExt: bagsExt,
     BagsTheorems: bagsTheorems,
     Bitwise: bitwise,
+    CBOR: cbor,
     CSV: csv,
     Combinatorics: combinatorics,
     DifferentialEquations: differentialEquations,

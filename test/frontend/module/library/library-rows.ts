@@ -151,7 +151,7 @@ export const libraryRows: readonly LibraryRow[] = [
   ["SequencesExt", "Zip(<<1, 3>>, <<2, 4>>)", "<<<<1, 2>>, <<3, 4>>>>"],
   ["SequencesExt", "Zip(<<>>, <<1>>)", "<<>>"],
   ["SequencesExt", "Interleave(<<1, 3>>, <<2, 4>>)", "<<<<1>>, <<2>>, <<3>>, <<4>>>>"],
-  ["SequencesExt", "Interleave(<<>>, <<>>)", "<<<<>>, <<>>>>"],
+  ["SequencesExt", "Interleave(<<>>, <<>>)", "<<>>"],
   ["SequencesExt", "SubSeqs(<<1, 2, 3>>)", "{<<>>, <<1>>, <<2>>, <<3>>, <<1, 2>>, <<2, 3>>, <<1, 2, 3>>}"],
   ["SequencesExt", "AllSubSeqs(<<1, 2, 3>>)", "{<<>>, <<1>>, <<2>>, <<3>>, <<1, 2>>, <<1, 3>>, <<2, 3>>, <<1, 2, 3>>}"],
   ["SequencesExt", "SubSeqs(<<>>)", "{<<>>}"],

@@ -131,6 +131,7 @@ describe("operators without a meaning in a checker", () => {
     ["IOUtils", 'IOExec(<<"ls">>).stdout = ""', "IOExec\\(...\\).stdout"],
     ["IOUtils", 'IODeserialize("f", FALSE) = 1', "IODeserialize"],
     ["GraphViz", 'DotDiGraph([node |-> {}, edge |-> {}], LAMBDA x : x, LAMBDA x : x) = ""', "DotDiGraph"],
+    ["CBOR", "ToCBOR(1) = <<1>>", "ToCBOR"],
     ["DifferentialEquations", "Integrate(1, 2, 3, 4) = 1", "Integrate"],
     ["SequencesExtTheorems", "TailInductiveDefConclusion(1, {}, 0, LAMBDA a, b : a)", "TailInductiveDefConclusion"],
     ["Apalache", "Gen(3) = {}", "Gen"],
