@@ -18,17 +18,17 @@ jobs:
       - uses: actions/checkout@v7
         with:
           repository: tlaplus/Examples
-          ref: 32a32c7b0b97562da2dd4b2e55b7f81cd6fea2b9
+          ref: edebd2a47f09eb49e8c5a2fe6ea02259bed252f2
           path: examples
       - uses: actions/checkout@v7
         with:
           repository: tlaplus/tlaplus
-          ref: cc6b616cf7e7384a8335e74f36c446a0cede5bad
+          ref: 76957193632dfd942458f266b907ed32d591e4fd
           path: tlaplus
       - uses: actions/checkout@v7
         with:
           repository: apalache-mc/apalache
-          ref: 4943c45f196371e802f8b388818063ecc918c925
+          ref: 00d67b025659179d93d7c5fc244863e7e5c7a06b
           path: apalache
       - uses: actions/setup-node@v7
         with:

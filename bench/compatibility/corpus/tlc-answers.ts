@@ -1,3 +1,5 @@
+const unsorted = 'TLA+ does not say whether 1 = "a"; TLC reports {1, "a"} only once it sorts that set';
+
 /** Test models of TLC where the answer of TLA+ is another one than TLC's, with the reason. */
 export const knownTlcAnswers: Readonly<Record<string, { readonly codes: readonly number[]; readonly why: string }>> = {
   Github687specDTest: {
@@ -13,5 +15,16 @@ export const knownTlcAnswers: Readonly<Record<string, { readonly codes: readonly
     codes: [13],
     why: "ENABLED of an action that leaves b' open: b' may be anything, so <>FALSE is violated by the behaviour that goes on; TLC needs a value",
   },
+  Github1393Test: { codes: [151], why: "a temporal formula as an invariant; TLC notices that only in the first state" },
+  Github1487InfiniteTest: {
+    codes: [0, 75],
+    why: "the states hold infinite sets; TLC accepts them only outside a VIEW, and its own test is disabled",
+  },
+  InitialLivenessEvaluationErrorTest: {
+    codes: [12, 151],
+    why: "the invariant is violated; TLC stops before that, at an ENABLED that it cannot evaluate",
+  },
+  NormalizationLivenessTest: { codes: [0, 75], why: unsorted },
+  NormalizationTLCSetTest: { codes: [0, 75], why: unsorted },
   Github742Test: { codes: [0], why: "the limit of 32 fairness conditions is TLC's own" },
 };
