@@ -82,8 +82,9 @@ test("the bounded search reports a bad prefix exactly if it has a fair continuat
     const { verdict, warnings, problem } = await check(model, { ...quick, engines: ["bounded"], length: bound });
     const isWarned = warnings.some(({ code }) => code === "W617");
     if (verdict.kind !== "violated") {
-      const isClosed = others.length === 0 && constraint === "";
-      expect([verdict.kind, isWarned, isClosed && isWarned]).toEqual(["holds", steps <= bound, false]);
+      const isClosed = others.length === 0;
+      const kind = verdict.kind === "unknown" && verdict.cause === "vacuous" ? "holds" : verdict.kind;
+      expect([kind, isWarned, isClosed && isWarned]).toEqual(["holds", steps <= bound, false]);
       outcomes.add(isWarned ? "warning" : "nothing");
       return;
     }

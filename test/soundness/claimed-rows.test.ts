@@ -85,10 +85,10 @@ const prefixWarnings = (answer: Checked) => [
 ];
 
 test.each([
-  ["[](on => []on)", ["every continuation of these 3 steps violates Stays, but no fair one was found"]],
-  ["[](done => []done)", []],
-  ["on ~> done", []],
-])("the property %s has the warnings %j under each engine", async (property, warnings) => {
+  ["[](on => []on)", 13],
+  ["[](done => []done)", 0],
+  ["on ~> done", 0],
+])("the property %s exits with %d under each engine, without a warning", async (property, code) => {
   const model = await modelOf(alarm(property));
   const answers = [
     await check(model, { workers }),
@@ -97,7 +97,7 @@ test.each([
     await explore(model, { workers }),
     await prove(model, { workers }),
   ];
-  expect(answers.map(prefixWarnings)).toEqual(answers.map(() => [0, ...warnings]));
+  expect(answers.map(prefixWarnings)).toEqual(answers.map(() => [code]));
 });
 
 test("a search for bad prefixes that runs out of work says so", async () => {

@@ -167,8 +167,8 @@ const rows: readonly (readonly [name: string, Variant, Partial<Record<Claim, str
     { config: "CONSTRAINT Low PROPERTY Ends" },
     {
       ...within("CONSTRAINT Low"),
-      explore: `0; CONSTRAINT Low; W606; ${never} under CONSTRAINT Low`,
-      prove: `0; CONSTRAINT Low; W606; ${never} under CONSTRAINT Low`,
+      explore: `20; CONSTRAINT Low; W606; ${never} under CONSTRAINT Low`,
+      prove: `20; CONSTRAINT Low; W606; ${never} under CONSTRAINT Low`,
       fit: "no safety error within CONSTRAINT Low, 3 states, 1 of 2 actions; no fair behaviour, so Ends could not be violated",
     },
   ],

@@ -49,7 +49,8 @@ const statuses: Readonly<Record<string, string>> = { "✓": "proved", "≤": "ho
 test.each<[verdict: string, config: string, run: Run]>([
   ["holds", `${spec} INVARIANT Type PROPERTY Live`, searched],
   ["holds", `${spec} INVARIANT Low PROPERTY Live`, bounded],
-  ["holds", `${spec} INVARIANT Type PROPERTY Live CONSTRAINT Low`, searched],
+  ["holds", `${spec} INVARIANT Type CONSTRAINT Low`, searched],
+  ["unknown", `${spec} INVARIANT Type PROPERTY Live CONSTRAINT Low`, searched],
   ["holds", `${spec} INVARIANT Low VIEW Parity`, (m) => explore(m, one)],
   ["proved", `${spec} INVARIANT Type`, (m) => prove(m, one)],
   ["proved", `${spec} INVARIANT Type CONSTRAINT Low`, (m) => induct(m, { candidate: ["Type"] })],

@@ -50,7 +50,11 @@ export const isEmpty: Test = onSets((cx, s, span) => {
 });
 
 /** Encodes IsFiniteSet. It fails for a filter, intersection or difference of infinite sets, which may be finite or not. */
-export const isFiniteSet: Test = onSets((cx, s, span) => {
+export function isFiniteSet(cx: Context, s: Sym, span: Span): Term {
+  return finiteness(cx, s, span);
+}
+
+const finiteness: Test = onSets((cx, s, span) => {
   if (s.kind !== "lazy" || !isInfinite(s)) return TRUE;
   const { terms } = cx.m;
   const listable = isEnumerable(cx, s, span);

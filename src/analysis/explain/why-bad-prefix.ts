@@ -6,6 +6,7 @@ import type { Trace } from "../../core/trace/index.ts";
 import { abandonAfter, spend, tuning } from "../../runtime/index.ts";
 import { createLevelled } from "../../semantics/evaluator/index.ts";
 import { type Atom, isBadPrefix, type Lasso, prefixEvaluator } from "../../semantics/lasso/index.ts";
+import { conclusionOf } from "../../semantics/temporal/conclusion-of.ts";
 import { because } from "./because.ts";
 import type { Reason } from "./reason.ts";
 import { makeScene } from "./scene.ts";
@@ -59,8 +60,12 @@ function visitedStates({ states, loop }: Trace): readonly number[] {
 /** Returns the conjunct of the property that has a bad prefix in this trace. */
 function falsified(problem: Problem, trace: Trace, property: string): Expr | undefined {
   const prefix = { ...trace, states: visitedStates(trace).map((index) => trace.states[index]) };
-  return problem.liveness.find(({ name, expr }) => name === property && isBadPrefix(problem, prefix, expr) === true)
-    ?.expr;
+  // a finite counterexample to `Fairness => F` is a bad prefix of F
+  const subjectOf = (expr: Expr): Expr =>
+    (trace.loop === undefined && conclusionOf(problem.program, expr)?.expr) || expr;
+  return problem.liveness
+    .flatMap(({ name, expr }) => (name === property ? [subjectOf(expr)] : []))
+    .find((expr) => isBadPrefix(problem, prefix, expr) === true);
 }
 
 /** Notes the facts that the evaluation of a false formula reads, and then forgets all that it stays false without. */

@@ -1,6 +1,5 @@
 import type { Span } from "../../base/span.ts";
 import type { Sources } from "../../core/diagnostic/index.ts";
-import { withoutChecks } from "../../core/ir/checks-of.ts";
 import type { Expr, Problem } from "../../core/ir/ir.ts";
 import { close } from "../../frontend/config/part.ts";
 import { spend, ticks } from "../../runtime/index.ts";
@@ -31,7 +30,7 @@ export function strayFairness(problem: Problem, sources: Sources, effort: Effort
   if (next === null || fairness.length === 0) return [];
   const levelled = createLevelled(program);
   const { evaluator } = levelled;
-  const isClosed = (): boolean => isMachineClosed(withoutChecks(problem, "restriction"), evaluator);
+  const isClosed = (): boolean => isMachineClosed(problem, evaluator);
   if (sampleWithin(effort.budget, effort.workSeconds, isClosed) !== false) return [];
   const instancesIn = (state: State) => {
     const isSubaction = subactionsOf(program, next, evaluator);

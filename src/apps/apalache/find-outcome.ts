@@ -1,6 +1,6 @@
 // Decides what `talus apalache check` and `simulate` report. Printing is left to `run-apalache.ts`.
 import { type Checked, isCounterexample, type NoError, noErrorIn, type Verdict } from "../../commands/answer/index.ts";
-import { completedWarnings, longestBehaviour } from "../../commands/api/apalache-queries.ts";
+import { completedWarnings, longestBehaviour, withBadPrefixes } from "../../commands/api/apalache-queries.ts";
 import { assumedInvariants } from "../../commands/api/assumed-invariants.ts";
 import type { GraphSize } from "../../commands/api/searched-graph.ts";
 import { invariant } from "../../base/invariant.ts";
@@ -111,7 +111,7 @@ async function search(
   const problem = pose(model, { traceInvariants: true }).problem;
   // without a SPECIFICATION, a lasso that violates a temporal property must be closed by a step of Next
   const stutters = model.config?.specification != null || (problem?.liveness.length ?? 0) === 0;
-  const apalacheSemantics: Options = { stutters, choosesUndefined: true, needsLasso: true, length, looksBeyond: false };
+  const apalacheSemantics: Options = { stutters, choosesUndefined: true, length, looksBeyond: false };
   const engines = triesInduction && problem?.liveness.length === 0 ? withInduction(length) : withWalks;
   const last = await check(model, {
     ...options,
@@ -127,7 +127,8 @@ async function search(
     },
   });
   // the abort after an early success may turn the final verdict into `unknown`
-  const result = last.verdict.kind === "unknown" ? (earlySuccess ?? last) : last;
+  const ended = last.verdict.kind === "unknown" ? (earlySuccess ?? last) : last;
+  const result = decided.signal.aborted ? await withBadPrefixes(ended, { ...options, ...apalacheSemantics }) : ended;
   const { verdict, others } = result;
   const warnings = decided.signal.aborted
     ? await completedWarnings(result, { ...options, ...apalacheSemantics })

@@ -2,7 +2,7 @@
 import { randomInt } from "node:crypto";
 import { basename, join, resolve } from "node:path";
 import { exitCodeOfVerdict, exitCodes } from "../../commands/answer/exit-code.ts";
-import { type Counterexample, headline, type Verdict } from "../../commands/answer/index.ts";
+import { type Counterexample, headline, isBadPrefixVerdict, type Verdict } from "../../commands/answer/index.ts";
 import { version } from "../../commands/report/version.ts";
 import { type Diagnostic, hasErrors, renderDiagnostics } from "../../core/diagnostic/index.ts";
 import { printTrace, type Trace } from "../../core/trace/index.ts";
@@ -127,6 +127,7 @@ function reportCounterexamples(verdicts: readonly Counterexample[], run: Run): n
       writeTrace(verdict.trace, verdict, i + 1, run);
       if (verdict.kind === "violated")
         print(`${violationLine(verdict, model)}\n  ${headline(verdict, { numbersSteps: true })}`);
+      if (isBadPrefixVerdict(verdict)) print("  Apalache looks only for lassos, so it may report no error here.");
     }
     print(`Found ${verdicts.length} error(s)\nThe outcome is: Error`);
   }

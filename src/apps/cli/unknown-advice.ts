@@ -29,6 +29,7 @@ export function unknownAdvice(answer: Checked, verdict: Unknown, options: Option
   if (verdict.reason === "timeout") return moreTime;
   if (verdict.reason === "memory") return memoryAdvice;
   if (verdict.cause === "disk") return "To continue: free disk space, raise --disk, or use another directory";
+  if (verdict.cause === "vacuous") return "To check liveness: bound the spec with guards in place of a constraint";
   if (verdict.cause === "exit") return 'To search further: relax the condition of TLCSet("exit", ...)';
   if (verdict.cause === "recursion")
     return "To end the recursion: give it a base case with IF, since an action evaluates every disjunct";

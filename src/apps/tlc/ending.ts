@@ -3,6 +3,7 @@ import { exitCodeOfVerdict, exitCodes } from "../../commands/answer/exit-code.ts
 import {
   type Checked,
   headline,
+  isBadPrefixVerdict,
   isExitVerdict,
   isSuccess,
   type NoError,
@@ -42,9 +43,17 @@ export function endingOf(answer: Checked, isDiff: boolean): Ending {
   const failures = verdictsOf(answer).filter((one) => !isSuccess(one));
   invariant(failures.length > 0, "a run without a success has an error or is undecided");
   return {
-    messages: failures.flatMap((failure) => verdictMessages(failure, answer, isDiff)),
+    messages: [...failures.flatMap((failure) => verdictMessages(failure, answer, isDiff)), ...whyTlcPasses(failures)],
     code: tlcExitCode(failures[0]),
   };
+}
+
+/** Says why TLC finds no error where Talus does not pass. */
+function whyTlcPasses(failures: readonly Verdict[]): readonly TlcMessage[] {
+  const isCutOff = (one: Verdict): boolean =>
+    isBadPrefixVerdict(one) || (one.kind === "unknown" && one.cause === "vacuous");
+  const text = "Note: TLC reports no error here, because it looks only for fair behaviours within the constraints.";
+  return failures.every(isCutOff) ? [{ code: messageCodes.general, text }] : [];
 }
 
 function tlcExitCode(failure: Checked["verdict"]): number {

@@ -11,6 +11,7 @@ export { unmet } from "../../semantics/verdict/obligation.ts";
 export {
   type Counterexample,
   failedCheck,
+  isBadPrefixVerdict,
   isCounterexample,
   isExitVerdict,
   isSuccess,

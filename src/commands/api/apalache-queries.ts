@@ -92,3 +92,8 @@ function split(program: Program, e: Expr): readonly Expr[] {
   const isName = e.kind === "apply" && e.arguments.length === 0 && !program.definitions[e.definition].recursive;
   return isName ? split(program, program.definitions[e.definition].body) : [e];
 }
+
+/** Returns an answer after the search for bad prefixes, which a run that was ended early has not had. */
+export function withBadPrefixes(answer: Checked, options: Options): Promise<Checked> {
+  return runPlan(plans.prefixes, { name: answer.command, search: async () => answer }, answer.model, options);
+}

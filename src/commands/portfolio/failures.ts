@@ -64,7 +64,11 @@ function clearedDepth({ answer, beyond, isThorough, depth }: Attempt, error: Com
 }
 
 function covers(claim: Success, error: Comparable): boolean {
-  if (error.kind === "violated" && error.of === "liveness") return temporalOf(claim).includes(error.property);
+  if (error.kind === "violated" && error.of === "liveness") {
+    // the constraints may cut off all fair continuations of a bad prefix
+    const mayBeCutOff = error.trace.loop === undefined && (claim.within?.length ?? 0) > 0;
+    return !mayBeCutOff && temporalOf(claim).includes(error.property);
+  }
   if (claim.kind === "holds" || error.kind === "assert") return true;
   return claim.properties.includes(error.kind === "deadlock" ? "no deadlock" : error.property);
 }

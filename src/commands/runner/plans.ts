@@ -4,6 +4,7 @@ import { coverage } from "../stages/coverage.ts";
 import { diagnosis } from "../stages/diagnosis.ts";
 import { disputedValues } from "../stages/disputed-values.ts";
 import { explanation } from "../stages/explanation.ts";
+import { fairBehaviour } from "../stages/fair-behaviour.ts";
 import { fairnessAdvice } from "../stages/fairness-advice.ts";
 import { fit } from "../stages/fit.ts";
 import { foldOrders } from "../stages/fold-orders.ts";
@@ -32,11 +33,12 @@ export const plans = {
     diagnosis,
     sanityChecks,
     coverage,
-    badPrefixes,
     disputedValues,
     plusCalTexts,
     witnesses,
     explanation,
+    fairBehaviour,
+    badPrefixes,
     undefinedValues,
     hintsFirst,
     foldOrders,
@@ -47,10 +49,11 @@ export const plans = {
     diagnosis,
     sanityChecks,
     coverage,
-    badPrefixes,
     disputedValues,
     plusCalTexts,
     witnesses,
+    fairBehaviour,
+    badPrefixes,
     foldOrders,
   ],
   explore: [
@@ -59,10 +62,10 @@ export const plans = {
     diagnosis,
     sanityChecks,
     coverage,
-    badPrefixes,
     disputedValues,
     plusCalTexts,
     witnesses,
+    badPrefixes,
     foldOrders,
   ],
   simulate: [history, disputedValues, plusCalTexts, witnesses, hintsFirst],
@@ -71,11 +74,13 @@ export const plans = {
   /** A query for Apalache's notion of deadlock. */
   longestBehaviour: [undefinedValues],
   /** For merged jobs, and for `talus apalache`, which ends a search as soon as it has its answer. */
-  warnings: [badPrefixes, disputedValues],
+  warnings: [disputedValues],
+  /** For `talus apalache`, after such an end. */
+  prefixes: [badPrefixes],
   /** `talus test` tries engines for a model, and then completes the answer of the one that it has chosen. */
   testEngine: [plusCalTexts, witnesses, foldOrders],
-  testAnswer: [sanityChecks, coverage, badPrefixes, disputedValues],
+  testAnswer: [sanityChecks, coverage, fairBehaviour, badPrefixes, disputedValues],
   /** Jobs, on a cluster or in a folder, are about one text. Their merged answer is about one set of constants. */
   jobs: [plusCalTexts],
-  mergedAnswer: [witnesses],
+  mergedAnswer: [witnesses, fairBehaviour, badPrefixes],
 } as const satisfies Record<string, readonly Stage[]>;

@@ -122,6 +122,7 @@ async function afterTrial(subject: Input, plan: Plan, options: Options): Promise
 /** Returns the command that is most likely to complete an answer that is neither complete nor an error. If the levels of
  *  the explicit search keep growing, the state space may be infinite, so a proof is suggested. */
 function completionOf({ verdict }: Checked, attempts: readonly Attempt[], workers: number): Completion | undefined {
+  if (verdict.kind === "unknown" && verdict.cause === "vacuous") return undefined;
   if (isEndedBySpec(verdict) || verdict.kind === "error" || !["bounded", "unknown"].includes(strengthOf(verdict)))
     return undefined;
   const { forecast: latest, answer, spent = 0 } = attempts.find(isExplicitSearch) ?? {};

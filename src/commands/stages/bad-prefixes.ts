@@ -1,52 +1,121 @@
-// A temporal property can hold although a few steps violate it whatever follows, if a constraint cuts off all their fair
-// continuations. Only the bounded search looks for such prefixes (W617), so it runs after an answer of another engine.
+// A few steps may violate a temporal property whatever follows, while a constraint cuts off all their fair
+// continuations. A search for fair cycles then finds nothing, so this stage looks for such prefixes after its answer.
+// In a machine closed spec they are counterexamples, and otherwise advice (W617).
 import type { Checked } from "../answer/index.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
-import type { NamedExpr } from "../../core/ir/ir.ts";
+import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
 import { placeOf } from "../../frontend/value-flow/index.ts";
 import { tuning } from "../../runtime/index.ts";
-import { advisory } from "../runner/advisory.ts";
-import type { Work } from "../runner/stage.ts";
-import { defaultLength } from "../task/options.ts";
+import { createEvaluator } from "../../semantics/evaluator/index.ts";
+import { confirmPrefixOf } from "../../semantics/lasso/index.ts";
+import { isMachineClosed } from "../../semantics/temporal/is-machine-closed.ts";
+import { errorIn, withOmissions } from "../../semantics/verdict/evidence.ts";
+import type { Verdict } from "../../semantics/verdict/verdict.ts";
+import { withCheckErrors } from "../portfolio/further-errors.ts";
+import type { Strategy } from "../portfolio/strategy.ts";
+import type { Stage, Turn } from "../runner/stage.ts";
+import { defaultLength, type Options } from "../task/options.ts";
+import type { Result } from "../task/strategy-events.ts";
 import { premiseDiagnostic } from "./goals/catalogue.ts";
 import { workFor } from "./goals/decide-goals.ts";
 import { sideQuery } from "./side-query.ts";
 
-export const badPrefixes = advisory("bad prefixes", ({ model: { request }, options }) => {
+export const badPrefixes: Stage = ({ model: { request }, options }) => {
   if (options.besideOthers === true || request.mutation !== undefined) return null;
-  let warnings: readonly Diagnostic[] = [];
-  const after = (answer: Checked): Work | null => {
-    const { problem, model } = answer;
-    const unsearched = problem?.liveness.filter((property) => lacksPrefixSearch(property, answer)) ?? [];
-    if (problem === null || unsearched.length === 0 || options.signal?.aborted === true) return null;
-    return async ({ budget, ask }) => {
-      const { mayHideBadPrefix } = await import("../../semantics/temporal/may-hide-bad-prefix.ts");
-      const { needsLasso = false, stutters, seed, length = answer.bound ?? defaultLength } = options;
-      const liveness = mayHideBadPrefix({ ...problem, liveness: unsearched }, needsLasso);
-      if (liveness.length === 0) return;
-      const { bounded } = await import("../portfolio/strategies/bounded.ts");
+  const found: Found = { errors: [], warnings: [], pending: [] };
+  return {
+    after: (main) => {
+      const { problem } = main;
+      const hasEnded = errorIn(main) !== undefined && main.details.hasKeptGoing !== true;
+      const unsearched = problem?.liveness.filter((property) => lacksPrefixSearch(property, main)) ?? [];
+      if (problem === null || unsearched.length === 0 || hasEnded) return null;
       const checks = checksOf(problem, "restriction");
-      const temporal = { ...problem, checks, liveness, checkDeadlock: false, postcondition: null };
-      const share = budget.child({ workSeconds: Math.max(tuning.stages.sideQuery, workFor(answer, false).engine) });
-      const own = { length, needsLasso, stutters, seed, crossCheck: false };
-      const found = await ask(sideQuery({ ...model, problem: temporal }, options, bounded, share, own));
-      const open = liveness.filter((property) => lacksPrefixSearch(property, found, true)).map(({ name }) => name);
-      warnings = [
-        ...found.warnings.filter(({ code }) => code === "W617"),
-        ...(open.length === 0 ? [] : [premiseDiagnostic("N619", { names: open, length }, liveness[0].span)]),
-      ];
-    };
+      const temporal = { ...problem, checks, liveness: unsearched, checkDeadlock: false, postcondition: null };
+      return async (turn) => {
+        await search(temporal, main, options, turn, found);
+        if (turn.budget.spent() === null || found.errors.length > 0) found.pending = [];
+      };
+    },
+    join: (main) => {
+      const { pending: checks, warnings } = found;
+      const detail = `the run ended before the search for finite violations of ${checks.join(", ")}`;
+      const omissions = checks.length === 0 ? [] : [{ reason: "undecided", detail, checks } as const];
+      const warned = { ...withOmissions(main, omissions), warnings: [...main.warnings, ...warnings] };
+      if (main.problem === null || found.errors.length === 0) return warned;
+      const joined = withCheckErrors(warned, found.errors, main.problem);
+      return { ...joined, details: { ...joined.details, hasKeptGoing: main.details.hasKeptGoing } };
+    },
   };
-  return { after, advise: () => ({ warnings }) };
-});
+};
+
+/** The results so far. */
+interface Found {
+  readonly errors: Result[];
+  readonly warnings: Diagnostic[];
+  /** The properties that a bad prefix would violate, until the searches have had their work. */
+  pending: readonly string[];
+}
+
+/** The bounded search finds the short prefixes. After a complete answer, the explicit search looks for longer ones. */
+async function search(problem: Problem, main: Checked, options: Options, turn: Turn, found: Found): Promise<void> {
+  const { mayHideBadPrefix, safetyAmong } = await import("../../semantics/temporal/may-hide-bad-prefix.ts");
+  let open = mayHideBadPrefix(problem);
+  const evaluator = createEvaluator(problem.program);
+  found.pending = [
+    ...new Set(open.filter(({ expr }) => isMachineClosed(problem, evaluator, expr)).map(({ name }) => name)),
+  ];
+  if (found.pending.length > 0) turn.report();
+  const { stutters, seed, length = main.bound ?? defaultLength } = options;
+  const ask = (own: Problem, engine: Strategy, settings: Options): Promise<Checked> => {
+    const share = turn.budget.child({ workSeconds: Math.max(tuning.stages.sideQuery, workFor(main, false).engine) });
+    const model = { ...main.model, problem: own };
+    return turn.ask(sideQuery(model, options, engine, share, { ...settings, seed, crossCheck: false }));
+  };
+  /** Records a counterexample, and returns whether to look for those of the other properties. */
+  const record = (answer: Checked, verdict: Verdict | null): boolean => {
+    if (verdict?.kind !== "violated") return false;
+    const depth = verdict.trace.states.length - 1;
+    const details = { isShortest: answer.engine === "bmc" };
+    found.errors.push({ ...answer, findings: [verdict], refuted: undefined, covered: [], depth, details });
+    open = main.details.hasKeptGoing === true ? open.filter(({ name }) => name !== verdict.property) : [];
+    return true;
+  };
+  while (open.length > 0) {
+    const { bounded } = await import("../portfolio/strategies/bounded.ts");
+    const answer = await ask({ ...problem, liveness: open }, bounded, { length, stutters });
+    if (record(answer, answer.verdict)) continue;
+    const names = open.filter((property) => lacksPrefixSearch(property, answer, true)).map(({ name }) => name);
+    found.warnings.push(...answer.warnings.filter(({ code }) => code === "W617"));
+    if (names.length > 0) found.warnings.push(premiseDiagnostic("N619", { names, length }, open[0].span));
+    break;
+  }
+  if (main.bound !== undefined || options.depth !== undefined) return;
+  for (;;) {
+    // Without fairness, a behaviour may stop anywhere, so a safety property has a lasso exactly if it has a bad prefix.
+    const liveness = safetyAmong({ ...problem, liveness: open }).filter(({ name }) => isProved(name, main));
+    if (liveness.length === 0) return;
+    const { explore } = await import("../portfolio/strategies/explore.ts");
+    const answer = await ask({ ...problem, liveness, fairness: [], view: null, symmetry: null }, explore, {});
+    const { verdict } = answer;
+    if (verdict.kind !== "violated") return;
+    const conjuncts = liveness.filter(({ name }) => name === verdict.property);
+    if (!record(answer, confirmPrefixOf(problem, conjuncts, verdict.trace))) return;
+  }
+}
+
+const resultOf = (name: string, { obligations }: Checked): string | undefined =>
+  obligations?.find((one) => one.kind === "temporal" && one.name === name)?.result.status;
+
+/** A property that is open for want of a fair behaviour has had a complete search too. */
+const isProved = (name: string, answer: Checked): boolean =>
+  resultOf(name, answer) === "proved" ||
+  answer.omissions.some(({ reason, checks }) => reason === "vacuous" && checks?.includes(name) === true);
 
 /** Whether the answer has neither a bad prefix of the property, nor a finished bounded search for one. Unless `isAsked`,
- *  only a property that the answer says holds needs that. */
+ *  only a property in which the answer has found no error needs that. */
 function lacksPrefixSearch({ name, span }: NamedExpr, answer: Checked, isAsked = false): boolean {
-  const isOwn = (id: { readonly kind: string; readonly name: string }): boolean =>
-    id.kind === "temporal" && id.name === name;
-  const holds = answer.obligations?.some((one) => isOwn(one) && "within" in one.result) === true;
+  const holds = resultOf(name, answer) === "holds" || isProved(name, answer);
   const isShown = answer.warnings.some((one) => one.code === "W617" && placeOf(one.span) === placeOf(span));
   return !isShown && (holds ? answer.engine !== "bmc" : isAsked);
 }

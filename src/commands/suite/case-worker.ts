@@ -9,6 +9,7 @@ import { diskHost } from "../../frontend/model/disk-host.ts";
 import type { Model, ModelRequest } from "../../frontend/model/index.ts";
 import { readModel } from "../../frontend/model/read-model.ts";
 import { reportingHost } from "../../frontend/model/reporting-host.ts";
+import { acceptingVacuity } from "../runner/answer/answer-of.ts";
 import { runRow } from "../runner/run-alone.ts";
 import { walks as walksOf } from "../portfolio/strategies/simulate.ts";
 import { loadStrategy, strategies } from "../portfolio/strategies.ts";
@@ -57,7 +58,7 @@ async function checkCase(caseRequest: CaseRequest, { emit }: Supervisor<CaseEven
     emit({ found: foundOf(draft), engine: method.engine, inputs: null, certificate: null });
   const chosen = { name: "test", search: async () => choice.answer, loadEngine: loadStrategy } as const;
   const goalOptions = { timeoutSeconds: share * timeoutSeconds, memoryMegabytes, onDraft };
-  const answer = await runPlan(plans.testAnswer, chosen, model, goalOptions);
+  const answer = acceptingVacuity(await runPlan(plans.testAnswer, chosen, model, goalOptions));
   const run = {
     found: foundOf(answer),
     engine: method.engine,
@@ -144,7 +145,7 @@ async function runOneEngine(
       if (done === true && worked() <= share * (own.softTimeoutSeconds ?? own.timeoutSeconds ?? Infinity))
         reached = Math.max(reached, checked);
     };
-    const answer = await runRow(row, text, { ...own, onProgress });
+    const answer = acceptingVacuity(await runRow(row, text, { ...own, onProgress }));
     if (!isComplete(answer.verdict)) affordableDepth = Math.min(affordableDepth, reached);
     return answer;
   };

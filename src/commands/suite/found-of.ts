@@ -53,6 +53,7 @@ export function foundOf(answer: Checked): Found {
       ? {}
       : { unchecked: uncheckedLines(lines, answer.obligations ?? [], report.property) }),
     vacuous: vacuitiesIn(answer.warnings),
+    ...(isHolding && answer.acceptsVacuity === true && { isCutOff: true }),
     impossibleTests: answer.warnings.filter(({ code }) => code in valueFlowCatalogue || code === "W612"),
     plusCalWarnings: answer.warnings.filter(({ code }) => plusCalCodes.has(code)),
     ...(model.quint === undefined

@@ -35,6 +35,8 @@ export interface Found {
   readonly unchecked?: readonly string[];
   /** Reasons why the model holds vacuously. */
   readonly vacuous?: readonly string[];
+  /** The constraints cut off every fair behaviour, which only the model's entry can accept. */
+  readonly isCutOff?: boolean;
   /** Warnings about comparisons and premises that are never true. */
   readonly impossibleTests?: readonly Diagnostic[];
   /** Warnings about which PlusCal text was checked, and about names that the translation changes. */

@@ -39,8 +39,8 @@ export interface Suite {
   readonly sources: Sources;
 }
 
-/** Whether a run has a result that can be cached and recorded. One that holds up to a bound has, even if it is
- *  "unknown" because no entry accepts that bound yet. */
+/** Whether a run has a result that can be cached and recorded. One that holds up to a bound or vacuously has,
+ *  even if it is "unknown" because no entry accepts that yet. */
 export const hasResult = ({ status, found }: Pick<Tested, "status" | "found">): boolean =>
   status === "passed" || status === "failed" || (status === "unknown" && found.verdict === "holds");
 

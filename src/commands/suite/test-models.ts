@@ -7,7 +7,7 @@ import { type InputListener, reportingHost } from "../../frontend/model/reportin
 import type { FileHost } from "../../frontend/module/loaded.ts";
 import { buildId } from "../../base/build-id.ts";
 import { type CaseRequest, type CaseRun, runCase } from "./run-case.ts";
-import { type Difference, differences, isUndecided } from "./differences.ts";
+import { type Difference, differences, isUndecided, newlyVacuous } from "./differences.ts";
 import { type Case, findCases } from "./find-cases.ts";
 import { folderOf, kindOf } from "./find-files.ts";
 import { nothingFound, recordedCount } from "./found.ts";
@@ -193,10 +193,15 @@ function compareWithExpectation(
 ): Omit<Tested, "seconds" | "isKnown"> {
   const expected = testCase.expected ?? {};
   const notes = depthNotes({ ...testCase, found, engine, chosen });
-  // only an entry can accept the bound at which Talus has given up
-  const unaccepted = testCase.expected === null ? notes.map(({ message }) => ({ message, place: null })) : [];
-  const mismatches: readonly Difference[] = [...differences(expected, found), ...unaccepted];
-  const failure = isUndecided(expected, found) || unaccepted.length > 0 ? "unknown" : "failed";
+  const changes = differences(expected, found);
+  // only an entry can accept the bound at which Talus has given up, or a property that nothing could have violated
+  const isVacuous = found.isCutOff === true && newlyVacuous(expected, found).length > 0;
+  const unaccepted = [
+    ...(testCase.expected === null ? notes.map(({ message }) => message) : []),
+    ...(isVacuous ? ["no temporal property was checked: the constraints leave no fair behaviour"] : []),
+  ].map((message) => ({ message, place: null }));
+  const mismatches: readonly Difference[] = changes.length > 0 ? changes : unaccepted;
+  const failure = isUndecided(expected, found) || changes.length === 0 ? "unknown" : "failed";
   const status = mismatches.length === 0 ? "passed" : failure;
   return {
     ...testCase,

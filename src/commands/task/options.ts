@@ -211,8 +211,6 @@ export interface PlainOptions extends Omit<StorageOptions, "onCheckpoint"> {
   readonly symbolicRuns?: number;
   /** Set by `talus apalache`: false if the bounded search closes a lasso only by a step of Next. Default true. */
   readonly stutters?: boolean;
-  /** Set by `talus apalache` and `talus quint`: a finite violation of a temporal property is only a warning. Default false. */
-  readonly needsLasso?: boolean;
   /** Set by a portfolio: only an error within this many steps is the verdict. Default: an error at any depth is. */
   readonly bound?: number;
   /** `induct` minimizes only the counterexample that its text shows without `verbose`. Default false. */

@@ -27,6 +27,7 @@ export interface Omission {
  * - "undecided": a query or a proof has no answer.
  * - "unconfirmed": the solver has a counterexample that the explicit evaluator cannot confirm.
  * - "unchecked": the engine does not run a check.
+ * - "vacuous": the constraints cut off every fair behaviour.
  * - "translation": Quint's simulator may have behaviours that the translation of the spec lacks.
  */
 export type OmissionReason =
@@ -38,4 +39,5 @@ export type OmissionReason =
   | "undecided"
   | "unconfirmed"
   | "unchecked"
+  | "vacuous"
   | "translation";

@@ -75,13 +75,17 @@ export class BoundedLiveness {
   #fairness: Formula | null = null;
   #open: readonly Open[] = [];
 
-  constructor(problem: Problem, machine: Machine, { seed, solver, stutters = true, prefixes }: CheckOptions) {
+  constructor(
+    problem: Problem,
+    machine: Machine,
+    { seed, solver, stutters = true, findsPrefixes = false }: CheckOptions,
+  ) {
     this.#problem = problem;
     this.#machine = machine;
     this.#seed = seed;
     this.#stutters = stutters;
     this.#canPause = !isProgram(solver);
-    this.#prefixes = new BoundedPrefixes(problem, prefixes);
+    this.#prefixes = new BoundedPrefixes(problem, findsPrefixes);
     const translator = new Translator(problem.program, createEvaluator(problem.program, { seed }));
     this.#atoms = new SymbolicAtoms(machine, translator.atoms);
     this.#open = problem.liveness.flatMap((property) => this.#opened(property, translator));
@@ -126,9 +130,14 @@ export class BoundedLiveness {
     return [...this.#prefixes.warnings(this.#violated), ...this.#unconfirmed];
   }
 
+  /** Whether no lasso within the constraints has been fair so far. */
+  get lacksFairLasso(): boolean {
+    return this.#fairness !== null && this.names.length > 0;
+  }
+
   /** What is worth saying when no behaviour within the constraints is left to look at. */
   findings(): readonly Diagnostic[] {
-    return this.#fairness === null || this.names.length === 0 ? [] : [nothingFair(this.#problem, this.names)];
+    return this.lacksFairLasso ? [nothingFair(this.#problem, this.names)] : [];
   }
 
   /** Throws `Unsupported` if a behaviour exceeds one of the limits, which the next search then raises. Returns the
@@ -177,7 +186,7 @@ export class BoundedLiveness {
       const safety =
         conclusion === null
           ? { expr: property.expr, negation }
-          : { expr: conclusion, negation: translator.translate(conclusion, false) };
+          : { expr: conclusion.expr, negation: translator.translate(conclusion.expr, false) };
       return [{ property, formula, safety, fairness, instances, readsStuttering }];
     } catch (error) {
       if (error instanceof NotCheckable)

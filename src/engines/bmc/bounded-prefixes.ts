@@ -5,7 +5,6 @@ import { createEvaluator } from "../../semantics/evaluator/index.ts";
 import { isMachineClosed } from "../../semantics/temporal/is-machine-closed.ts";
 import { engineDiagnostic } from "../../semantics/verdict/catalogue.ts";
 import { statesText } from "../../semantics/verdict/confirm.ts";
-import type { CheckOptions } from "../../semantics/verdict/report.ts";
 
 interface BadPrefix {
   readonly property: NamedExpr;
@@ -18,24 +17,23 @@ interface BadPrefix {
  *  those that are not. */
 export class BoundedPrefixes {
   readonly #problem: Problem;
-  readonly #mode: CheckOptions["prefixes"];
-  #isClosed: boolean | undefined;
+  readonly #isSought: boolean;
   /** The first bad prefix of each property that is no counterexample, by the property's name. */
   readonly #shown = new Map<string, BadPrefix>();
 
-  constructor(problem: Problem, mode: CheckOptions["prefixes"]) {
+  constructor(problem: Problem, isSought: boolean) {
     this.#problem = problem;
-    this.#mode = mode;
+    this.#isSought = isSought;
   }
 
   /** Whether the search should look for a bad prefix of the property. */
   isWanted({ name }: NamedExpr): boolean {
-    return this.#mode !== undefined && !this.#shown.has(name);
+    return this.#isSought && !this.#shown.has(name);
   }
 
   /** Takes a replayed bad prefix. Returns whether it is a counterexample; otherwise it is kept for a warning. */
   accept(prefix: BadPrefix): boolean {
-    if (this.#mode === "report" && !prefix.isOfConclusion && this.#closed) return true;
+    if (isMachineClosed(this.#problem, createEvaluator(this.#problem.program), prefix.property.expr)) return true;
     this.#shown.set(prefix.property.name, prefix);
     return false;
   }
@@ -48,15 +46,9 @@ export class BoundedPrefixes {
         const facts = {
           name: isOfConclusion ? `the conclusion of ${name}` : name,
           steps: trace.states.length - 1,
-          needsFair: isOfConclusion || !this.#closed,
           states: statesText(trace),
         };
         return engineDiagnostic("W617", facts, span);
       });
-  }
-
-  get #closed(): boolean {
-    this.#isClosed ??= isMachineClosed(this.#problem, createEvaluator(this.#problem.program));
-    return this.#isClosed;
   }
 }

@@ -77,7 +77,8 @@ export class SearchResult {
     const temporal = (this.#liveness?.names ?? []).map((name) => ({ kind: "temporal", name }) as const);
     const witnessed = this.verdicts.length === 0 ? idsOf("possible", checksOf(problem, "possible")) : [];
     const covered = cover([...safetyOf(problem), ...temporal, ...witnessed], reach);
-    const finished = evidenceOf(this.verdicts, [{ ...covered, isSymbolic: true }]);
+    const isVacuous = reach.extent === "all" && this.#liveness?.lacksFairLasso === true;
+    const finished = evidenceOf(this.verdicts, [{ ...covered, isSymbolic: true, ...(isVacuous && { isVacuous }) }]);
     return withOmissions(finished, missed.length > 0 ? missed : (this.#liveness?.omissions(reach.depth) ?? []));
   }
 }

@@ -35,3 +35,23 @@ export function confirmPrefix(problem: Problem, property: NamedExpr, trace: Trac
   const reason = `a counterexample to ${property.name} is wrong: a continuation may satisfy the property`;
   throw new ReplayRefused(`${reason}\n${statesText(trace)}`, trace);
 }
+
+/** A lasso may need several rounds of its loop to show that it violates a nested formula. */
+const maxRounds = 4;
+
+/** Returns the violation by the shortest prefix of a lasso that is bad for one of the conjuncts; null if there is none. */
+export function confirmPrefixOf(problem: Problem, conjuncts: readonly NamedExpr[], lasso: Trace): Verdict | null {
+  const { variables, states, loop = states.length - 1, back = null } = lasso;
+  const round = [{ ...states[loop], action: back }, ...states.slice(loop + 1)];
+  const unrolled = [...states, ...Array.from({ length: maxRounds }, () => round).flat()];
+  const prefix = (length: number): Trace => ({ variables, states: unrolled.slice(0, length) });
+  const violated = conjuncts.find(({ expr }) => isBadPrefix(problem, prefix(unrolled.length), expr) === true);
+  if (violated === undefined) return null;
+  let [good, bad] = [0, unrolled.length];
+  while (bad - good > 1) {
+    const middle = (good + bad) >> 1;
+    if (isBadPrefix(problem, prefix(middle), violated.expr) === true) bad = middle;
+    else good = middle;
+  }
+  return confirmPrefix(problem, violated, prefix(bad));
+}

@@ -3,5 +3,5 @@
 // judges. Start reading at `judge-lasso.ts`.
 export { type Atom, type Lasso, NoMeaning, prefixEvaluator } from "./evaluate-lasso.ts";
 export { judgeLasso, truthOverLasso, violatedOverLasso, walkOf } from "./judge-lasso.ts";
-export { confirmPrefix, isBadPrefix } from "./bad-prefix.ts";
+export { confirmPrefix, confirmPrefixOf, isBadPrefix } from "./bad-prefix.ts";
 export { confirmLasso } from "./confirm-lasso.ts";

@@ -14,6 +14,7 @@ import { checksOf } from "../../core/ir/checks-of.ts";
 import type { Check, Problem, Program } from "../../core/ir/ir.ts";
 import { perProgram } from "../../core/ir/per-program.ts";
 import { type Trace, unrolled } from "../../core/trace/index.ts";
+import { conclusionOf } from "../temporal/conclusion-of.ts";
 import { isMachineClosed } from "../temporal/is-machine-closed.ts";
 import { isBadPrefix, judgeLasso, violatedOverLasso } from "../lasso/index.ts";
 import type { Verdict } from "../verdict/verdict.ts";
@@ -88,8 +89,11 @@ export function replayTrace(problem: Problem, trace: Trace): TraceReplay {
 /** Returns the violations of the temporal properties that no continuation of a finite trace can repair. */
 function violatedByPrefix(problem: Problem, levelled: Levelled, trace: Trace): readonly Violation[] {
   if (trace.states.length === 0 || trace.hypothesis !== undefined) return [];
-  const violated = problem.liveness.filter(({ expr }) => isBadPrefix(problem, trace, expr, levelled) === true);
-  if (violated.length === 0 || !isMachineClosed(problem, levelled.evaluator)) return [];
+  const violated = problem.liveness.filter(
+    ({ expr }) =>
+      isBadPrefix(problem, trace, conclusionOf(problem.program, expr)?.expr ?? expr, levelled) === true &&
+      isMachineClosed(problem, levelled.evaluator, expr),
+  );
   return violated.map(({ name }) => temporalViolation(name, trace.states.length - 1));
 }
 

@@ -1,8 +1,8 @@
 import type { Expr, Problem, Program } from "../../core/ir/ir.ts";
-import { checksOf } from "../../core/ir/checks-of.ts";
 import { reaches } from "../../core/ir/reaches.ts";
 import { close, type Part, unfold } from "../../frontend/config/part.ts";
 import { EvaluationError, type Evaluator } from "../evaluator/index.ts";
+import { conclusionOf } from "./conclusion-of.ts";
 import { Instances } from "./instances.ts";
 import { disjunctsOf, partsOfNext } from "./parts-of-next.ts";
 import { NotCheckable, quantifierScopes } from "./quantifier-scopes.ts";
@@ -11,13 +11,15 @@ import { NotCheckable, quantifierScopes } from "./quantifier-scopes.ts";
 const hasUnknown = reaches((e) => e.kind === "replaced");
 
 /**
- * Whether every finite behaviour of the problem has a fair continuation (*Specifying Systems*, 8.9.2). That holds if there
- * is no constraint, and the fairness consists of WF and SF of actions that imply Next. The test is syntactic, so it may
- * wrongly return false.
+ * Whether every finite behaviour of the problem has a fair continuation (*Specifying Systems*, 8.9.2). That holds if the
+ * fairness consists of WF and SF of actions that imply Next. A constraint limits the search and is no part of the spec,
+ * so the continuation may leave it. If `property` is `Fairness => F`, the continuation has that fairness too. The test
+ * is syntactic, so it may wrongly return false.
  */
-export function isMachineClosed(problem: Problem, evaluator: Evaluator): boolean {
-  const { program, next, fairness } = problem;
-  if (next === null || checksOf(problem, "restriction").length > 0) return false;
+export function isMachineClosed(problem: Problem, evaluator: Evaluator, property?: Expr): boolean {
+  const { program, next } = problem;
+  if (next === null) return false;
+  const fairness = [...problem.fairness, ...((property && conclusionOf(program, property)?.premises) ?? [])];
   const isSubaction = subactionsOf(program, next, evaluator);
   const isOfSubactions = (part: Part): boolean => {
     const { expr, frames } = part;

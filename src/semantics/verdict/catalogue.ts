@@ -28,7 +28,7 @@ export const engineCatalogue = {
   W606: {
     text: (p: { names: readonly string[]; within: string | null }) =>
       `${p.within === null ? "no behaviour is fair" : `no fair behaviour stays within ${p.within}`}: ${p.names.join(", ")} could not be violated`,
-    hint: "fairness requires steps that Next or a constraint forbids; make each fair action a subaction of Next, and bound the spec with guards",
+    hint: "fairness requires steps that Next or a constraint forbids; make each fair action a subaction of Next, and bound the spec with guards. `talus test --update` accepts a model as it is",
   },
   W630: {
     text: (p: { problem: string }) => `a bug in Talus: the compiled search was discarded, because ${p.problem}`,
@@ -62,9 +62,9 @@ export const engineCatalogue = {
     hint: "only states and steps within the constraints count; relax this one",
   },
   W617: {
-    text: (p: { name: string; steps: number; needsFair: boolean; states: string }) =>
-      `every continuation of ${p.steps === 0 ? "this initial state" : p.steps === 1 ? "this step" : `these ${p.steps} steps`} violates ${p.name}, but ${p.needsFair ? "no fair one was found" : "this command reports only lassos"}\n${p.states}`,
-    hint: "`talus check` reports such a prefix as a violation if there is no constraint, fairness is part of the spec, and every fair action implies Next",
+    text: (p: { name: string; steps: number; states: string }) =>
+      `every continuation of ${p.steps === 0 ? "this initial state" : p.steps === 1 ? "this step" : `these ${p.steps} steps`} violates ${p.name}, but no fair one was found\n${p.states}`,
+    hint: "such a prefix is a violation if all fairness is WF or SF of actions that imply Next",
   },
   W618: {
     text: (p: { about: string; states: string }) =>

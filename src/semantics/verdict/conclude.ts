@@ -3,7 +3,7 @@
 import { remember } from "../../base/remember.ts";
 import { isFirstStepsRestriction } from "../../frontend/model/first-steps.ts";
 import { type Coverage, decides, obligationsIn, reachOf, scopeOf, strongest } from "./coverage.ts";
-import { type Evidence, refutedIn, withGaps } from "./evidence.ts";
+import { type Evidence, refutedIn, withGaps, withOmissions } from "./evidence.ts";
 import {
   evaluation,
   isAboutBehaviours,
@@ -38,6 +38,8 @@ export interface Question {
   readonly untranslated?: readonly Omission[] | undefined;
   /** Other engines work on the same problem, so an obligation that the evidence does not mention is left to them. */
   readonly isPartial?: boolean | undefined;
+  /** A temporal property may hold because the constraints cut off every fair behaviour. */
+  readonly acceptsVacuity?: boolean | undefined;
 }
 
 export interface Conclusion {
@@ -54,22 +56,39 @@ export interface Conclusion {
  * finding and no omission, and a finished search or a proof covers every required obligation. It reaches as far as the
  * weakest coverage. An obligation that nothing has mentioned becomes an omission.
  */
-export function conclude<E extends Evidence<unknown>>(question: Question, given: E): E & Required<Conclusion> {
-  const { bound, untranslated = [], isPartial = false } = question;
+export function conclude<E extends Evidence<unknown>>(question: Question, earlier: E): E & Required<Conclusion> {
+  const { bound, untranslated = [], isPartial = false, acceptsVacuity = false } = question;
+  const given = { ...earlier, omissions: earlier.omissions.filter(({ reason }) => reason !== "vacuous") };
   const decided = (of: Evidence<unknown>): readonly Obligation[] => question.obligations.map((one) => decide(one, of));
   const isClaimed = !isPartial && isSuccess(verdictOf(given));
   const open = isClaimed ? notChecked([...new Set(unmet(decided(given)).map(({ name }) => name))]) : [];
   const hasError = !isPartial && given.findings.some(isCounterexample); // other checks may be covered beside it
   const hasProof = !isPartial && given.covered.some(({ basis }) => basis.kind === "certificate");
   const translated = isClaimed || hasError || hasProof ? withGaps(given, untranslated) : given;
-  const whole = { ...translated, omissions: [...translated.omissions, ...open] };
+  const vacuous = isPartial || acceptsVacuity ? [] : vacuityIn(given);
+  const whole = { ...translated, omissions: [...translated.omissions, ...open, ...vacuous] };
   const evidence = bound === undefined ? whole : cutAt(bound, whole);
-  const [first, ...rest] = verdictsOf(evidence);
+  // the coverage of a vacuous check stays in the result, since a later conclusion may accept it
+  const counted = { ...withOmissions(evidence, vacuous), omissions: evidence.omissions };
+  const [first, ...rest] = verdictsOf(counted);
   const [verdict, ...others] =
     first.kind === "proved" && bound !== undefined ? [asHolds(first, bound), first] : [first, ...rest];
   const hasOwnDepth = verdict.kind === "holds" && (!verdict.complete || verdict !== first);
   const depth = hasOwnDepth ? verdict.depth : evidence.depth;
-  return { ...evidence, depth, verdict, others, obligations: decided(evidence) };
+  return { ...evidence, depth, verdict, others, obligations: decided(counted) };
+}
+
+/** Returns the omission of the temporal properties that no behaviour within the constraints could have violated. */
+function vacuityIn({ covered }: Evidence<unknown>): readonly Omission[] {
+  const vacuous = obligationsIn(covered).filter((id) => id.kind === "temporal" && strongest(covered, id)?.isVacuous);
+  const constraints = scopeOf(covered.filter(({ isVacuous }) => isVacuous)).within.filter(
+    ({ kind }) => kind !== "VIEW",
+  );
+  return notChecked(vacuous.map(({ name }) => name)).map((omission) => ({
+    ...omission,
+    reason: "vacuous",
+    detail: `no fair behaviour stays within ${restrictionText(constraints)}, so ${omission.detail}`,
+  }));
 }
 
 /**
@@ -202,6 +221,7 @@ function reachedBy(covered: readonly Coverage[], allowsGaps = false): Pick<Unkno
 const causes: Readonly<Partial<Record<Omission["reason"], Unknown["cause"]>>> = {
   unchecked: "skipped",
   formula: "formula",
+  vacuous: "vacuous",
 };
 
 /** Returns the `unknown` that reports a group of omissions, and how far the rest of the run got. */

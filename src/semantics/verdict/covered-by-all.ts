@@ -33,6 +33,7 @@ function meet(each: readonly Coverage[]): Omit<Coverage, "obligations"> {
     basis: isComplete ? jointBasis(each.map(({ basis }) => basis)) : { kind: "search" },
     ...scopeOf(each),
     ...(!isComplete && each.every((one) => one.extent === "all" || one.isExhausted) ? { isExhausted: true } : {}),
+    ...(each.some(({ isVacuous }) => isVacuous) ? { isVacuous: true } : {}),
     ...(each.some(({ hasGaps }) => hasGaps) ? { hasGaps: true } : {}),
     ...(each.some(({ isDepthFirst }) => isDepthFirst) ? { isDepthFirst: true } : {}),
   };

@@ -92,7 +92,8 @@ export type Finding =
        *  does not run the check. "formula": no engine supports a temporal formula. "bound": a witness may lie beyond
        *  the depth bound. "disk": states could not be stored. "exit": the spec ended the search. "recursion": an
        *  evaluation overflowed the call stack. "encoding" refines the other reasons: `detail` and `span` name the
-       *  costliest part of the formula. So does "unconfirmed": an error was seen, but has no trace. */
+       *  costliest part of the formula. So does "unconfirmed": an error was seen, but has no trace.
+       *  "vacuous": the constraints cut off every fair behaviour. */
       readonly cause?:
         | "walks"
         | "skipped"
@@ -102,7 +103,8 @@ export type Finding =
         | "exit"
         | "recursion"
         | "encoding"
-        | "unconfirmed";
+        | "unconfirmed"
+        | "vacuous";
       readonly detail: string;
       readonly span?: Span;
       /** A proof needed finite domains, and a variable or a choice is unbounded. */
@@ -206,6 +208,13 @@ export type Counterexample = Extract<Verdict, { readonly trace: Trace }>;
 export function isCounterexample(verdict: Verdict): verdict is Counterexample {
   return "trace" in verdict && verdict.trace.states.length > 0;
 }
+
+/** Whether a finite trace violates a temporal property whatever follows it. */
+export const isBadPrefixVerdict = (verdict: Verdict): boolean =>
+  verdict.kind === "violated" &&
+  verdict.of === "liveness" &&
+  verdict.trace.loop === undefined &&
+  verdict.queue === undefined;
 
 /** Whether the spec has ended the search with `TLCSet("exit", TRUE)`, before any error. */
 export function isExitVerdict(verdict: Verdict): boolean {

@@ -140,7 +140,7 @@ test.each([
   const files = { "Spec.tla": climb, "Spec.cfg": `${config.join("\n")}\n` };
   for (const command of [["explore"], ["check", "--engine", "bounded", "--length", String(length)]]) {
     const json = JSON.parse((await talus.run([...command, "Spec.tla", "--json", "-q"], files)).stdout);
-    expect(json).toMatchObject({ verdict: "holds", within });
+    expect(json).toMatchObject({ verdict: codes.length === 0 ? "holds" : "unknown", within });
     expect(
       json.warnings.map((w: { readonly code: string }) => w.code).filter((code: string) => code === "W606"),
     ).toEqual(codes);

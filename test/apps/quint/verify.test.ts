@@ -56,7 +56,7 @@ describe.runIf(hasQuint)("verify", () => {
     ["ring --temporal movesLocally", "ok", ""],
     ["ring --temporal movesLocally --step rest", "violation", "[State 3] { n: 2 }"],
     ["ring --temporal localParts", "violation", "[State 6] { n: 0 }"],
-    ["ring --temporal shrinks --max-steps 2", "failure", "through a parameter"],
+    ["ring --temporal shrinks --max-steps 2", "violation", "[State 1] { n: 1 }"],
     ["ring --temporal mixed --step rest", "violation", "[State 3] { n: 2 }"],
     ["ring --temporal movesToNine", "violation", "[State 6] { n: 0 }"],
     ["ring --temporal leavesStart --step rest", undefined, "always(a.orKeep(v))"],

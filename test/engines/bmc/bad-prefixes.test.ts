@@ -54,12 +54,10 @@ test("the spec may be that of an INSTANCE", async () => {
 });
 
 test.each([
-  ["an action under a guard", fairly("WF_vars(Refund)"), "", {}],
-  ["a fairness condition of another form", fairly("[]<><<Next>>_vars"), "", {}],
-  ["a constraint", fairly("WF_vars(Next)"), "CONSTRAINT Few", {}],
-  ["the semantics of Apalache", fairly("WF_vars(Next)"), "", { needsLasso: true }],
-])("with %s, they are a warning", async (_, spec, config, own) => {
-  const { verdict, warnings } = await check(modelWith(spec, config), { ...options, ...own });
+  ["an action under a guard", fairly("WF_vars(Refund)")],
+  ["a fairness condition of another form", fairly("[]<><<Next>>_vars")],
+])("with %s, they are a warning", async (_, spec) => {
+  const { verdict, warnings } = await check(modelWith(spec), options);
   expect(verdict.kind).toBe("holds");
   expect(warnings.filter(({ code }) => code === "W617")).toMatchObject([
     { message: expect.stringMatching(/these 2 steps violates StaysPaid.*State 3.*events = 2/s) },
@@ -79,11 +77,19 @@ test("a bad prefix kills only a mutant that is machine closed", async () => {
 });
 
 test.each([
-  ["WF_vars(Next) => StaysPaid", 1],
-  [r`LET Fair == \A v \in BOOLEAN : SF_vars(Set(v)) IN Fair /\ WF_vars(Pay) => (WF_paid(Next) => StaysPaid)`, 1],
+  "WF_vars(Next) => StaysPaid",
+  r`LET Fair == \A v \in BOOLEAN : SF_vars(Set(v)) IN Fair /\ WF_vars(Pay) => (WF_paid(Next) => StaysPaid)`,
+])("with the fairness of subactions as a premise, they are a counterexample: %s", async (property) => {
+  const answer = await check(modelOfLines([orders, `P == ${property}`], "INIT Init NEXT Next PROPERTY P"), options);
+  expect(headline(answer.verdict)).toBe("Property P is violated after 2 steps, whatever follows.");
+  expect(counterexampleTest(answer.problem ?? expect.unreachable())(answer.verdict)).toBe(true);
+});
+
+test.each([
+  [r`WF_vars(Next) => (WF_vars(Refund) => StaysPaid)`, 1],
   ["WF_vars(Next) => [](events >= 0)", 0],
   [r`WF_vars(Next) /\ [](events < 0) => StaysPaid`, 0],
-])("with fairness as a premise, a bad prefix of the conclusion is a warning: %s", async (property, count) => {
+])("with another premise, a bad prefix of the conclusion is at most a warning: %s", async (property, count) => {
   const lines = [orders, `P == ${property}`];
   const { verdict, warnings } = await check(modelOfLines(lines, "INIT Init NEXT Next PROPERTY P"), options);
   expect(verdict.kind).toBe("holds");

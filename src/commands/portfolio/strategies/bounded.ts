@@ -50,8 +50,7 @@ async function search({ model, posed, problem, options, run, emit, goesOn }: Tas
   try {
     const report = await run.engine(problem.program, async (common) => {
       const own = { crossCheck: run.crossCheck, view: resolvedView?.expr ?? problem.view, findLemmas: lemmas?.advance };
-      const prefixes = given.needsLasso ? "warn" : "report";
-      const checkOptions = { ...common, ...settings, ...own, prefixes, prunesInitial: !posed.generated } as const;
+      const checkOptions = { ...common, ...settings, ...own, findsPrefixes: true, prunesInitial: !posed.generated };
       const ranged = await withinRanges(problem, posed, checkOptions, run.reporter);
       const confirmed = (found: Evidence): Evidence => confirmGenerated(found, posed.strict);
       if ("found" in ranged) return confirmed(ranged.found);

@@ -21,13 +21,13 @@ export type Unconcluded = Omit<Checked, "verdict" | "others">;
  *  the earlier results of the obligations. `isPartial`: other engines work on the same problem. */
 export function answerOf(evidence: Unconcluded, isPartial = false): Checked {
   const given = withoutRefuted(evidence);
-  const { model, problem, obligations: listed, bound } = given;
+  const { model, problem, obligations: listed, bound, acceptsVacuity } = given;
   const { omissions: untranslated, uncheckedAssumptions } = scopeOf({ model: listed ? model : {}, problem });
   const unseen = isPartial ? [] : uncheckedAssumptions;
   const isUnseen = ({ kind, name }: ObligationId): boolean => kind === "assumption" && unseen.includes(name);
   const obligations = distinctObligations([...(listed ?? []), ...unseen.map((name) => required("assumption", name))]);
   const seen = { ...given, covered: narrowed(given.covered, (id) => !isUnseen(id)) };
-  const answer = conclude({ obligations, bound, untranslated, isPartial }, seen);
+  const answer = conclude({ obligations, bound, untranslated, isPartial, acceptsVacuity }, seen);
   // unless the translation has withdrawn it, the engine's own evidence tells why a check is open
   const cause = answer.omissions.some(({ reason }) => reason === "translation") ? answer : given;
   const result = { status: "unchecked", reason: "it needs a constant without a value" } as const;
@@ -35,6 +35,10 @@ export function answerOf(evidence: Unconcluded, isPartial = false): Checked {
   // evidence that is concluded again already has the omissions of the translation
   return withScopedGoals({ ...answer, omissions: [...new Set(answer.omissions)], obligations: listed && explained });
 }
+
+/** Returns the answer in which a lack of fair behaviours within the constraints leaves no check open. */
+export const acceptingVacuity = (answer: Checked): Checked =>
+  answer.covered.some(({ isVacuous }) => isVacuous) ? answerOf({ ...answer, acceptsVacuity: true }) : answer;
 
 /** Returns the evidence for several models that must all pass. `worst` is one of them, and gives it its findings
  *  and details; each obligation has the weakest coverage of any. */
@@ -75,6 +79,8 @@ function whyUnchecked({ kind, name }: Obligation, evidence: Result): string {
   const failures = hasKeptGoing === true ? errorsOf(evidence) : [];
   const own = failures.find((error) => failedCheck(error) === name);
   if (own !== undefined) return "diagnostic" in own ? "it cannot be evaluated" : "another part of it is violated";
+  if (kind === "temporal" && strongest(evidence.covered, { kind, name })?.isVacuous === true)
+    return "the constraints leave no fair behaviour";
   const omitted =
     hasKeptGoing && evidence.omissions.find((one) => one.reason === "undecided" && one.checks?.includes(name));
   if (omitted) return omitted.detail;

@@ -3,6 +3,7 @@ import type { FitInstance } from "../../answer/fit.ts";
 import type { Checked } from "../../answer/index.ts";
 import { tuning } from "../../../runtime/index.ts";
 import type { Options } from "../../task/options.ts";
+import { acceptingVacuity } from "../../runner/answer/answer-of.ts";
 import { auxiliaryQuery } from "../../runner/auxiliary-query.ts";
 import type { Turn } from "../../runner/stage.ts";
 import { instanceResult } from "./instance-result.ts";
@@ -45,7 +46,7 @@ export async function* growInstances(main: Checked, options: Options, turn: Turn
     const instance = space.at(sizes);
     const answer = await withProblemOf(model, instance, async (_, own) => {
       const query = { ...auxiliaryQuery(own, { ...options, ...instanceOptions, engines }), timeShare };
-      return withInnerActions(await turn.ask(query), budget, goalSeconds.instance);
+      return withInnerActions(acceptingVacuity(await turn.ask(query)), budget, goalSeconds.instance);
     });
     const result = instanceResult(answer, instance.constraint);
     const missed = answer !== null && result.status === "complete" ? missedBy(answer, wanted) : null;

@@ -143,9 +143,10 @@ export class LivenessSearch {
       const verdicts = await this.#judge(true);
       if (verdicts.length > 0) return evidenceOf(verdicts.map((v) => (v.kind === "unknown" ? { ...v, depth } : v)));
       const mayBeUnfair = isCut || (this.#problem.fairness.length > 0 && this.#graph.size > 0);
-      if (extent === "all" && mayBeUnfair && !(await this.#hasFairBehaviour()))
-        warn(nothingFair(this.#problem, this.names, isCut));
-      return evidenceOf([], [cover(idsOf("temporal", this.#problem.liveness), reach)]);
+      const covered = cover(idsOf("temporal", this.#problem.liveness), reach);
+      if (extent !== "all" || !mayBeUnfair || (await this.#hasFairBehaviour())) return evidenceOf([], [covered]);
+      warn(nothingFair(this.#problem, this.names, isCut));
+      return evidenceOf([], [isCut ? { ...covered, isVacuous: true } : covered]);
     } catch (error) {
       if (error instanceof LimitReached) return evidenceOf([this.found ?? error.verdict(depth)]);
       throw error;

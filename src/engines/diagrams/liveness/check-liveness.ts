@@ -1,6 +1,7 @@
 import type { Problem } from "../../../core/ir/ir.ts";
 import { trueOfAll } from "../../../semantics/temporal/true-of-all.ts";
-import { allStates, cover, idsOf } from "../../../semantics/verdict/coverage.ts";
+import { allStates, cover, type Coverage, idsOf } from "../../../semantics/verdict/coverage.ts";
+import { nothingFair } from "../../../semantics/verdict/no-states.ts";
 import { type Evidence, evidenceOf, withOmissions } from "../../../semantics/verdict/evidence.ts";
 import { type Omission, undecidedChecks } from "../../../semantics/verdict/omission.ts";
 import type { Unknown } from "../../../semantics/verdict/verdict.ts";
@@ -48,10 +49,17 @@ export async function checkLiveness(
     const ids = idsOf("temporal", open());
     if (ids.length === 0) return withOmissions(safety, omissions);
     await finish("validating", search.crossCheck());
-    const covered = [...safety.covered, cover(ids, allStates(problem), { kind: "diagram" })];
-    proved = withOmissions({ ...safety, covered, warnings: [...safety.warnings, ...trueOfAll(problem)] }, omissions);
-    const warnings = await finish("looking for a fair behaviour", search.vacuity(ids.map(({ name }) => name)));
-    return { ...proved, warnings: [...proved.warnings, ...warnings] };
+    const covered = cover(ids, allStates(problem), { kind: "diagram" });
+    const warnings = [...safety.warnings, ...trueOfAll(problem)];
+    const holding = (own: Coverage): Evidence =>
+      withOmissions({ ...safety, covered: [...safety.covered, own], warnings }, omissions);
+    // under a constraint, the answer needs a fair behaviour
+    if (covered.within.length === 0) proved = holding(covered);
+    const vacuity = await finish("looking for a fair behaviour", search.vacuity());
+    if (vacuity === null) return holding(covered);
+    const names = ids.map(({ name }) => name);
+    warnings.push(nothingFair(problem, names, vacuity.isCut));
+    return holding(vacuity.isCut ? { ...covered, isVacuous: true } : covered);
   } catch (error) {
     const limit = limitOf(error, run.outer);
     return proved ?? withOmissions(safety, [...omissions, leftOpen(open(), limit)]);

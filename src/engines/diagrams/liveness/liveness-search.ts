@@ -16,7 +16,6 @@ import { holds } from "../../../semantics/temporal/tableau.ts";
 import { Translator } from "../../../semantics/temporal/translate.ts";
 import { withoutStuttering } from "../../../semantics/temporal/without-stuttering.ts";
 import { limitOrError } from "../../../semantics/verdict/limit-verdict.ts";
-import { nothingFair } from "../../../semantics/verdict/no-states.ts";
 import type { Unknown, Verdict } from "../../../semantics/verdict/verdict.ts";
 import type { State } from "../../shared/states/expander.ts";
 import { FALSE, not, TRUE } from "../../../solver/term/term-table.ts";
@@ -117,21 +116,21 @@ export class LivenessSearch {
     return crossCheckAtoms(this.space, this.#predicates, this.#model.domains, this.#concrete);
   }
 
-  /** Returns the warning that no behaviour is fair, if that is so. Precondition: a property holds. */
-  *vacuity(names: readonly string[]): Pausable<readonly Diagnostic[]> {
+  /** Returns null unless no behaviour is fair. `isCut`: a constraint excludes a step. Precondition: a property holds. */
+  *vacuity(): Pausable<{ readonly isCut: boolean } | null> {
     const alternatives = alternativesOf(this.#fairness(), this.#translator.table);
-    if (alternatives === null || this.#problem.fairness.length === 0) return [];
+    if (alternatives === null || this.#problem.fairness.length === 0) return null;
     try {
-      for (const conditions of alternatives) if ((yield* this.#search(conditions)) !== null) return [];
+      for (const conditions of alternatives) if ((yield* this.#search(conditions)) !== null) return null;
     } catch (error) {
-      if (error instanceof PredicateFails || isUnsupported(error)) return [];
+      if (error instanceof PredicateFails || isUnsupported(error)) return null;
       throw error;
     }
     const { sets, reachable } = this.space;
     const isCut = sets.relations.circuit.transitions.some((transition) =>
       sets.enables(reachable, sets.relations.test({ term: not(transition.isKept), transition })),
     );
-    return [nothingFair(this.#problem, names, isCut || this.#concrete.hasCut)];
+    return { isCut: isCut || this.#concrete.hasCut };
   }
 
   #fairness(): Formula {

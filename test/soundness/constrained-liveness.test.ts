@@ -1,0 +1,123 @@
+// A CONSTRAINT limits the search, and is no part of the spec. It hides no finite violation of a temporal property, and
+// a property passes only if a fair behaviour stays within it.
+import { readdirSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { type Checked, exitCodeOf, headline } from "../../src/commands/answer/index.ts";
+import type { Model } from "../../src/frontend/model/index.ts";
+import { check, explore, prove, toJson } from "../../src/index.ts";
+import { module, talus } from "../apps/cli/talus.ts";
+import { modelOfLines } from "./model-of-lines.ts";
+
+const latch = (expiry: number): readonly string[] => [
+  "VARIABLES clock, committed",
+  "vars == <<clock, committed>>",
+  "Init == clock = 0 /\\ committed = FALSE",
+  "Tick == clock' = clock + 1 /\\ UNCHANGED committed",
+  "Commit == clock = 1 /\\ committed' = TRUE /\\ UNCHANGED clock",
+  `Expire == clock = ${expiry} /\\ committed' = FALSE /\\ UNCHANGED clock`,
+  "Next == Tick \\/ Commit \\/ Expire",
+  "Spec == Init /\\ [][Next]_vars /\\ WF_vars(Tick)",
+  `Small == clock <= ${expiry + 2}`,
+  "Durable == [](committed => []committed)",
+  "Lasting == [](clock = 2 => []committed)",
+  "Never == <>(clock < 0)",
+];
+const config = (properties: string): string => `SPECIFICATION Spec CONSTRAINT Small PROPERTY ${properties}`;
+const files = (property: string) => ({
+  "M.tla": module("M", "EXTENDS Naturals", ...latch(3)),
+  "M.cfg": config(property),
+});
+
+const commands: readonly (readonly [string, (model: Model) => Promise<Checked>])[] = [
+  ["check", (model) => check(model, { workers: 1 })],
+  ["decision diagrams", (model) => check(model, { workers: 1, engines: ["diagrams"] })],
+  ["explore", (model) => explore(model, { workers: 1 })],
+  ["prove", (model) => prove(model, { workers: 1 })],
+];
+
+test.each(commands)("%s reports the bad prefix, and no verdict without a fair behaviour", async (_, run) => {
+  const violated = await run(modelOfLines(latch(3), config("Durable")));
+  expect([exitCodeOf(violated), headline(violated.verdict)]).toEqual([
+    13,
+    "Property Durable is violated after 5 steps, whatever follows.",
+  ]);
+  const vacuous = await run(modelOfLines(latch(3), config("Never")));
+  expect([exitCodeOf(vacuous), toJson(vacuous).omissions]).toMatchObject([20, [{ reason: "vacuous" }]]);
+});
+
+test("a certificate passes only with a fair behaviour within the constraint", async () => {
+  const ring = (fairness: string): Model =>
+    modelOfLines(
+      [
+        "VARIABLE n",
+        "Up == n' = (n + 1) % 9",
+        "Back == n = 2 /\\ n' = 0",
+        `Spec == n = 0 /\\ [][Up \\/ Back]_n /\\ ${fairness}`,
+        "Small == n < 5",
+        "Returns == []<>(n = 0)",
+      ],
+      config("Returns"),
+    );
+  const outcome = async (fairness: string): Promise<readonly unknown[]> => {
+    const answer = await check(ring(fairness), { workers: 1, engines: ["proof"] });
+    return [exitCodeOf(answer), answer.covered.some(({ basis }) => basis.kind === "certificate")];
+  };
+  expect(await outcome("WF_n(Up)")).toEqual([0, true]);
+  expect(await outcome("WF_n(Up) /\\ SF_n(n = 2 /\\ Up)")).toEqual([20, true]);
+});
+
+test("a bad prefix beyond the reach of the bounded search counts too", async () => {
+  const { verdict } = await explore(modelOfLines(latch(30), config("Durable")), { workers: 1 });
+  expect(headline(verdict)).toBe("Property Durable is violated after 32 steps, whatever follows.");
+});
+
+test("a run that ends before the search for bad prefixes does not pass", async () => {
+  const stop = new AbortController();
+  const onDraft = ({ omissions }: Checked): void => (omissions.length > 0 ? stop.abort() : undefined);
+  const model = modelOfLines(
+    [...latch(3), "Fair == Init /\\ [][Next]_vars /\\ WF_vars(clock > 1 /\\ Tick)"],
+    "SPECIFICATION Fair CONSTRAINT Small PROPERTY Durable",
+  );
+  const answer = await explore(model, { workers: 1, signal: stop.signal, onDraft });
+  expect([exitCodeOf(answer), headline(answer.verdict)]).toEqual([
+    20,
+    expect.stringContaining("finite violations of Durable"),
+  ]);
+});
+
+test("a run that keeps going reports each bad prefix", async () => {
+  const model = modelOfLines(latch(3), config("Durable Lasting Never"));
+  const { obligations = [] } = await check(model, { workers: 1, engines: ["explore"], keepGoing: true });
+  const statuses = obligations.filter(({ kind }) => kind === "temporal").map(({ result }) => result.status);
+  expect(statuses).toEqual(["violated", "violated", "unchecked"]);
+});
+
+test.each([
+  ["Durable", 13],
+  ["Never", 20],
+])("with the property %s, talus tlc and merged jobs exit with %d", async (property, code) => {
+  const { directory, ...tlc } = await talus.run(["tlc", "M"], files(property));
+  expect([tlc.code, tlc.stdout]).toEqual([code, expect.stringContaining("Note: TLC reports no error here, because")]);
+  const run = (line: string) => talus.run(line.split(" "), {}, { directory });
+  await run("split M.tla jobs --engine explore");
+  for (const job of readdirSync(join(directory, "jobs")).filter((name) => name.startsWith("job-")))
+    await run(`run-job jobs/${job}`);
+  expect((await run("merge jobs")).code).toBe(code);
+});
+
+test("talus apalache needs no lasso for a bad prefix", async () => {
+  const { code, stdout } = await talus.run(
+    "apalache check --temporal=Durable --length=6 M.tla".split(" "),
+    files("Never"),
+  );
+  expect([code, stdout]).toEqual([12, expect.stringContaining("Apalache looks only for lassos")]);
+});
+
+test("talus test passes a vacuous model only once its entry records that", async () => {
+  const { directory, code, stdout } = await talus.run(["test"], files("Never"));
+  expect([code, stdout]).toEqual([20, expect.stringContaining("the constraints leave no fair behaviour")]);
+  for (const line of ["test --update", "test --fresh"])
+    expect((await talus.run(line.split(" "), {}, { directory })).code).toBe(0);
+  expect((await talus.run(["test"], files("Durable"))).code).toBe(21);
+});
