@@ -29,6 +29,7 @@ async function reportOf(line: string, directory: string): Promise<object> {
 
 type Row = [release: string, line: string, report: object];
 const violated = { code: 12, verdict: "violated", property: "Even", depth: 2 };
+const startsAgain = { warnings: expect.arrayContaining([expect.objectContaining({ code: "W782" })]) };
 const complete = { code: 0, verdict: "holds", complete: true };
 
 test.each<Row>([
@@ -38,7 +39,8 @@ test.each<Row>([
     [release, "induct Lock_proof.tla --inv InductiveInvariant --safety Mutex", { code: 0, verdict: "proved" }],
   ]),
   ["d76f9f1", "test Lock.cfg Lock_Bug.cfg", { code: 0, models: [{ states: 9 }, { verdict: "violated" }] }],
-  ["d76f9f1", "merge jobs", complete],
+  ["d76f9f1", "merge jobs", { code: 20, warnings: [{ code: "W753" }] }],
+  ["d76f9f1", "merge jobs --accept-other-builds", complete],
   ["d76f9f1", "merge jobs-violated", violated],
   ["dd2316c", "test Lock.cfg Lock_Bug.cfg Table.cfg", { code: 0, models: [{ states: 9 }, {}, { states: 3 }] }],
   [
@@ -46,18 +48,18 @@ test.each<Row>([
     "induct Relay_Arrives_proof.tla --inv InductiveInvariant --safety NoReturn",
     { code: 0, verdict: "proved" },
   ],
-  ["dd2316c", "explore Ring.tla --checkpoint checkpoint", { ...complete, stats: { resumedStates: 31, distinct: 163 } }],
+  ["dd2316c", "explore Ring.tla --checkpoint checkpoint", { ...complete, ...startsAgain, stats: { distinct: 163 } }],
   [
     "dd2316c",
     "explore Ring.tla --config Ring_Sym.cfg --checkpoint checkpoint-symmetry",
-    { ...complete, stats: { resumedStates: 8, distinct: 37 } },
+    { ...complete, ...startsAgain, stats: { distinct: 37 } },
   ],
   [
     "dd2316c",
     "explore Ring.tla --config Ring_Random.cfg --checkpoint checkpoint-random --continue --max-error 2",
-    { code: 12, stats: { resumedStates: 33, distinct: 199, violations: 62 } },
+    { code: 12, ...startsAgain, stats: { distinct: 199, violations: 62 } },
   ],
-  ["dd2316c", "explore Pick.tla --checkpoint checkpoint-guess", { code: 20, stats: { resumedStates: 3, distinct: 6 } }],
+  ["dd2316c", "explore Pick.tla --checkpoint checkpoint-guess", { code: 12, ...startsAgain }],
   // these answers name their build, and another build does not trust their successes unless it is told to
   ["f9803c4d", "merge jobs", { verdict: "unknown", warnings: [{ code: "W753" }] }],
   ["f9803c4d", "merge jobs --accept-other-builds", { code: 0, verdict: "proved" }],
@@ -73,7 +75,7 @@ test.each<Row>([
   [
     "f9803c4d",
     "explore Ring.tla --config Ring_Sym.cfg --checkpoint checkpoint-symmetry",
-    { ...complete, stats: { resumedStates: expect.any(Number), distinct: 37 } },
+    { ...complete, ...startsAgain, stats: { distinct: 37 } },
   ],
   ...["f0578374", "63945471"].flatMap((release): Row[] => [
     [release, "merge jobs", { verdict: "unknown", warnings: [{ code: "W753" }] }],
@@ -96,7 +98,7 @@ test.each<Row>([
   [
     "63945471",
     "explore Ring.tla --config Ring_Sym.cfg --checkpoint checkpoint-symmetry",
-    { ...complete, stats: { resumedStates: 4, distinct: 37 } },
+    { ...complete, ...startsAgain, stats: { distinct: 37 } },
   ],
   ["63945471", "test Once.cfg", { code: 0, models: [{ verdict: "deadlock", withoutDeadlock: { states: 4 } }] }],
   ["63945471", "test Relay.cfg", { code: 0, models: [{ states: 9 }] }],
@@ -146,9 +148,10 @@ test.each<Row>([
 test("a job folder that d76f9f1 answered in part can be finished", async () => {
   const directory = folderOf("d76f9f1");
   rmSync(join(directory, "jobs/answer-of-job-2.json"));
-  expect(await reportOf("merge jobs", directory)).toMatchObject({ verdict: "holds", complete: false, depth: 10 });
+  const merge = "merge jobs --accept-other-builds";
+  expect(await reportOf(merge, directory)).toMatchObject({ verdict: "holds", complete: false, depth: 10 });
   await talus.run(["run-job", "jobs/job-2.json"], {}, { directory });
-  expect(await reportOf("merge jobs", directory)).toMatchObject(complete);
+  expect(await reportOf(merge, directory)).toMatchObject(complete);
 });
 
 test("the jobs of f9803c4d can be run again", async () => {

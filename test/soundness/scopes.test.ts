@@ -133,9 +133,9 @@ const rows: readonly (readonly [name: string, Variant, Partial<Record<Claim, str
     "a VIEW, which only the explicit search of the checks uses",
     { config: "VIEW Parity" },
     {
-      explore: "0; VIEW Parity",
+      explore: "0",
       prove: "0",
-      fit: "no error under VIEW Parity, 2 states, 2 of 2 actions",
+      fit: "no error under VIEW Parity, 5 states, 2 of 2 actions",
       tests: "0",
       compare: "0",
     },

@@ -51,7 +51,7 @@ test.each<[verdict: string, config: string, run: Run]>([
   ["holds", `${spec} INVARIANT Low PROPERTY Live`, bounded],
   ["holds", `${spec} INVARIANT Type CONSTRAINT Low`, searched],
   ["unknown", `${spec} INVARIANT Type PROPERTY Live CONSTRAINT Low`, searched],
-  ["holds", `${spec} INVARIANT Low VIEW Parity`, (m) => explore(m, one)],
+  ["holds", `${spec} INVARIANT Low VIEW Parity`, (m) => explore(m, { ...one, trustView: true })],
   ["proved", `${spec} INVARIANT Type`, (m) => prove(m, one)],
   ["proved", `${spec} INVARIANT Type CONSTRAINT Low`, (m) => induct(m, { candidate: ["Type"] })],
   ["violated", `${spec} INVARIANTS Type Low PROPERTY Live`, searched],

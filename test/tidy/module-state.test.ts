@@ -19,7 +19,6 @@ const harmless: Readonly<Record<string, readonly string[]>> = {
   ],
   "written before each use, or restored after it": [
     "core/value/hash.ts: second",
-    "core/value/legacy-hash.ts: secondLane",
     "engines/bfs/compiled/feature-hash.ts: fingerprint",
     "semantics/evaluator/runtime/demand.ts: demand",
     "semantics/evaluator/runtime/narrow-interval.ts: lastWide",
@@ -40,7 +39,6 @@ const harmless: Readonly<Record<string, readonly string[]>> = {
   ],
   "a counter of unique ids": [
     "core/value/nodes.ts: #count",
-    "engines/shared/symmetry/legacy-symmetric-hash.ts: #nextId",
     "engines/shared/symmetry/symmetric-hash.ts: #count",
     "engines/shared/symmetry/value-summaries.ts: #count",
     "proofs/inference/logic/node.ts: #count",

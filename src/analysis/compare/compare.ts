@@ -98,7 +98,7 @@ export async function compareEngines(
   const acceptance = (): AcceptanceOptions =>
     symbolicSettings(options, options.budget.child({ timeShare: 0.4, workSeconds }));
   const checked = await checkOrRefusal(problem, { ...options, budget: share(0.4) }, reporter, engines);
-  const explored = await engines.explore(problem, exploreOptions(options, share(0.3)), reporter);
+  const explored = await engines.explore(problem, { ...exploreOptions(options, share(0.3)), views: "both" }, reporter);
   const enumeration = enumerateWith(problem, options, share(0.4), engines);
   const asked: Asked = {
     enumeration,

@@ -10,7 +10,7 @@ import { nameSteps, withActions } from "../explain/index.ts";
 import { stepScene } from "../explain/scene.ts";
 import { takenPart } from "../explain/taken-part.ts";
 import { problemOfGoals } from "../goals/index.ts";
-import { coneOfInfluence } from "./cone-of-influence.ts";
+import { coneOfInfluence } from "../../semantics/actions/cone/cone-of-influence.ts";
 import { ValueCounter, type ValueCounts } from "../../engines/shared/states/value-counter.ts";
 import { growingMeasures } from "./growing-measures.ts";
 import { type MeasureText, measureText } from "./measure-text.ts";

@@ -10,7 +10,7 @@ import { searchedExpressions } from "../../engines/shared/states/aspect.ts";
 import { searchTools } from "../../engines/shared/states/search-tools.ts";
 import { SharedSearch } from "../../engines/shared/states/shared-search.ts";
 import { climb, isRising } from "./climb.ts";
-import { coneOfInfluence } from "./cone-of-influence.ts";
+import { coneOfInfluence } from "../../semantics/actions/cone/cone-of-influence.ts";
 import type { ValueCounter } from "../../engines/shared/states/value-counter.ts";
 import { isUniform, type Measure, Measures, stepsTo } from "./measures.ts";
 import { sampleWithin } from "./sampling.ts";

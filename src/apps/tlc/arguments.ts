@@ -23,6 +23,7 @@ export interface TlcRequest {
   /** Undefined for `-workers auto`. */
   readonly workers: number | undefined;
   readonly seed: number | undefined;
+  readonly hashSeed: number | undefined;
   readonly timeoutSeconds: number | undefined;
   /** The seconds between two progress messages. */
   readonly progressSeconds: number | undefined;
@@ -81,6 +82,7 @@ export function readTlcArguments(args: readonly string[], env: NodeJS.ProcessEnv
     flags,
     workers: workersOf(last("workers")),
     seed: seedOf(last("seed")),
+    hashSeed: parseInteger("-fp", last("fp"), 0),
     timeoutSeconds: stopAfter <= 0 ? undefined : stopAfter,
     progressSeconds: Number.isNaN(interval) ? undefined : Math.max(1, Math.abs(interval)),
     isDepthFirst: hasStack,

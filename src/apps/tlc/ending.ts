@@ -80,7 +80,8 @@ function successMessage(noError: NoError, answer: Checked): TlcMessage {
       : { code: messageCodes.general, text };
   }
   const isSample = noError.kind === "holds" && noError.sampled !== undefined && noError.isExit !== true;
-  return { code: messageCodes.success, text: isSample ? `${completed}\n  ${headline(noError)}` : completed };
+  const isPartial = isSample || noError.within?.some(({ kind }) => kind === "VIEW") === true;
+  return { code: messageCodes.success, text: isPartial ? `${completed}\n  ${headline(noError)}` : completed };
 }
 
 /** Returns TLC's messages for an error or an `unknown`. With `isDiff`, a trace shows only the changed variables. */

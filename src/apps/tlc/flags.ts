@@ -10,6 +10,7 @@ export const supportedFlags = {
   generate: ["[num=N,file=PREFIX]", "the same as -simulate"],
   depth: ["N", "steps of a walk (default 100; -1: no limit)"],
   seed: ["N", "random seed (default: a new one for each simulation)"],
+  fp: ["N", "use other fingerprints, for a second opinion (default 0)"],
   tool: ["", "wrap each message in its code"],
   coverage: ["MINUTES", "print the counts of each action and variable at the end"],
   difftrace: ["", "print only the variables that change"],
@@ -21,6 +22,7 @@ export const supportedFlags = {
   metadir: ["DIR", "directory for checkpoints and spilled states (default: states)"],
   recover: ["DIR", "resume from the checkpoint in DIR"],
   "-allow-write": ["DIR", "let the spec write files below DIR, besides the working directory"],
+  "-trust-view": ["", "search only under the VIEW as it is written, even if that may hide errors"],
   generateSpecTE: ["[nomonolith]", "warn that no trace specification is written"],
   help: ["", "show this help"],
   version: ["", "show the version"],
@@ -31,7 +33,7 @@ export type Flag = keyof typeof supportedFlags;
 /** TLC's tuning flags, which are accepted and ignored. The flags of the first list take no value, the others one. */
 export const ignoredFlags: readonly (readonly string[])[] = [
   ["modelcheck", "cleanup", "gzip", "terse", "debug", "noGenerateSpecTE", "noTE", "noGenerateSpecTEBin", "noTEBin"],
-  ["lncheck", "fp", "fpmem", "fpbits", "maxSetSize", "aril", "teSpecOutDir", "suppressMessages"],
+  ["lncheck", "fpmem", "fpbits", "maxSetSize", "aril", "teSpecOutDir", "suppressMessages"],
 ];
 
 /** Unsupported flags that would change the check or its result, each with its alternative. */

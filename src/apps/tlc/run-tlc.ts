@@ -101,6 +101,7 @@ function runOptions({ request, signal, poll, emit, print }: Run): Options {
   let nextProgressAt = Math.min(tuning.tlcProgress.first, progressSeconds);
   return {
     answersAsTlc: true,
+    hashSeed: request.hashSeed,
     periodicSeconds: progressSeconds,
     countsValues: request.flags.has("coverage"),
     timeoutSeconds,
@@ -132,6 +133,7 @@ async function search(model: Model, run: Run): Promise<Sampled> {
     ...(flags.has("continue") ? { continue: true, maxErrors: Infinity } : {}),
     workers: dump === null ? workers : 1, // the dump repeats the order of one thread
     depthFirst: isDepthFirst,
+    trustView: flags.has("-trust-view"),
     seed: run.seed,
     onInitialStates: (count) => {
       mayAdvise = false;

@@ -73,8 +73,8 @@ function finding(verdict: Verdict, wording: Wording): string {
 
 /** Says how far a search without an error went: through all states, or up to a depth. */
 function searchedSentence(verdict: Extract<Verdict, { kind: "holds" }>, { hasBound, extent }: Wording): string {
-  if (verdict.complete)
-    return `No error in any reachable state${within(verdict)}${extent === undefined ? "" : ` (${extent})`}.`;
+  const states = verdict.within?.some(({ kind }) => kind === "VIEW") ? "the visited states" : "any reachable state";
+  if (verdict.complete) return `No error in ${states}${within(verdict)}${extent === undefined ? "" : ` (${extent})`}.`;
   const cause = hasBound === false ? "the run ended there" : "bound reached";
   return `No error up to ${steps(verdict.depth)}${within(verdict)} (${cause}: longer behaviours were not checked).`;
 }

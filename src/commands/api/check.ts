@@ -23,6 +23,7 @@ export type CheckOptions = OptionsOf<
   | "fit"
   | "keepGoing"
   | "compile"
+  | "trustView"
   | "witnesses"
   | "hints"
   | "coverage"

@@ -1,6 +1,7 @@
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import type { Checked } from "../answer/index.ts";
 import { searchDepthFirst } from "../../engines/dfs/search-depth-first.ts";
+import { completeView, missingFromView } from "../../engines/shared/states/complete-view.ts";
 import { minimizeReport } from "../../engines/simulation/minimize-verdict.ts";
 import { type Model, pose } from "../../frontend/model/index.ts";
 import { checked } from "../runner/answer/checked.ts";
@@ -13,7 +14,7 @@ import { skipChecks } from "../task/skip-checks.ts";
 import { plans } from "../runner/plans.ts";
 import { runPlan } from "../runner/run-plan.ts";
 
-export type DfsOptions = OptionsOf<"length">;
+export type DfsOptions = OptionsOf<"length" | "trustView">;
 
 /** Runs a depth-first search of up to `length` steps. Traces are minimized, but are not always shortest. If the model
  *  has checks that this search does not support, such as temporal properties, a success is reported as `unknown`. */
@@ -28,7 +29,8 @@ async function search(model: Model, options: DfsOptions): Promise<Checked> {
   const { length = 100 } = options;
   const report = await run.engine(problem.program, async (common) => {
     const minimizationBudget = common.budget.child();
-    const found = await searchDepthFirst(problem, { ...common, length }, run.reporter);
+    const searched = options.trustView === true ? problem : completeView(problem, missingFromView(problem));
+    const found = await searchDepthFirst(searched, { ...common, length }, run.reporter);
     return minimizeReport(problem, found, minimizationBudget, { mode: "dfs", seed: 1 });
   });
   // the search evaluates the POSTCONDITION only if the spec ends it

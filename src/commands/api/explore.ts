@@ -12,6 +12,7 @@ export type ExploreOptions = OptionsOf<
   | "depth"
   | "depthFirst"
   | "compile"
+  | "trustView"
   | "hints"
   | "length"
   | "countsValues"

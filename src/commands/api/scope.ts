@@ -37,7 +37,7 @@ export function scopeOf(command: CommandName, model: Model, options: Options): P
   const mayEnumerate = command === "explore" || (command === "check" && hasSearch);
   return {
     obligations: command === "induct" ? forInduction(listed, { candidate, parts, safety }) : listed,
-    within: mayEnumerate ? restrictionsOf(problem, true) : constraintsOf(problem),
+    within: mayEnumerate && options.trustView === true ? restrictionsOf(problem, true) : constraintsOf(problem),
     sampled: mayEnumerate ? hiddenInput(problem) : null,
   };
 }

@@ -2,6 +2,7 @@ import type { Checked } from "../answer/index.ts";
 import { EvaluationError } from "../../semantics/evaluator/index.ts";
 import { spend, ticks } from "../../runtime/index.ts";
 import { searchTools } from "../../engines/shared/states/search-tools.ts";
+import { completeView } from "../../engines/shared/states/complete-view.ts";
 import { SharedSearch } from "../../engines/shared/states/shared-search.ts";
 import { StateIdentity } from "../../engines/shared/states/state-identity.ts";
 import { type Arrival, traverseGraph } from "../../engines/shared/states/traverse-graph.ts";
@@ -16,10 +17,11 @@ export type Edge = Arrival & { readonly from: bigint | null; readonly depth: num
 /** Yields the states and steps that `explore` has found under VIEW and SYMMETRY. The search keeps only fingerprints, so
  *  this traverses the graph again, and stops after as many states as the search has found. Precondition: it finds the
  *  same states. Throws if their number differs after a complete search. */
-export function* searchedGraph({ problem, warnings, details: { search } }: Checked, seed: number): Generator<Edge> {
-  if (problem === null || search === undefined || (search.distinct === 0 && !search.whole)) return;
-  const usedSymmetry = !warnings.some(({ code }) => code === "W607");
-  const symmetry = usedSymmetry ? symmetryGroup(problem).elements : [];
+export function* searchedGraph({ problem: posed, details: { search } }: Checked, seed: number): Generator<Edge> {
+  if (posed === null || search === undefined || (search.distinct === 0 && !search.whole)) return;
+  const added = posed.program.variables.flatMap(({ id, name }) => (search.addedToView?.includes(name) ? id : []));
+  const problem = completeView(posed, added);
+  const symmetry = search.usesSymmetry === true ? symmetryGroup(problem).elements : [];
   // The search has checked the symmetry, so this evaluator does not.
   const { evaluator, facts } = searchTools(problem, { mode: "bfs", shared: new SharedSearch(1), seed });
   const identity = new StateIdentity(evaluator, problem.view, symmetry);

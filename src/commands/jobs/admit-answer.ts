@@ -17,8 +17,7 @@ export interface Admitted {
 }
 
 /** Decides how far `merge` trusts the answer to the job in the file `name`. An error counts if it replays (W754).
- *  Anything else counts only if it comes from this build (W753), or with `acceptOtherBuilds`. Format 1 records no
- *  build, so its answers to format 1 jobs are trusted with a warning (W755). */
+ *  Anything else counts only if it comes from this build (W753), or with `acceptOtherBuilds`. */
 export function admitAnswer(
   model: Model,
   { name, job }: { readonly name: string; readonly job: Job },
@@ -26,10 +25,9 @@ export function admitAnswer(
   acceptOtherBuilds: boolean,
 ): Admitted {
   const isAccepted = build === buildId || acceptOtherBuilds;
-  const isTrusted = isAccepted || (build === null && job.build === undefined);
   // A replay that can neither confirm nor refute the error is tolerated only from a trusted build (W757).
   const failures = replayAnswer(model, job, stored);
-  const failure = failures.find(({ undecided }) => !undecided || !isTrusted);
+  const failure = failures.find(({ undecided }) => !undecided || !isAccepted);
   if (failure !== undefined)
     return {
       answer: unanswered("incomplete", "a job's counterexample does not replay"),
@@ -38,7 +36,6 @@ export function admitAnswer(
   const answer = withFirstError(model, job, stored);
   if (failures.length > 0) return { answer, warning: jobDiagnostic("W757", { name }, noSpan) };
   if (isAccepted) return { answer };
-  if (isTrusted) return { answer, warning: jobDiagnostic("W755", {}, noSpan) };
   const warning = jobDiagnostic("W753", { other: build ?? "unidentified", own: buildId }, noSpan);
   return { answer: errorsOf(answer), warning };
 }

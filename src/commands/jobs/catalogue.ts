@@ -34,10 +34,6 @@ export const jobCatalogue = {
     text: (p: { name: string; reason: string }) => `the counterexample of ${p.name} does not replay: ${p.reason}`,
     hint: "its answer is ignored; run the job again",
   },
-  W755: {
-    text: () => "these jobs and answers are in format 1, which does not record the build that ran them",
-    hint: "their 'no error' is trusted; run the jobs again to replace it",
-  },
   W756: {
     text: (p: { url: string; reason: string }) => `the queue became unavailable: ${p.url}: ${p.reason}`,
     hint: "the check was finished locally",

@@ -3,6 +3,7 @@
 import { isDisagreement } from "../../engines/shared/cross-check/disagreement.ts";
 import { unknownIn, verdictOf } from "../../semantics/verdict/conclude.ts";
 import { type Coverage, maySkipStates } from "../../semantics/verdict/coverage.ts";
+import type { Omission } from "../../semantics/verdict/omission.ts";
 import type { Forecast, StepProgress } from "../../semantics/verdict/report.ts";
 import { type Counterexample, isCounterexample, type Verdict } from "../../semantics/verdict/verdict.ts";
 import { failedChecks } from "./further-errors.ts";
@@ -33,6 +34,8 @@ export interface Attempt extends Row {
   readonly proved: readonly Coverage[];
   /** A counterexample that it found beyond the bound. */
   readonly beyond?: Counterexample | undefined;
+  /** Why its last result lacks states. An earlier result may still be its `answer`. */
+  readonly lostStates?: Omission | undefined;
   /** It knows that an error is reachable, perhaps without a trace; see `vetoProofs`. */
   readonly isErrorReachable?: boolean | undefined;
   /** Set if it has crashed, or run out of memory. */
@@ -126,7 +129,8 @@ function afterAnswer(attempt: Attempt, answer: Result, seconds: number): Attempt
   // a search that cannot vouch for a shortest trace has covered only some behaviours
   const hasSampledChoices = answer.omissions.some(({ reason }) => reason === "values");
   const isThorough = attempt.isThorough && answer.details.isShortest !== false && !hasSampledChoices;
-  const ended = { ...withResult(attempt, answer, seconds), isRunning: false, isThorough, depth };
+  const lostStates = answer.omissions.find(({ reason }) => reason === "states");
+  const ended = { ...withResult(attempt, answer, seconds), isRunning: false, isThorough, depth, lostStates };
   return attempt.answer === null ? { ...ended, answer, seconds } : ended;
 }
 

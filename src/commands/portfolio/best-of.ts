@@ -55,11 +55,16 @@ export function bestOf(given: readonly Attempt[], cut: Cut, obligations?: readon
       ...warnings.filter(({ code }) => code !== "W603" && code !== "W608"),
       ...attempts.flatMap(({ answer }) => answer?.warnings.filter(({ code }) => modelWarningCodes.has(code)) ?? []),
       ...untakenFindings(untaken ?? []),
+      ...(complete === undefined && own.omissions.length === 0 ? attempts.flatMap(lostStatesOf) : []),
       ...(isUnconfirmed ? [engineDiagnostic("W631", undefined, noSpan)] : []),
     ],
     details: { ...details, ...(untaken && { untaken }), ...(coverage && { coverage }) },
   };
 }
+
+/** Says why a search has lacked states, which a bounded answer of another engine does not. */
+const lostStatesOf = ({ lostStates }: Attempt): Result["warnings"] =>
+  lostStates === undefined ? [] : [engineDiagnostic("N633", { reason: lostStates.detail }, lostStates.span ?? noSpan)];
 
 /** Builds the result when no engine has decided: the first reason that an engine gives. */
 function undecided(all: readonly Attempt[], cut: Cut): Result {

@@ -95,7 +95,7 @@ export function overflowsWithinBound(answer: Attempt["answer"], { length = defau
   return limit?.cause === "recursion" && limit.depth + 1 < length;
 }
 
-/** A VIEW may hide an error from the explicit search, so the bounded search, which sees past it, gets a short turn. */
+/** A trusted VIEW may hide an error from the explicit search, so the bounded search, which sees past it, gets a short turn. */
 function afterCompleteAnswer(complete: readonly Attempt[], running: readonly Attempt[]): Termination {
   if (!complete.every(isInexact) || !running.some(isBoundedSearch)) return settled;
   return {

@@ -70,7 +70,7 @@ export async function runCheck(subject: Input, names: readonly EngineName[], opt
   const attempts = await runCheckPortfolio({
     ...plan,
     objective,
-    hidesStates: hidesStates(problem),
+    hidesStates: hidesStates(problem, options),
     assumesInvariants: assumesInvariants(problem),
     workers,
     run: { ...run, budget: softLimit.budget },

@@ -6,8 +6,7 @@ import type { StepProgress } from "../../semantics/verdict/report.ts";
 import { isComplete, isCounterexample, unknownVerdict } from "../../semantics/verdict/verdict.ts";
 import { restrictDataAccess } from "../../frontend/model/data-access.ts";
 import { diskHost } from "../../frontend/model/disk-host.ts";
-import type { Model, ModelRequest } from "../../frontend/model/index.ts";
-import { readModel } from "../../frontend/model/read-model.ts";
+import type { Model } from "../../frontend/model/index.ts";
 import { reportingHost } from "../../frontend/model/reporting-host.ts";
 import { acceptingVacuity } from "../runner/answer/answer-of.ts";
 import { runRow } from "../runner/run-alone.ts";
@@ -17,10 +16,8 @@ import { revalidate } from "../../proofs/certificate/validate/revalidate.ts";
 import type { CaseEvent, CaseRequest, CaseResult, CaseRun } from "./run-case.ts";
 import { foundOf, withSize } from "./found-of.ts";
 import { inputsOf, WatchedEnvironment } from "./inputs.ts";
-import { needsRecount } from "./found.ts";
-import { recount } from "./recount.ts";
 import { type Choice, chooseEngine, hasReached, isFinal, type Measured, type Method, share } from "./choose-engine.ts";
-import { Budget, workwatch } from "../../runtime/index.ts";
+import { workwatch } from "../../runtime/index.ts";
 import { serveSupervisor, type Supervisor } from "../../runtime/serve-supervisor.node.ts";
 import { isInDoubt } from "../../frontend/model/in-doubt.ts";
 import type { Options } from "../api/options.ts";
@@ -42,10 +39,8 @@ async function checkCase(caseRequest: CaseRequest, { emit }: Supervisor<CaseEven
     (await import("../../frontend/quint/imported-files.node.ts")).importedFiles(caseRequest.request.spec, host);
   const environment = new WatchedEnvironment();
   for (const [name, value] of host.environment ?? []) environment.set(name, value);
-  const read = (options: Partial<ModelRequest>): Model =>
-    readModel({ ...caseRequest.request, ...options }, { ...host, environment });
   const { model } = await readSpec(caseRequest.request, { ...host, environment });
-  const { earlier, recorded, timeoutSeconds, memoryMegabytes } = caseRequest;
+  const { earlier, timeoutSeconds, memoryMegabytes } = caseRequest;
   const certificate = isInDoubt(model) ? null : (earlier?.certificate ?? null); // it is about one of two texts
   if (certificate !== null && (await revalidate(model, certificate, begin({ timeoutSeconds })))) return "confirmed";
   const runEngine = (method: Method): Promise<Measured> => runOneEngine(method, model, caseRequest, emit);
@@ -68,16 +63,8 @@ async function checkCase(caseRequest: CaseRequest, { emit }: Supervisor<CaseEven
     certificate: answer.problem?.liveness.length === 0 ? (answer.details.certificate ?? null) : null,
   };
   emit({ ...run, inputs: null }); // counting the states may still run out of time
-  let found = await withSize(run.found, answer);
-  if (recorded !== null && !isQuint && needsRecount(found, recorded)) {
-    const budget = new Budget({ timeoutSeconds, memoryBytes: memoryMegabytes * 2 ** 20 });
-    found = { ...found, recount: await recount(read, recorded, budget) };
-  }
-  return {
-    ...run,
-    found,
-    inputs: isQuint || found.recount?.result === "unfinished" ? null : inputsOf(model.texts, environment),
-  };
+  const found = await withSize(run.found, answer);
+  return { ...run, found, inputs: isQuint ? null : inputsOf(model.texts, environment) };
 }
 
 /** Runs the engine of an entry. With a `depth`, the explicit search must first get that far without an error. */
@@ -114,6 +101,7 @@ async function runOneEngine(
     diskMegabytes: 0,
     witnesses,
     keepGoing,
+    ...caseRequest.view,
     onDraft: (partial) => {
       if (isCounterexample(partial.verdict))
         emit({

@@ -36,7 +36,7 @@ export const suiteCatalogue = {
   },
   W744: {
     text: (p: { model: string }) =>
-      `the states of ${p.model} were counted twice: its entry is from a release with weaker reductions`,
+      `the states of ${p.model} were not compared: its entry may have been counted under other reductions`,
     hint: "`talus test --update` records the current count",
   },
   W745: {

@@ -8,7 +8,7 @@ import type { Lowered } from "../../frontend/lower/lowered.ts";
 import type { Model } from "../../frontend/model/index.ts";
 import type { Name } from "../../frontend/syntax/tree.ts";
 import { printValue, type Value } from "../../core/value/index.ts";
-import { legacyHash } from "../../core/value/legacy-hash.ts";
+import { stableHash } from "../../core/value/stable-hash.ts";
 import type { Obligation } from "../../semantics/verdict/obligation.ts";
 import { deadlockLine } from "./found.ts";
 import { constantTruth } from "./constant-truth.ts";
@@ -113,7 +113,7 @@ function byText(a: CheckedLine, b: CheckedLine): number {
 function shortText(value: Value): string {
   const text = printValue(value);
   if (text.length <= maxValueLength) return text;
-  const hash = (legacyHash(value) >>> 0).toString(16); // unsigned
+  const hash = (stableHash(value) >>> 0).toString(16); // unsigned
   return `${text.slice(0, maxValueLength)}... (${hash})`;
 }
 

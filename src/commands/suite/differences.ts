@@ -3,7 +3,8 @@
 import { ownValue } from "../../base/own-value.ts";
 import { plural, formatCount } from "../../base/format-count.ts";
 import type { Expectation } from "./expectation.ts";
-import { type Found, type Place, vacuities, recordedCount, recountOf } from "./found.ts";
+import { type Found, type Place, vacuities } from "./found.ts";
+import { isComparable } from "./is-comparable.ts";
 import { comparePremises } from "./recorded-premises.ts";
 
 /** A mismatch between a run and its expectation. */
@@ -94,12 +95,10 @@ function sizeDifferences(expected: Expectation, found: Found): readonly string[]
       ? [`fewer states ${what}${within}: ${formatCount(current)}, previously ${formatCount(before)}`]
       : [];
   };
-  const recounted = recountOf(found, recordedCount(expected));
-  const caveat = recounted === "unfinished" ? "; a recount by the rules of earlier releases reached a limit" : "";
   const isRecorded = checked !== undefined || vacuous !== undefined;
   return [
     ...(isRecorded ? newlyVacuous(expected, found) : []).map((reason) => `the model holds vacuously: ${reason}`),
-    ...(recounted === "met" ? [] : fewer("were checked", "all", states)).map((message) => message + caveat),
+    ...(isComparable(expected, found) ? fewer("were checked", "all", states) : []),
     ...(reachable === undefined ? [] : fewer("are reachable", reachable.steps, reachable.states)),
     ...changedBounds(bounds, found.bounds ?? []),
   ];

@@ -19,6 +19,8 @@ export interface Expectation {
   /** `--witness` and `--keep-going`. */
   readonly witnesses?: readonly string[];
   readonly keepGoing?: boolean;
+  /** `--trust-view`. */
+  readonly trustView?: boolean;
   /** Default "explore". */
   readonly engine?: EngineName;
   /** The bound of the engine "bounded", or the length of a walk for "walks". */
@@ -44,6 +46,8 @@ export interface Expectation {
   readonly states?: number;
   /** Whether `states` counts up to SYMMETRY. Releases up to 0.3.0 do not record it. */
   readonly symmetric?: boolean;
+  /** The variables with which the VIEW was completed for that count. */
+  readonly addedToView?: readonly string[];
   /** Actions that have to be taken. */
   readonly actions?: readonly string[];
   /** Premises that must not be excluded within these numbers of steps. */
@@ -74,6 +78,7 @@ export const secondFields = [
   "steps",
   "states",
   "symmetric",
+  "addedToView",
   "actions",
   "premises",
   "reached",
@@ -88,9 +93,9 @@ export type SecondResult = Pick<Expectation, (typeof secondFields)[number]>;
 /** Returns the fields of an entry that say how to run the model, which `--update` keeps. */
 export function settingsOf(expected: Expectation | null): Expectation {
   const { spec, main, init, next, invariants, properties, constants, deadlock, witnesses, keepGoing } = expected ?? {};
-  const { engine, length, depth, walks, timeout, partial, skip, note } = expected ?? {};
+  const { trustView, engine, length, depth, walks, timeout, partial, skip, note } = expected ?? {};
   const model = { spec, main, init, next, invariants, properties, constants, deadlock, witnesses, keepGoing };
-  return { ...model, engine, length, depth, walks, timeout, partial, skip, note };
+  return { ...model, trustView, engine, length, depth, walks, timeout, partial, skip, note };
 }
 
 /** The type of a field: its description for error messages, and a validator. */
@@ -130,6 +135,7 @@ export const fields: Readonly<Record<keyof Expectation, FieldKind>> = {
   deadlock: flag,
   witnesses: texts,
   keepGoing: flag,
+  trustView: flag,
   engine: oneOf(engineNames),
   length: count,
   depth: count,
@@ -143,6 +149,7 @@ export const fields: Readonly<Record<keyof Expectation, FieldKind>> = {
   steps,
   states: count,
   symmetric: flag,
+  addedToView: texts,
   actions: texts,
   premises: {
     words: "an object whose values are non-negative integers",

@@ -1,5 +1,4 @@
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
-import type { Expectation } from "./expectation.ts";
 import type { PremiseResults } from "./recorded-premises.ts";
 
 /** The result of running one model. It is plain data, since it is sent between processes and cached. */
@@ -13,8 +12,8 @@ export interface Found {
   readonly states: number | null;
   /** Whether `states` counts up to SYMMETRY. */
   readonly symmetric?: boolean;
-  /** Present if `states` is less than the recorded count. */
-  readonly recount?: Recount;
+  /** The variables with which the VIEW was completed for that count; absent if there are none. */
+  readonly addedToView?: readonly string[];
   /** The names of the actions that were taken; null if that is not known. */
   readonly actions: readonly string[] | null;
   /** The other actions that the run has not excluded either. */
@@ -55,17 +54,6 @@ export interface Found {
   readonly isCut: boolean;
   /** The locations of actions and of lines of `checked`, by name, and of the error, under the key "". */
   readonly places: Readonly<Record<string, Place>>;
-}
-
-/** The fields of an entry that describe its count. */
-export interface RecordedCount {
-  readonly states: number;
-  readonly symmetric: boolean;
-}
-
-/** Whether the model meets a recorded count under the reductions of the release that wrote it. */
-export interface Recount extends RecordedCount {
-  readonly result: "met" | "missed" | "unfinished";
 }
 
 /** The first levels of a breadth-first search. */
@@ -116,20 +104,3 @@ export const isUnfinished = ({ verdict, undecided }: Found): boolean =>
 
 /** Whether a run has ended at its time or memory limit, which `partial` accepts, and not by an interruption. */
 export const isLimit = (reason: string): boolean => reason === "timeout" || reason === "memory";
-
-/** Returns the entry's count; null if it has none. */
-export function recordedCount({ states, symmetric = false }: Expectation): RecordedCount | null {
-  return states === undefined ? null : { states, symmetric };
-}
-
-/** Returns the run's recount of this recorded count, if it has one. */
-export function recountOf({ recount }: Found, recorded: RecordedCount | null): Recount["result"] | undefined {
-  return recount !== undefined && recount.states === recorded?.states && recount.symmetric === recorded.symmetric
-    ? recount.result
-    : undefined;
-}
-
-/** Whether a finished search has fewer states than recorded, and has not been recounted. */
-export function needsRecount(found: Found, recorded: RecordedCount | null): boolean {
-  return found.states !== null && found.states < (recorded?.states ?? 0) && recountOf(found, recorded) === undefined;
-}

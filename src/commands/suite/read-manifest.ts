@@ -122,7 +122,9 @@ function expectedOf(model: Readonly<Record<string, unknown>>, seconds: number | 
     const walks = Number(simulate["traceCount"] ?? 0);
     return { engine: "walks", ...(walks > 0 ? { walks } : {}), ...limited, partial: true, verdict };
   }
-  const states = verdict === "holds" && typeof distinctStates === "number" ? { states: distinctStates } : {};
+  // TLC uses every declared SYMMETRY
+  const states =
+    verdict === "holds" && typeof distinctStates === "number" ? { states: distinctStates, symmetric: true } : {};
   return { ...limited, verdict, ...states };
 }
 

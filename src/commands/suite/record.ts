@@ -111,6 +111,7 @@ export function expectationOf(recordable: Found): Expectation {
     steps: steps ?? undefined,
     states: states ?? undefined,
     symmetric: states !== null && recordable.symmetric === true ? true : undefined,
+    addedToView: states === null ? undefined : recordable.addedToView,
     actions: actions === null || actions.length === 0 ? undefined : actions,
     premises: reachedPremises(recordable.premises),
     reached: recordable.reached,

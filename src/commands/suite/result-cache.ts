@@ -3,7 +3,7 @@ import type { FileHost } from "../../frontend/module/loaded.ts";
 import type { CaseRequest, CaseRun } from "./run-case.ts";
 import { areUnchanged, hashOf } from "./inputs.ts";
 import { isObject, jsonIn } from "./read-expectations.ts";
-import { isUnfinished, needsRecount } from "./found.ts";
+import { isUnfinished } from "./found.ts";
 import { formatVersions, unsupportedFormat } from "../../base/stored-formats.ts";
 
 /** The last run of a model. */
@@ -49,7 +49,6 @@ export class ResultCache {
     const isPartialChoice = caseRequest.engine === null && run.found.verdict === "holds" && run.found.steps !== "all";
     if (isUnfinished(run.found) && caseRequest.timeoutSeconds > limit) return null;
     if (isPartialChoice && caseRequest.timeoutSeconds !== limit) return null;
-    if (needsRecount(run.found, caseRequest.recorded)) return null;
     const { engine } = caseRequest;
     if (question !== cacheKey(caseRequest, engine === null ? (run.chosen ?? { engine: "explore" }) : { engine }))
       return null;
@@ -76,9 +75,9 @@ export class ResultCache {
   }
 }
 
-function cacheKey({ request, length, depth, walks, witnesses, keepGoing }: CaseRequest, method: Method): string {
+function cacheKey({ request, length, depth, walks, witnesses, keepGoing, view }: CaseRequest, method: Method): string {
   const bounds = [method.length ?? length, method.depth ?? depth, walks];
-  return JSON.stringify([request, method.engine, ...bounds, witnesses, keepGoing]);
+  return JSON.stringify([request, method.engine, ...bounds, witnesses, keepGoing, view]);
 }
 
 const json = (value: unknown): string => JSON.stringify(value);

@@ -3,13 +3,14 @@ import { invariant } from "../../base/invariant.ts";
 import { supervise } from "../../runtime/supervise.node.ts";
 import type { CutReason } from "../../runtime/supervised-messages.ts";
 import { completeEngines, maxRuns, type Method, share } from "./choose-engine.ts";
-import { isLimit, isUnfinished, nothingFound, type Found, type RecordedCount } from "./found.ts";
+import { isLimit, isUnfinished, nothingFound, type Found } from "./found.ts";
 import { whyUnknown } from "../answer/headline.ts";
 import { cutCauses } from "../../runtime/cut-causes.ts";
 import type { EngineName } from "../answer/index.ts";
 import type { ModelRequest } from "../../frontend/model/index.ts";
 import type { InputListener } from "../../frontend/model/reporting-host.ts";
 import type { Certificate } from "../../proofs/certificate/invariant/certificate-module.ts";
+import type { Options } from "../task/options.ts";
 import type { Inputs } from "./inputs.ts";
 
 /** Extra seconds before the process is killed, for reading the model and for the engine to notice its limit. */
@@ -49,11 +50,11 @@ async function runSupervised(caseRequest: CaseRequest, signal: AbortSignal, onIn
     inputs: null,
     certificate: null,
   });
-  // The time limit applies to each attempt. A further one is a recount, or follows an invalid certificate.
+  // The time limit applies to each attempt. A further one follows an invalid certificate.
   // The search for goals gets a share.
-  const { engine, depth, earlier, recorded } = caseRequest;
+  const { engine, depth, earlier } = caseRequest;
   const searches = engine === null ? maxRuns : depth !== null && engine !== "explore" ? 2 : 1;
-  const attempts = searches + share + ((earlier ?? recorded) === null ? 0 : 1);
+  const attempts = searches + share + (earlier === null ? 0 : 1);
   let partial: CaseRun | undefined; // the last result that the worker has emitted
   try {
     const ending = await supervise<CaseEvent, CaseResult>("case-worker", caseRequest, {
@@ -99,8 +100,7 @@ export interface CaseRequest {
   /** The limit applies to each engine separately. */
   readonly timeoutSeconds: number;
   readonly memoryMegabytes: number;
-  /** The count of the model's entry. A search that finds fewer states recounts them. */
-  readonly recorded: RecordedCount | null;
+  readonly view?: Pick<Options, "trustView" | "countsAsTlc">;
   /** A cached proof for the same sources. If its certificate is still valid, no engine runs. */
   readonly earlier: CaseRun | null;
 }

@@ -10,7 +10,7 @@ import { type CaseRequest, type CaseRun, runCase } from "./run-case.ts";
 import { type Difference, differences, isUndecided, newlyVacuous } from "./differences.ts";
 import { type Case, findCases } from "./find-cases.ts";
 import { folderOf, kindOf } from "./find-files.ts";
-import { nothingFound, recordedCount } from "./found.ts";
+import { nothingFound } from "./found.ts";
 import { ResultCache } from "./result-cache.ts";
 import { hasResult, type Suite, type Tested } from "./suite.ts";
 import { depthNotes, warningsOf } from "./warnings-of.ts";
@@ -131,7 +131,7 @@ function planOf(model: Case, isSecond: boolean, { options, workers, cache, host 
 /** Builds the worker's request; null if the model is skipped, or its module or configuration is missing. A run that
  *  `isNew` has no recorded result, and may choose its engine. */
 function requestFor(
-  { config, spec, expected }: Case,
+  { config, spec, expected, span }: Case,
   isNew: boolean,
   options: TestOptions,
   workers: number,
@@ -149,7 +149,8 @@ function requestFor(
     keepGoing: expected?.keepGoing,
     timeoutSeconds: expected?.timeout ?? timeoutSeconds,
     memoryMegabytes: megabytesOfProcess(memoryMegabytes, workers),
-    recorded: recordedCount(expected ?? {}),
+    // an entry without a place in talus.json is that of a manifest
+    view: { trustView: expected?.trustView, countsAsTlc: span === null && expected?.states !== undefined },
     earlier: null,
   };
 }

@@ -3,14 +3,15 @@ import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import { suiteDiagnostic } from "./catalogue.ts";
 import { newlyVacuous, statesWithin } from "./differences.ts";
 import type { Case } from "./find-cases.ts";
-import { deadlockLine, type Found, recordedCount, recountOf } from "./found.ts";
+import { deadlockLine, type Found } from "./found.ts";
+import { isComparable } from "./is-comparable.ts";
 import { expectationOf } from "./record.ts";
 import type { Tested } from "./suite.ts";
 import { comparePremises } from "./recorded-premises.ts";
 
 /** Returns the warnings about a model that has passed `talus test`: it is vacuous (W741), its entry in `talus.json`
- *  lacks its size (W742) or its witnesses (W748), a part of that entry could not be compared (W743), it needed a
- *  recount (W744), or its error ends other checks (W745).
+ *  lacks its size (W742) or its witnesses (W748), a part of that entry could not be compared (W743), its states
+ *  were counted under other reductions (W744), or its error ends other checks (W745).
  *  The warnings about comparisons in the spec that are never true come first. */
 export function warningsOf({ config: model, expected, span }: Case, found: Found): readonly Diagnostic[] {
   const { checked, states, reachable, bounds, actions } = expected ?? {};
@@ -23,10 +24,15 @@ export function warningsOf({ config: model, expected, span }: Case, found: Found
   const lacksWitnesses = mayMissWitnesses && found.reached !== undefined && expected.reached === undefined;
   const isFinished = found.verdict === "holds"; // a partial run is not expected to know everything
   // without the reduction, even a smaller model may have more states than recorded
-  const hasLostSymmetry = expected?.symmetric === true && found.states !== null && found.symmetric === false;
+  const hasLostSymmetry =
+    expected?.symmetric === true &&
+    found.symmetric === false &&
+    (span !== null || found.checked.some((line) => line.startsWith("SYMMETRY "))); // a manifest does not know of one
+  const hasOtherCount = states !== undefined && found.states !== null && found.states !== states;
+  const hasOtherReductions = hasOtherCount && (hasLostSymmetry || !isComparable(expected ?? {}, found));
   // For each field of the entry, whether it is recorded although this run did not measure it.
   const uncompared = {
-    states: isFinished && states !== undefined && (statesWithin(found, "all") === null || hasLostSymmetry),
+    states: isFinished && states !== undefined && statesWithin(found, "all") === null,
     actions:
       isFinished &&
       actions !== undefined &&
@@ -42,7 +48,7 @@ export function warningsOf({ config: model, expected, span }: Case, found: Found
     ...newlyVacuous(expected ?? {}, found).map((reason) => suiteDiagnostic("W741", { model, reason }, at)),
     ...(checked !== undefined && lacksSize ? [suiteDiagnostic("W742", { model }, at)] : []),
     ...(lacksWitnesses ? [suiteDiagnostic("W748", { model }, at)] : []),
-    ...(recountOf(found, recordedCount(expected ?? {})) === "met" ? [suiteDiagnostic("W744", { model }, at)] : []),
+    ...(hasOtherReductions ? [suiteDiagnostic("W744", { model }, at)] : []),
     ...Object.entries(uncompared).flatMap(([field, isMissing]) =>
       isMissing ? [suiteDiagnostic("W743", { model, field }, at)] : [],
     ),

@@ -195,14 +195,14 @@ export const runCatalogue = {
     hint: "checkpoints need the command line, or the library under Node.js",
   },
   W782: {
-    text: (p: { folder: string }) =>
-      `the checkpoint in ${p.folder} uses the fingerprints of format 1, which collide far more often than reported for large values that differ only in early elements, so states may be missed`,
-    hint: "counterexamples are still valid; to rely on a result without an error, search again with an empty folder",
+    text: (p: { folder: string; reason: string }) =>
+      `the search of the checkpoint in ${p.folder} starts again from Init: ${p.reason}`,
+    hint: "its files stay until the new search has got as far",
   },
   W783: {
     text: (p: { folder: string; others: string; own: string }) =>
       `the checkpoint in ${p.folder} contains states from Talus ${p.others}, and this is ${p.own}`,
-    hint: "those states are not checked again; if the changelog corrects a verdict, search again with an empty folder",
+    hint: "those states are not checked again: no fault of that build is known that affects this model",
   },
   W784: {
     text: (p: { name: string; reason: string }) => `cannot read hints from ${p.name}: ${p.reason}`,

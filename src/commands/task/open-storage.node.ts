@@ -17,11 +17,11 @@ import type { Manifest } from "../../engines/bfs/disk/manifest.node.ts";
 import { describingFiles, filesOf, manifestText, readManifest } from "../../engines/bfs/disk/manifest.node.ts";
 import {
   changesSince,
-  guessesFreely,
   identify,
   meaningOfGuess,
   recordingDataFiles,
 } from "../../engines/bfs/disk/model-identity.node.ts";
+import { whyStartAgain } from "../../engines/bfs/disk/why-start-again.ts";
 import type { CheckpointEvent, Storage, StorageOptions, StorageRequest } from "../../engines/bfs/disk/storage.ts";
 
 /** A search that saves checkpoints in a folder. */
@@ -83,15 +83,16 @@ function openFolder(search: Search): Storage {
     if (resume === false) disk.clear();
     const manifest = resume === false ? null : readManifest(folder, model);
     if (manifest === null && resume === true) throw new CannotResume("it holds no checkpoint");
-    // Format 1 treated `Guess` as CHOOSE. The states of such a checkpoint are reachable, but others are missing.
-    const lacksGuesses = manifest?.search.fingerprints === "legacy" && guessesFreely(model.request, problem);
+    const whyAgain = manifest && whyStartAgain(manifest, problem);
+    // format 1, which starts again, treated `Guess` as CHOOSE
     const all = manifest === null ? [] : changesSince(manifest.model, model, problem, request);
-    const changes = all.filter((name) => name !== meaningOfGuess || !lacksGuesses);
+    const changes = all.filter((name) => name !== meaningOfGuess || whyAgain === null);
     if (changes.length > 0) throw new CannotResume(`${changes.join(", ")} changed since the checkpoint`);
     const reached = Math.max(manifest?.search.diameter ?? 0, manifest?.search.reduced?.diameter ?? 0) - 1;
-    if (reached > depth) throw new CannotResume(`the checkpoint is at depth ${reached}, beyond the bound of ${depth}`);
-    const checkpoints = checkpointsIn(search, manifest);
-    const diagnostics = manifest === null ? [] : warningsAbout(manifest, folder);
+    if (reached > depth && whyAgain === null)
+      throw new CannotResume(`the checkpoint is at depth ${reached}, beyond the bound of ${depth}`);
+    const checkpoints = checkpointsIn(search, manifest, whyAgain !== null);
+    const diagnostics = manifest === null ? [] : warningsAbout(manifest, folder, whyAgain);
     const close = (isFinished: boolean): boolean =>
       cleanUp(disk, request, () => {
         try {
@@ -101,20 +102,22 @@ function openFolder(search: Search): Storage {
           withDiskErrors(folder, unlock);
         }
       });
-    const gap = lacksGuesses ? missingGuessesReason : undefined;
-    return { problem: recordingDataFiles(problem, checkpoints.dataFiles), diagnostics, disk, checkpoints, close, gap };
+    return { problem: recordingDataFiles(problem, checkpoints.dataFiles), diagnostics, disk, checkpoints, close };
   } catch (error) {
     unlock();
     throw error;
   }
 }
 
-const missingGuessesReason = "the checkpoint has only one choice of each Guess; search again with an empty folder";
-
-/** Returns the means to save checkpoints, and the saved search. */
-function checkpointsIn({ model, problem, request, folder, disk }: Search, manifest: Manifest | null): Checkpoints {
+/** Returns the means to save checkpoints, and the saved search. If that `startsAgain`, only its files are kept. */
+function checkpointsIn(
+  { model, problem, request, folder, disk }: Search,
+  stored: Manifest | null,
+  startsAgain: boolean,
+): Checkpoints {
   const { checkpointSeconds = tuning.disk.checkpointSeconds } = request;
-  disk.adopt(manifest === null ? [] : filesOf(manifest.search));
+  disk.adopt(stored === null ? [] : filesOf(stored.search));
+  const manifest = startsAgain ? null : stored;
   const dataFiles = new Map(manifest?.model.dataFiles);
   const builds = [...new Set([...(manifest?.builds ?? []), buildId])];
   const emit = request.onCheckpoint ?? ((event: CheckpointEvent): void => request.onNote?.(sentenceOf(event)));
@@ -129,7 +132,7 @@ function checkpointsIn({ model, problem, request, folder, disk }: Search, manife
     latest = search;
     for (const file of search === null ? [] : describingFiles(search)) disk.remove(file); // once it is replaced
   };
-  let outgrown = saved?.outgrown;
+  let outgrown = startsAgain ? stored?.search : saved?.outgrown;
   const retire = (search: Checkpoint | undefined): void => {
     outgrown = search;
     for (const file of search === undefined ? [] : filesOf(search)) disk.remove(file); // once it is passed
@@ -163,12 +166,10 @@ function checkpointsIn({ model, problem, request, folder, disk }: Search, manife
   return { disk, dataFiles, saved, isDue, resumed, save, keepUntilPassed, discard };
 }
 
-function warningsAbout({ builds, search }: Manifest, folder: string): readonly Diagnostic[] {
+function warningsAbout({ builds }: Manifest, folder: string, whyAgain: string | null): readonly Diagnostic[] {
+  if (whyAgain !== null) return [runDiagnostic("W782", { folder, reason: whyAgain }, noSpan)];
   const others = builds.filter((build) => build !== buildId).join(", ");
-  return [
-    ...(search.fingerprints === "legacy" ? [runDiagnostic("W782", { folder }, noSpan)] : []),
-    ...(others === "" ? [] : [runDiagnostic("W783", { folder, others, own: buildId }, noSpan)]),
-  ];
+  return others === "" ? [] : [runDiagnostic("W783", { folder, others, own: buildId }, noSpan)];
 }
 
 function sentenceOf({ kind, folder, distinct, queue }: CheckpointEvent): string {

@@ -31,7 +31,7 @@ export interface Options extends PlainOptions, StorageOptions {
   /** Called with the partial result, in case the run is stopped, and with the milliseconds that the run may still
    *  take. */
   readonly onDraft?: (answer: Checked, milliseconds: number) => void;
-  /** Called once there is no error within `length` steps; the search continues. `explore` does not call it with a VIEW
+  /** Called once there is no error within `length` steps; the search continues. `explore` does not call it with a trusted VIEW
    *  or temporal properties. */
   readonly onBound?: (answer: Checked) => void;
   /** Called by `simulate` with the counterexamples so far: before each is minimized, and before the walks continue. */
@@ -93,6 +93,9 @@ export interface PlainOptions extends Omit<StorageOptions, "onCheckpoint"> {
   /** The name or expression that distinguishes counterexamples. Default: the VIEW of the configuration, or else the
    *  whole state. */
   readonly view?: string;
+  /** Identify states by the VIEW alone, as TLC does, although it may hide errors. Default false: the explicit search adds
+   *  the variables on which an error may depend. */
+  readonly trustView?: boolean;
   /** Continue after violated invariants and action properties, like TLC's -continue: `others` has the later ones. A
    *  deadlock or an evaluation error still ends the search. Default false. */
   readonly continue?: boolean;
@@ -115,7 +118,7 @@ export interface PlainOptions extends Omit<StorageOptions, "onCheckpoint"> {
   readonly solver?: string;
   /** The integer encoding: "auto", "mixed", "bits" or "integers". Default "auto". */
   readonly encoding?: string;
-  /** The random seed. Default 1. */
+  /** The random seed, which also selects the fingerprints of the explicit search. Default 1. */
   readonly seed?: number;
   /** Test each symbolic "no error" against a sample of real behaviours; a disagreement throws. Default true. */
   readonly crossCheck?: boolean;
@@ -203,6 +206,10 @@ export interface PlainOptions extends Omit<StorageOptions, "onCheckpoint"> {
   readonly keepsSample?: boolean | undefined;
   /** Set by `talus tlc`: no goals are searched, so _POSSIBLE is about the states that the search has seen. */
   readonly answersAsTlc?: boolean;
+  /** Set for a model of a manifest: search under the declared VIEW first, and keep those counts. Default: `answersAsTlc`. */
+  readonly countsAsTlc?: boolean;
+  /** Set by `talus tlc` for `-fp`: selects the fingerprints instead of `seed`. */
+  readonly hashSeed?: number | undefined;
   /** Set by `talus tlc`: the interval at which `_PERIODIC` is evaluated. */
   readonly periodicSeconds?: number | undefined;
   /** Set by `talus apalache`, where values are typed: an undefined condition or integer may be any. Default false. */

@@ -2,7 +2,7 @@ import type { Span } from "../../base/span.ts";
 
 /**
  * Something that Talus left out on its own, and that may hide an error. A limit that the user set, or its documented
- * default, is not an omission but the scope of a claim: a length, a CONSTRAINT, a VIEW, the size in `Gen(n)`, a number
+ * default, is not an omission but the scope of a claim: a length, a CONSTRAINT, a trusted VIEW, the size in `Gen(n)`, a number
  * of random runs. It is plain data, which crosses threads and job files.
  */
 export interface Omission {
@@ -21,7 +21,7 @@ export interface Omission {
 /**
  * - "values": a choice ranged over only some values of its set.
  * - "undefined": the behaviours with an undefined value were skipped.
- * - "states": a resumed checkpoint lacks states.
+ * - "states": a VIEW that cannot be completed may hide states.
  * - "unsupported": an expression has no encoding.
  * - "formula": no engine supports a temporal formula.
  * - "undecided": a query or a proof has no answer.

@@ -296,7 +296,7 @@ export interface Problem {
   /** Properties that need a liveness checker: rejected with a message. */
   readonly liveness: readonly NamedExpr[];
   readonly fairness: readonly Expr[];
-  readonly view: NamedExpr | null;
+  readonly view: (NamedExpr & { readonly isComplete?: true }) | null;
   readonly alias: NamedExpr | null;
   readonly symmetry: NamedExpr | null;
   readonly postcondition: NamedExpr | null;

@@ -19,7 +19,7 @@ export abstract class Hashed {
     node.#outline = outline;
   }
 
-  /** The hashes under symmetry, or the legacy hash, that were stored last; the first number tells whose they are. */
+  /** The hashes under symmetry, or the stable hash, that were stored last; the first number tells whose they are. */
   static permuted(node: Hashed): readonly number[] | null {
     return Array.isArray(node.#permuted) ? node.#permuted : null;
   }

@@ -5,6 +5,7 @@ import { StateMap } from "../../core/value/state-map.ts";
 import type { Value } from "../../core/value/value.ts";
 import { abandonAfter, spend, ticks, tuning } from "../../runtime/index.ts";
 import { Asymmetry, EvaluationError, type Evaluator } from "../../semantics/evaluator/index.ts";
+import { trustedView } from "../../semantics/verdict/restriction.ts";
 import type { SearchTools } from "../shared/states/search-tools.ts";
 import { type Permutation, permute } from "../shared/symmetry/symmetry.ts";
 
@@ -12,10 +13,10 @@ const isUnrepeatable = mayHaveOther(["assert", "outside", "print"]);
 
 /** A VIEW need only be valid for the reachable states, but SYMMETRY applies it to their renamings too. So the two together
  *  require a symmetric set of initial states, which `boss = CHOOSE n \in Node : TRUE` does not give. Returns null only if
- *  there is no VIEW, or the set is known to be symmetric. Precondition: `asymmetricConstant` has found nothing. */
+ *  there is no trusted VIEW, or the set is known to be symmetric. Precondition: `asymmetricConstant` has found nothing. */
 export function asymmetricInit(tools: SearchTools, generators: readonly Permutation[]): Asymmetry | null {
-  const { program, init, view } = tools.problem;
-  if (init === null || view === null) return null;
+  const { program, init } = tools.problem;
+  if (init === null || trustedView(tools.problem) === null) return null;
   if (!mayDependOnOrder(program, init) && !mayReadRegister(program, init)) return null;
   const undecided = new Asymmetry("Init perhaps", init.span);
   if (isUnrepeatable(program, init)) return undecided;

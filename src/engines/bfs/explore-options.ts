@@ -63,14 +63,23 @@ export interface ExploreOptions {
   readonly onInitialStates?: (count: number) => void;
   /** The first thread evaluates it between two states. */
   readonly periodic?: Periodic | undefined;
-  /** False: drop SYMMETRY at any choice among symmetric values, without comparing its results; only with one worker. */
-  readonly comparesOrders?: boolean;
-  /** False: drop SYMMETRY where only NOTE(twins) would keep it. */
-  readonly allowsTwins?: boolean;
+  /** The VIEW of the search; "both" has the counts of the declared one, and the verdict of the completed one. See
+   *  NOTE(completed view). Default: "declared", whose coverage names the VIEW as a restriction. */
+  readonly views?: "declared" | "completed" | "both";
+  /** Set by `withCompletedView`, for helpers and checkpoints: the variables that it has added to the VIEW. */
+  readonly addedToView?: readonly number[];
+  /** Set by it for checkpoints: the result of a finished search under the declared VIEW. */
+  readonly counted?: ExploreResult;
+  /** Set by it for a search that repeats another: the spec neither prints nor writes files. */
+  readonly isMuted?: boolean;
+  /** Called with the distinct states so far, and the steps within which they have no error. It may throw. */
+  readonly onLevel?: ((distinct: number, steps: number) => Promise<void>) | undefined;
+  /** See `StateIdentity.seed`. A resumed search keeps its own. */
+  readonly hashSeed?: number;
   /** Use a symmetry that the model does not declare: in a long search, or for tests after the first level. */
   readonly detectsSymmetry?: "late" | "eager";
   /** Called with each distinct state within the constraints, and the steps to it; only with one worker. The array is
-   *  reused. It rules out every reduction other than VIEW and SYMMETRY, since `talus test` counts states by it. */
+   *  reused. It rules out a detected symmetry. */
   readonly onState?: (values: readonly Value[], steps: number) => void;
   /** Called with each state outside the constraints, each time it is found; only with one worker. The array is reused. */
   readonly onLeftOut?: (values: readonly Value[]) => void;
@@ -95,7 +104,7 @@ export function learningOf({ learning, budget, workers, profiler }: ExploreOptio
   return learning === "off" || profiler !== undefined ? null : { maxBytes, isEager: learning === "eager" };
 }
 
-/** Who wants to know as soon as nothing is wrong within so many steps; the search goes on. Not told with a VIEW, nor where
+/** Who wants to know as soon as nothing is wrong within so many steps; the search goes on. Not told with a trusted VIEW, nor where
  *  whole behaviours are asked about. */
 export interface Bound {
   readonly steps: number;

@@ -19,10 +19,14 @@ import { type Aspect, aspectOf } from "../shared/states/aspect.ts";
 import { asksForQueue, type Facts } from "../shared/states/facts.ts";
 import { needsOneThread } from "../shared/states/needs-one-thread.ts";
 import { asymmetricConstant } from "../shared/symmetry/asymmetric-constant.ts";
+import { constructIn } from "./construct-in.ts";
+import { openBeyondDepth } from "./open-beyond-depth.ts";
+import { warnerOf } from "./warner-of.ts";
 import { asymmetricInit } from "./asymmetric-init.ts";
 import { nothing, report } from "./report.ts";
 import { afterViolations } from "./violations.ts";
 import { afterSearch, asksOnlyPostcondition } from "../shared/states/after-search.ts";
+import { hashSeedOf } from "./disk/checkpoint.ts";
 import { checkpointsOfBoth } from "./disk/checkpoints-of-both.ts";
 import { BreadthFirstSearch } from "./breadth-first-search.ts";
 import {
@@ -54,6 +58,8 @@ import {
 } from "../../semantics/verdict/coverage.ts";
 import { type Evidence, evidenceOf, isAboutSearch, mapFindings } from "../../semantics/verdict/evidence.ts";
 import { evaluation } from "../../semantics/verdict/obligation.ts";
+import { withCompletedView } from "./with-completed-view.ts";
+import { trustedView } from "../../semantics/verdict/restriction.ts";
 import { asSample } from "../shared/states/as-sample.ts";
 
 /** Checks every reachable state, in breadth-first order, as TLC does: so the first violation that is found is a
@@ -61,7 +67,7 @@ import { asSample } from "../shared/states/as-sample.ts";
  *  judged along the way, and at the end. SYMMETRY is used for as long as everything that is evaluated treats exchanged
  *  values alike; where something does not, the search begins anew without it. */
 export async function explore(problem: Problem, wanted: ExploreOptions, reporter: Reporter): Promise<ExploreResult> {
-  const result = await searchWithSymmetry(problem, wanted, reporter);
+  const result = await withCompletedView(problem, wanted, reporter, searchWithSymmetry);
   markPhase?.("end");
   return asSample(problem, result, wanted.depthFirst);
 }
@@ -94,16 +100,15 @@ async function withDeclaredSymmetry(
   const groupOf = remember(symmetryGroup);
   const restart = (): SearchOptions => {
     options.checkpoints?.discard();
-    options.disk?.clear();
+    options.disk?.release();
     return { ...options, groupOf, checkpoints: options.checkpoints && { ...options.checkpoints, saved: null } };
   };
-  const allowsTwins = options.allowsTwins ?? true;
   const usesTwins = options.checkpoints?.saved?.usesTwins === true;
   try {
     try {
       return await searchStates(problem, aspect, { ...options, groupOf, usesTwins }, reporter, [...warnings]);
     } catch (error) {
-      const mayHelp = error instanceof Asymmetry && allowsTwins && !usesTwins && twinsMayPrevent(problem, error);
+      const mayHelp = error instanceof Asymmetry && !usesTwins && twinsMayPrevent(problem, error);
       if (!mayHelp) throw error;
       try {
         if (!twinsPay(problem, groupOf(problem), options)) throw error;
@@ -131,20 +136,6 @@ function withSafeWorkers(problem: Problem, options: ExploreOptions): ExploreOpti
   }
   if (options.periodic && writesRegister(problem.program, options.periodic.expr)) return { ...options, workers: 1 };
   return options.workers > 1 && needsOneThread(problem) ? { ...options, workers: 1 } : options;
-}
-
-/** `the CHOOSE in 'Priority'`; a constant is named already. */
-function constructIn({ program }: Problem, { construct, span }: Asymmetry): string {
-  if (construct.startsWith("'")) return construct;
-  const around = program.definitions.filter(
-    ({
-      body: {
-        span: { file, start, end },
-      },
-    }) => file === span.file && start <= span.start && span.end <= end,
-  );
-  const nearest = around.sort((a, b) => b.body.span.start - a.body.span.start).at(0);
-  return `${construct}${nearest === undefined ? "" : ` in '${nearest.name}'`}`;
 }
 
 interface SearchOptions extends ExploreOptions {
@@ -175,13 +166,13 @@ async function searchStates(
     if (error instanceof EvaluationError) return report([limitOrError(error.diagnostic, -1)], warnings, nothing);
     throw error;
   }
-  const { workers, seed, now, profiler, comparesOrders, usesTwins } = options;
+  const { workers, seed, now, profiler, usesTwins } = options;
   const shared = new SharedSearch(workers);
-  const print = (text: string): void => reporter.note(text);
+  const print = options.isMuted === true ? undefined : (text: string): void => reporter.note(text);
   const { elements: symmetry, generators } = group;
   const checkpoints = options.checkpoints && checkpointsOfBoth(options.checkpoints);
-  const saved = checkpoints?.first.saved?.fingerprints;
-  const identity = { symmetry, isDetected, comparesOrders, fingerprints: saved === "features" ? undefined : saved };
+  const [saved, hashSeed] = [checkpoints?.first.saved?.fingerprints, hashSeedOf(checkpoints?.first, options)];
+  const identity = { symmetry, isDetected, hashSeed, fingerprints: saved === "features" ? undefined : saved };
   const tools = searchTools(problem, { mode: "bfs", shared, ...identity, usesTwins, seed, now, profiler, print, warn });
   const { evaluator } = tools;
   const wrong = options.isRestart === true ? null : checkAssumptions(problem, evaluator);
@@ -239,9 +230,14 @@ async function runSearch(
   tools: SearchTools,
   settings: BreadthFirstSettings,
   reporter: Reporter,
-  observe: ObserveEach,
+  observeOwn: ObserveEach,
 ): Promise<Finished> {
-  const { compile = "never" } = settings;
+  const { compile = "never", onLevel } = settings;
+  const observe: ObserveEach = async (one, isHeard) => {
+    const verdict = await observeOwn(one, isHeard);
+    if (verdict === null && isHeard && !one.isQueueEmpty) await onLevel?.(one.tools.facts.shared.distinct, one.steps);
+    return verdict;
+  };
   const obstacles = compile === "never" ? [] : obstaclesToCompiling(tools.problem, settings);
   if (obstacles.length > 0) markPhase?.(`no circuit: ${obstacles[0].reason}`);
   if (compile !== "never" && obstacles.length === 0) return new Race(tools, settings, reporter, observe).run();
@@ -279,14 +275,6 @@ function withTotals({ facts }: SearchTools, { tools }: BreadthFirstSearch): Fact
   facts.diameter = tools.facts.diameter;
   facts.initial = tools.facts.initial;
   return facts;
-}
-
-/** Returns a function that adds a warning once for each location: a checkpoint may have it already. */
-function warnerOf(warnings: Diagnostic[]): (warning: Diagnostic) => void {
-  const keyOf = ({ code, span }: Diagnostic): string => `${code} ${span.file} ${span.start}`;
-  return (warning) => {
-    if (!warnings.map(keyOf).includes(keyOf(warning))) warnings.push(warning);
-  };
 }
 
 /** `ended` has the findings that have ended the search, or else the coverage of its temporal properties. */
@@ -351,7 +339,9 @@ const isLimit = (finding: Verdict): boolean =>
 function decidesBound(problem: Problem, search: BreadthFirstSearch): boolean {
   if (search.violations.length > 0) return false;
   const hasWitnesses = search.statistics().possible.every((count) => (count ?? 0) > 0);
-  return problem.view === null && problem.liveness.length === 0 && hasWitnesses && hiddenInput(problem) === null;
+  return (
+    trustedView(problem) === null && problem.liveness.length === 0 && hasWitnesses && hiddenInput(problem) === null
+  );
 }
 
 /** Nothing is wrong within the steps that the search has done. */
@@ -437,13 +427,22 @@ export async function checkLiveness(
   const aspect = "behaviours";
   // the warnings of Next are another search's to report, but a circuit traps until they have been raised
   const warnings = [...(options.checkpoints?.saved?.warnings ?? [])];
-  const own = { mode: "bfs", shared: new SharedSearch(workers), seed, now, warn: warnerOf(warnings) } as const;
+  const hashSeed = hashSeedOf(options.checkpoints, options);
+  const own = {
+    mode: "bfs",
+    shared: new SharedSearch(workers),
+    seed,
+    hashSeed,
+    now,
+    warn: warnerOf(warnings),
+  } as const;
   const tools = searchTools(aspectOf(problem, aspect), own);
   tools.evaluator.assumption(); // its registers
   const settings = {
     ...options,
     workers,
     onState: undefined,
+    onLevel: undefined,
     onInitialStates: undefined,
     periodic: undefined,
     keepsSample: false,
@@ -455,13 +454,4 @@ export async function checkLiveness(
   warnings.filter(({ code }) => code === "W630").forEach(warn);
   if (ended.findings.length > 0) return ended;
   return { ...ended, covered: [cover([evaluation], search.reach), ...ended.covered] };
-}
-
-/** Nothing is known of the behaviours that go beyond the depth. */
-function openBeyondDepth(ended: Evidence): Evidence {
-  const bounded = ended.covered.find(({ extent }) => extent !== "all");
-  if (bounded === undefined) return ended;
-  const names = bounded.obligations.map(({ name }) => name).join(", ");
-  const detail = `${names}: no counterexample among the behaviours within the depth bound; others were not checked`;
-  return evidenceOf([{ kind: "unknown", depth: bounded.depth, reason: "incomplete", cause: "bound", detail }]);
 }

@@ -36,6 +36,7 @@ export function statisticsOf(
     possible,
     bytes,
     ...reductionOf(settings),
+    ...(tools.problem.symmetry !== null && { usesSymmetry: true }),
     ...(compiled && { compiled }),
     ...(settings.maxViolations === undefined ? {} : { violations }),
     ...(diskBytes === 0 ? {} : { diskBytes, spilledStates, spilledFingerprints: set.spilled, resumedStates }),

@@ -34,12 +34,12 @@ export async function withDetectedSymmetry(
     depth <= first.depth && seconds > maxSlowdown * first.seconds + delay;
   const spent = workwatch();
   for (const orbits of candidates()) {
-    options.disk?.clear();
+    options.disk?.release();
     const reduced = await searchUntil(isSlow, reporter, (own) => search(own, orbits));
     if (reduced !== null) return reduced;
     if (spent() > retrySeconds) break;
   }
-  options.disk?.clear();
+  options.disk?.release();
   return search(reporter);
 }
 

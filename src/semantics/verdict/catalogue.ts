@@ -34,6 +34,14 @@ export const engineCatalogue = {
     text: (p: { problem: string }) => `a bug in Talus: the compiled search was discarded, because ${p.problem}`,
     hint: "the verdict comes from the interpreter; please report this with the spec",
   },
+  N633: {
+    text: (p: { reason: string }) => `the explicit search is not complete: ${p.reason}`,
+  },
+  W632: {
+    text: (p: { view: string; variables: readonly string[] }) =>
+      `TLC misses this error: VIEW ${p.view} omits ${p.variables.join(", ")}, and so hides states`,
+    hint: "with these variables in the VIEW, TLC finds it too",
+  },
   W631: {
     text: () => "an engine has seen an error, but a limit ended the run before a trace confirmed it",
     hint: "the answer holds only as far as it says; run again with more time or memory to get the trace",

@@ -13,12 +13,15 @@ export function constraintsOf(problem: Problem, nameOf = (name: string): string 
   }));
 }
 
+/** Returns the VIEW if it may hide errors. It does not once a search has completed it; see NOTE(completed view). */
+export const trustedView = ({ view }: Problem): Problem["view"] => (view?.isComplete === true ? null : view);
+
 /**
  * Returns the restrictions that may have hidden states from an explicit search. Constraints count only if one has
- * excluded a state or a step (`isCut`), or if there is a VIEW, since the merged states were never tested.
+ * excluded a state or a step (`isCut`), or if a VIEW may hide states, since the merged states were never tested.
  */
 export function restrictionsOf(problem: Problem, isCut: boolean): readonly Restriction[] {
-  const { view } = problem;
+  const view = trustedView(problem);
   return [
     ...(isCut || view !== null ? constraintsOf(problem) : []),
     ...(view === null ? [] : [{ kind: "VIEW" as const, name: view.name }]),

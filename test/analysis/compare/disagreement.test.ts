@@ -150,15 +150,12 @@ test.each<[string, typeof violating, Partial<Engines>, readonly string[]]>([
   if (problem === violating) expect(found.sides).toContain("enumeration");
 });
 
-test("a VIEW that hides a violation from the search is not a disagreement", async () => {
+test("the search finds a violation that the VIEW hides, as the other checkers do", async () => {
   const hidden = problemOf(
     "---- MODULE Spec ----\nEXTENDS Integers\nVARIABLES x, y\nInit == x = 0 /\\ y = 0\nNext == x' = (x + 1) % 3 /\\ y' = y + 1\nI == y < 4\nV == x\n====",
     "INIT Init\nNEXT Next\nINVARIANT I\nVIEW V\n",
   );
-  expect(await points(hidden, {})).toMatchObject({
-    outcome: "unknown",
-    differing: ["verdict", "what is wrong", "states of a shortest trace"],
-  });
+  expect(await points(hidden, {})).toMatchObject({ outcome: "agree", differing: [] });
 });
 
 test("what an engine does not know is not a disagreement and no agreement", async () => {

@@ -66,7 +66,7 @@ const rows: readonly (readonly [Verdict, number, string, string])[] = [
     earned({ kind: "holds", depth: 4, complete: true, within: [view] }),
     0,
     "holds",
-    "No error in any reachable state. States were deduplicated by VIEW Small.",
+    "No error in the visited states. States were deduplicated by VIEW Small.",
   ],
   [
     earned({ kind: "proved", invariant: "TRUE", properties: [], within: [bound] }),

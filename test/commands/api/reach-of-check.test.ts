@@ -18,7 +18,7 @@ const lamps = [
 
 test.each([
   ["Next SYMMETRY Alike", "(4 states, up to SYMMETRY Alike).\n"],
-  ["Next VIEW Count", "(4 states). States were deduplicated by VIEW Count.\n"],
+  ["Next VIEW Count", "(4 states, up to VIEW Count).\n"],
   ["Biased SYMMETRY Alike", "(8 states).\n"],
 ])("the count of NEXT %s", async (entries, line) => {
   const model = await modelOf({ "M.tla": lamps, "M.cfg": `CONSTANT Lamp = {a, b, c} INIT Init NEXT ${entries}` });

@@ -230,7 +230,7 @@ test.each<[Obligation["kind"], config: string, Verdict, string]>([
 });
 
 test.each<[ofJob: string | undefined, ofAnswer: string | null, Verdict, kind: string, warning: string | undefined]>([
-  [undefined, null, bounded(1), "holds", "W755"],
+  [undefined, null, bounded(1), "unknown", "W753"],
   [undefined, "other", bounded(1), "unknown", "W753"],
   [buildId, buildId, falseAt("E535"), "assumption", "W757"],
   [buildId, "other", falseAt("E535"), "unknown", "W754"],

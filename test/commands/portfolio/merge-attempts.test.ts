@@ -239,9 +239,10 @@ test("an engine that has crashed loses its proofs, and is fatal if no other has 
   expect(() => merged()).toThrow("crash");
 });
 
-test("a VIEW or a random value hides states", () => {
+test("a trusted VIEW or a random value hides states", () => {
   const problems = ["VIEW P", "INVARIANT R", "INVARIANT P"].flatMap((config) => pose(modelOf(config)).problem ?? []);
-  expect(problems.map(hidesStates)).toEqual([true, true, false]);
+  expect(problems.map((one) => hidesStates(one, { trustView: true }))).toEqual([true, true, false]);
+  expect(problems.map((one) => hidesStates(one, {}))).toEqual([false, true, false]);
 });
 
 test("every requested check is an obligation, even if the problem has lost it", () => {

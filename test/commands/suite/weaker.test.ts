@@ -135,16 +135,7 @@ test.each<[name: string, change: Change, differences: readonly string[]]>([
       "Lock.cfg:5: new: ACTION_CONSTRAINT Quiet",
     ],
   ],
-  [
-    "a new view",
-    inConfig("PROPERTY", "VIEW Seen\nPROPERTY"),
-    [
-      "Lock.tla:13: fewer states were checked: 3, previously 10",
-      "Lock.tla:11: the action Audit is no longer taken",
-      "Lock.tla:10: the action Reset is no longer taken",
-      "Lock.cfg:5: new: VIEW Seen",
-    ],
-  ],
+  ["a new view", inConfig("PROPERTY", "VIEW Seen\nPROPERTY"), ["Lock.cfg:5: new: VIEW Seen"]],
   [
     "another specification",
     inConfig("SPECIFICATION Spec", "SPECIFICATION Still"),

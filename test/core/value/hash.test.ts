@@ -12,7 +12,8 @@ import {
   setOfSorted,
   type Value,
 } from "../../../src/core/value/index.ts";
-import { legacyHash, legacySecondLane } from "../../../src/core/value/legacy-hash.ts";
+import { stableHash } from "../../../src/core/value/stable-hash.ts";
+import { SeededValues } from "../../../src/engines/shared/states/seeded-values.ts";
 import { generateGroup } from "../../../src/engines/shared/symmetry/generate-group.ts";
 import { SymmetricHash } from "../../../src/engines/shared/symmetry/symmetric-hash.ts";
 import { isLong } from "../../long-checks.ts";
@@ -81,8 +82,18 @@ function message(term: number, to: Value): Value {
   ]);
 }
 
-test("the statistics detect the known weakness of the legacy hash", () => {
-  expect(anomalies((i) => [legacyHash(beforeTail(i)), legacySecondLane()])).not.toEqual([]);
+test("the statistics detect a weak hash", () => {
+  expect(anomalies((i) => [stableHash(beforeTail(i)), stableHash(makeTuple([beforeTail(i)]))])).not.toEqual([]);
+});
+
+test("a seed changes the difference of two hashes at every depth, so that a collision does not recur", () => {
+  const differences = [1, 2, 3].map((seed) => {
+    const { of } = new SeededValues(seed);
+    const [a, b] = [subset(5), subset(6)].map((set) => of(set));
+    const inner = (pair: Value): Value => (typeof pair === "object" && pair.kind === "tuple" ? pair.elements[1] : pair);
+    return (hashValue(inner(a)) - hashValue(inner(b))) | 0;
+  });
+  expect(new Set(differences).size).toBe(3);
 });
 
 test("a function's hash can be updated by subtracting the old entry's hash and adding the new one", () => {

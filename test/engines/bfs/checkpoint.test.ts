@@ -204,6 +204,17 @@ test.each<[string, Change]>([
   expect((await resume(modelWithInputs({ environment: { UNREAD: "1" } }), folder)).stats.distinct).toBe(9);
 });
 
+test("the digest of an environment variable is salted", async () => {
+  const digestIn = (folder: string): unknown =>
+    new Map(JSON.parse(fs.readFileSync(join(folder, manifest), "utf8")).content.model.inputs).get(
+      "environment variable STEP",
+    );
+  const model = modelWithInputs({ environment: { STEP: "2" } });
+  const digests = [digestIn(await savedAt(model, 1)), digestIn(await savedAt(model, 1))];
+  expect(digests).toEqual([expect.any(String), expect.any(String)]);
+  expect(digests[0]).not.toBe(digests[1]);
+});
+
 test("with a computed name, the whole environment counts", async () => {
   const files = { "Base.tla": base('IF \\E name \\in DOMAIN IOEnv : IOEnv[name] = "fast" THEN 2 ELSE 1') };
   const { verdict } = await resume(
@@ -223,7 +234,7 @@ test("another order of the model values is a change", () => {
 
 // Columns: the end of the file's name, a part of the expected message, and the damage.
 test.each<[string, string, (text: string) => string]>([
-  [manifest, "has format 6, and this version reads up to 5", (text) => text.replace('"format":5', '"format":6')],
+  [manifest, "has format 7, and this version reads up to 6", (text) => text.replace('"format":6', '"format":7')],
   [manifest, `${manifest} is damaged`, (text) => text.replace('"steps":2', '"steps":3')],
   [manifest, `${manifest} is damaged`, (text) => text.slice(0, 50)],
   [".states", ".states is damaged", (text) => text.slice(14)],
@@ -260,33 +271,45 @@ function stored(format: number, name: string, module = "Mail"): readonly [Model,
 }
 
 // Columns: the format, the stored checkpoint, the number of distinct states, and the code of the warning that resuming
-// it gives.
+// it gives: W782 if it starts again, and W783 if it keeps its progress.
 test.each([
   [1, "plain", 36, "W782"],
   [1, "symmetric", 21, "W782"],
-  [2, "plain", 36, "W783"],
-  [2, "symmetric", 21, "W783"],
-  [2, "four", 126, "W783"],
+  [2, "plain", 36, "W782"],
+  [2, "symmetric", 21, "W782"],
+  [2, "four", 126, "W782"],
   [2, "from-1", 21, "W782"],
-  [3, "four", 126, "W783"],
-  [3, "symmetric", 21, "W783"],
-  [3, "links", 218, "W783"],
+  [3, "four", 126, "W782"],
+  [3, "symmetric", 21, "W782"],
+  [3, "links", 218, "W782"],
   [4, "symmetric", 21, "W783"],
   [4, "links", 218, "W783"],
-])("a stored checkpoint of format %i resumes, and its warning is saved: %s", async (format, name, distinct, code) => {
+])("a stored checkpoint of format %i opens: %s", async (format, name, distinct, code) => {
   const [model, folder] = stored(format, name, name === "links" ? "Links" : "Mail");
   const first = await resume(model, folder, { continue: true, depth: name === "links" ? 4 : 3 });
   const answer = await resume(model, folder, { continue: true });
-  for (const { warnings } of [first, answer]) expect(warnings.map((warning) => warning.code)).toContain(code);
+  expect(first.warnings.map((warning) => warning.code)).toContain(code);
+  expect(first.stats.resumedStates > 0).toBe(code === "W783");
+  expect(answer.warnings.some((warning) => warning.code === "W783")).toBe(code === "W783");
   expect(answer.stats.distinct).toBe(distinct);
   expect(answer.others.filter(({ kind }) => kind !== "violated")).toEqual([]);
   const warnings = answer.warnings.filter((warning) => ![code, "W783"].includes(warning.code));
   expect(resultOf({ ...answer, warnings })).toEqual(resultOf(await explore(model, { continue: true })));
 });
 
-test("helper threads use the fingerprints of a checkpoint of format 1", async () => {
-  const [model, folder] = stored(1, "shift", "Shift");
-  const spy = vi.spyOn(Helpers.prototype, "start").mockImplementation(startReady);
-  const { details } = await resume(model, folder, { workers: 2 }).finally(() => spy.mockRestore());
-  expect(details.search).toMatchObject({ distinct: 20_000, isShared: true });
-});
+test.each(["never", "always"] as const)(
+  "a search keeps its own fingerprints, also in helpers: compile %s",
+  async (compile) => {
+    const linksOf = async (hashSeed: number): Promise<readonly [folder: string, digest: string]> => {
+      const checkpointFolder = scratchFolder();
+      await explore(shift(20_000), { checkpointFolder, depth: 4, workers: 1, compile, hashSeed });
+      const { content } = JSON.parse(fs.readFileSync(join(checkpointFolder, manifest), "utf8"));
+      return [checkpointFolder, content.search.files.links[0].digest];
+    };
+    const [[, plain], [folder, seeded]] = [await linksOf(0), await linksOf(7)];
+    expect(seeded).not.toBe(plain);
+    const spy = vi.spyOn(Helpers.prototype, "start").mockImplementation(startReady);
+    const { stats } = await resume(shift(20_000), folder, { workers: 2, compile }).finally(() => spy.mockRestore());
+    expect(stats.distinct).toBe(20_000);
+  },
+);

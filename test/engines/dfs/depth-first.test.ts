@@ -62,7 +62,7 @@ test.each<readonly [what: string, text: string, config: string, length: number, 
     spec("Init == x = 0", "Next == x' = x + 1", "Third == x % 3"),
     "VIEW Third",
     100,
-    "No error in any reachable state. States were deduplicated by VIEW Third. (depth 2)",
+    "No error in any reachable state. (depth 2)",
   ],
   // the longer path to 3 is found first; the bound that cuts it must not hide what the shorter one reaches
   [

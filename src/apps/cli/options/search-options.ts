@@ -180,6 +180,12 @@ export const searchOptions = {
     commands: ["check", "induct"],
     read: (value) => ({ options: { view: value.text } }),
   },
+  "trust-view": {
+    value: null,
+    text: "identify states by the VIEW alone, as TLC does, even if that may hide errors",
+    commands: ["check", "explore", "dfs"],
+    read: () => ({ options: { trustView: true } }),
+  },
   simulate: {
     value: null,
     text: "run guided search like `talus simulate`; --depth sets the length of a walk",
@@ -251,7 +257,7 @@ export const searchOptions = {
   },
   seed: {
     value: "N",
-    text: "random seed",
+    text: "random seed; it also selects the fingerprints of the explicit search",
     default: "1",
     commands: ["check", "mutate", "explore", "compare", "explain", "simulate", "split", "tests"],
     read: (value) => ({ options: { seed: value.count(0) } }),

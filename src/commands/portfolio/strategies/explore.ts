@@ -9,7 +9,7 @@ import type { Storage } from "../../../engines/bfs/disk/storage.ts";
 import type { ExploreOptions, ExploreResult } from "../../../engines/bfs/explore-options.ts";
 import { hasErrors } from "../../../core/diagnostic/index.ts";
 import type { Verdict } from "../../../semantics/verdict/verdict.ts";
-import { type Evidence, mapFindings, withOmissions } from "../../../semantics/verdict/evidence.ts";
+import { type Evidence, mapFindings } from "../../../semantics/verdict/evidence.ts";
 import type { Problem } from "../../../core/ir/ir.ts";
 import { type Model, type Posed, pose, resolve } from "../../../frontend/model/index.ts";
 import { noSpan } from "../../../base/span.ts";
@@ -81,11 +81,8 @@ function isFinished({ findings, details: { search } }: Result): boolean {
   return (search?.whole === true && search.distinct > 0 && !isCutShort) || findings.some(endsSearch);
 }
 
-/** Runs the search on opened storage. `gap` is the reason why a resumed checkpoint lacks some states, if it does. */
-async function searchWithStorage(
-  { problem, diagnostics, disk, checkpoints, gap }: Storage,
-  task: Task,
-): Promise<Result> {
+/** Runs the search on opened storage. */
+async function searchWithStorage({ problem, diagnostics, disk, checkpoints }: Storage, task: Task): Promise<Result> {
   const { model, options, run, emit, goesOn, reportsBound = false } = task;
   const { memoryMegabytes = defaultMegabytes(), length: steps = defaultLength, seed = 1 } = plainOptions(options);
   const workers = searchThreads(options, memoryMegabytes, run);
@@ -104,7 +101,11 @@ async function searchWithStorage(
   const reported = (result: Evidence, details: Details = {}): Result => ({
     ...result,
     warnings: [...diagnostics, ...result.warnings],
-    details: { ...details, untaken: result.details.untaken },
+    details: {
+      ...details,
+      untaken: result.details.untaken,
+      ...(result.details.isShortest === false && { isShortest: false }),
+    },
   });
   const { depth = null, depthFirst, eagerThreads, onInitialStates } = options;
   const settings = { depth, depthFirst, eagerThreads, onInitialStates, seed, startHelper, disk, checkpoints, goesOn };
@@ -114,6 +115,8 @@ async function searchWithStorage(
       ...common,
       ...settings,
       ...resources,
+      views: viewsOf(options),
+      hashSeed: options.hashSeed ?? (seed === 1 ? 0 : seed + 1),
       compile: options.compile ?? "auto",
       crossCheck: run.crossCheck,
       onObstacles: notes.add,
@@ -132,7 +135,7 @@ async function searchWithStorage(
     };
     return exploreProblem(problem, all, run.reporter);
   });
-  const qualified = skipChecks(withMissedStates(await withShorterLasso(problem, report, seed, run), gap), skipped);
+  const qualified = skipChecks(withViewAdvice(await withShorterLasso(problem, report, seed, run)), skipped);
   const search = { ...notes.addedTo(report.details.search), whole: isExhaustive(report, verdictsOf(qualified)) };
   // a worker builds the sample when it sends its result, so the verdict goes first
   if (grant !== undefined && search.sample !== undefined)
@@ -141,6 +144,11 @@ async function searchWithStorage(
   const graph = await (await import("./state-graph.ts")).drawnGraph(problem, verdictOf(qualified));
   const graphWarnings = graph.isWhole ? [] : [runDiagnostic("W781", { states: graph.states.states.length }, noSpan)];
   return reported({ ...qualified, warnings: [...qualified.warnings, ...graphWarnings] }, { search, graph });
+}
+
+function viewsOf({ trustView, answersAsTlc, countsAsTlc = answersAsTlc }: Options): ExploreOptions["views"] {
+  if (trustView === true) return "declared";
+  return countsAsTlc === true ? "both" : "completed";
 }
 
 /** Returns the threads of the search, with a note if the memory allows fewer than requested. */
@@ -152,11 +160,13 @@ function searchThreads(options: Options, megabytes: number, run: Run): number {
   return max;
 }
 
-/** Adds the omission of a search that has missed states. It drops W603, which says that an action is never taken. */
-function withMissedStates(report: Evidence, detail: string | undefined): Evidence {
-  if (detail === undefined) return report;
-  const warnings = report.warnings.filter(({ code }) => code !== "W603");
-  return withOmissions({ ...report, warnings }, [{ reason: "states", detail, depth: -1 }]);
+/** Names the option that accepts a VIEW which could not be completed. */
+function withViewAdvice(report: Evidence): Evidence {
+  const advice = "; if the VIEW is a valid abstraction, pass --trust-view";
+  const omissions = report.omissions.map((one) =>
+    one.reason === "states" ? { ...one, detail: one.detail + advice } : one,
+  );
+  return { ...report, omissions };
 }
 
 /** Minimizes a lasso: the search reaches its cycle by a shortest path, but builds the cycle greedily. This is skipped

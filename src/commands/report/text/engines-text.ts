@@ -89,8 +89,9 @@ export function extentOf(answer: Checked): string | undefined {
   const { engine, states } = engines.find(({ verdict }) => verdict?.kind === "holds" && isComplete(verdict)) ?? {};
   if (engine === "diagrams" && diagramStates !== undefined) return `${formatLargeCount(diagramStates)} states`;
   if (engine !== "explore" || states == null) return undefined;
-  // the verdict names the VIEW anyway
-  const reductions = states.detectedPermutations === undefined ? reductionsText(answer, false) : ", up to symmetry";
+  // the verdict names a VIEW that restricts it
+  const namesView = answer.verdict.kind === "holds" && !answer.verdict.within?.some(({ kind }) => kind === "VIEW");
+  const reductions = states.detectedPermutations === undefined ? reductionsText(answer, namesView) : ", up to symmetry";
   return plural(states.distinct, "state") + reductions;
 }
 

@@ -1,3 +1,4 @@
+import type { Checked } from "../../answer/index.ts";
 import type { Sources } from "../../../core/diagnostic/index.ts";
 import { outDegree, type SearchStatistics } from "../../../engines/shared/states/counters.ts";
 import { actionPlace } from "../../../core/trace/index.ts";
@@ -22,18 +23,40 @@ export function stateReport(
       `The average outdegree of the complete state graph is ${Math.round(degree.average)}${search.isShared ? "" : ` (${range})`}.`,
     );
   }
-  if (options.whole && distinct > 0)
-    lines.push(`Probability of a fingerprint collision: ${collision(generated, distinct)}.`);
+  if (options.whole && distinct > 0) lines.push(collisionText(search));
+  if (search.addedToView !== undefined) lines.push(addedToViewText(search.addedToView));
   const { violations = 0, checkpoint } = search;
   if (violations > 0) lines.push(`${violations} ${violations === 1 ? "violation" : "violations"} found.`);
   if (checkpoint !== undefined) lines.push(`The search can resume from the checkpoint in ${checkpoint}.`);
   return options.coverage ? [...lines, ...coverageLines(search, options.sources)] : lines;
 }
 
+/** Returns the lines of `stateReport` that qualify a success of `check`. */
+export function searchNotes({ verdict, details: { search } }: Checked): string {
+  if (search === undefined || verdict.kind !== "holds") return "";
+  const view = search.addedToView === undefined ? [] : [addedToViewText(search.addedToView)];
+  return [...view, ...(mayCollide(search) ? [collisionText(search)] : [])].map((line) => `${line}\n`).join("");
+}
+
+const addedToViewText = (variables: readonly string[]): string =>
+  `The VIEW was completed with ${variables.join(", ")}, on which an error may depend. --trust-view gives TLC's counts.`;
+
+type Totals = Pick<SearchStatistics, "generated" | "distinct">;
+
 /** TLC's estimate: each state that was generated and found in the set may have been a different one with the same 64
- *  bits. */
-function collision(generated: number, distinct: number): string {
-  return ((distinct * Math.max(0, generated - distinct)) / 2 ** 64).toExponential(1);
+ *  bits. For a long search it exceeds 1, so that gets the birthday bound. */
+const collision = ({ generated, distinct }: Totals): number => (distinct * Math.max(0, generated - distinct)) / 2 ** 64;
+
+/** The chance that two of the distinct states have one fingerprint. */
+const birthdayBound = ({ distinct }: Totals): number => -Math.expm1(-(distinct ** 2) / 2 ** 65);
+
+/** Whether the chance of a collision is worth a second run. */
+const mayCollide = (totals: Totals): boolean => birthdayBound(totals) >= 0.001;
+
+function collisionText(totals: Totals): string {
+  if (!mayCollide(totals)) return `Probability of a fingerprint collision: ${collision(totals).toExponential(1)}.`;
+  const percent = (100 * birthdayBound(totals)).toFixed(1);
+  return `Probability of a fingerprint collision: ${percent} %. A run with another --seed has other fingerprints.`;
 }
 
 /** A line an action, as in TLC's coverage: `<Name place>: new states:all states that it led to`. */

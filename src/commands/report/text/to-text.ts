@@ -24,7 +24,7 @@ import { profileText } from "./profile-text.ts";
 import { replayText } from "./replay-text.ts";
 import { stepSections } from "./step-text.ts";
 import { valuesText } from "./values-text.ts";
-import { stateReport } from "./state-report.ts";
+import { searchNotes, stateReport } from "./state-report.ts";
 import type { Style } from "./style.ts";
 import { acceptSentence, sweepText, verdictSections } from "./verdict-text.ts";
 import { summaryText } from "./summary-text.ts";
@@ -204,7 +204,7 @@ function searchSummary(answer: Checked, options: TextOptions): string {
   const { engines, search, walks, coverage, learned, obstacles = [], liveness = [] } = answer.details;
   if (answer.engine === "hints" && answer.details.isShortest === false)
     return `${paintFor(options.color).faint("Found with hints from an earlier run. A shorter counterexample may exist.")}\n`;
-  if (engines !== undefined) return enginesText(engines, answer, options);
+  if (engines !== undefined) return enginesText(engines, answer, options) + searchNotes(answer);
   if (search !== undefined) {
     const reportOptions = { coverage: options.coverage === true, whole: search.whole, sources: model.sources };
     return `\n${stateReport(search, reportOptions).join("\n")}\n`;

@@ -77,5 +77,6 @@ function withSymmetryError(attempt: Attempt, problem: Problem): Attempt {
   return afterEvent({ ...attempt, answer: null }, { kind: "answer", answer }, attempt.seconds);
 }
 
-/** Whether the explicit search may skip states of this problem. */
-export const hidesStates = (problem: Problem): boolean => problem.view !== null || hiddenInput(problem) !== null;
+/** Whether the explicit search may skip states of this problem. Without the options of the run, a VIEW counts. */
+export const hidesStates = (problem: Problem, { trustView }: Options = { trustView: true }): boolean =>
+  (problem.view !== null && trustView === true) || hiddenInput(problem) !== null;

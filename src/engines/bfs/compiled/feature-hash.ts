@@ -25,12 +25,14 @@ export class FeatureHash {
   /** The hashes of the state without features. */
   readonly origin: Hashes;
   readonly #features: Features;
+  readonly #seed: number;
   readonly #keys: Hashes[] = [];
   /** The hashes of each slot's path. */
   readonly #paths = new Map<Slot, Hashes>();
 
-  /** `symmetry` is the group without the identity. */
-  constructor(features: Features, symmetry: readonly Permutation[]) {
+  /** `symmetry` is the group without the identity. `seed` is the start of every path, and so changes all keys. */
+  constructor(features: Features, symmetry: readonly Permutation[], seed = 0) {
+    this.#seed = seed;
     const group: readonly Permutation[] = [new Map(), ...symmetry];
     this.permutations = group.length % 2 === 0 ? group : [...group, ...group];
     this.#features = features;
@@ -80,7 +82,7 @@ export class FeatureHash {
       for (const [i, member] of keys.entries()) add(member, values[i], first, second);
     };
     for (const { variable } of this.#features.domains.roots)
-      if (!this.#features.view.hidden.has(variable.id)) add(variable.id, state[variable.id], 0, 0);
+      if (!this.#features.view.hidden.has(variable.id)) add(variable.id, state[variable.id], this.#seed, 0);
     return [low, high];
   }
 
@@ -101,7 +103,7 @@ export class FeatureHash {
     path = new Int32Array(this.origin.length);
     for (const [i, permutation] of this.permutations.entries()) {
       const key = hashValue(parent === null ? slot.variable.id : permute(keyOf(slot), permutation));
-      path[2 * i] = hashEntry(key, secondWord(), parent?.[2 * i] ?? 0, parent?.[2 * i + 1] ?? 0);
+      path[2 * i] = hashEntry(key, secondWord(), parent?.[2 * i] ?? this.#seed, parent?.[2 * i + 1] ?? 0);
       path[2 * i + 1] = secondWord();
     }
     this.#paths.set(slot, path);

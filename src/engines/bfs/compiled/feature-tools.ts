@@ -30,7 +30,7 @@ export function featureTools(
       ...(!tools.isDetected && { remedy: "if it saves few states, permute fewer values" }),
     });
   const features = new Features(problem.program.variables, new View(tools, wide), saved ?? firstState(tools));
-  const hash = new FeatureHash(features, symmetry);
+  const hash = new FeatureHash(features, symmetry, tools.identity.seed);
   const own = { ...facts, diameter: 1, shared: new SharedSearch(1) };
   // the evaluator reads the level from the original facts
   Object.defineProperty(own, "level", {
@@ -69,8 +69,8 @@ class FeatureIdentity extends StateIdentity {
   readonly #features: Features;
   readonly #hash: FeatureHash;
 
-  constructor({ evaluator, problem }: SearchTools, features: Features, hash: FeatureHash) {
-    super(evaluator, problem.view, [], "features");
+  constructor({ evaluator, problem, identity }: SearchTools, features: Features, hash: FeatureHash) {
+    super(evaluator, problem.view, [], "features", identity.seed);
     this.#features = features;
     this.#hash = hash;
   }

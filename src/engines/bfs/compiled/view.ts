@@ -1,12 +1,13 @@
 // NOTE(derived variables): a fingerprint is made of features, so the VIEW has to be too. Its tuples and records are
 // split into components. One that is a variable has features already. Any other, such as `clock - start`, becomes a
 // further variable, which each step of the circuit keeps equal to that expression.
-import type { Expr, Program, Variable, VariableId } from "../../../core/ir/ir.ts";
+import type { Expr, Variable, VariableId } from "../../../core/ir/ir.ts";
 import { mentionedVariables } from "../../../core/ir/mentioned-variables.ts";
 import type { WidePosition } from "../../../core/trace/hint-path.ts";
 import type { Value } from "../../../core/value/value.ts";
-import { close, type Part, unfoldFully } from "../../../frontend/config/part.ts";
+import { close } from "../../../frontend/config/part.ts";
 import { createEvaluator, EvaluationError, type Evaluator, isAbandoned } from "../../../semantics/evaluator/index.ts";
+import { componentsOf } from "../../shared/states/complete-view.ts";
 import type { State } from "../../shared/states/expander.ts";
 import type { SearchTools } from "../../shared/states/search-tools.ts";
 import { Digits } from "./digits.ts";
@@ -93,12 +94,4 @@ export class View {
     });
     return this.digits.encode([...state, ...values]);
   }
-}
-
-function componentsOf(program: Program, whole: Part): readonly Part[] {
-  const part = unfoldFully(program, whole);
-  const { expr, frames } = part;
-  if (expr.kind !== "tuple" && expr.kind !== "record") return [part];
-  const items = expr.kind === "tuple" ? expr.elements : expr.fields.map(({ value }) => value);
-  return items.flatMap((item) => componentsOf(program, { expr: item, frames }));
 }

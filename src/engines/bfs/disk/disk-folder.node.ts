@@ -140,9 +140,13 @@ export class DiskFolder implements Disk {
       this.remove({ name }, saved.has(name) ? join(this.#folder, manifestName) : undefined);
   }
 
+  release(): void {
+    for (const name of this.#sizes.keys()) this.remove({ name });
+  }
+
   /** Removes everything but the checkpoint. Throws `DiskFailure` if a file remains. */
   close(): void {
-    for (const name of this.#sizes.keys()) this.remove({ name });
+    this.release();
     this.#deletions.finish();
     const path = this.#path;
     if (path === undefined) return;

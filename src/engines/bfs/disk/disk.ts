@@ -39,6 +39,8 @@ export interface Disk {
   readonly open: (path: string, flags?: "r" | "r+") => OpenFile;
   /** Removes a file. One that belongs to the last checkpoint stays until the next checkpoint is complete. */
   remove(file: StoredFile): void;
+  /** Like `remove`, for all files. */
+  release(): void;
   /** Removes all files, and the checkpoint. */
   clear(): void;
 }

@@ -17,6 +17,12 @@ export interface Manifest {
   readonly search: Checkpoint;
 }
 
+/** A manifest of any format, in the terms of the current one. */
+export interface MigratedManifest extends Manifest {
+  /** Where its fingerprint function, which no longer exists, was too weak. Elsewhere it equals a current one. */
+  readonly weakHash?: "always" | "under symmetry";
+}
+
 /** Returns the files that only the checkpoint needs, and not a running search. */
 export function describingFiles({ files: { values, features, sample }, reduced }: Checkpoint): readonly StoredFile[] {
   const own = [values, features, sample?.file].filter((file) => file !== undefined);
@@ -37,7 +43,7 @@ export function manifestText(manifest: Manifest, model: Model): string {
 }
 
 /** Reads the folder's manifest; null if there is none. Throws `CannotResume` if it is damaged or of a later format. */
-export function readManifest(folder: string, model: Model): Manifest | null {
+export function readManifest(folder: string, model: Model): MigratedManifest | null {
   const path = join(folder, manifestName);
   if (!fs.existsSync(path)) return null;
   const { format, digest, content = null } = parseOrEmpty(new TextDecoder().decode(fs.readFileSync(path)));
@@ -51,10 +57,12 @@ export function readManifest(folder: string, model: Model): Manifest | null {
 }
 
 /** Earlier formats are recognized by their content, since the digest does not cover the number. */
-function migrated({ builds, model, search }: Manifest): Manifest {
-  const isLegacy = builds === undefined || ("hasLegacyFingerprints" in search && search.hasLegacyFingerprints === true);
-  const fingerprints = search.fingerprints ?? (isLegacy ? "legacy" : "enumerated");
-  return { builds: builds ?? [], model, search: { ...search, fingerprints } };
+function migrated({ builds, model, search }: Manifest): MigratedManifest {
+  const stored: { readonly fingerprints?: string; readonly hasLegacyFingerprints?: boolean } = search;
+  if (builds === undefined || stored.hasLegacyFingerprints === true || stored.fingerprints === "legacy")
+    return { builds: builds ?? [], model, search, weakHash: "always" };
+  if (![undefined, "enumerated", "sorted"].includes(stored.fingerprints)) return { builds, model, search };
+  return { builds, model, search: { ...search, fingerprints: "enumerated sum" }, weakHash: "under symmetry" };
 }
 
 function parseOrEmpty(text: string): Readonly<Record<string, unknown>> {

@@ -17,6 +17,9 @@ export interface ModelIdentity {
    *  use. */
   readonly inputs: Digests;
   readonly dataFiles: Digests;
+  /** A part of the digests of environment variables and system properties, which may be secrets; absent before
+   *  format 6. */
+  readonly salt?: string;
   /** The names of the model values, in ascending order. Sets are stored and hashed in this order, and CHOOSE follows
    *  it. */
   readonly modelValues: readonly string[];
@@ -39,7 +42,8 @@ export function identify(
   const named = new Set([...problem.program.modelValues, ...literals]);
   const createsModelValues = parts.some((e) => mayCall(e, "TLCModelValue"));
   const modelValues = modelValueOrder().filter((name) => createsModelValues || named.has(name));
-  return { inputs: inputsOf(model, problem, request), dataFiles: [...dataFiles], modelValues };
+  const salt = crypto.randomUUID();
+  return { inputs: inputsOf(model, problem, request, salt), salt, dataFiles: [...dataFiles], modelValues };
 }
 
 /**
@@ -52,7 +56,7 @@ export function changesSince(
   problem: Problem,
   request: StorageRequest,
 ): readonly string[] {
-  const [before, now] = [new Map(saved.inputs), new Map(inputsOf(model, problem, request))];
+  const [before, now] = [new Map(saved.inputs), new Map(inputsOf(model, problem, request, saved.salt))];
   const inputs = [...new Set([...now.keys(), ...before.keys()])].filter((name) => before.get(name) !== now.get(name));
   if (inputs.length > 0) return inputs;
   const files = saved.dataFiles.filter(([path, digest]) => digestOfData(problem.program.outside.read(path)) !== digest);
@@ -77,12 +81,12 @@ export function recordingDataFiles(problem: Problem, digests: Map<string, string
 export const meaningOfGuess = "the meaning of Guess";
 
 /** Whether the model has a `Guess` that is a free choice, and not CHOOSE. */
-export const guessesFreely = ({ deterministicGuess }: Model["request"], { program }: Problem): boolean =>
+const guessesFreely = ({ deterministicGuess }: Model["request"], { program }: Problem): boolean =>
   deterministicGuess !== true && program.definitions.some(isGuess);
 
 /** Returns the digest of each input. Paths are left out, so the spec can be moved. An undefined input is left out
  *  too. */
-function inputsOf(model: Model, problem: Problem, options: StorageRequest): Digests {
+function inputsOf(model: Model, problem: Problem, options: StorageRequest, salt?: string): Digests {
   const { modules, sources, files, request, divergences = [] } = model;
   const { spec: _spec, config: _config, libraries: _libraries, deterministicGuess: _guess, ...overrides } = request;
   // a checkpoint without this input was made from the algorithm
@@ -98,6 +102,8 @@ function inputsOf(model: Model, problem: Problem, options: StorageRequest): Dige
     continue: options.continue || undefined,
   };
   const { environment } = problem.program.outside;
+  const salted = (value: string | undefined): unknown =>
+    salt === undefined || value === undefined ? value : [salt, value];
   const inputs: readonly (readonly [string, unknown])[] = [
     ["the root module", problem.program.name],
     ...modules
@@ -106,8 +112,10 @@ function inputsOf(model: Model, problem: Problem, options: StorageRequest): Dige
     [meaningOfGuess, guessesFreely(request, problem) || undefined],
     ["the configuration", files.config === null ? undefined : sources.get(files.config)],
     ...Object.entries(settings).map(([name, value]) => [`the option '${name}'`, value] as const),
-    ...environmentNames(problem).map((name) => [`environment variable ${name}`, environment.get(name)] as const),
-    ...readProperties(problem.program).map(([name, value]) => [`the property -D${name}`, value] as const),
+    ...environmentNames(problem).map(
+      (name) => [`environment variable ${name}`, salted(environment.get(name))] as const,
+    ),
+    ...readProperties(problem.program).map(([name, value]) => [`the property -D${name}`, salted(value)] as const),
   ];
   return inputs.filter(([, data]) => data !== undefined).map(([name, data]) => [name, digestOfData(data)]);
 }

@@ -46,8 +46,6 @@ export interface Storage {
   readonly problem: Problem;
   readonly disk?: Disk;
   readonly checkpoints?: Checkpoints;
-  /** Why the checkpoint lacks some reachable states, if it does. The search can then only find errors. */
-  readonly gap?: string;
   /** The search does not start if one of these is an error. */
   readonly diagnostics: readonly Diagnostic[];
   /** Removes the files, except for the checkpoint of an unfinished search; returns whether one is left. */

@@ -409,6 +409,8 @@ export class SearchThreads implements Expansion {
         set: set.memory,
         seed,
         aspect,
+        addedToView: this.#settings.addedToView,
+        hashSeed: this.tools.identity.seed,
         orbits: this.#settings.orbits,
         usesTwins: this.#settings.usesTwins,
         wantsGraph,

@@ -24,6 +24,7 @@ export interface HelperStart {
   readonly set: SetMemory;
   readonly seed: number;
   readonly aspect: Aspect;
+  readonly addedToView?: readonly number[];
   readonly orbits?: Orbits;
   readonly usesTwins?: boolean;
   /** Whether steps are wanted. */
@@ -42,6 +43,7 @@ export interface HelperStart {
   readonly recordsDataFiles: boolean;
   /** See `Checkpoint`. */
   readonly fingerprints?: Fingerprints;
+  readonly hashSeed?: number;
 }
 
 /** From the coordinator to a helper. */

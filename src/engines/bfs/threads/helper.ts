@@ -30,7 +30,7 @@ const pollMilliseconds = 2;
 /** Serves the coordinator of a search on `port`, until that is closed: expands batches of states, level by level. */
 export function runHelper(problem: Problem, start: HelperStart, port: MessagePort, now: () => number): Promise<void> {
   const deadline = deadlineIn(start.evaluationSeconds);
-  const helper = new Helper(aspectOf(problem, start.aspect), start, port, now);
+  const helper = new Helper(aspectOf(problem, start.aspect, start.addedToView), start, port, now);
   port.on("message", (request: HelperRequest) =>
     withEvaluationLimit({ timeoutSeconds: deadline.left() }, () => helper.answer(request)),
   );
@@ -59,7 +59,7 @@ class Helper {
     const warn = (warning: Diagnostic): void => port.postMessage({ kind: "warning", warning } satisfies HelperReply);
     const isDetected = orbits !== undefined;
     const symmetry = (isDetected ? groupOfOrbits(orbits) : symmetryGroup(problem)).elements;
-    const identity = { symmetry, fingerprints, isDetected, usesTwins: start.usesTwins };
+    const identity = { symmetry, fingerprints, hashSeed: start.hashSeed, isDetected, usesTwins: start.usesTwins };
     const tools = searchTools(problem, { mode: "bfs", shared, ...identity, seed, now, print, warn });
     if (!isDetected) tools.muted(() => tools.evaluator.assumption()); // its registers
     this.#port = port;

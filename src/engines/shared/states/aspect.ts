@@ -1,12 +1,14 @@
 import { checksOf } from "../../../core/ir/checks-of.ts";
 import type { Expr, Problem } from "../../../core/ir/ir.ts";
+import { completeView } from "./complete-view.ts";
 
 /** The part of a problem that a search uses. "behaviours" is for temporal properties, and keeps only Init, Next and the
  *  constraints. It drops VIEW and SYMMETRY, because a path through representatives is not a behaviour of the spec. */
 export type Aspect = "all" | "without symmetry" | "behaviours";
 
-/** Returns the problem without the parts that this aspect ignores. */
-export function aspectOf(problem: Problem, aspect: Aspect): Problem {
+/** Returns the problem without the parts that this aspect ignores, and with its VIEW completed by `addedToView`. */
+export function aspectOf(given: Problem, aspect: Aspect, addedToView?: readonly number[]): Problem {
+  const problem = addedToView === undefined ? given : completeView(given, addedToView);
   switch (aspect) {
     case "all":
       return problem;

@@ -51,6 +51,10 @@ export interface SearchStatistics {
   readonly bytes: number;
   /** The size of the detected symmetry group, if the counts are reduced by one. */
   readonly detectedPermutations?: number;
+  /** Whether the counts are up to the declared SYMMETRY. */
+  readonly usesSymmetry?: boolean;
+  /** The variables with which the VIEW was completed, if there are any. The counts are then not those of TLC. */
+  readonly addedToView?: readonly string[];
   /** Present if the compiled search has answered. */
   readonly compiled?: CompiledCounts;
   /** Present if a long search was not compiled, or only in part. */

@@ -1,6 +1,7 @@
 import { createEvaluator, type Evaluator, type EvaluatorOptions } from "../../../semantics/evaluator/index.ts";
 import type { Diagnostic } from "../../../core/diagnostic/diagnostic.ts";
 import type { Problem, Program } from "../../../core/ir/ir.ts";
+import { trustedView } from "../../../semantics/verdict/restriction.ts";
 import { type Facts, factValue, newFacts } from "./facts.ts";
 import { hiddenInput } from "./hidden-input.ts";
 import { interchangeOf } from "../symmetry/group-interchange.ts";
@@ -49,12 +50,12 @@ export interface ToolSettings extends Pick<EvaluatorOptions, "print" | "warn" | 
   readonly symmetry?: readonly Permutation[];
   /** Whether the model does not declare that group. Default: false. */
   readonly isDetected?: boolean;
-  /** Whether a choice among symmetric values may keep SYMMETRY; see NOTE(orders). Default: true. */
-  readonly comparesOrders?: boolean;
-  /** Whether a choice among twins keeps it too, if `mayUseTwins`; see NOTE(twins). Default: false. */
+  /** Whether a choice among twins keeps SYMMETRY, if `mayUseTwins`; see NOTE(twins). Default: false. */
   readonly usesTwins?: boolean;
   /** The fingerprint functions of the checkpoint that is being resumed. */
   readonly fingerprints?: Fingerprints;
+  /** See `StateIdentity.seed`. */
+  readonly hashSeed?: number;
 }
 
 interface Divertible<T> {
@@ -79,7 +80,10 @@ function divertible<T>(usual: ((message: T) => void) | undefined): Divertible<T>
 
 /** Whether the problem declares a SYMMETRY, and meets the precondition of NOTE(twins). */
 export const mayUseTwins = (problem: Problem): boolean =>
-  problem.symmetry !== null && problem.view === null && problem.liveness.length === 0 && hiddenInput(problem) === null;
+  problem.symmetry !== null &&
+  trustedView(problem) === null &&
+  problem.liveness.length === 0 &&
+  hiddenInput(problem) === null;
 
 /** Creates the tools for one thread of a search. */
 export function searchTools(problem: Problem, settings: ToolSettings): SearchTools {
@@ -87,14 +91,14 @@ export function searchTools(problem: Problem, settings: ToolSettings): SearchToo
     mode,
     shared,
     symmetry = [],
-    comparesOrders = true,
     usesTwins = false,
     fingerprints,
+    hashSeed,
     isDetected = false,
     ...evaluatorOptions
   } = settings;
   const facts = newFacts(problem, { mode, shared, seed: settings.seed });
-  const compares = comparesOrders && problem.liveness.length === 0;
+  const compares = problem.liveness.length === 0;
   const swaps = usesTwins && compares && mayUseTwins(problem) ? new Swaps(symmetry) : null;
   const findsHiddenErrors = isDetected || swaps !== null;
   let muteDepth = 0;
@@ -134,6 +138,6 @@ export function searchTools(problem: Problem, settings: ToolSettings): SearchToo
     muted,
     divertOutput: output.divert,
     divertWarnings: warnings.divert,
-    identity: new StateIdentity(evaluator, problem.view, symmetry, fingerprints),
+    identity: new StateIdentity(evaluator, problem.view, symmetry, fingerprints, hashSeed),
   };
 }

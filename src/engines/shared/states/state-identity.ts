@@ -1,28 +1,26 @@
 import type { Evaluator } from "../../../semantics/evaluator/index.ts";
 import type { NamedExpr } from "../../../core/ir/ir.ts";
 import { fingerprint, StateHasher } from "../../../core/value/hash.ts";
-import { legacyFingerprint } from "../../../core/value/legacy-hash.ts";
 import type { Value } from "../../../core/value/value.ts";
 import { tuning } from "../../../runtime/index.ts";
-import { Extremes, MixedSum } from "../symmetry/image-hashes.ts";
-import { LegacySymmetricHash } from "../symmetry/legacy-symmetric-hash.ts";
 import { SortedHash, sortableOrbits } from "../symmetry/sorted-hash.ts";
 import { SymmetricHash } from "../symmetry/symmetric-hash.ts";
 import type { Permutation } from "../symmetry/symmetry.ts";
+import { SeededValues } from "./seeded-values.ts";
 import { type Shape, viewShape } from "./view-shape.ts";
 
-/** The fingerprint functions of a search. "legacy" is for checkpoints of format 1. The others differ only under
- *  SYMMETRY: they are `SymmetricHash` and `SortedHash`, each with `MixedSum`, or with `Extremes` for checkpoints of
- *  formats 2 and 3. "features" is that of the compiled search, whose subclass computes it. */
-export type Fingerprints = "legacy" | "enumerated" | "sorted" | "enumerated sum" | "sorted sum" | "features";
+/** The fingerprint functions of a search. The first two differ only under SYMMETRY: they are `SymmetricHash` and
+ *  `SortedHash`. "features" is that of the compiled search, whose subclass computes it. */
+export type Fingerprints = "enumerated sum" | "sorted sum" | "features";
 
 /** Says which states count as the same: those with one fingerprint, of all variables or of the VIEW, up to the
- *  permutations of SYMMETRY. The chance that two different states have one fingerprint is that of 64 random bits,
- *  except for the functions of earlier checkpoints. */
+ *  permutations of SYMMETRY. The chance that two different states have one fingerprint is that of 64 random bits. */
 export class StateIdentity {
   /** The fingerprint that `of` computed last. */
   readonly words = new Int32Array(2);
   readonly fingerprints: Fingerprints;
+  /** Selects one of many independent hash functions. The default, 0, is the fastest. */
+  readonly seed: number;
   /** The variables that determine the fingerprint: those of a VIEW that only lists variables, or else all. */
   readonly shape: readonly Shape[];
   /** Whether a fingerprint is the hash of that tuple, as in NOTE(hash). */
@@ -32,11 +30,19 @@ export class StateIdentity {
   readonly #hasher = new StateHasher();
   readonly #evaluator: Evaluator;
   readonly #view: NamedExpr | null;
-  readonly #symmetry: SortedHash | SymmetricHash | LegacySymmetricHash | null;
+  readonly #symmetry: SortedHash | SymmetricHash | null;
+  readonly #seeded: SeededValues | null;
 
   /** `symmetry` is the group without the identity. `saved` is given to resume a checkpoint. */
-  constructor(evaluator: Evaluator, view: NamedExpr | null, symmetry: readonly Permutation[], saved?: Fingerprints) {
-    const isLegacy = saved === "legacy";
+  constructor(
+    evaluator: Evaluator,
+    view: NamedExpr | null,
+    symmetry: readonly Permutation[],
+    saved?: Fingerprints,
+    seed = 0,
+  ) {
+    this.seed = seed;
+    this.#seeded = seed === 0 ? null : new SeededValues(seed);
     const sorts = saved?.startsWith("sorted") ?? symmetry.length >= tuning.symmetry.maxEnumerated;
     const orbits = sorts ? sortableOrbits(symmetry) : null;
     this.fingerprints = saved ?? (orbits === null ? "enumerated sum" : "sorted sum");
@@ -45,18 +51,17 @@ export class StateIdentity {
     const listed = view && viewShape(evaluator.program, view.expr);
     this.#listingView = listed === null ? null : view;
     this.shape = listed === null ? evaluator.program.variables.map(({ id }) => id) : [listed];
-    this.isPlain = view === this.#listingView && symmetry.length === 0 && !isLegacy;
+    this.isPlain = view === this.#listingView && symmetry.length === 0 && seed === 0;
     const group = [new Map(), ...symmetry];
-    const images = this.fingerprints.endsWith("sum") ? new MixedSum() : new Extremes();
     if (symmetry.length === 0) this.#symmetry = null;
-    else if (isLegacy) this.#symmetry = new LegacySymmetricHash(group);
-    else this.#symmetry = orbits === null ? new SymmetricHash(group, images) : new SortedHash(orbits, images);
+    else this.#symmetry = orbits === null ? new SymmetricHash(group) : new SortedHash(orbits);
   }
 
   /** Computes `words`. */
   of(values: readonly Value[]): void {
-    const seen = this.#through(this.#view, values);
-    if (this.#symmetry === null) this.#fingerprint(seen, this.words);
+    const viewed = this.#through(this.#view, values);
+    const seen = this.#seeded === null ? viewed : viewed.map(this.#seeded.of);
+    if (this.#symmetry === null) this.#hasher.fingerprint(seen, this.words);
     else this.#symmetry.fingerprint(seen, this.words);
   }
 
@@ -72,12 +77,7 @@ export class StateIdentity {
   /** Returns 53 bits of the fingerprint of a state, without VIEW and SYMMETRY. */
   hashOfState(values: readonly Value[]): number {
     const words = new Int32Array(2);
-    this.#fingerprint(values, words);
+    this.#hasher.fingerprint(values, words);
     return (words[0] >>> 0) + (words[1] >>> 11) * 2 ** 32;
-  }
-
-  #fingerprint(values: readonly Value[], into: Int32Array): void {
-    if (this.fingerprints === "legacy") legacyFingerprint(values, into);
-    else this.#hasher.fingerprint(values, into);
   }
 }

@@ -4,10 +4,11 @@ import type { LabelAction } from "../../../semantics/actions/index.ts";
 import { noStates } from "../../../semantics/verdict/no-states.ts";
 import { type Untaken, untakenActions, untakenFindings } from "../../../semantics/verdict/untaken.ts";
 import type { ActionCount, SearchStatistics } from "./counters.ts";
+import { trustedView } from "../../../semantics/verdict/restriction.ts";
 import type { Reach } from "../../../semantics/verdict/coverage.ts";
 
 /**
- * Returns vacuity warnings for a search that found no error, based on its counts. With a VIEW, untaken actions are not
+ * Returns vacuity warnings for a search that found no error, based on its counts. With a trusted VIEW, untaken actions are not
  * reported, because the merged states might have taken them.
  */
 export function vacuityOf(
@@ -17,7 +18,7 @@ export function vacuityOf(
 ): { readonly findings: readonly Diagnostic[]; readonly untaken: readonly Untaken[] | undefined } {
   if (distinct === 0)
     return { findings: [noStates(problem, generated === 0 ? "initial" : "expanded")], untaken: undefined };
-  if (problem.view !== null) return { findings: [], untaken: undefined };
+  if (trustedView(problem) !== null) return { findings: [], untaken: undefined };
   const untaken = untakenBy(problem, actions, extent === "all" ? null : depth);
   return { findings: untakenFindings(untaken), untaken };
 }

@@ -3,7 +3,7 @@ import type { ModelValue, Value } from "../../../core/value/value.ts";
 import { spend, ticks } from "../../../runtime/index.ts";
 import type { Permutation } from "./generate-group.ts";
 import { lowestBit } from "../../../base/words.ts";
-import { type ImageHashes, MixedSum } from "./image-hashes.ts";
+import { MixedSum } from "./image-hashes.ts";
 import { type Summary, ValueSummaries } from "./value-summaries.ts";
 
 /** The number of images whose hashes a value keeps. */
@@ -50,15 +50,14 @@ export class SortedHash {
   readonly #twins: Int32Array;
   /** The two words of the hash of the first sorted image. */
   readonly #sorted = new Int32Array(2);
-  readonly #images: ImageHashes;
+  readonly #images = new MixedSum();
   /** The second word of the last hash. */
   #second = 0;
 
   /** `orbits` must come from `sortableOrbits`. */
-  constructor(orbits: readonly (readonly ModelValue[])[], images: ImageHashes = new MixedSum()) {
+  constructor(orbits: readonly (readonly ModelValue[])[]) {
     const points = orbits.flat();
     const sizes = orbits.flatMap((orbit) => orbit.map(() => orbit.length));
-    this.#images = images;
     this.#summaries = new ValueSummaries(orbits);
     this.#starts = Int32Array.from(orbits.flatMap((orbit) => orbit.map(() => points.indexOf(orbit[0]))));
     this.#words = Int32Array.from(points.flatMap((point) => [hashValue(point), secondWord()]));

@@ -3,7 +3,7 @@ import { fingerprint, hashEntry, hashValue, secondWord } from "../../../core/val
 import { Hashed, ModelNode } from "../../../core/value/nodes.ts";
 import type { ModelValue, Value } from "../../../core/value/value.ts";
 import { spend, ticks } from "../../../runtime/index.ts";
-import { type ImageHashes, MixedSum } from "./image-hashes.ts";
+import { MixedSum } from "./image-hashes.ts";
 import type { Permutation } from "./symmetry.ts";
 
 /** The id of a `SymmetricHash`, then the two words of a hash for each of its permutations; only the id for a value that
@@ -18,16 +18,15 @@ export class SymmetricHash {
   static #count = 0;
   readonly #id = SymmetricHash.#count++;
   readonly #group: readonly Permutation[];
-  readonly #images: ImageHashes;
+  readonly #images = new MixedSum();
   readonly #fixed: Hashes = [this.#id];
   /** The variables of the last state, and their terms. Most are the same in the next state. */
   readonly #lastValues: Value[] = [];
   readonly #lastTerms: (Hashes | null)[] = [];
 
   /** `group` begins with the identity, the empty map. */
-  constructor(group: readonly Permutation[], images: ImageHashes = new MixedSum()) {
+  constructor(group: readonly Permutation[]) {
     this.#group = group;
-    this.#images = images;
   }
 
   /** Writes a fingerprint that all permutations of the state share; see NOTE(image hashes). */

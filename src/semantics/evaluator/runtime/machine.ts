@@ -12,7 +12,7 @@ import { printValue } from "../../../core/value/print.ts";
 import { anyUnlisted } from "../../../core/value/unlisted.ts";
 import type { Value } from "../../../core/value/value.ts";
 import { evaluationDiagnostic } from "../catalogue.ts";
-import { legacyHash } from "../../../core/value/legacy-hash.ts";
+import { stableHash } from "../../../core/value/stable-hash.ts";
 import { demand } from "./demand.ts";
 import { exceptWarning } from "./except-warning.ts";
 import { Failure, failConstruct, show, type Site } from "./failure.ts";
@@ -481,7 +481,7 @@ export class Machine {
     const start = Math.imul(this.#surroundings.seed, 0x9e3779b1) ^ this.#surroundings.salt();
     if (this.phase === "init" || this.phase === "constant") return start;
     // Checkpoints and recorded results depend on the draws, and a collision only makes two states draw alike.
-    return this.current.reduce<number>((hash, value) => Math.imul(hash, 31) ^ legacyHash(value), start);
+    return this.current.reduce<number>((hash, value) => Math.imul(hash, 31) ^ stableHash(value), start);
   }
 }
 

@@ -73,7 +73,7 @@ const newEvaluation = (twins: Twins | null): Evaluation => ({
  * images of s, which an action property can tell. The search takes only real steps, so its traces need no renaming.
  *
  * Precondition: Next reads nothing but the state, since a register or the path could tell twins apart. And there is no
- * VIEW: p(s) may be unreachable, so a VIEW that loses nothing on the reachable states may merge it with one of them.
+ * trusted VIEW: p(s) may be unreachable, so one that loses nothing on the reachable states may merge it with one of them.
  */
 export class OrderComparison {
   /** The number of choices that have depended on the order. */

@@ -301,15 +301,17 @@ test("a compiled search saves the initial states while the interpreter has pause
   expect(resultOf(await run(model, { checkpointFolder }, wide))).toEqual(await uninterrupted(model));
 });
 
-test("a stored checkpoint of a compiled search resumes", async () => {
+test("a checkpoint of a compiled search of 0.8.0 under SYMMETRY starts again", async () => {
   const fixture = (path: string): string => fileURLToPath(new URL(`../${path}`, import.meta.url));
   const checkpointFolder = scratchFolder();
   fs.cpSync(fixture("checkpoint-4/compiled"), checkpointFolder, { recursive: true });
   const model = readModel({ spec: fixture("checkpoint-4/Forms.tla") }, diskHost());
   const answer = await run(model, { checkpointFolder, resume: true });
-  const warnings = answer.warnings.filter(({ code }) => code !== "W783");
+  const warnings = answer.warnings.filter(({ code }) => code !== "W782");
   expect(resultOf({ ...answer, warnings })).toEqual(await uninterrupted(model));
-  expect(answer.stats.resumedStates).toBeGreaterThan(10);
+  expect(answer.warnings).toContainEqual(
+    expect.objectContaining({ message: expect.stringContaining("0.8.0 lost states") }),
+  );
 });
 
 const paths = (): Model =>

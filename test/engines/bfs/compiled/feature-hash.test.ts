@@ -6,7 +6,7 @@ import { exactDifference, fingerprintOf, wordsOf } from "../../../../src/engines
 import { featureTools } from "../../../../src/engines/bfs/compiled/feature-tools.ts";
 import { searchTools } from "../../../../src/engines/shared/states/search-tools.ts";
 import { SharedSearch } from "../../../../src/engines/shared/states/shared-search.ts";
-import { Extremes, type ImageHashes, MixedSum } from "../../../../src/engines/shared/symmetry/image-hashes.ts";
+import { MixedSum } from "../../../../src/engines/shared/symmetry/image-hashes.ts";
 import { symmetryGroup } from "../../../../src/engines/shared/symmetry/symmetry.ts";
 import { anomalies, bits, count, type Hash } from "../../../core/value/birthday-bound.ts";
 import { problemOf } from "../../../fuzz/problem-of.ts";
@@ -75,7 +75,7 @@ test("independent swaps cost the compiled search no bits", () => {
   expect(collisionRate((i) => fingerprintOf(narrowed(hash.of(rowAt(i)))))).toBeLessThan(1.75);
 });
 
-test("independent swaps cost a sum of mixed hashes no bits, unlike the extremes of earlier checkpoints", () => {
+test("independent swaps cost a sum of mixed hashes no bits", () => {
   const wordsOfValue = (value: string | number): Hash => [hashValue(value) << 21, secondWord() << 21];
   const terms = Array.from({ length: 8 }, (_, pair) => wordsOfValue(`swap ${pair}`));
   const offsets = terms.reduce<readonly Hash[]>(
@@ -86,7 +86,7 @@ test("independent swaps cost a sum of mixed hashes no bits, unlike the extremes 
       ]),
     [[0, 0]],
   );
-  const rateOf = (images: ImageHashes): number =>
+  const rateOf = (images: MixedSum): number =>
     collisionRate((i) => {
       const [[first, second], words] = [wordsOfValue(i), new Int32Array(2)];
       images.clear();
@@ -95,7 +95,6 @@ test("independent swaps cost a sum of mixed hashes no bits, unlike the extremes 
       return [words[0], words[1]];
     });
   expect(rateOf(new MixedSum())).toBeLessThan(1.75);
-  expect(rateOf(new Extremes())).toBeGreaterThan(2);
 });
 
 test("a state with many equal images keeps the low bits of its fingerprint", () => {

@@ -11,11 +11,11 @@ import type { InvariantStart } from "./task-threads.ts";
 
 /** Like `servePhases`, in a helper that has read the spec, and so can check the interpreted invariants. */
 export function serveWithInvariants(given: Problem, start: InvariantStart, port: MessagePort): Promise<void> {
-  const { aspect, orbits, seed, comparesOrders, usesTwins, memoryBytes } = start;
-  const problem = aspectOf(given, aspect);
+  const { aspect, orbits, seed, addedToView, usesTwins, memoryBytes } = start;
+  const problem = aspectOf(given, aspect, addedToView);
   const isDetected = orbits !== undefined;
   const symmetry = (isDetected ? groupOfOrbits(orbits) : symmetryGroup(problem)).elements;
   const shared = new SharedSearch(1);
-  const tools = searchTools(problem, { mode: "bfs", shared, symmetry, isDetected, comparesOrders, usesTwins, seed });
+  const tools = searchTools(problem, { mode: "bfs", shared, symmetry, isDetected, usesTwins, seed });
   return servePhases(port, (set) => new InvariantTasks(tools, set, memoryBytes));
 }

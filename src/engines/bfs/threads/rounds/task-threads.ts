@@ -35,7 +35,7 @@ export interface PhaseRequest {
 
 /** The settings of a helper that reads the spec. */
 export interface InvariantStart
-  extends Pick<BreadthFirstSettings, "aspect" | "orbits" | "seed" | "comparesOrders" | "usesTwins"> {
+  extends Pick<BreadthFirstSettings, "aspect" | "orbits" | "seed" | "addedToView" | "usesTwins"> {
   readonly memoryBytes: number;
 }
 
@@ -128,7 +128,7 @@ export class TaskThreads {
   /** Makes the tasks check these invariants, which have this share of the work. It replaces the helpers by ones that read
    *  the spec, unless so few of those fit that the coordinator would be faster. Precondition: the last phase is over. */
   async useInvariants(request: InvariantRequest, own: InvariantTasks, share: number): Promise<void> {
-    const { startInvariantThread, aspect, orbits, seed, comparesOrders, usesTwins, budget, workers } = this.#settings;
+    const { startInvariantThread, aspect, orbits, seed, addedToView, usesTwins, budget, workers } = this.#settings;
     this.#invariants = request;
     this.#own.invariants = own;
     own.use(request);
@@ -137,7 +137,7 @@ export class TaskThreads {
     if (threads < 2 || (threads < Math.min(workers, this.#affordable) && share * threads < 1)) return;
     this.#readsSpec = true;
     this.#start = () =>
-      startInvariantThread({ aspect, orbits, seed, comparesOrders, usesTwins, memoryBytes: budget.memoryBytes });
+      startInvariantThread({ aspect, orbits, seed, addedToView, usesTwins, memoryBytes: budget.memoryBytes });
     await Promise.all(this.#helpers.splice(0).map(({ thread }) => thread.end()));
   }
 

@@ -1,0 +1,46 @@
+// Release 0.2.0 wrote `saved`, and 0.1.0 answered `jobs`. Their weak fingerprints have lost the state that violates Small.
+import fs from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { whyStartAgain } from "../../src/engines/bfs/disk/why-start-again.ts";
+import { pose } from "../../src/frontend/model/index.ts";
+import { talus } from "../apps/cli/talus.ts";
+import { scratchFolder } from "../engines/bfs/stored-search.ts";
+import { modelOfLines } from "./model-of-lines.ts";
+
+function storedFiles(): { readonly directory: string } {
+  const directory = scratchFolder();
+  fs.cpSync(join(import.meta.dirname, "faulty-releases"), directory, { recursive: true });
+  return { directory };
+}
+
+test("a checkpoint with weak fingerprints starts again, and says why", async () => {
+  const { code, stderr } = await talus.run(["explore", "Pages.tla", "--checkpoint", "saved"], {}, storedFiles());
+  expect(stderr).toContain("starts again from Init: its fingerprints collide too often");
+  expect(code).toBe(12);
+});
+
+test("its files stay until the new search has passed it", async () => {
+  const settings = storedFiles();
+  const files = (): readonly string[] => fs.readdirSync(join(settings.directory, "saved"));
+  const before = files();
+  await talus.run(["explore", "Pages.tla", "--checkpoint", "saved", "--depth", "0"], {}, settings);
+  expect(files()).toEqual(expect.arrayContaining([...before]));
+  const { code, stderr } = await talus.run(["explore", "Pages.tla", "--checkpoint", "saved"], {}, settings);
+  expect([code, stderr.includes("W782"), files()]).toEqual([12, false, []]);
+});
+
+test("a checkpoint starts again if the meaning of an operator in its model has changed", () => {
+  const reasonFor = (invariant: string, salt?: string): string | null => {
+    const lines = ["VARIABLE x", "Init == x = {}", "Next == x' = x", `Inv == ${invariant}`];
+    const { problem } = pose(modelOfLines(lines, "INIT Init NEXT Next INVARIANT Inv"));
+    const manifest = { builds: ["0.10.0+0"], model: { salt }, search: { aspect: "all", warnings: [] } };
+    return problem && whyStartAgain(JSON.parse(JSON.stringify(manifest)), problem);
+  };
+  const reasons = [reasonFor("IsFiniteSet(x)"), reasonFor("IsFiniteSet(x)", "new"), reasonFor("x = {}")];
+  expect(reasons).toEqual(["the meaning of IsFiniteSet has changed", null, null]);
+});
+
+test("merge trusts no answer that lacks its build", async () => {
+  expect((await talus.run(["merge", "jobs"], {}, storedFiles())).code).toBe(20);
+});
