@@ -28,7 +28,7 @@ export const engineCatalogue = {
   W606: {
     text: (p: { names: readonly string[]; within: string | null }) =>
       `${p.within === null ? "no behaviour is fair" : `no fair behaviour stays within ${p.within}`}: ${p.names.join(", ")} could not be violated`,
-    hint: "fairness requires steps that Next or a constraint forbids; make each fair action a subaction of Next, and bound the spec with guards. `talus test --update` accepts a model as it is",
+    hint: "fairness requires steps that Next or a constraint forbids; make each fair action a subaction of Next, and bound the spec with guards. An entry of talus.json can accept the model as it is",
   },
   W630: {
     text: (p: { problem: string }) => `a bug in Talus: the compiled search was discarded, because ${p.problem}`,
