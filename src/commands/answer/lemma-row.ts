@@ -1,4 +1,5 @@
 import { evaluable, type Obligation, unfinished } from "../../proofs/induction/obligation.ts";
+import { isProperty } from "../../proofs/induction/is-property.ts";
 
 /** The result of an induction for one conjunct of the candidate or of a safety property. */
 export interface LemmaRow {
@@ -42,7 +43,8 @@ export function lemmaRows(obligations: readonly Obligation[]): readonly LemmaRow
     const undefinedAfter = places((o) => o.mayBeUndefined === true);
     const sizes = own.flatMap(({ size }) => size ?? []);
     const isUnsettled = open.length + undefinedAfter.length > 0;
-    const status = broken.length > 0 ? "broken" : isUnsettled ? "open" : isLemma ? "preserved" : "implied";
+    const settled = isLemma && !isProperty(own[0].conjunct) ? "preserved" : "implied";
+    const status = broken.length > 0 ? "broken" : isUnsettled ? "open" : settled;
     return { name, status, broken, open, undefinedAfter, ...(sizes.length > 0 && { size: Math.min(...sizes) }) };
   });
 }

@@ -22,11 +22,12 @@ export function problemOfTrace(
   if (written === null) return { model, problem: null, diagnostics };
   const task = withFiniteRanges(written);
   const { program } = task.problem;
-  const conjuncts = [task.candidate, ...task.safety]
+  const predicates = [task.candidate, ...task.safety]
     .flatMap((predicate) => splitConjuncts(program, predicate))
     .map(
       (part): Check => ({ ...part, expr: withGreatestWitness(program, part.expr), role: "required", about: "state" }),
     );
+  const conjuncts = [...predicates, ...task.properties.filter(({ about }) => about === "step")];
   const init = assumedBy({ candidate: task.candidate, constantInit: task.constantInit ?? undefined }).expr;
   const withChecks = (checks: readonly Check[]): Problem => ({
     ...task.problem,

@@ -3,6 +3,7 @@ import type { Expr } from "../../core/ir/ir.ts";
 import { decodability } from "../../engines/shared/cross-check/index.ts";
 import {
   type Machine,
+  predicate,
   restrictions,
   sideMachine,
   type StateSym,
@@ -19,6 +20,7 @@ import { tuning } from "../../runtime/index.ts";
 import { FALSE, not, type Term } from "../../solver/term/term-table.ts";
 import type { AdviceInputs } from "./explain-failure.ts";
 import { unlessUnsupported } from "../../proofs/inference/unless-unsupported.ts";
+import { isProperty } from "../../proofs/induction/is-property.ts";
 
 /** The step of an induction, as the search for lemmas needs it. The functions throw `Unsupported`. */
 export interface FailureFormulas {
@@ -41,7 +43,7 @@ export interface FailureFormulas {
 /** Borrows the step of the induction; undefined if there is none. Further predicates are encoded by a machine of their
  *  own, so that the obligations learn nothing from them. All encoding ends once it `isOverdue`. */
 export function failureFormulas(inputs: AdviceInputs, isOverdue: () => boolean): FailureFormulas | undefined {
-  const { problem, candidate, constantInit, safety } = inputs.task;
+  const { problem, candidate, constantInit, safety, properties } = inputs.task;
   // with fewer elements, any lemma that demands a further message would seem to suffice
   const size = Math.max(inputs.settings.size ?? 0, tuning.integerProofs.size);
   const options = {
@@ -49,6 +51,7 @@ export function failureFormulas(inputs: AdviceInputs, isOverdue: () => boolean):
     size,
     candidate,
     safety,
+    properties,
     triesAll: true,
     ...(constantInit && { constantInit }),
   };
@@ -91,6 +94,10 @@ function formulasOf(
     const others = step.labels.filter(({ value }) => columnOf(value) !== action).map(({ guard }) => guard);
     const own = step.labels.filter(({ value }) => columnOf(value) === action).map(({ guard }) => guard);
     const isOwn = action === "Next" ? terms.or(terms.any(own), not(terms.any(others))) : terms.any(own);
+    if (isProperty(conjunct)) {
+      const property = predicate(machine, conjunct.expr, state, step.state);
+      return terms.all([isExpanded, step.taken, isOwn, terms.or(property.fails, not(property.holds))]);
+    }
     return terms.all([isExpanded, step.taken, isWithin, isOwn, not(after(conjunct.expr))]);
   };
   return {

@@ -14,6 +14,7 @@ import { innerActions } from "../../semantics/actions/index.ts";
 import { splitConjuncts } from "../../semantics/problem/split-conjuncts.ts";
 import type { Reporter, StepProgress } from "../../semantics/verdict/report.ts";
 import type { InductionTask } from "./pose-induction.ts";
+import { isProperty } from "../../proofs/induction/is-property.ts";
 
 /** Lists all obligations of an unfinished induction, for its partial results and its progress line. The induction poses
  *  those of a step only once it has encoded the step, so until then they are taken from the text of the spec. */
@@ -78,7 +79,9 @@ export class InductionProgress {
 
 type Revision = (obligations: readonly Obligation[]) => readonly Obligation[];
 
-function questionsOf({ problem: { program, next }, candidate, safety }: InductionTask, length: number): Question[] {
+function questionsOf(task: InductionTask, length: number): Question[] {
+  const { problem, candidate, safety, properties } = task;
+  const { program, next } = problem;
   const conjuncts = splitConjuncts(program, candidate);
   const actions = next === null ? [] : splitNext(program, next, innerActions(program, next));
   const implied = safety.flatMap((property) => splitConjuncts(program, property));
@@ -86,7 +89,10 @@ function questionsOf({ problem: { program, next }, candidate, safety }: Inductio
     conjuncts.map((conjunct) => ({ kind: "initiation", conjunct, action: null, steps }));
   return [
     ...Array.from({ length }, (_, steps) => afterInit(steps)).flat(),
-    ...conjuncts.flatMap((conjunct) =>
+    ...properties.flatMap((conjunct): Question[] =>
+      conjunct.about === "step" ? [] : [{ kind: "initiation", conjunct, action: null, steps: 0 }],
+    ),
+    ...[...conjuncts, ...properties.filter(({ about }) => about === "step")].flatMap((conjunct) =>
       actions.map(({ name }): Question => ({ kind: "consecution", conjunct, action: name, steps: 0 })),
     ),
     ...implied.map((conjunct): Question => ({ kind: "safety", conjunct, action: null, steps: 0 })),
@@ -98,5 +104,5 @@ const kinds: readonly Obligation["kind"][] = ["initiation", "consecution", "safe
 /** Names the obligations that are posed at once; null for one that only an encoding calls for. */
 function groupOf({ kind, steps, conjunct, action, isPlaceholder }: Obligation): string | null {
   const isOwn = isPlaceholder === true || conjunct.name.endsWith(evaluable("")) || action?.startsWith("~") === true;
-  return isOwn ? null : `${kind} ${steps}`;
+  return isOwn ? null : `${kind} ${steps} ${isProperty(conjunct)}`;
 }

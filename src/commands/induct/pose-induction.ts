@@ -7,7 +7,7 @@ import { asOperand } from "../../semantics/problem/as-operand.ts";
 import { typedCandidate, withDefinitions } from "../../proofs/induction/typed-candidate.ts";
 import { annotatedTypes } from "../../frontend/model/annotated-types.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
-import type { NamedExpr, Problem, Program, Argument } from "../../core/ir/ir.ts";
+import type { Check, NamedExpr, Problem, Program, Argument } from "../../core/ir/ir.ts";
 import type { Types } from "../../core/trace/type.ts";
 import { type Model, overridesOf, pose, resolve, takenNames } from "../../frontend/model/index.ts";
 import { runDiagnostic } from "../task/catalogue.ts";
@@ -20,6 +20,7 @@ import type { Narrowing } from "../../proofs/induction/type-sets.ts";
 import { throughNames } from "../../core/ir/through-names.ts";
 import { disputesIn, disputeWarnings, isDisputeWarning } from "../../frontend/value-flow/index.ts";
 import { withClaims } from "./with-claims.ts";
+import { safetyProperties } from "./safety-properties.ts";
 
 /** The names or expressions that the user has given. */
 export interface InductionRequest {
@@ -47,6 +48,8 @@ export interface InductionTask {
   readonly isTypeChecked: boolean;
   readonly narrowings: readonly Narrowing[];
   readonly safety: readonly NamedExpr[];
+  /** The other parts of the safety properties; see `safetyProperties`. */
+  readonly properties: readonly Check[];
   readonly view: NamedExpr | null;
 }
 
@@ -80,10 +83,12 @@ function taskOf(
   if (lowered === null || problem === null) return { task: null, diagnostics: found };
   if (problem.init === null || problem.next === null)
     return { task: null, diagnostics: [...found, runDiagnostic("E706", {}, noSpan)] };
-  const named = (invariants: readonly string[]): ReturnType<typeof assemble> =>
-    assemble(lowered, model.config, { ...overridesOf(model.request), invariants });
+  const named = (invariants: readonly string[], properties?: readonly string[]): ReturnType<typeof assemble> =>
+    assemble(lowered, model.config, { ...overridesOf(model.request), invariants, ...(properties && { properties }) });
   const candidates = named(options.candidate);
-  const safety = options.safety === undefined ? null : named(options.safety);
+  const isTemporal = (name: string): boolean => lowered.find(name)?.level === 3;
+  const predicates = options.safety?.filter((name) => !isTemporal(name)) ?? [];
+  const safety = options.safety === undefined ? null : named(predicates, options.safety.filter(isTemporal));
   const view = resolve(lowered, "view", options.view ?? null);
   const all = [
     ...found,
@@ -91,7 +96,8 @@ function taskOf(
     ...candidates.diagnostics,
     ...(safety?.diagnostics ?? []),
     ...statePredicateErrors("--inv", options.candidate, candidates.problem),
-    ...statePredicateErrors("--safety", options.safety ?? [], safety?.problem ?? null),
+    ...statePredicateErrors("--safety", predicates, safety?.problem ?? null),
+    ...livenessErrors(safety?.problem ?? null),
   ];
   const diagnostics = [...new Map(all.map((d) => [JSON.stringify(d), d])).values()]; // without duplicates
   const conjuncts = candidates.problem === null ? [] : namedIn(candidates.problem, options.candidate);
@@ -110,13 +116,20 @@ function taskOf(
   const sample = (): readonly (readonly Value[])[] =>
     sampleOf(problem).walks.flatMap(({ states }) => states.map(({ values }) => values));
   const { program, ...typed } = typedCandidate(extended, written, declared, model.quint && sample);
+  const properties = safetyProperties(safety?.problem ?? problem);
+  // the list of obligations and the search for conjectures read the properties from the problem
+  const isNew = ({ name }: NamedExpr): boolean => !problem.checks.some((check) => check.name === name);
+  const checks = [...problem.checks, ...properties.filter(isNew)];
+  const liveness = [...problem.liveness, ...(safety?.problem?.liveness.filter(isNew) ?? [])];
+  const isSame = program === problem.program && safety === null;
   const task = {
     ...typed,
     inferred,
     written,
-    problem: program === problem.program ? problem : { ...problem, program },
+    problem: isSame ? problem : { ...problem, program, checks, liveness },
     constantInit,
     safety: goals,
+    properties,
     view: view.expr ?? problem.view,
   };
   const disputes = disputeWarnings(disputesIn(withClaims(task.problem, task), model.quint !== undefined));
@@ -160,6 +173,12 @@ function statePredicateErrors(
   return names
     .filter((name) => namedIn(problem, [name]).length === 0)
     .map((name) => runDiagnostic("E730", { name, option }, spanOf(name)));
+}
+
+/** Returns E730 for each property of `--safety` that has no safety part. */
+function livenessErrors(problem: Problem | null): readonly Diagnostic[] {
+  const unchecked = problem?.liveness.filter(({ name }) => !problem.checks.some((check) => check.name === name)) ?? [];
+  return unchecked.map(({ name, span }) => runDiagnostic("E730", { name, option: "--safety" }, span));
 }
 
 /** Returns the invariants with these names, without those that come from the configuration's properties. */

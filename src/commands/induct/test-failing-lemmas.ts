@@ -17,6 +17,7 @@ import { constraintsOf } from "../../semantics/verdict/restriction.ts";
 import { sampleOf, statesWithin } from "../../engines/shared/cross-check/sample.ts";
 import { replayedWalk } from "../../engines/shared/cross-check/sampled-error.ts";
 import { refutingBehaviours } from "./refuting-behaviours.ts";
+import { checkOf, isProperty } from "../../proofs/induction/is-property.ts";
 
 /** After a failed induction, searches the reachable states to tell the false conjuncts ("lemmas") of the candidate from
  *  those that are only too weak. The results are in the order of the obligations. Only conjuncts with a failed
@@ -46,7 +47,8 @@ export async function testFailingLemmas(
   const safetyConjuncts = safety.flatMap((property) => splitConjuncts(problem.program, property));
   const ofSafety = new Set(safetyConjuncts.map(({ name }) => name));
   const hasActionConstraint = checksOf(problem, "restriction", "step").length > 0;
-  for (const [isWithin, group] of Map.groupBy(open, ({ name }) => hasActionConstraint && !ofSafety.has(name))) {
+  const isSafety = (lemma: NamedExpr): boolean => ofSafety.has(lemma.name) || isProperty(lemma);
+  for (const [isWithin, group] of Map.groupBy(open, (lemma) => hasActionConstraint && !isSafety(lemma))) {
     for (const test of await testNewLemmas(problem, group, tester, { workSeconds, isWithin }, cache))
       tests.set(test.lemma.name, test);
   }
@@ -84,10 +86,14 @@ export async function testSampledLemmas(
     (o) => o.conjunct.name,
   )) {
     if (kind === "initiation") continue;
-    const check = { ...lemma, role: "required", about: "state" } as const;
+    const check = checkOf(lemma);
     const refutationsIn = (walk: readonly TraceState[]): readonly { states: typeof walk; claim: Wrong }[] => {
       for (const [i, { values }] of walk.entries()) {
-        const truth = probe.truth(lemma, i + 1, values);
+        if (check.about === "step" && i === 0) continue;
+        const truth =
+          check.about === "step"
+            ? probe.truth(lemma, i, walk[i - 1].values, values)
+            : probe.truth(lemma, i + 1, values);
         // a kept behaviour may be the only evidence that the lemma is undefined
         if (truth === false || (truth instanceof EvaluationError && kept.includes(walk)))
           return [{ states: walk.slice(0, i + 1), claim: { kind: truth ? "evaluation-error" : "violated", check } }];

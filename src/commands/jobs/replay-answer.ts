@@ -20,6 +20,7 @@ import { strengthOf, traceLength, withTraceDepth } from "../portfolio/rank.ts";
 import { hiddenInput } from "../../engines/shared/states/hidden-input.ts";
 import { inductionOf, type Job } from "./job.ts";
 import { type Evidence, mapFindings } from "../../semantics/verdict/evidence.ts";
+import { checkOf } from "../../proofs/induction/is-property.ts";
 
 /** The reason why a stored error was not confirmed. `undecided` means that it was not refuted either, for example
  *  because only the original search could reproduce it. */
@@ -113,7 +114,8 @@ function replayInduction(model: Model, job: Job, isInitial: boolean, verdict: Ve
   const task = taskOfInduction(model, inductionOf(job.options));
   if (task === null || !("trace" in verdict)) return invalidModel;
   const { problem, candidate, safety } = task;
-  const required = [candidate, ...safety].map((named): Check => ({ ...named, role: "required", about: "state" }));
+  const properties = task.properties.filter(({ about }) => (about === "step") !== isInitial);
+  const required = [candidate, ...safety, ...properties].map(checkOf);
   const init: Expr | null = isInitial ? problem.init : candidate.expr;
   const checks = [...checksOf(problem, "restriction"), ...required];
   const claims = required.map((check): Wrong => ({ kind: "violated", check }));

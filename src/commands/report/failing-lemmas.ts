@@ -8,6 +8,7 @@ import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
 import type { Trace } from "../../core/trace/index.ts";
 import type { Counterexample } from "../../semantics/verdict/verdict.ts";
 import { problemOfObligation } from "../induct/problem-of-obligation.ts";
+import { isProperty } from "../../proofs/induction/is-property.ts";
 
 /** For a lemma that `induct` could not prove, says whether it is false or only too weak, and how much was searched to
  *  find out. `names` may add further lemmas with the same result, unless it is false. */
@@ -17,13 +18,15 @@ export function lemmaSentence(test: LemmaTest, names: readonly string[] = [test.
   switch (test.status) {
     case "false": {
       const { kind, trace } = test.counterexample;
-      const where =
-        trace.states.length > 1 ? `a state reached after ${steps(trace.states.length - 1)}` : "an initial state";
+      const reached = isProperty(test.lemma) ? "a behaviour of" : "a state reached after";
+      const where = trace.states.length > 1 ? `${reached} ${steps(trace.states.length - 1)}` : "an initial state";
       const fault = kind === "violated" ? "is false" : "cannot be evaluated";
       return `${name} ${fault} in ${where}: correct it or the spec.`;
     }
-    case "true":
-      return `${name} ${isPlural ? "hold" : "holds"} in every reachable state${within(test)}: strengthen the candidate.`;
+    case "true": {
+      const where = isProperty(test.lemma) ? "behaviour" : "reachable state";
+      return `${name} ${isPlural ? "hold" : "holds"} in every ${where}${within(test)}: strengthen the candidate.`;
+    }
     case "untested":
       return `${name} ${isPlural ? "were" : "was"} not tested, because the spec has a reachable error. ${headline(test.error)}`;
     case "unrefuted":

@@ -14,9 +14,10 @@ import { checkInline } from "./run-check.ts";
 import { requestWith } from "../portfolio/index.ts";
 import type { Strategy, Subject } from "../portfolio/strategy.ts";
 import { unanswered } from "../../semantics/verdict/evidence.ts";
+import { checkOf } from "../../proofs/induction/is-property.ts";
 
 /**
- * Tests state predicates on the reachable states of the problem, with the searches of `check` in this thread. After
+ * Tests state predicates and the actions of properties on the reachable states of the problem, with the searches of `check` in this thread. After
  * each false lemma, the searches start again for the remaining ones.
  *
  * Preconditions: the names of the lemmas are distinct, and no ASSUME is false.
@@ -28,7 +29,7 @@ export async function testLemmas(given: Subject, lemmas: readonly NamedExpr[], p
   const mayLeaveConstraint = !isWithin && checksOf(problem, "restriction", "step").length > 0;
   const within = isWithin ? constraintsOf(problem) : null;
   const tests: LemmaTest[] = [];
-  let open = lemmas.map((lemma): Check => ({ ...lemma, role: "required", about: "state" }));
+  let open = lemmas.map(checkOf);
   while (open.length > 0 && run.budget.spent() === null) {
     const answer = await search(model, withLemmasAsInvariants(searched, open), run, plan);
     const { verdict } = answer;

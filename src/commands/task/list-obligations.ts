@@ -8,6 +8,8 @@ import { type Model, type ModelRequest, pose } from "../../frontend/model/index.
 export interface InductionGoals {
   readonly candidate: string;
   readonly safety: readonly string[];
+  /** The properties whose initial conditions and actions it has to imply. */
+  readonly properties?: readonly string[] | undefined;
   /** The invariants that are conjuncts of the candidate. */
   readonly parts?: readonly string[];
   /** Assumptions that could not be decided. */
@@ -80,6 +82,7 @@ export function listObligations(command: CommandName, model: Model, problem: Pro
 export function forInduction(modelObligations: readonly Obligation[], goals: InductionGoals): readonly Obligation[] {
   const own = [required("inductive", goals.candidate), ...goals.safety.map((name) => required("invariant", name))];
   const others = modelObligations.map((obligation) => {
+    if (obligation.kind === "property" && goals.properties?.includes(obligation.name) === true) return obligation;
     if (obligation.kind === "invariant" && goals.parts?.includes(obligation.name) === true)
       return notRequired(obligation, "part of the candidate, which was not proved to be an invariant");
     if (obligation.kind !== "assumption") return notRequired(obligation, "not part of the induction");

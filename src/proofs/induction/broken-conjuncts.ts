@@ -67,6 +67,18 @@ export function brokenConjuncts(machine: Machine, candidate: NamedExpr, state: S
   });
 }
 
+/** Encodes the initial condition of a property in `state`, or its action on the step to `next`. */
+export function brokenProperty(machine: Machine, conjunct: NamedExpr, state: StateSym, next: StateSym | null): Broken {
+  const { terms } = machine.m;
+  const { holds, fails, failures } = predicate(machine, conjunct.expr, state, next);
+  const wrong = terms.any([fails, ...failures.filter(isInfinite).map(({ guard }) => guard)]);
+  return {
+    ...{ conjunct, wrong, error: fails, untrue: not(holds), preceding: [], cases: [] },
+    doubts: failures.filter(isDoubt),
+    false: terms.and(not(holds), not(fails)),
+  };
+}
+
 /** Groups the terms into at most `maxParts` disjunctions. Returns them unchanged if they are that few. */
 export function grouped(table: TermTable, terms: readonly Term[]): readonly Term[] {
   const size = Math.ceil(terms.length / maxParts);

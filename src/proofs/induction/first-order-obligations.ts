@@ -18,6 +18,7 @@ import type { InductOptions } from "./check-inductive.ts";
 import { withGreatestWitness } from "./greatest-witness.ts";
 import { nextIsEvaluable, noDeadlock, type Question } from "./obligation.ts";
 import { frameOf } from "./frames.ts";
+import { checkOf, isProperty } from "./is-property.ts";
 
 /** A conjunct of the candidate that a query may assume or omit. */
 export interface Lemma extends NamedExpr {
@@ -98,10 +99,10 @@ export function firstOrderObligations(
  *  step, and an ACTION_CONSTRAINT only has to be evaluable. */
 export function firstOrderGroups(
   problem: Problem,
-  options: Pick<InductOptions, "candidate" | "safety" | "complete" | "triesAll">,
+  options: Pick<InductOptions, "candidate" | "safety" | "properties" | "complete" | "triesAll">,
 ): readonly ObligationGroup[] {
   const { program, next } = problem;
-  const { candidate, safety, complete } = options;
+  const { candidate, safety, properties = [], complete } = options;
   invariant(next !== null, "there is a next-state relation");
   const constraints = checksOf(problem, "restriction", "state");
   const within = constraints.map((c) => asTest(c.expr));
@@ -116,10 +117,15 @@ export function firstOrderGroups(
     ),
     ...(complete ? checksOf(problem, "required", "step") : []),
   ];
+  const actions = properties.filter(({ about }) => about === "step");
   const successor = [{ ...candidate, name: noDeadlock, expr: { kind: "enabled", body: next, span } } as const];
   const stateClaims = [...safety.map((p) => splitConjuncts(program, p)), ...evaluable(constraints, []).map((c) => [c])];
   return [
-    stateGroup("initiation", conjuncts, (queries, _, claim) => queries.holdsAtFirst(claim)),
+    stateGroup(
+      "initiation",
+      [...conjuncts, ...properties.filter(({ about }) => about !== "step")],
+      (queries, _, claim) => queries.holdsAtFirst(claim),
+    ),
     ...(complete && problem.checkDeadlock
       ? [stateGroup("deadlock", successor, (queries, assumed) => queries.hasSuccessor(premisesOf(assumed, within)))]
       : []),
@@ -127,7 +133,7 @@ export function firstOrderGroups(
       stateGroup("steps", claims, (queries, assumed, claim) => queries.follows(premisesOf(assumed), claim)),
     ),
     ...splitNext(program, next, options.triesAll === true ? innerActions(program, next) : undefined).map((action) =>
-      actionGroup(program, action, conjuncts, stepChecks, within),
+      actionGroup(program, action, { conjuncts, actions, stepChecks }, within),
     ),
   ];
 }
@@ -160,17 +166,18 @@ export function stateGroup(
   return { section, evaluable: null, goals, together: (queries, assumed) => proves(queries, assumed, all) };
 }
 
-/** Returns the goals for one action: it can be evaluated, preserves each conjunct, and satisfies each step check. */
+/** Returns the goals for one action: it can be evaluated, preserves each conjunct, and satisfies the `actions` of the
+ *  properties and each step check. */
 function actionGroup(
   program: Program,
   action: NamedExpr,
-  conjuncts: readonly NamedExpr[],
-  stepChecks: readonly NamedExpr[],
+  { conjuncts, actions, stepChecks }: Record<"conjuncts" | "actions" | "stepChecks", readonly NamedExpr[]>,
   within: readonly Expr[],
 ): ObligationGroup {
   const claims: readonly Claimed[] = [
     ...conjuncts.map((c) => ({ ...c, primed: true, frame: frameOf(program, c.expr) })),
-    ...stepChecks.map((c) => ({ ...c, primed: false })),
+    ...actions.map((c) => ({ ...c, primed: false })),
+    ...stepChecks.map(({ name, expr, span: at }) => ({ name, expr, span: at, primed: false })),
   ];
   const proves =
     (claimsToProve: readonly Claimed[], orFails: boolean): Goal["proves"] =>
@@ -178,8 +185,9 @@ function actionGroup(
       queries.holdsAfter(premisesOf(assumed, within), action.expr, claimsToProve, orFails);
   const goalFor = (claim: Claimed): Goal => {
     const { name, expr, span: at, primed } = claim;
-    const conjunct = { name, expr, span: at };
-    const question = { kind: primed ? "consecution" : "safety", conjunct, action: action.name, steps: 0 } as const;
+    const conjunct = isProperty(claim) ? checkOf({ name, expr, span: at, about: "step" }) : { name, expr, span: at };
+    const kind = primed || isProperty(claim) ? "consecution" : "safety";
+    const question = { kind, conjunct, action: action.name, steps: 0 } as const;
     const forPart = (part: Expr): Goal => goalFor({ ...claim, expr: part, frame: frameOf(program, part) });
     return { question, claim: expr, action, proves: proves([claim], false), ...(primed && { forPart }) };
   };

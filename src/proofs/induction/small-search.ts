@@ -13,6 +13,7 @@ import { Probe } from "../../engines/shared/cross-check/index.ts";
 import type { InductOptions, Parts } from "./check-inductive.ts";
 import { type Formulas, withFiniteRanges } from "./finite-ranges.ts";
 import { keyOf, type Obligation } from "./obligation.ts";
+import { isProperty } from "./is-property.ts";
 
 /** Searches for counterexamples with small integers and `withFiniteRanges`, in ever larger sets and sequences.
  *  Invariant: only replayed failures leave this class. Its passes have no support, and so record no proof. */
@@ -82,15 +83,16 @@ export class SmallSearch {
       call("..", literal(-radius), literal(radius)),
     );
     const probe = new Probe(problem);
-    const claim = [candidate, ...safety]
-      .flatMap((predicate) => splitConjuncts(problem.program, predicate))
-      .find(({ name }) => name === conjunct.name);
+    const predicates = [candidate, ...safety].flatMap((predicate) => splitConjuncts(problem.program, predicate));
+    const claim = isProperty(conjunct) ? conjunct : predicates.find(({ name }) => name === conjunct.name);
     return counterexamples.every((verdict) => {
       if (verdict.kind !== "violated" || claim === undefined) return false;
       const { states } = verdict.trace;
+      const [first, last] = [states[0].values, states[states.length - 1].values];
+      const isAction = isProperty(conjunct) && kind === "consecution";
       invariant(
-        (kind === "initiation" || probe.truth(candidate, 1, states[0].values) !== false) &&
-          probe.truth(claim, states.length, states[states.length - 1].values) !== true,
+        (kind === "initiation" || probe.truth(candidate, 1, first) !== false) &&
+          (isAction ? probe.truth(claim, 1, first, last) : probe.truth(claim, states.length, last)) !== true,
         "a quantifier has the same value over a wider range",
       );
       return true;

@@ -48,7 +48,8 @@ export async function decideUnbounded(
   const { budget, length } = options;
   const evaluator = createEvaluator(program);
   const assumed = assumedBy(options);
-  const formulas = [assumed.expr, init, next, ...options.safety.map(({ expr }) => expr)].filter((e) => e !== null);
+  const claims = [...options.safety, ...(options.properties ?? [])];
+  const formulas = [assumed.expr, init, next, ...claims.map(({ expr }) => expr)].filter((e) => e !== null);
   const isEncodable = (): boolean =>
     untypedVariables(program, assumed).length === 0 && formulas.some(mentionsWideSet(evaluator));
   const search = new SizeSearch(options, smallest, partsWith, small);

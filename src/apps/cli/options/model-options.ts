@@ -95,7 +95,7 @@ export const modelOptions = {
   },
   safety: {
     value: "EXPR,...",
-    text: "properties that the inductive invariant must imply (default: the invariants of the configuration)",
+    text: "properties that the inductive invariant must imply (default: the configured invariants and safety properties)",
     repeatable: true,
     commands: ["induct", "split"],
     read: (value) => ({ options: { safety: value.list() } }),

@@ -2,6 +2,7 @@ import { formatCount } from "../../../base/format-count.ts";
 import type { Question } from "../../../proofs/induction/obligation.ts";
 import type { Checked, Induction, Suggestions } from "../../answer/answer.ts";
 import { falseLemmas } from "../../answer/lemma-test.ts";
+import { isProperty } from "../../../proofs/induction/is-property.ts";
 
 type Conjecture = Suggestions["lemmas"][number];
 
@@ -66,7 +67,8 @@ const maxRepeated = 300;
 const textOf = ({ name, text, isDefined }: Conjecture, { comment, define }: Syntax): string =>
   isDefined === true ? `${text}  ${comment} already in the spec` : define(name, text);
 
-function claimOf({ kind, conjunct: { name }, action }: Question): string {
-  if (kind === "consecution") return `${action ?? "Next"} preserves ${name}`;
+function claimOf({ kind, conjunct, action }: Question): string {
+  const { name } = conjunct;
+  if (kind === "consecution") return `${action ?? "Next"} ${isProperty(conjunct) ? "satisfies" : "preserves"} ${name}`;
   return name.endsWith(" can be evaluated") ? name : `the candidate implies ${name}`;
 }

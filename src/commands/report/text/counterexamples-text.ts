@@ -14,6 +14,7 @@ import type { Style } from "./style.ts";
 import { displayedTrace, traceText } from "./trace-text.ts";
 import { shortName, standIn } from "./short-name.ts";
 import { essential, type Section, traceSections } from "./section.ts";
+import { isProperty } from "../../../proofs/induction/is-property.ts";
 
 /** The maximum length of a conjunct whose text is quoted. */
 const maxConjunctLength = 300;
@@ -138,9 +139,10 @@ function bodyLines(answer: Checked, conjunct: NamedExpr, verdict: Counterexample
   const showsAll = hypothesis === undefined || style.full === true || problem?.alias !== null;
   const hidden = showsAll ? [] : all.filter((name) => !variables.includes(name));
   const isExplainedLater = answer.details.explanation !== undefined && verdict === answer.verdict; // by `--explain`
+  const isOfStep = isProperty(conjunct) && states.length > 1;
   const claim =
     verdict.kind === "violated"
-      ? `In the last state ${conjunct.name} is false${textOf(conjunct, model.sources)}`
+      ? `In the last ${isOfStep ? "step" : "state"} ${conjunct.name} is false${textOf(conjunct, model.sources)}`
       : errorSentence(answer, verdict);
   const place = "diagnostic" in verdict ? renderPlace(verdict.diagnostic.span, model.sources, style).trimEnd() : "";
   return [
@@ -154,7 +156,7 @@ function bodyLines(answer: Checked, conjunct: NamedExpr, verdict: Counterexample
       ? []
       : [
           "",
-          paint.strong(`Failure in state ${states.length}`),
+          paint.strong(isOfStep ? "Failure in the last step" : `Failure in state ${states.length}`),
           ...whyLines(why, layoutOf(style.color, style.width, model.sources)),
         ]),
   ];

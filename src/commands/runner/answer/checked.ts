@@ -79,9 +79,10 @@ function obligationsOf({ command, model, details }: Unconcluded, problem: Proble
   // `prove --inv` has removed the temporal properties from its problem
   const listed = listObligations(command, model, command === "prove" ? (pose(model).problem ?? problem) : problem);
   if (details.induction === undefined) return listed;
-  const { candidate, safety, uncheckedAssumptions: unchecked } = details.induction;
+  const { candidate, safety, properties, uncheckedAssumptions: unchecked } = details.induction;
   const parts = [...details.induction.parts, ...invariantsWithin(problem, candidate)];
-  return forInduction(listed, { candidate: candidate.name, parts, safety: safety.map(({ name }) => name), unchecked });
+  const invariants = safety.map(({ name }) => name);
+  return forInduction(listed, { candidate: candidate.name, parts, safety: invariants, properties, unchecked });
 }
 
 /** For a liveness violation, explains why the spec and its fairness allow the behaviour. */
