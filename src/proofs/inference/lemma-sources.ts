@@ -22,7 +22,7 @@ import { Survey } from "./sample/survey.ts";
 import { costs } from "./sources/cost.ts";
 import { type RecordRelation, recordRelations } from "./sources/preconditions/predicate-instances.ts";
 import { quorumRules, violationOf } from "./sources/quorum-lemmas.ts";
-import { writtenCandidates } from "./sources/written-candidates.ts";
+import { type WrittenCandidate, writtenCandidates } from "./sources/written-candidates.ts";
 import { guarded } from "./text/guards.ts";
 import { isWritable, Writer } from "./text/to-ir.ts";
 
@@ -118,13 +118,14 @@ export class LemmaSources {
     return this.#canPrint(expr) ? { ...about, bad, expr, key: canonicalKey(bad) } : null;
   }
 
-  /** Fills the pool from the sources that need no counterexample. `goals` are the predicates to be proved. */
-  propose(goals: readonly Expr[]): void {
+  /** Fills the pool from the sources that need no counterexample. `goals` are the predicates to be proved. `ranked`
+   *  may change the price of a candidate. */
+  propose(goals: readonly Expr[], ranked = (candidate: WrittenCandidate): WrittenCandidate => candidate): void {
     const states = this.configuredStates(this.sample.spread);
     const written = abandonAfter(tuning.inference.quorums, () =>
       unlessUnsupported(() => writtenCandidates(this.module, goals, states, this.survey.namedSets())),
     );
-    for (const { expr, cost, source } of written ?? [])
+    for (const { expr, cost, source } of written?.map(ranked) ?? [])
       if (!hasEffect(this.problem.program, expr) && this.#canPrint(expr))
         this.pool.propose(this.stated(expr, source, "configured", cost));
     const rules = abandonAfter(tuning.inference.quorums, () => quorumRules(this.next, this.sample, this.survey));

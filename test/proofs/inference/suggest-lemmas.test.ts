@@ -272,3 +272,23 @@ test("a lemma that would need many others gives way to a weaker one that needs n
   expect(others).toEqual([]);
   expect((await runInduct([...lines, lemma], ["TypeOK", "Safe", "Lemma1"])).verdict.kind).toBe("proved");
 });
+
+test("a linear equation is suggested in place of thresholds", async () => {
+  const lines = [
+    "VARIABLES owed, flying, held, back",
+    "Zero == [n \\in Node |-> 0]",
+    "Init == owed = Zero /\\ flying = Zero /\\ held = Zero /\\ back = Zero",
+    "Add(f, n, k) == [f EXCEPT ![n] = @ + k]",
+    "Pass(f, g, n) == f[n] > 0 /\\ f' = Add(f, n, -1) /\\ g' = Add(g, n, 1)",
+    "Send(n) == owed' = Add(owed, n, 1) /\\ flying' = Add(flying, n, 1) /\\ UNCHANGED <<held, back>>",
+    "Take(n) == Pass(flying, held, n) /\\ UNCHANGED <<owed, back>>",
+    "Ack(n) == Pass(held, back, n) /\\ UNCHANGED <<owed, flying>>",
+    "Settle(n) == back[n] > 0 /\\ back' = Add(back, n, -1) /\\ owed' = Add(owed, n, -1) /\\ UNCHANGED <<flying, held>>",
+    "Next == \\E n \\in Node : Send(n) \\/ Take(n) \\/ Ack(n) \\/ Settle(n)",
+    "Counts == [Node -> Nat]",
+    "TypeOK == owed \\in Counts /\\ flying \\in Counts /\\ held \\in Counts /\\ back \\in Counts",
+  ];
+  const lemmas = lemmasOf(await runInduct(lines, ["TypeOK"]));
+  expect(lemmas).toEqual([expect.stringMatching(/ : .*\+.*\+/)]);
+  expect((await runInduct([...lines, ...lemmas], ["TypeOK", "Lemma1"])).verdict.kind).toBe("proved");
+});

@@ -50,6 +50,19 @@ export function writtenCandidates(
   ];
 }
 
+/** Ranks a mined equation with a sum, such as `\A e \in Edge : owed[e] = sent[e] + held[e]`, like a stated lemma. It
+ *  rarely holds by accident, and preconditions would only approach it, by one threshold after another. */
+export const preferringEquations = (candidate: WrittenCandidate): WrittenCandidate =>
+  candidate.source === "template" && isEquationWithSum(candidate.expr)
+    ? { ...candidate, cost: costs.tracking, source: "stated" }
+    : candidate;
+
+function isEquationWithSum(e: Expr): boolean {
+  if (e.kind === "forall") return isEquationWithSum(e.body);
+  const isEquation = e.kind === "builtin" && e.operator === "=";
+  return isEquation && e.arguments.some((side) => side.kind === "builtin" && side.operator === "+");
+}
+
 /** Returns `\A x \in S : P(x)` or `\A x, y \in S : P(x, y)` for a state predicate P, and each set S. */
 function forAllArguments(
   { problem: { program }, glossary }: ProofModule,
