@@ -2,7 +2,7 @@
 // a guard. Input: a folder of checkouts, named OWNER+NAME. Output: Markdown. The JSON reports are kept in
 // bench/results/invariants, so a run can be resumed. The parts `drop` and `verdicts` are in `drop-conjuncts.ts`, and
 // `rounds` is in `time-rounds.ts`.
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import type { IntegerClaim, SizeClaim, SizeObstacle } from "../../../src/semantics/verdict/verdict.ts";
@@ -66,6 +66,8 @@ export async function main(args: readonly string[], root: string): Promise<numbe
       const file = join(out, "report.json");
       if (fresh || !existsSync(file)) {
         prepare(row, join(checkouts, row.folder), out, [...(row.edit === undefined ? [] : [row.edit]), ...mutants]);
+        if (row.lemmas !== undefined)
+          cpSync(join(root, "bench/proofs/invariants", row.lemmas), out, { recursive: true });
         const input = [`${row.module}.tla`, "--config", "Induct.cfg", ...row.options];
         const command = [process.execPath, resolve(talus), "induct", ...input, "--timeout", timeout, "--json"];
         const { stdout, exit, seconds, cpuSeconds } = await runProcess(command, { cwd: out });

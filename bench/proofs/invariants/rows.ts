@@ -1,12 +1,14 @@
 /** Replaces the first match in a module of the row's folder. */
 export type Edit = readonly [module: string, from: string | RegExp, to: string];
 
-/** A public spec with the inductive invariant of its authors. */
+/** A public spec with an inductive invariant: that of its authors, unless it has `lemmas`. */
 export interface Row {
   readonly name: string;
   /** OWNER+NAME/FOLDER, under the folder of checkouts. */
   readonly folder: string;
   readonly module: string;
+  /** A folder beside this file, with modules of ours that extend the spec. */
+  readonly lemmas?: string;
   readonly options: readonly string[];
   /** The CONSTANTS section. */
   readonly constants: string;
@@ -27,6 +29,7 @@ export const revisions = {
   "konnov+apalache-examples": "af36037",
   "nano-o+tetrabft-tla": "4ab459f",
   "apalache-mc+apalache": "4943c45",
+  "ongardie+raft.tla": "6ecbdbc",
 };
 
 const examples = "tlaplus+Examples/specifications";
@@ -243,5 +246,29 @@ const further: readonly Row[] = [
   },
 ];
 
-/** The rows, in two groups that are reported separately. */
-export const groups: Readonly<Record<string, readonly Row[]>> = { protocols, further };
+const raftKinds = "RequestVoteRequest RequestVoteResponse AppendEntriesRequest AppendEntriesResponse";
+const ofRaft = {
+  folder: "ongardie+raft.tla",
+  lemmas: "raft",
+  constants: `Server = {s1, s2, s3} Value = {v1, v2} ${modelValues(`Follower Candidate Leader Nil ${raftKinds}`)}`,
+};
+
+const raft: readonly Row[] = [
+  {
+    ...ofRaft,
+    name: "Raft, election safety",
+    module: "RaftElections",
+    options: ["--inv", "ElectionInv", "--safety", "OneLeaderPerTerm", "--advice", "full"],
+    mutant: ["raft", /votedFor\[i\] \\in \{.*\}/, "TRUE"],
+  },
+  {
+    ...ofRaft,
+    name: "Raft, log matching",
+    module: "RaftLogs",
+    options: ["--inv", "LogInv", "--safety", "LogMatching", "--advice", "full"],
+    mutant: ["raft", /m\.mprevLogTerm = log.*/, "TRUE"],
+  },
+];
+
+/** The rows, in groups that are reported separately. */
+export const groups: Readonly<Record<string, readonly Row[]>> = { protocols, further, raft };
