@@ -1,9 +1,11 @@
 // Sorts the elements of a lifted set, for the operators whose result depends on the order of enumeration: CHOOSE and
 // folds. It needs a cover of the set; see `LiftedSet`.
-import { compareValues, makeSet, type Value } from "../../src/core/value/index.ts";
+import { choiceOrderOf } from "../../src/core/value/choice-order.ts";
+import { makeSet, type Value } from "../../src/core/value/index.ts";
 import { all, any, choose, type Formula, no, not, yes } from "./formula.ts";
 import { atMost, integer, integerOf, isInteger } from "./integers.ts";
 import { ground, groundCases, type LiftedSet, same, type Branch } from "./lifted.ts";
+import type { Lifter } from "./lifter.ts";
 import type { Vocabulary } from "./sorts.ts";
 
 /** The largest cover of integer terms that is sorted, since the formulas grow quadratically. */
@@ -12,7 +14,7 @@ const maxSorted = 12;
 /** Returns the possible elements in the order in which TLC enumerates them, each with the condition that it is an
  *  element. Those whose conditions hold are distinct. Null unless the set has a cover of constants, or a small one of
  *  integers. */
-export function ascending(set: LiftedSet, vocabulary: Vocabulary): readonly Branch[] | null {
+export function ascending(set: LiftedSet, { vocabulary, evaluator }: Lifter): readonly Branch[] | null {
   const cover = set.cover?.();
   if (cover === undefined) return null;
   const groundValues = cover.map(({ value }) => groundCases(value));
@@ -21,7 +23,7 @@ export function ascending(set: LiftedSet, vocabulary: Vocabulary): readonly Bran
       groundValues.flatMap((branches) => branches?.map(({ value }) => value) ?? []),
     ).elements;
     for (const value of values) same(ground(values[0]), ground(value)); // throws NotLifted for different kinds
-    const sorted = values.toSorted(compareValues).map(ground);
+    const sorted = (choiceOrderOf(evaluator.program)?.sorted(values) ?? values).map(ground);
     return sorted.map((value) => ({ when: set.has(value), value })).filter(({ when }) => when !== no);
   }
   if (cover.length > maxSorted || cover.some(({ value }) => isInteger(value) !== yes)) return null;

@@ -38,7 +38,7 @@ export function choice(lifter: Lifter, e: Extract<Expr, { kind: "choose" }>, sco
     lifter.withValues([{ variable: e.variable, set: setExpr }], [v], scope);
   const matches: Check = (v) => lifter.truth(e.body, scopeWith(v));
   const cover = set.cover?.();
-  if (cover?.every(({ value }) => groundCases(value) !== null) === true) return firstMatch(set, matches, vocabulary);
+  if (cover?.every(({ value }) => groundCases(value) !== null) === true) return firstMatch(set, matches, lifter);
   if (!hasOnlyIntegers(set))
     return chosenElement(set, matches, vocabulary) ?? set.choose(matches, chooserOf(vocabulary));
   if (cover !== undefined) {
@@ -99,10 +99,11 @@ function chooserOf(vocabulary: Vocabulary): Chooser {
 }
 
 /** Returns the least element that matches, for a set whose cover consists of constants. */
-function firstMatch(set: LiftedSet, matches: Check, vocabulary: Vocabulary): Lifted {
+function firstMatch(set: LiftedSet, matches: Check, lifter: Lifter): Lifted {
+  const { vocabulary } = lifter;
   const matchesInOrder = [];
   let noMatchYet = yes;
-  for (const { when, value } of ascending(set, vocabulary) ?? []) {
+  for (const { when, value } of ascending(set, lifter) ?? []) {
     if (noMatchYet === no) break;
     const isMatch = vocabulary.shared(all([when, matches(value)]), "Bool");
     if (isMatch !== no) matchesInOrder.push({ when: all([noMatchYet, isMatch]), rest: noMatchYet, value });

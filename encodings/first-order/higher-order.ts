@@ -44,7 +44,7 @@ export function applyHigherOrder(lifter: Lifter, e: Builtin, scope: FirstOrderSc
     }
     case "FoldElements": {
       const set = lifter.set(operand(e.arguments[2]), scope);
-      const elements = ascending(set, vocabulary);
+      const elements = ascending(set, lifter);
       return elements === null
         ? extremeFold(set, value(1), apply, vocabulary)
         : fold(elements, value(1), apply, vocabulary);

@@ -13,6 +13,12 @@ const lines = [
   r`Next == \E w \in {"a", "b"} : active' = active \cup {w}`,
 ];
 
+test("a random subset of an empty set that is built from Nat is empty", async () => {
+  const assumption = r`ASSUME RandomSubset(1, Nat \X {}) = RandomSubset(1, [Nat -> [a : Nat, b : {}]])`;
+  const model = modelOfLines([...lines, "INSTANCE Randomization", assumption], "INIT Init NEXT Next");
+  expect((await explore(model, { workers: 1 })).verdict.kind).toBe("holds");
+});
+
 describe.each([
   ["explore", explore, {}],
   ["the bounded search", check, { engines: ["bounded"], length: 2 }],

@@ -1,18 +1,14 @@
-// Where other tools compute another value, Talus warns, and only if such a value occurs in what it has checked.
-import { join } from "node:path";
-import { describe, expect, test } from "vitest";
+// A TLA+ spec without a dialect gets a warning where other tools divide differently, and only if that occurs in what was
+// checked.
+import { expect, test } from "vitest";
 import { check, dfs, explore, induct, memoryHost, type Model, prove, readModel, simulate } from "../../src/index.ts";
 import type { Checked } from "../../src/commands/answer/index.ts";
-import { module, talus } from "../apps/cli/talus.ts";
-import { hasQuint, useOwnCache } from "../frontend/quint/quint.ts";
-import { temporaryFolder } from "../temporary-folder.ts";
-
-useOwnCache();
+import { module } from "../apps/cli/talus.ts";
 
 /** Returns each such warning as its code, "is" or "may", and the text that it points to. */
 const disputesOf = ({ warnings, model }: Checked) =>
   warnings
-    .filter(({ code }) => ["W292", "W366", "W367", "W712"].includes(code))
+    .filter(({ code }) => ["W366", "W712"].includes(code))
     .map(({ code, message, span }) => {
       const text = model.sources.get(span.file)?.slice(span.start, span.end);
       return `${code} ${message.includes(" may ") ? "may" : "is"} ${text}`;
@@ -148,70 +144,4 @@ test.each([
   );
   for (const command of [explore, check])
     expect(disputesOf(await command(model, { workers }))).toEqual([expect.stringMatching(/^W366 /)]);
-});
-
-test.each(["check", "simulate"])("talus apalache %s warns, and keeps its verdict", async (command) => {
-  const spec = (start: number) => ({
-    "S.tla": module("S", "EXTENDS Integers", "VARIABLES d, y", `Init == d = ${start} /\\ y = 0`).replace(
-      "====",
-      "Next == y' = 100 \\div d /\\ d' = d - 1\nInv == y # -33\n====",
-    ),
-  });
-  const run = (start: number) => talus.run(["apalache", command, "--inv=Inv", "--length=2", "S.tla"], spec(start));
-  expect(await run(-3)).toMatchObject({ code: 0, stdout: expect.stringMatching(/W366: .* is negative.*\n.*S.tla:5/) });
-  expect(await run(3)).toMatchObject({ code: 0, stdout: expect.not.stringContaining("W366") });
-});
-
-describe.runIf(hasQuint)("Quint", () => {
-  const spec = `module m {
-  type Colour = Red | Green
-  pure val ONE = 1
-  var n: int
-  var y: int
-  action init = all { n' = 2, y' = 0 }
-  action down(e) = all { n > -1, n' = n - 1, y' = e }
-  action dividend = down((n - 1) / 2)
-  action remainder = down((n - 1) % 2)
-  action divisor = down(7 / (n - 3))
-  action positive = down((n + 1) / 2 + (3 - n) % 2)
-  action repeated = down(Map(n -> 1, ONE -> 2, 7 -> 3).get(1))
-  action sameValue = down(Map(n -> 2, ONE -> 2).get(1))
-  action distinct = down(Map(n -> 1, 7 -> 2).get(7) + Map(Red -> 1, Green -> 2).get(Red) + Map(1 -> 1).put(n, 2).get(1))
-  action step = positive
-  val inv = y < 9
-  val ind = n.in((-1).to(2)) and y.in(0.to(3)) and (n - 9) % 2 >= 0
-}`;
-
-  test.each([
-    ["dividend", ["W292 is (n - 1) / 2"]],
-    ["remainder", ["W292 is (n - 1) % 2"]],
-    ["divisor", ["W292 is 7 / (n - 3)"]],
-    ["positive", []],
-    ["repeated", ["W367 is Map(n -> 1, ONE -> 2, 7 -> 3)"]],
-    ["sameValue", []],
-    ["distinct", []],
-  ])("%s warns of %j", async (next, expected) => {
-    const model = await readModel({ spec: join(temporaryFolder({ "m.qnt": spec }), "m.qnt"), next });
-    for (const run of commands) expect(disputesOf(await run(model))).toEqual(expected);
-  });
-
-  test.each([
-    "--backend veil --inductive-invariant ind",
-    "--backend veil --inductive-invariant y.in(0.to(9)) --invariant ind",
-  ])("quint verify %s warns", async (flags) => {
-    expect((await talus.run(`quint verify m.qnt ${flags}`.split(" "), { "m.qnt": spec })).stderr).toContain("W292");
-  });
-
-  test("quint verify --search-observations warns", async () => {
-    const files = { "m.qnt": spec.replace("val inv", "observation odd = (n - 9) % 2 == 1\n  val inv") };
-    const line = "quint verify m.qnt --invariant inv --max-steps 3 --search-observations";
-    expect((await talus.run(line.split(" "), files)).stderr).toContain("W292");
-  });
-
-  test.each(["apalache", "tlc"])("quint verify --backend %s warns, and keeps its verdict", async (backend) => {
-    const line = `quint verify m.qnt --invariant inv --max-steps 3 --backend ${backend} --step`.split(" ");
-    const run = (step: string) => talus.run([...line, step], { "m.qnt": spec });
-    expect(await run("divisor")).toMatchObject({ code: 0, stderr: expect.stringContaining("W292") });
-    expect(await run("positive")).toMatchObject({ code: 0, stderr: "" });
-  });
 });

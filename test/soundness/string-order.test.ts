@@ -1,64 +1,101 @@
-// TLC orders strings by their first occurrence, and Talus alphabetically. A success that depends on it gets W611.
-import { expect, test } from "vitest";
+// CHOOSE, folds and SetToSeq take strings in TLC's order. Those that the spec computes must pass in both directions.
+import { describe, expect, test } from "vitest";
 import type { Checked } from "../../src/commands/answer/index.ts";
-import { check, dfs, explore, induct, prove } from "../../src/index.ts";
+import type { Model, ModelRequest } from "../../src/frontend/model/index.ts";
+import { memoryHost } from "../../src/frontend/model/memory-host.ts";
+import { readModel } from "../../src/frontend/model/read-model.ts";
+import { check, dfs, explore, filesOf, induct, prove } from "../../src/index.ts";
 import { modelOfLines } from "./model-of-lines.ts";
 
-const names = 'Names == {"zoe", "amy"}';
+const r = String.raw;
 const files = { "Pick.tla": "---- MODULE Pick ----\nLOCAL Any(S) == CHOOSE s \\in S : TRUE\nOne(S) == Any(S)\n====" };
 
-function modelOf(init: string, next: string, property = "TRUE", section = "INVARIANT") {
+function modelOf(next: string, invariant: string, request: Partial<ModelRequest> = {}, config = ""): Model {
   const lines = [
     "VARIABLE x",
+    "CONSTANT Ids",
     "P == INSTANCE Pick",
     "Q == INSTANCE SequencesExt",
     "F == INSTANCE FiniteSetsExt",
-    names,
-    `Init == ${init}`,
+    'Names == {"zoe", "max", "amy"}',
+    'Init == x = "none"',
     `Next == ${next}`,
-    `Inv == ${property}`,
+    `Inv == ${invariant}`,
+    "Sym == Permutations(Ids)",
   ];
-  return modelOfLines(lines, `INIT Init NEXT Next ${section} Inv`, files);
+  return modelOfLines(lines, `INIT Init NEXT Next INVARIANT Inv CONSTANT Ids = {i1, i2} ${config}`, files, request);
 }
 
-const isWarned = ({ warnings }: Checked): boolean => warnings.some(({ code }) => code === "W611");
+const bounded = (model: Model): Promise<Checked> => check(model, { engines: ["bounded"], length: 2 });
+const explicit = (model: Model): Promise<Checked> => explore(model, { workers: 1 });
+const passes = ({ verdict }: Checked): boolean => ["holds", "proved"].includes(verdict.kind);
+const failover = r`x' = P!One(Names \ {x})`;
 
-test.each([
-  ["bounded", (model) => check(model, { engines: ["bounded"], length: 2 })],
+test.each<[string, (model: Model) => Promise<Checked>]>([
+  ["bounded", bounded],
+  ["explore", explicit],
   ["check", (model) => check(model, { workers: 1 })],
-  ["explore", (model) => explore(model, { workers: 1 })],
   ["dfs", (model) => dfs(model, {})],
   ["prove", (model) => prove(model, { workers: 1 })],
   ["induct", (model) => induct(model, { candidate: ["Inv"] })],
-] satisfies [string, (model: ReturnType<typeof modelOf>) => Promise<Checked>][])("%s warns", async (_, run) => {
-  // TLC chooses "zoe", and reports a violation
-  const answer = await run(modelOf('x = "none"', "x' = CHOOSE n \\in Names : TRUE", 'x \\in {"none", "amy"}'));
-  expect(["holds", "proved"]).toContain(answer.verdict.kind);
-  expect(answer.warnings.filter(({ code }) => code === "W611")).toHaveLength(1);
+])("%s takes the string that the spec names first", async (_, run) => {
+  const answers = [];
+  for (const last of ["zoe", "amy"]) answers.push(await run(modelOf(failover, r`x \in {"none", "max", "${last}"}`)));
+  expect(answers.map(passes)).toEqual([true, false]);
 });
 
-// Columns: the case, whether it depends on the order, and the arguments of `modelOf`.
-test.each<[string, boolean, ...Parameters<typeof modelOf>]>([
-  ["in Init, behind an INSTANCE", true, "x = P!One(Names)", "x' = x"],
-  ["in an invariant", true, "x = Names", "x' = x", 'P!One(x) = "amy"'],
-  ["in a temporal property", true, "x = Names", "x' = x", '<>(P!One(x) = "amy")', "PROPERTY"],
-  ["computed strings", true, "x = P!One({ToString(i) : i \\in 1..2})", "x' = x"],
-  ["strings in tuples", true, "x = P!One({1} \\X Names)", "x' = x"],
-  ["the fields of records", true, "x = P!One({[b |-> 1, a |-> 2], [b |-> 2, a |-> 1]})", "x' = x"],
-  ["SetToSeq", true, "x = Q!SetToSeq(Names)", "x' = x"],
-  ["a fold", true, 'x = F!FoldSet(LAMBDA n, all : n \\o all, "", Names)', "x' = x"],
-  ["a fold that counts", false, "x = F!FoldSet(LAMBDA n, all : all + 1, 0, Names)", "x' = x"],
-  ["one witness", false, 'x = CHOOSE n \\in Names : n # "amy"', "x' = x"],
-  ["an integer decides", false, 'x = P!One({<<1, "zoe">>, <<2, "amy">>})', "x' = x"],
-  ["a field that all candidates share", false, "x = (CHOOSE r \\in [n : Names, v : {1}] : TRUE).v", "x' = x"],
-  ["only the text of a string", false, "x = <<ToString(Names), P!One(1..2)>>", "x' = x"],
-])("%s: %s", async (_, depends, ...spec) => {
-  const answer = await explore(modelOf(...spec), { workers: 1 });
-  expect(answer.verdict.kind).toBe("holds");
-  expect(isWarned(answer)).toBe(depends);
+describe.each([
+  ["explore", explicit],
+  ["bounded", bounded],
+])("%s", (_, run) => {
+  // S is Names, but depends on the state
+  test.each([
+    [r`P!One({1} \X S)`, '<<1, "zoe">>'],
+    [r`P!One({<<2, "zoe">>} \cup ({1} \X (S \ {"zoe"})))`, '<<1, "max">>'],
+    [r`CHOOSE s \in SUBSET S : Cardinality(s) = 2`, '{"zoe", "max"}'],
+    [r`CHOOSE f \in [S -> 0..1] : \E s \in S : f[s] = 1`, r`[s \in Names |-> IF s = "amy" THEN 1 ELSE 0]`],
+    [r`CHOOSE c \in [to : S, by : S] : c.to # c.by`, '[to |-> "zoe", by |-> "max"]'],
+    [r`P!One({c \in [to : S, by : S] : c.to # c.by})`, '[to |-> "zoe", by |-> "max"]'],
+    [r`P!One({[to |-> n, by |-> m] : n, m \in S} \ {[to |-> "zoe", by |-> "zoe"]})`, '[to |-> "zoe", by |-> "max"]'],
+    ["Q!SetToSeq(S)", '<<"zoe", "max", "amy">>'],
+    ["F!FoldSet(LAMBDA n, all : <<n>> \\o all, <<>>, S)", '<<"amy", "max", "zoe">>'],
+    [r`P!One({ToString(7 + 7)} \cup S)`, '"zoe"'],
+  ])("%s is %s", async (text, value) => {
+    const invariant = r`LET S == IF x = "off" THEN {} ELSE Names IN x # "off" => (${text}) = ${value}`;
+    expect(passes(await run(modelOf(r`x' \in {"off", "none"}`, invariant)))).toBe(true);
+  });
+
+  test.each([
+    [r`{"n" \o ToString(k) : k \in 1..2}`, 'x # "n" \\o "2"', "violated"],
+    [r`{"n" \o ToString(k) : k \in 1..2}`, "Len(x) > 1", "holds"],
+    [r`{n \o m : n \in Names, m \in {"!"}}`, 'SubSeq(x, 1, 3) # "zoe"', "violated"],
+  ])("for a choice among %s, %s is %s", async (set, invariant, kind) => {
+    const { verdict, warnings } = await run(modelOf(`x' = P!One(${set})`, invariant));
+    expect([verdict.kind, warnings.some(({ code }) => code === "W611")]).toEqual([kind, kind === "violated"]);
+  });
 });
 
-test("a violation gets no warning", async () => {
-  const answer = await explore(modelOf("x = P!One(Names)", "x' = x", 'x = "zoe"'), { workers: 1 });
-  expect([answer.verdict.kind, isWarned(answer)]).toEqual(["violated", false]);
+test("a symmetric search follows the order", async () => {
+  const next = r`x' = P!One(Names \X Ids)[1]`;
+  expect(passes(await explicit(modelOf(next, r`x \in {"none", "zoe"}`, {}, "SYMMETRY Sym")))).toBe(true);
+});
+
+test.each<[Partial<ModelRequest>, string]>([
+  [{ invariants: ['x # "max" /\\ [amy |-> x].amy # "amy"'] }, "zoe"],
+  [{ constants: ['Ids = {"max", "amy"}'] }, "max"],
+  [{ dialect: "tlc" }, "zoe"],
+  [{ dialect: "apalache" }, "amy"],
+])("with %j, the first is %s", async (request, first) => {
+  const model = modelOf("x' = P!One(Names)", r`x \in {"none", "${first}"}`, request);
+  expect(passes(await explicit(model))).toBe(true);
+});
+
+test("the module of a trace keeps the order", async () => {
+  const model = modelOf(r`x' = IF x = "none" THEN "amy" ELSE P!One(Names)`, 'x # "zoe"');
+  const written = Object.fromEntries(
+    filesOf(await explicit(model), new Date(), new Date()).map(({ name, text }) => [name, text]),
+  );
+  const replay = readModel({ spec: "Spec_Trace1.tla" }, memoryHost(written, model.host));
+  expect(replay.diagnostics.filter(({ severity }) => severity !== "note")).toEqual([]);
+  expect((await explicit(replay)).verdict).toMatchObject({ kind: "violated", property: "Inv" });
 });

@@ -1,4 +1,5 @@
 import type { Span } from "../../../src/base/span.ts";
+import { type ChoiceOrder, choiceOrderOf } from "../../../src/core/value/choice-order.ts";
 import { ticks, ticksPerSecond, workwatch } from "../../../src/runtime/index.ts";
 import { FALSE, TRUE, type Term, not } from "../../../src/solver/term/term-table.ts";
 import { type Context, type Failure, derive, fail, under } from "../context.ts";
@@ -36,7 +37,7 @@ export function chooseWhere(
   } else refuseOrder(cx, cells, reordersOperand);
   const results: Guarded<Sym>[] = [];
   let none: Term = TRUE;
-  for (const cell of inOrder(cx, cells, span)) {
+  for (const cell of inChoiceOrder(cx, cells, span)) {
     const present = cx.m.terms.and(none, cell.guard);
     const inside = under(cx, present);
     if (inside === null) continue;
@@ -48,7 +49,7 @@ export function chooseWhere(
   return results.length === 0 ? cx.m.noValue : mergeAll(cx.m, results);
 }
 
-/** The least of the cells that are present, in the order of `compareValues`: CHOOSE as a function of its set and
+/** The least of the cells that are present, in the order of NOTE(choice order): CHOOSE as a function of its set and
  *  predicate, the same in every state and in the explicit evaluator. None present is a failure. Throws `Unsupported`
  *  where cells cannot be ordered. */
 function chooseFirst(cx: Context, cells: readonly Guarded<Sym>[], span: Span): Sym {
@@ -60,7 +61,7 @@ function chooseFirst(cx: Context, cells: readonly Guarded<Sym>[], span: Span): S
     return live[0].value;
   }
   doubt(cx, reordersOperand(cx, live), atLeastTwo(cx, live), live);
-  for (const cell of inOrder(cx, live, span)) {
+  for (const cell of inChoiceOrder(cx, live, span)) {
     const guard = cx.m.terms.and(none, cell.guard);
     if (guard !== FALSE) results.push({ guard, value: cell.value });
     none = cx.m.terms.and(none, not(cell.guard));
@@ -81,26 +82,41 @@ function atLeastTwo({ m: { terms } }: Context, cells: readonly Guarded<Sym>[]): 
   return two;
 }
 
+/** The cells in the order in which CHOOSE, folds and SetToSeq take them. */
+export const inChoiceOrder = (cx: Context, cells: readonly Guarded<Sym>[], span: Span): readonly Guarded<Sym>[] =>
+  inOrder(cx, cells, span, choiceOrderOf(cx.machine.program));
+
+/** Sorts ground cells, which are in the order of `compareValues`. */
+function sortGround(cells: readonly Guarded<Sym>[], order: ChoiceOrder | null): readonly Guarded<Sym>[] {
+  const values = cells.flatMap(({ value }) => (value.kind === "ground" ? [value.value] : []));
+  return order?.sortedBy(values, cells) ?? cells;
+}
+
 /** The cells in ascending order, each element once: ground cells as they are, integers by a comparison of all pairs;
  *  other cells are listed, or also compared if that exceeds the budget of NOTE(expansions), or they have too many values. */
-export function inOrder(cx: Context, cells: readonly Guarded<Sym>[], span: Span): readonly Guarded<Sym>[] {
+export function inOrder(
+  cx: Context,
+  cells: readonly Guarded<Sym>[],
+  span: Span,
+  order: ChoiceOrder | null = null,
+): readonly Guarded<Sym>[] {
   if (cells.length <= 1) return cells;
   orderStrings(cx, cells, span);
   const joined: Guarded<Sym>[] = [];
   for (const p of partsOf(setOfCells(cx, cells, span))) joined.push(...cellsOfSet(cx.m, p.value));
-  if (joined.every((c) => c.value.kind === "ground")) return joined;
+  if (joined.every((c) => c.value.kind === "ground")) return sortGround(joined, order);
   if (joined.every((c) => isIntegers(c.value))) return sortCells(cx, joined, less, span);
   const { expansions, limits } = cx.machine;
   const allowance = expansions === null ? Infinity : Math.max(0, expansions.left("listing", span));
   const worked = workwatch();
   const isSpent = (): boolean => worked() > allowance + sortingSeconds(joined.length);
   const all = listed(cx, joined, limits.enumeration, span, { prunes: true, isSpent });
-  if (all.every((c) => c.value.kind === "ground")) return all;
+  if (all.every((c) => c.value.kind === "ground")) return sortGround(all, order);
   if (expansions !== null) {
     expansions.hasOverrun ||= isSpent();
     expansions.waste("listing", span, worked());
   }
-  return sortCells(cx, joined, precedes, span);
+  return sortCells(cx, joined, (at, a, b) => precedes(at, a, b, span, order?.compare), span);
 }
 
 /** Estimates the work of `sortCells`, which counts the cells below each one in unary. */

@@ -1,6 +1,6 @@
 import type { Span } from "../../../src/base/span.ts";
 import { FALSE } from "../../../src/solver/term/term-table.ts";
-import { inOrder } from "./choose.ts";
+import { inChoiceOrder } from "./choose.ts";
 import { type Context, under } from "../context.ts";
 import { elementsOf } from "../values/expand.ts";
 import { refuseOrder, reordersOperand } from "../actions/first-choice.ts";
@@ -21,7 +21,7 @@ export function foldSet(
   // the result may depend on the order, so the elements must not be subject to symmetry breaking
   if (!commutes) refuseOrder(cx, cells, reordersOperand);
   let accumulator = base;
-  for (const cell of inOrder(cx, cells, span)) {
+  for (const cell of inChoiceOrder(cx, cells, span)) {
     const inside = cell.guard === FALSE ? null : under(cx, cell.guard);
     if (inside !== null) accumulator = merge(cx.m, cell.guard, step(inside, cell.value, accumulator), accumulator);
   }

@@ -2,7 +2,7 @@ import type { Span } from "../../../src/base/span.ts";
 import { FALSE, TRUE, type Term, not } from "../../../src/solver/term/term-table.ts";
 import { alternativesOf } from "../values/alternatives.ts";
 import { cellsOfFunction } from "../values/cells.ts";
-import { inOrder } from "./choose.ts";
+import { inChoiceOrder } from "./choose.ts";
 import { refuseOrder, reordersOperand } from "../actions/first-choice.ts";
 import { type Context, fail, under } from "../context.ts";
 import { elementsOf } from "../values/expand.ts";
@@ -174,7 +174,7 @@ export function selectSequence(cx: Context, s: Sym, span: Span, test: (cx: Conte
 export function setToSequence(cx: Context, s: Sym, span: Span): Sym {
   const cells = elementsOf(cx, s, span);
   refuseOrder(cx, cells, reordersOperand);
-  return packed(cx, inOrder(cx, cells, span));
+  return packed(cx, inChoiceOrder(cx, cells, span));
 }
 
 /** The sequence of the items that are present: each goes to the place that counts the present ones up to it. */

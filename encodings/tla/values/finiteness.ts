@@ -11,18 +11,15 @@ import { factorsOf, inhabitedKinds } from "./lazy-set.ts";
 import { isSet, partsOf } from "./parts.ts";
 import type { PlainSym, Sym } from "./sym.ts";
 
-type Test = (cx: Context, s: Sym, span: Span) => Term;
-
 /** Applies a test to each alternative of a value. One that is not a set is a failure. */
-const onSets =
-  (test: (cx: Context, part: PlainSym, span: Span) => Term): Test =>
-  (cx, s, span) =>
-    cx.m.terms.any(
-      partsOf(s).map(({ guard, value }) => {
-        if (!isSet(value)) fail(cx, guard, "kind", span);
-        return isSet(value) ? where(cx, guard, (inside) => test(inside, value, span)) : FALSE;
-      }),
-    );
+function onSets(cx: Context, s: Sym, span: Span, test: (cx: Context, part: PlainSym, span: Span) => Term): Term {
+  return cx.m.terms.any(
+    partsOf(s).map(({ guard, value }) => {
+      if (!isSet(value)) fail(cx, guard, "kind", span);
+      return isSet(value) ? where(cx, guard, (inside) => test(inside, value, span)) : FALSE;
+    }),
+  );
+}
 
 /** Returns `guard /\ test`, in which the test can fail only under the guard. */
 function where(cx: Context, guard: Term, test: (inside: Context) => Term): Term {
@@ -31,7 +28,11 @@ function where(cx: Context, guard: Term, test: (inside: Context) => Term): Term 
 }
 
 /** Fails where only the enumeration of an infinite set could tell. */
-export const isEmpty: Test = onSets((cx, s, span) => {
+export function isEmpty(cx: Context, s: Sym, span: Span): Term {
+  return onSets(cx, s, span, isEmptyPart);
+}
+
+function isEmptyPart(cx: Context, s: PlainSym, span: Span): Term {
   const { terms } = cx.m;
   const isListedEmpty = (at: Context): Term => not(terms.any(elementsOf(at, s, span).map(({ guard }) => guard)));
   if (s.kind !== "lazy") return isListedEmpty(cx);
@@ -47,14 +48,14 @@ export const isEmpty: Test = onSets((cx, s, span) => {
       where(cx, not(some), (at) => isEmpty(at, factor, span)),
     );
   return factorsOf(set)?.reduce(orEmpty, FALSE) ?? where(cx, isFiniteSet(cx, s, span), isListedEmpty);
-});
+}
 
 /** Encodes IsFiniteSet. It fails for a filter, intersection or difference of infinite sets, which may be finite or not. */
 export function isFiniteSet(cx: Context, s: Sym, span: Span): Term {
-  return finiteness(cx, s, span);
+  return onSets(cx, s, span, isFinitePart);
 }
 
-const finiteness: Test = onSets((cx, s, span) => {
+function isFinitePart(cx: Context, s: PlainSym, span: Span): Term {
   if (s.kind !== "lazy" || !isInfinite(s)) return TRUE;
   const { terms } = cx.m;
   const listable = isEnumerable(cx, s, span);
@@ -62,7 +63,7 @@ const finiteness: Test = onSets((cx, s, span) => {
     listable,
     where(cx, not(listable), (at) => isFiniteByForm(at, s, span)),
   );
-});
+}
 
 function isFiniteByForm(cx: Context, s: Extract<Sym, { kind: "lazy" }>, span: Span): Term {
   const { terms } = cx.m;
@@ -108,7 +109,11 @@ function isFiniteByForm(cx: Context, s: Extract<Sym, { kind: "lazy" }>, span: Sp
 }
 
 /** The condition that empty operands leave a set with infinite ones at most one element, or only sets of such. */
-export const isEnumerable: Test = onSets((cx, s, span) => {
+export function isEnumerable(cx: Context, s: Sym, span: Span): Term {
+  return onSets(cx, s, span, isEnumerablePart);
+}
+
+function isEnumerablePart(cx: Context, s: PlainSym, span: Span): Term {
   if (s.kind !== "lazy" || !isInfinite(s)) return TRUE;
   const { terms } = cx.m;
   const { set } = s;
@@ -121,4 +126,4 @@ export const isEnumerable: Test = onSets((cx, s, span) => {
   if (set.kind === "powerset") return enumerable(set.base);
   if (set.kind === "union") return terms.and(enumerable(set.left), enumerable(set.right));
   return set.kind === "difference" ? enumerable(set.left) : FALSE;
-});
+}

@@ -17,15 +17,17 @@ import { isFunction, isScalar, partsOf, sortOfPart } from "./parts.ts";
 import type { FunctionCell, Ground, Guarded, PlainSym, Sym } from "./sym.ts";
 import { isLimit } from "../unwinding.ts";
 
-/** Returns the condition that `a` comes before `b` in the order of `compareValues`. Throws `Unsupported` if that takes
+type Comparison = (a: Value, b: Value) => number;
+
+/** Returns the condition that `a` comes before `b` in the order of `compare`. Throws `Unsupported` if that takes
  *  a comparison of lazy sets or total functions. The caller must report incomparable and undefined values. */
-export function precedes(cx: Context, a: Sym, b: Sym, span: Span): Term {
+export function precedes(cx: Context, a: Sym, b: Sym, span: Span, compare: Comparison = compareValues): Term {
   if (a === b) return FALSE;
   const { terms } = cx.m;
   const quiet: Context = derive(cx, { failures: [] });
   const cases = casesOf(quiet, a, span).flatMap((part) =>
     casesOf(quiet, b, span).map((otherPart) =>
-      terms.all([part.guard, otherPart.guard, precedesCase(quiet, part.value, otherPart.value, span)]),
+      terms.all([part.guard, otherPart.guard, precedesCase(quiet, part.value, otherPart.value, span, compare)]),
     ),
   );
   cx.failures.push(...quiet.failures.filter(isLimit));
@@ -43,16 +45,16 @@ function casesOf(cx: Context, s: Sym, span: Span): readonly Guarded<PlainSym>[] 
 }
 
 /** `precedes` for one alternative of each side. Values of different kinds are ordered by their kinds. */
-function precedesCase(cx: Context, a: PlainSym, b: PlainSym, span: Span): Term {
+function precedesCase(cx: Context, a: PlainSym, b: PlainSym, span: Span, compare: Comparison): Term {
   if ((a.kind === "ground" && b.kind === "ground") || sortOfPart(a) !== sortOfPart(b))
-    return compareValues(sampleOf(a), sampleOf(b)) < 0 ? TRUE : FALSE;
+    return compare(sampleOf(a), sampleOf(b)) < 0 ? TRUE : FALSE;
   if (sortOfPart(a) === "integer") return less(cx, a, b, span);
   const { terms } = cx.m;
   const entries = [entriesOf(cx, a, span), entriesOf(cx, b, span)];
   const [left, right] = entries.map(byGroundKey);
-  if (left === null || right === null) return precedesByEntries(cx, a, b, entries, span);
+  if (left === null || right === null) return precedesByEntries(cx, a, b, entries, span, compare);
   const descending = [...new Set([...left.keys(), ...right.keys()])].sort((inLeft, inRight) =>
-    compareValues(inRight.value, inLeft.value),
+    compare(inRight.value, inLeft.value),
   );
   // from the least significant criterion up: values, keys, size
   let result: Term = FALSE;
@@ -60,7 +62,7 @@ function precedesCase(cx: Context, a: PlainSym, b: PlainSym, span: Span): Term {
     const [inLeft, inRight] = [left.get(key), right.get(key)];
     if (inLeft === undefined || inRight === undefined) continue;
     const isTie = terms.implies(inLeft.guard, equal(cx, inLeft.value, inRight.value, span));
-    result = terms.ite(isTie, result, precedes(cx, inLeft.value, inRight.value, span));
+    result = terms.ite(isTie, result, precedes(cx, inLeft.value, inRight.value, span, compare));
   }
   for (const key of descending) {
     const [inLeft, inRight] = [left.get(key)?.guard ?? FALSE, right.get(key)?.guard ?? FALSE];
@@ -83,6 +85,7 @@ function precedesByEntries(
   b: PlainSym,
   [left, right]: readonly (readonly FunctionCell[])[],
   span: Span,
+  compare: Comparison,
 ): Term {
   const { terms } = cx.m;
   const matches = (x: FunctionCell, y: FunctionCell): Term =>
@@ -94,11 +97,13 @@ function precedesByEntries(
   /** Returns the condition that some cell of `xs` has a smaller key than all cells of `ys`. */
   const hasLeast = (xs: readonly FunctionCell[], ys: readonly FunctionCell[]): Term =>
     terms.any(
-      xs.map((x) => terms.all([x.guard, ...ys.map((y) => terms.implies(y.guard, precedes(cx, x.key, y.key, span)))])),
+      xs.map((x) =>
+        terms.all([x.guard, ...ys.map((y) => terms.implies(y.guard, precedes(cx, x.key, y.key, span, compare)))]),
+      ),
     );
   const withSmallerValue = (cells: readonly FunctionCell[], others: readonly FunctionCell[]): readonly FunctionCell[] =>
     restricted(cells, (x) =>
-      terms.any(others.map((y) => terms.and(matches(x, y), precedes(cx, x.value, y.value, span)))),
+      terms.any(others.map((y) => terms.and(matches(x, y), precedes(cx, x.value, y.value, span, compare)))),
     );
   const onlyLeft = withoutMatch(left, right);
   const byValues = isFunction(a) ? hasLeast(withSmallerValue(left, right), withSmallerValue(right, left)) : FALSE;

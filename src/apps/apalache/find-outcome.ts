@@ -1,6 +1,6 @@
 // Decides what `talus apalache check` and `simulate` report. Printing is left to `run-apalache.ts`.
 import { type Checked, isCounterexample, type NoError, noErrorIn, type Verdict } from "../../commands/answer/index.ts";
-import { completedWarnings, longestBehaviour, withBadPrefixes } from "../../commands/api/apalache-queries.ts";
+import { longestBehaviour, withBadPrefixes } from "../../commands/api/apalache-queries.ts";
 import { assumedInvariants } from "../../commands/api/assumed-invariants.ts";
 import type { GraphSize } from "../../commands/api/searched-graph.ts";
 import { invariant } from "../../base/invariant.ts";
@@ -129,10 +129,7 @@ async function search(
   // the abort after an early success may turn the final verdict into `unknown`
   const ended = last.verdict.kind === "unknown" ? (earlySuccess ?? last) : last;
   const result = decided.signal.aborted ? await withBadPrefixes(ended, { ...options, ...apalacheSemantics }) : ended;
-  const { verdict, others } = result;
-  const warnings = decided.signal.aborted
-    ? await completedWarnings(result, { ...options, ...apalacheSemantics })
-    : result.warnings;
+  const { verdict, others, warnings } = result;
   if (verdict.kind !== "holds")
     return { kind: "failed", failures: [verdict, ...others.filter(isCounterexample)], warnings, examples: [] };
   const success = noErrorIn(result);

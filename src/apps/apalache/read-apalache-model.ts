@@ -30,7 +30,13 @@ const lacksConstants = (model: Model): boolean =>
 function readWith(request: ApalacheRequest, config: string | undefined): Model {
   const { spec, libraries, constantInit, invariants, properties } = request;
   const host = memoryHost({ [noConfig]: "CHECK_DEADLOCK TRUE" }, diskHost());
-  const files: ModelRequest = { spec, libraries, config: config ?? noConfig, pluscal: "translation" };
+  const files: ModelRequest = {
+    spec,
+    libraries,
+    config: config ?? noConfig,
+    pluscal: "translation",
+    dialect: "apalache",
+  };
   if (onlyParses(request)) return readModel(files, host);
   const init = request.init ?? (config === undefined ? "Init" : undefined);
   const next = request.next ?? (config === undefined ? "Next" : undefined);

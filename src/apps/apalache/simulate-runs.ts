@@ -2,7 +2,7 @@ import { type Checked, type NoError, noErrorIn } from "../../commands/answer/ind
 import type { Options } from "../../commands/api/options.ts";
 import { sampleWalks } from "../../commands/api/sample-walks.ts";
 import { isUnsupportedByWalks, simulate } from "../../commands/api/simulate.ts";
-import { completedWarnings, symbolicRuns } from "../../commands/api/apalache-queries.ts";
+import { symbolicRuns } from "../../commands/api/apalache-queries.ts";
 import { plural } from "../../base/format-count.ts";
 import type { Trace } from "../../core/trace/index.ts";
 import { type Model, pose } from "../../frontend/model/index.ts";
@@ -37,13 +37,7 @@ export async function simulateRuns(
   const symbolic = await symbolicRuns(withDeadlockCheck, maxRuns, { ...options, length, choosesUndefined: true });
   const { verdict, stats } = symbolic;
   // W310 is about a configuration that checks only for deadlock
-  const completed = await completedWarnings(symbolic, {
-    ...options,
-    length,
-    looksBeyond: false,
-    choosesUndefined: true,
-  });
-  const warnings = completed.filter(({ code }) => code !== "W310");
+  const warnings = symbolic.warnings.filter(({ code }) => code !== "W310");
   if (verdict.kind === "holds") return null;
   if (verdict.kind !== "unknown") return failure(symbolic, warnings);
   const isUndecided = !foundNoViolation(symbolic);

@@ -52,6 +52,7 @@ export async function openSpec(request: VerifyRequest): Promise<OpenSpec> {
   const { spec, main, init, step: next, invariants, inductiveInvariant, temporal, observations } = request;
   const { synthesizeInvariant, stateConstraints } = request;
   if (!existsSync(spec)) throw new UsageError(`file ${spec} does not exist`);
+  const dialect = request.backend.kind === "veil" ? "quint" : request.backend.kind;
   const host = diskHost();
   const base = { spec, main, init, next };
   const given = [
@@ -78,7 +79,7 @@ export async function openSpec(request: VerifyRequest): Promise<OpenSpec> {
     };
     const compiled = withStepInvariants(selectFormulas(compilation, selection, further));
     const translated = toTranslatedSpec(compiled, base, host, further);
-    const model = readModel(translated.request, translated.host);
+    const model = readModel({ ...translated.request, dialect }, translated.host);
     return {
       model: Object.assign(model, { diagnostics: [...translated.warnings, ...model.diagnostics] }),
       names: further.map((text) => translated.names.get(text) ?? text),

@@ -18,7 +18,10 @@ export interface MbtResult {
  *  and a witness that is not reached is not. */
 export async function runMbt(request: MbtRequest, signal: AbortSignal): Promise<MbtResult> {
   const { witnesses, maxTraces, maxSteps, seed } = request;
-  const { model, options } = await readSpec(request.model, diskHost(), { command: "tests", options: { witnesses } });
+  const { model, options } = await readSpec({ ...request.model, dialect: "quint" }, diskHost(), {
+    command: "tests",
+    options: { witnesses },
+  });
   const limits = { depth: maxSteps, maxTests: maxTraces, totalSteps: maxTraces * maxSteps };
   const answer = await testsWithoutAssumptions(model, { ...options, ...limits, goal: "all", seed, signal });
   if (answer.kind !== "covered")

@@ -16,7 +16,6 @@ import { formulasIn, never, openSpec } from "./open-spec.ts";
 import { runVeilCheck } from "./run-veil-check.ts";
 import { searchGoals } from "./search-backend.ts";
 import {
-  addWarnings,
   announceSuccess,
   expectStatePredicates,
   invalid,
@@ -122,9 +121,7 @@ async function searchObservations(outcome: Passed & Searched, run: Run): Promise
     return report;
   }
   const { model, names } = spec.translate({}, observations);
-  const found = await searchGoals(model, names, request.backend, session, (disputes) =>
-    addWarnings(disputes, model, run),
-  );
+  const found = await searchGoals(model, names, request.backend, session);
   if ("kind" in found) {
     const failure = reportFailure(found, [], model, run);
     return { ...failure, message: `observation search failed: ${failure.message}` };

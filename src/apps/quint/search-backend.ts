@@ -4,10 +4,8 @@ import { isCounterexample, noErrorIn, type Verdict } from "../../commands/answer
 import { check } from "../../commands/api/check.ts";
 import { explore } from "../../commands/api/explore.ts";
 import { graphSizeOf } from "../../commands/api/searched-graph.ts";
-import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import { tlcText } from "../../core/trace/tlc-message.ts";
 import type { Model } from "../../frontend/model/index.ts";
-import { isDisputeWarning } from "../../frontend/value-flow/index.ts";
 import { findOutcome, type Outcome } from "../apalache/find-outcome.ts";
 import type { Session } from "../cli/drop-ins.ts";
 import { closingMessages } from "../tlc/count-messages.ts";
@@ -33,17 +31,15 @@ export async function searchBackend(model: Model, backend: Backend, { signal, po
   return { kind: "passed", success, caveat: "", warnings, examples: [], graph: graphSizeOf(answer) };
 }
 
-/** Returns whether each goal is reachable within the backend's bound, or the verdict that leaves one undecided.
- *  `onDisputes` gets the warnings about disputed values, which the search for errors has not seen in the goals. */
+/** Returns whether each goal is reachable within the backend's bound, or the verdict that leaves one undecided. */
 export async function searchGoals(
   model: Model,
   goals: readonly string[],
   backend: Backend,
   { signal, poll }: Session,
-  onDisputes: (warnings: readonly Diagnostic[]) => void,
 ): Promise<readonly boolean[] | Verdict> {
   const length = backend.kind === "apalache" ? backend.length : undefined;
-  const { verdict, details, warnings } = await check(model, {
+  const { verdict, details } = await check(model, {
     engines: backend.kind === "apalache" ? ["bounded", "explore"] : ["explore"],
     workers: backend.kind === "tlc" ? backend.workers : undefined,
     witnesses: goals,
@@ -53,7 +49,6 @@ export async function searchGoals(
     signal,
     poll,
   });
-  onDisputes(warnings.filter(isDisputeWarning));
   const reached = goals.map((goal) => {
     const witness = details.witnesses?.find(({ name }) => name === goal);
     if (witness === undefined || (witness.status === "not reached" && witness.depth < (length ?? Infinity)))

@@ -35,6 +35,7 @@ function readFiles({ spec, config, libraries, writable, invariants, flags, syste
     libraries: ["", ...libraries], // "" is the working directory
     systemProperties,
     deterministicGuess: true,
+    dialect: "tlc",
     pluscal: "translation",
     ...(flags.has("deadlock") ? { deadlock: false } : {}),
   };

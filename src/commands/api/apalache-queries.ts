@@ -12,8 +12,6 @@ import { createEvaluator, truthOf } from "../../semantics/evaluator/index.ts";
 import { plans } from "../runner/plans.ts";
 import { runPlan } from "../runner/run-plan.ts";
 
-export { completedWarnings } from "../runner/completed-warnings.ts";
-
 /** `TLCGet("level")` in the scope of any module. */
 export const levelText = '(LET Talus_TLC == INSTANCE TLC IN Talus_TLC!TLCGet("level"))';
 

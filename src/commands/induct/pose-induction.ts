@@ -132,7 +132,7 @@ function taskOf(
     properties,
     view: view.expr ?? problem.view,
   };
-  const disputes = disputeWarnings(disputesIn(withClaims(task.problem, task), model.quint !== undefined));
+  const disputes = disputeWarnings(disputesIn(withClaims(task.problem, task)));
   return { task, diagnostics: [...diagnostics.filter((one) => !isDisputeWarning(one)), ...disputes] };
 }
 

@@ -2,7 +2,6 @@
 // place for evidence. So it cannot change a verdict, and a crash in it costs only its advice.
 import type { Checked, Details } from "../answer/index.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
-import type { Dispute } from "../../frontend/value-flow/index.ts";
 import { bugReport, orBugReport } from "../task/or-bug-report.ts";
 import type { Options } from "../task/options.ts";
 import type { Command, Part, Query, Stage, Work } from "./stage.ts";
@@ -16,7 +15,7 @@ export interface Advice {
   readonly details?: Pick<Details, AdviceDetail> & { readonly [K in Exclude<keyof Details, AdviceDetail>]?: never };
   readonly warnings?: readonly Diagnostic[];
   /** The codes of the answer's warnings that `warnings` renew. */
-  readonly renews?: readonly ("W603" | Dispute["code"])[];
+  readonly renews?: readonly ("W603" | "W366")[];
 }
 
 /** Like `Part`, with `advise` in place of `join`, and without a way to answer or change the main query. */

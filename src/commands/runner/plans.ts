@@ -10,6 +10,7 @@ import { fit } from "../stages/fit.ts";
 import { foldOrders } from "../stages/fold-orders.ts";
 import { hintsFirst } from "../stages/hints-first.ts";
 import { history } from "../stages/history.ts";
+import { otherReading } from "../stages/other-reading.ts";
 import { plusCalTexts } from "../stages/pluscal-texts.ts";
 import { sanityChecks } from "../stages/sanity-checks.ts";
 import { undefinedValues } from "../stages/undefined-values.ts";
@@ -21,7 +22,7 @@ import { witnesses } from "../stages/witnesses.ts";
  * - `history` is first, since it stores the final answer.
  * - `fit` precedes `diagnosis` and `coverage`, whose results it reads for the model and for each instance.
  * - `coverage` precedes the stages that add evidence, since its warnings are about their joint answer.
- * - `plusCalTexts` precedes the rest, since each text needs all of them.
+ * - `plusCalTexts` and `otherReading` precede the rest, since each text and each reading needs all of them.
  * - `foldOrders` is last, so that the queries of all other stages are answered for every order too.
  */
 export const plans = {
@@ -35,6 +36,7 @@ export const plans = {
     coverage,
     disputedValues,
     plusCalTexts,
+    otherReading,
     witnesses,
     explanation,
     fairBehaviour,
@@ -51,6 +53,7 @@ export const plans = {
     coverage,
     disputedValues,
     plusCalTexts,
+    otherReading,
     witnesses,
     fairBehaviour,
     badPrefixes,
@@ -64,23 +67,24 @@ export const plans = {
     coverage,
     disputedValues,
     plusCalTexts,
+    otherReading,
     witnesses,
     badPrefixes,
     foldOrders,
   ],
-  simulate: [history, disputedValues, plusCalTexts, witnesses, hintsFirst],
-  dfs: [disputedValues, plusCalTexts],
-  induct: [disputedValues, plusCalTexts],
+  simulate: [history, disputedValues, plusCalTexts, otherReading, witnesses, hintsFirst],
+  dfs: [disputedValues, plusCalTexts, otherReading],
+  induct: [disputedValues, plusCalTexts, otherReading],
   /** A query for Apalache's notion of deadlock. */
   longestBehaviour: [undefinedValues],
-  /** For merged jobs, and for `talus apalache`, which ends a search as soon as it has its answer. */
+  /** For merged jobs. */
   warnings: [disputedValues],
-  /** For `talus apalache`, after such an end. */
+  /** For `talus apalache`, which ends a search as soon as it has its answer. */
   prefixes: [badPrefixes],
   /** `talus test` tries engines for a model, and then completes the answer of the one that it has chosen. */
-  testEngine: [plusCalTexts, witnesses, foldOrders],
+  testEngine: [plusCalTexts, otherReading, witnesses, foldOrders],
   testAnswer: [sanityChecks, coverage, fairBehaviour, badPrefixes, disputedValues],
   /** Jobs, on a cluster or in a folder, are about one text. Their merged answer is about one set of constants. */
-  jobs: [plusCalTexts],
+  jobs: [plusCalTexts, otherReading],
   mergedAnswer: [witnesses, fairBehaviour, badPrefixes],
 } as const satisfies Record<string, readonly Stage[]>;

@@ -31,11 +31,11 @@ export const disputedValues = advisory("disputed values", (query) => {
   if (query.options.besideOthers === true) return null;
   let advice: Advice | null = null;
   const after = (answer: Checked): Work | null => {
-    const { model, warnings, details } = answer;
+    const { warnings, details } = answer;
     if (answer.problem === null || !warnings.some(isDisputeWarning)) return null;
     const problem = details.induction === undefined ? answer.problem : withClaims(answer.problem, details.induction);
     return async (turn) => {
-      const disputes = disputesIn(problem, model.quint !== undefined);
+      const disputes = disputesIn(problem);
       const confirmed = new Set(inCounterexamplesToInduction(disputes, problem, answer));
       const isConfirmed = ({ expr }: Dispute): boolean => confirmed.has(placeOf(expr.span));
       const open = new Set<Dispute>();

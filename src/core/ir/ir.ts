@@ -1,5 +1,6 @@
 import type { Brand } from "../../base/brand.ts";
 import type { Span } from "../../base/span.ts";
+import type { StringOrder } from "../value/choice-order.ts";
 import type { Value } from "../value/value.ts";
 import type { Outside } from "../outside/outside.ts";
 import type { BuiltinName } from "./builtins.ts";
@@ -30,7 +31,16 @@ export interface Program {
   readonly namespace: Namespace;
   /** Evaluation goes on past undefined values, see NOTE(undefined values). Absent: it stops at the first, as in TLC. */
   readonly skipsUndefined?: true;
+  /** For CHOOSE, folds and SetToSeq; see NOTE(choice order). Absent: alphabetical. */
+  readonly stringOrder?: StringOrder;
+  /** The tool whose values the definitions compute; see NOTE(dialects). */
+  readonly dialect?: Dialect;
+  /** Some definition had to be rewritten for that. */
+  readonly dependsOnDialect?: true;
 }
+
+/** "quint" is Quint's simulator. */
+export type Dialect = "tlc" | "apalache" | "quint";
 
 /** The names that a module which extends the root module can use, under the same configuration. */
 export interface Namespace {
@@ -172,6 +182,8 @@ export type Expr =
       readonly suffix?: string;
       /** On `UNION {[d -> R] : d \in D}` of a `Gen`: D is never enumerated; see `lazyFunctions`. */
       readonly isLazy?: true;
+      /** On `%`: it stands for a `\div` with a negative divisor, and only raises that error. */
+      readonly isDivision?: true;
       readonly span: Span;
     }
   | { readonly kind: "and" | "or"; readonly items: readonly Expr[]; readonly span: Span } // flattened; left to right

@@ -34,6 +34,8 @@ export interface ConstantAssignment {
   readonly module: Name | null;
   readonly arguments: readonly Value[] | null;
   readonly value: Value;
+  /** The text to write for the value, where the order of its elements matters. */
+  readonly written?: string;
   readonly span: Span;
 }
 
@@ -64,3 +66,6 @@ export interface Overrides {
   readonly constantInit?: string;
   readonly checkDeadlock?: boolean;
 }
+
+/** The entry by which a generated configuration fixes the order of strings. No module declares it. */
+export const stringOrderEntry = "TalusStringOrder";

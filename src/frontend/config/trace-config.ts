@@ -36,7 +36,7 @@ export const section = (keyword: string, entries: readonly string[]): readonly s
 /** `C = v`, `Op(a, b) = v`, as a configuration has it. */
 export function assignmentText(c: ConstantAssignment): string {
   const parameters = c.arguments === null ? "" : `(${c.arguments.map(printValue).join(", ")})`;
-  return `${c.name.text}${parameters} = ${c.module === null ? "" : `[${c.module.text}] `}${printValue(c.value)}`;
+  return `${c.name.text}${parameters} = ${c.module === null ? "" : `[${c.module.text}] `}${c.written ?? printValue(c.value)}`;
 }
 
 /** `C <- D`, as a configuration has it. */

@@ -1,5 +1,5 @@
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
-import type { Config } from "../config/config.ts";
+import { type Config, stringOrderEntry } from "../config/config.ts";
 import type { Name } from "../syntax/tree.ts";
 import type { Value } from "../../core/value/value.ts";
 import { makeSet } from "../../core/value/construct.ts";
@@ -46,7 +46,8 @@ export function configOverrides(
       ({ arguments: args, value }) =>
         args === null && typeof value === "object" && value.kind === "model" && value.name === name.text,
     );
-    for (const symbol of symbolsOf(scopes, root, name, module, "W391", isModelValue ? null : diagnostics)) {
+    const mayBeUndeclared = isModelValue || name.text === stringOrderEntry;
+    for (const symbol of symbolsOf(scopes, root, name, module, "W391", mayBeUndeclared ? null : diagnostics)) {
       const takes = signatureOf(symbol)?.length ?? 0;
       if (symbol.kind === "variable") diagnostics.push(lowerDiagnostic("E396", { name: name.text }, name.span));
       else if (cases.some((entry) => entry.arguments !== null && entry.arguments.length !== takes))

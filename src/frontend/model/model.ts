@@ -1,6 +1,6 @@
 import type { Config } from "../config/config.ts";
 import type { Diagnostic, Sources } from "../../core/diagnostic/index.ts";
-import type { Problem } from "../../core/ir/ir.ts";
+import type { Dialect, Problem } from "../../core/ir/ir.ts";
 import type { Lowered } from "../lower/lowered.ts";
 import type { FileHost } from "../module/loaded.ts";
 import type { Divergence, TextChoice } from "../module/parse-file.ts";
@@ -72,6 +72,15 @@ export interface ModelRequest extends TextChoice {
   readonly primedInit?: boolean;
   /** `Guess` of the module Apalache is CHOOSE, as for TLC. Default false: it is a free choice. */
   readonly deterministicGuess?: boolean;
+  /**
+   * Compute the values of one tool for negative operands of a division and for repeated keys; "quint" is its simulator.
+   * Default: TLA+ rounds down, and a Quint spec must pass with the values of both "quint" and "apalache".
+   */
+  readonly dialect?: Dialect;
+  /** @internal The strings of another model's `StringOrder`, which a generated module keeps. */
+  readonly rankedStrings?: readonly string[];
+  /** @internal See `StringOrder`. */
+  readonly reversesComputed?: boolean;
   /** The values of `TLCGet("-Dname")`, each as `name=value`. Default: none is set. */
   readonly systemProperties?: readonly string[];
   /** Set by `mutate`: identifies the change to apply to Next or fairness. See `keyOf` in mutation/operators.ts. */
@@ -110,6 +119,8 @@ export interface Model {
   readonly types?: Types;
   /** Set if the spec is written in Quint. */
   readonly quint?: QuintSpec;
+  /** @internal Where Quint's tools may compute different values, if the request names no dialect. */
+  readonly disputes?: readonly Diagnostic[];
   /** A problem over `lowered` that replaces the one of the request. */
   readonly problem?: Problem;
   /** Errors, warnings and notes about the spec and the configuration. */

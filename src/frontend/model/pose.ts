@@ -115,7 +115,7 @@ export function pose(model: Model, can: Abilities = {}, more: readonly string[] 
     strict: strict === null ? null : restrict(strict),
     // on demand: workers and derived models need only the problem
     get diagnostics() {
-      const disputes = mutation === undefined ? disputesIn(generated.problem, model.quint !== undefined) : [];
+      const disputes = mutation === undefined ? disputesIn(generated.problem) : [];
       return [...diagnostics, ...generated.diagnostics, ...valueWarnings(model, written), ...disputeWarnings(disputes)];
     },
   };

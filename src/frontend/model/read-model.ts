@@ -20,6 +20,8 @@ import { type ToolboxModel, toolboxModel } from "./toolbox-model.ts";
 import { skippedEffects } from "./skipped-effects.ts";
 import { changedFolds } from "./changed-folds.ts";
 import { annotatedTypes } from "./annotated-types.ts";
+import { rankStrings } from "./rank-strings.ts";
+import { withReading } from "./with-reading.ts";
 import { recordValueOrder } from "./value-order.ts";
 import { modelDiagnostic } from "./catalogue.ts";
 import { lowerWithModelValues } from "./given-model-values.ts";
@@ -86,7 +88,10 @@ function readOneText(
   const extended = loading.loaded === null ? null : withExpressions(loading.loaded, given);
   const lowering = extended === null ? null : lowerWithModelValues(extended, configured, given);
   const config = lowering?.config ?? configured;
-  const lowered = lowering?.lowered ?? null;
+  const rank = (): readonly string[] =>
+    loading.loaded === null ? [] : rankStrings(loading.loaded, configured, sources, loading.divergences);
+  const reading = lowering?.lowered == null ? null : withReading(lowering.lowered, request, translation !== null, rank);
+  const lowered = reading?.lowered ?? null;
   const diagnostics = [
     ...loading.diagnostics,
     ...(toolbox?.diagnostics ?? []),
@@ -116,7 +121,7 @@ function readOneText(
     sources,
     algorithms: loading.algorithms,
     divergences: loading.divergences,
-    ...(translation === null ? {} : { quint: translation.quint }),
+    ...(translation === null ? {} : { quint: translation.quint, disputes: reading?.disputes }),
     ...(typed === null ? { diagnostics } : { types: typed.types, diagnostics: [...diagnostics, ...typed.diagnostics] }),
     host,
     texts,

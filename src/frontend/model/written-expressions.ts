@@ -7,6 +7,7 @@ import { type PrintedDefinitions, printDefinitions } from "../print/index.ts";
 import type { Name } from "../syntax/tree.ts";
 import { isLocalName, usedLocalNames, withLocalOverrides } from "./local-names.ts";
 import type { Model } from "./model.ts";
+import { pinStringOrder } from "./pin-string-order.ts";
 
 /**
  * A generated module that extends the spec, such as a certificate, must pose the same problem. But it cannot see the
@@ -20,7 +21,7 @@ export interface WrittenExpressions {
   readonly names: readonly string[];
   /** Returns the defined name for an expression or for a path into a LOCAL instance; any other text is unchanged. */
   readonly nameOf: (text: string) => string;
-  /** The configuration of the model, with those names. */
+  /** The configuration of the model, with those names and with its order of strings. */
   readonly config: Config | null;
 }
 
@@ -70,11 +71,12 @@ function build(model: Model): WrittenExpressions {
   const visibleNames = [...taken].filter((name) => !isLocalName(model, name));
   const printed = hasLocalNames ? printAll(lowered, [...expressions, ...locals], nameOf, visibleNames) : null;
   const quoted = expressions.flatMap((text) => [`${nameOf(text)} ==`, ...text.split("\n").map((line) => `  ${line}`)]);
+  const renamed = config && withNewNames(withLocalOverrides(model, config), nameOf, printed?.constants ?? []);
   return {
     definitions: printed?.lines ?? quoted,
     names: printed?.names ?? expressions.map(nameOf),
     nameOf,
-    config: config && withNewNames(withLocalOverrides(model, config), nameOf, printed?.constants ?? []),
+    config: lowered === null ? renamed : pinStringOrder(renamed, lowered.program),
   };
 }
 

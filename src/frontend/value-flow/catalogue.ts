@@ -30,8 +30,9 @@ const negativeOperand = ({ symbol, isCertain }: Disputed): string =>
 /** Comparisons that can never be true, checks that are true by accident, and values on which other tools disagree. */
 export const valueFlowCatalogue = {
   W292: {
-    text: negativeOperand,
-    hint: "Talus rounds down: -7 / 2 and 7 / -2 are -4, and -7 % 2 is 1; `quint run` gives -3, -3 and -1, and so may `quint verify`",
+    text: (p: { symbol: string }) =>
+      `this result has the value of \`quint verify\` for a negative operand of this '${p.symbol}'`,
+    hint: "for x = -7, `quint verify` computes x / 2 = -4 and x % 2 = 1, and `quint run` -3 and -1; both must pass",
   },
   W360: {
     text: missingString,
@@ -65,12 +66,11 @@ export const valueFlowCatalogue = {
   },
   W366: {
     text: negativeOperand,
-    hint: "Talus rounds down, like TLC; Apalache gives -3 for 7 \\div (-2), which TLA+ leaves undefined, and rounds constants towards zero",
+    hint: "Talus rounds down; for 7 \\div (-2), which TLA+ leaves undefined, TLC stops and Apalache gives -3; it also rounds constants towards zero",
   },
   W367: {
-    text: ({ isCertain }: Disputed) =>
-      `this Map ${isCertain ? "has two values for one key in a checked behaviour" : "may have two values for one key"}, and other tools then disagree`,
-    hint: "Talus takes the last value, like `quint run`; `quint verify` takes the first",
+    text: () => "this result has the value of `quint verify` for a key that this Map repeats",
+    hint: "`quint verify` takes the first value, and `quint run` the last; both must pass",
   },
 } as const satisfies Catalogue;
 

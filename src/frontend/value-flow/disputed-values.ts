@@ -1,6 +1,7 @@
-// NOTE(disputed values): the tools that Talus replaces do not agree on the value of a few expressions. Talus keeps TLC's
-// value, and warns. This file finds the expressions that may get such operands; the stage `disputedValues` then searches
-// a problem in which they fail instead, and withdraws the warnings for those that never do.
+// NOTE(disputed values): TLA+ leaves a division by a negative number undefined, and Apalache truncates negative
+// constants. A spec without a dialect rounds down, and gets a warning. This file finds the divisions that may get such
+// operands; the stage `disputedValues` then searches a problem in which they fail instead, and withdraws the warnings for
+// those that never do.
 import { noSpan, type Span } from "../../base/span.ts";
 import { type Diagnostic, sortDiagnostics } from "../../core/diagnostic/index.ts";
 import { call, conditional, junction, literal, local } from "../../core/ir/build.ts";
@@ -8,49 +9,60 @@ import type { Argument, Expr, LocalDefinition, LocalId, Problem, Program } from 
 import { mapParts } from "../../core/ir/map-parts.ts";
 import { evaluatedParts, reachable } from "../../core/ir/reachable.ts";
 import { localLimit } from "../../core/ir/shift-locals.ts";
-import { throughNames } from "../../core/ir/through-names.ts";
-import { equalValues } from "../../core/value/index.ts";
 import { formulasOf } from "../config/assemble.ts";
 import { valueFlowDiagnostic } from "./catalogue.ts";
+import { type Call, isDivision, mayRepeatKey, operandsOf } from "./disputed-expressions.ts";
+import { definitionBodies } from "./ordered-strings.ts";
 import { SignFlow } from "./sign-flow.ts";
 
-type Call = Extract<Expr, { kind: "builtin" }>;
-
-/** An expression that may have a disputed value. */
+/** A division that may have a disputed value. */
 export interface Dispute {
-  readonly code: "W292" | "W366" | "W367";
   readonly expr: Call;
-  /** Of a division: the operands whose sign matters. */
+  /** The operands whose sign matters. */
   readonly signs: readonly ("dividend" | "divisor")[];
 }
 
-export const disputeCodes: readonly Dispute["code"][] = ["W292", "W366", "W367"];
+export const disputeCodes = ["W366"] as const;
 
 export const isDisputeWarning = ({ code }: Diagnostic): boolean => disputeCodes.some((own) => own === code);
 
-/** Returns the expressions of a problem that may have a disputed value. It ignores guards, so it errs towards too many. */
-export function disputesIn(problem: Problem, isQuint: boolean): readonly Dispute[] {
+/** Returns the divisions of a problem that may have a disputed value. It ignores guards, so it errs towards too many. */
+export function disputesIn(problem: Problem): readonly Dispute[] {
   const { program } = problem;
-  const all: Expr = { kind: "tuple", elements: formulasOf(problem), span: noSpan };
-  const expressions = [...reachable(all, (e) => (keepsVariables(e) ? [] : evaluatedParts(e, program)))];
+  if (program.dialect !== undefined) return [];
+  const expressions = expressionsOf(program, formulasOf(problem));
   let flow: SignFlow | undefined;
-  return expressions.flatMap((expr): readonly Dispute[] => {
-    // the library's own modules have names in angle brackets
-    if (expr.kind !== "builtin" || expr.span.file === "" || expr.span.file.startsWith("<")) return [];
-    if (expr.operator === "@@")
-      return isQuint && mayRepeatKey(program, expr) ? [{ code: "W367", expr, signs: [] }] : [];
-    if (expr.operator !== "\\div" && expr.operator !== "%") return [];
+  return expressions.filter(isDivision).flatMap((expr): readonly Dispute[] => {
     flow ??= new SignFlow(program, expressions);
     const [dividend, divisor] = expr.arguments;
     // TLA+ defines the result for a negative dividend, but Apalache truncates where it folds constants
-    const isTruncated = isQuint || (flow.isFolded(dividend) && flow.isFolded(divisor));
+    const isTruncated = flow.isFolded(dividend) && flow.isFolded(divisor);
     const signs = [
       ...(isTruncated && flow.isSigned(dividend) ? (["dividend"] as const) : []),
       // `%` fails for a negative divisor
       ...(expr.operator === "\\div" && flow.isSigned(divisor) ? (["divisor"] as const) : []),
     ];
-    return signs.length === 0 ? [] : [{ code: isQuint ? "W292" : "W366", expr, signs }];
+    return signs.length === 0 ? [] : [{ expr, signs }];
   });
+}
+
+/** Returns W292 and W367 for the expressions of a translated Quint spec on which its simulator and Apalache may differ. */
+export function quintDisputes(program: Program): readonly Diagnostic[] {
+  const expressions = expressionsOf(program, definitionBodies(program));
+  let flow: SignFlow | undefined;
+  const warnings = expressions.flatMap((e) => {
+    if (mayRepeatKey(program, e)) return [valueFlowDiagnostic("W367", undefined, e.span)];
+    if (!isDivision(e)) return [];
+    flow ??= new SignFlow(program, expressions);
+    const symbol = e.operator === "%" ? "%" : "/";
+    return flow.isSigned(e.arguments[0]) ? [valueFlowDiagnostic("W292", { symbol }, e.span)] : [];
+  });
+  return sortDiagnostics([...new Map(warnings.map((one) => [placeOf(one.span), one])).values()]);
+}
+
+function expressionsOf(program: Program, formulas: readonly Expr[]): readonly Argument[] {
+  const all: Expr = { kind: "tuple", elements: formulas, span: noSpan };
+  return [...reachable(all, (e) => (keepsVariables(e) ? [] : evaluatedParts(e, program)))];
 }
 
 /** `UNCHANGED <<x, y>>` makes no new value, and such tuples can be most of a large spec. */
@@ -66,10 +78,9 @@ export function disputeWarnings(
   confirmed: ReadonlySet<string> = new Set(),
 ): readonly Diagnostic[] {
   const byPlace = new Map(disputes.map((dispute) => [placeOf(dispute.expr.span), dispute]));
-  const warnings = [...byPlace.values()].map(({ code, expr: { operator, span } }) => {
-    const symbol = code === "W292" && operator === "\\div" ? "/" : operator;
-    return valueFlowDiagnostic(code, { symbol, isCertain: confirmed.has(placeOf(span)) }, span);
-  });
+  const warnings = [...byPlace.values()].map(({ expr: { operator, span } }) =>
+    valueFlowDiagnostic("W366", { symbol: operator, isCertain: confirmed.has(placeOf(span)) }, span),
+  );
   return sortDiagnostics(warnings);
 }
 
@@ -85,10 +96,9 @@ export function failingOnDisputes(problem: Problem, disputes: readonly Dispute[]
   const rewrite = (e: Expr): Expr => {
     const dispute = byExpr.get(e);
     if (dispute === undefined) return mapParts(e, rewrite);
-    const isMap = dispute.code === "W367";
-    const definitions = (isMap ? (entriesOf(dispute.expr) ?? []).flat() : operandsOf(dispute.expr)).map(define);
+    const definitions = operandsOf(dispute.expr).map(define);
     const operands = definitions.map(local);
-    const [isDisputed, value] = isMap ? ofMap(operands) : ofDivision(dispute, operands);
+    const [isDisputed, value] = ofDivision(dispute, operands);
     const assertion = { ...call("Assert", call("~", isDisputed), literal("a disputed value")), span: e.span };
     return { kind: "let", definitions, body: conditional(assertion, { ...value, span: e.span }, value), span: e.span };
   };
@@ -115,44 +125,4 @@ function ofDivision({ expr, signs }: Dispute, [a, b]: readonly Expr[]): readonly
       : junction("and", [call("<", a, zero), call(">", b, zero), leavesRest(b)]),
   );
   return [junction("or", cases), call(expr.operator, a, b)];
-}
-
-/** Returns the condition that two entries give one key different values, and the map. `operands` alternate keys and values. */
-function ofMap(operands: readonly Expr[]): readonly [Expr, Expr] {
-  const entries = operands.flatMap((key, i) => (i % 2 === 0 ? [[key, operands[i + 1]]] : []));
-  const conflicts = entries.flatMap(([key, value], i) =>
-    entries.slice(0, i).map(([other, its]) => junction("and", [call("=", key, other), call("#", value, its)])),
-  );
-  const map = entries.map(([key, value]) => call(":>", key, value)).reduce((left, right) => call("@@", left, right));
-  return [junction("or", conflicts), map];
-}
-
-const operandsOf = ({ arguments: all }: Call): readonly Expr[] => all.filter((e) => e.kind !== "lambda");
-
-/** Returns the keys and values of the translation of a Quint `Map(...)`, a chain of `@@`; null for any other expression. Its
- *  parts have no source text of their own, unlike a map to which `put` adds an entry. */
-function entriesOf(chain: Call): readonly (readonly Expr[])[] | null {
-  const lists = operandsOf(chain).map((part) => {
-    if (part.kind !== "builtin" || part.span.start < part.span.end) return null;
-    return part.operator === ":>" ? [operandsOf(part)] : part.operator === "@@" ? entriesOf(part) : null;
-  });
-  return lists.every((list) => list !== null) ? lists.flat() : null;
-}
-
-function mayRepeatKey(program: Program, chain: Call): boolean {
-  const keys = chain.span.start < chain.span.end ? (entriesOf(chain) ?? []).map(([key]) => key) : [];
-  return keys.some((key, i) => keys.slice(0, i).some((other) => !differByForm(program, key, other)));
-}
-
-/** Whether two expressions differ in a literal, or in the name of a field. */
-function differByForm(program: Program, left: Expr, right: Expr): boolean {
-  const [a, b] = [throughNames(program, left), throughNames(program, right)];
-  if (a.kind === "literal" && b.kind === "literal") return !equalValues(a.value, b.value);
-  if (a.kind === "tuple" && b.kind === "tuple")
-    return a.elements.some((item, i) => i >= b.elements.length || differByForm(program, item, b.elements[i]));
-  if (a.kind !== "record" || b.kind !== "record") return false;
-  return a.fields.some(({ name, value }) => {
-    const other = b.fields.find((field) => field.name === name);
-    return other === undefined || differByForm(program, value, other.value);
-  });
 }

@@ -13,6 +13,9 @@ const counts: readonly BuiltinName[] = ["%", "Len", "Cardinality", "BagCardinali
 const arithmetic: readonly BuiltinName[] = ["+", "-", "-.", "*", "^", "%", "\\div"];
 const assigning: readonly BuiltinName[] = ["=", "\\in", "\\subseteq"];
 
+/** Whether an expression makes a marked value; undefined if that depends on its parts. */
+export type Origin = (e: Argument) => boolean | undefined;
+
 export class SignFlow {
   readonly #program: Program;
   /** The expressions that a parameter or a LET definition may stand for. */
@@ -22,10 +25,13 @@ export class SignFlow {
   /** The other locals, and the variables, that may hold a negative number. */
   readonly #signedLocals = new Set<LocalId>();
   readonly #signedVariables = new Set<VariableId>();
+  readonly #origin: Origin | undefined;
 
-  /** `expressions` are all those that a run may evaluate, each before its parts. */
-  constructor(program: Program, expressions: readonly Argument[]) {
+  /** `expressions` are all those that a run may evaluate, each before its parts. With an `origin`, "signed" means that
+   *  a value may hold one of the values that it marks. */
+  constructor(program: Program, expressions: readonly Argument[], origin?: Origin) {
     this.#program = program;
+    this.#origin = origin;
     const operators = new Map<LocalId, readonly { readonly id: LocalId }[]>();
     for (const e of expressions)
       for (const { id, parameters, body } of e.kind === "let" ? e.definitions : []) {
@@ -74,6 +80,8 @@ export class SignFlow {
   #hasSign(e: Argument): boolean {
     if ((e.kind === "local" || e.kind === "apply-local") && this.#signedLocals.has(e.id)) return true;
     const hasSigned = (parts: readonly Argument[]): boolean => parts.some((part) => this.#signed.has(part));
+    const own = this.#origin?.(e);
+    if (own !== undefined) return own;
     switch (e.kind) {
       case "literal":
         return holdsNegative(e.value);

@@ -10,6 +10,7 @@ import { modelValue, type Value } from "../../core/value/index.ts";
 import { currentTable, setForModel } from "../../core/value/model-value-table.ts";
 import { isUnsupported, type Machine, type Step } from "../../../encodings/tla/index.ts";
 import type { LabelSym } from "../../../encodings/tla/actions/outcome.ts";
+import { definitionBodies, orderedStrings } from "../../frontend/value-flow/ordered-strings.ts";
 import { isInfinite, type TypedState, typeFormula } from "./candidate-states.ts";
 import { EncodedStep, type StepRequest, type Transition } from "./encoded-step.ts";
 
@@ -36,9 +37,10 @@ export function sourceOf({ machine, encoding, candidate, next, size }: StepReque
   if (!roots.every((root) => readsOnlyState(program, root))) return null;
   const nodes = portableNodes(program, roots);
   const settings = [encoding, limits, strings !== null, innerActions !== undefined, program.skipsUndefined];
+  const order = orderedStrings(program, definitionBodies(program)) ?? [];
   const names = [program.variables.map(({ name }) => name), nodes.map((e) => shownIn(program, e))];
   return {
-    text: JSON.stringify([settings, names, portableText(program, roots)]),
+    text: JSON.stringify([settings, names, portableText(program, roots), ...order]),
     modelValues: program.modelValues.map((name) => modelValue(name)),
     spans: nodes.map(({ span }) => span),
     locals: nodes.flatMap(boundLocals),

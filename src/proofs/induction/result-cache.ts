@@ -1,6 +1,7 @@
 import { remember } from "../../base/remember.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
 import type { Expr, Problem } from "../../core/ir/ir.ts";
+import { definitionBodies, orderedStrings } from "../../frontend/value-flow/ordered-strings.ts";
 import { portableText } from "../../core/ir/portable-text.ts";
 import { fromValueJson, toValueJson } from "../../core/value/value-json.ts";
 import type { StepStore } from "./step-store.ts";
@@ -49,8 +50,15 @@ export class ResultCache {
     this.#kept = kept;
     const { variables, modelValues, assumptions, skipsUndefined } = problem.program;
     const restrictions = checksOf(problem, "restriction");
+    const order = kept === undefined ? [] : (orderedStrings(problem.program, definitionBodies(problem.program)) ?? []);
     this.#context = this.#keyOf(
-      [variables.map(({ name }) => name), modelValues, skipsUndefined, restrictions.map(({ about }) => about)],
+      [
+        variables.map(({ name }) => name),
+        modelValues,
+        skipsUndefined,
+        restrictions.map(({ about }) => about),
+        ...order,
+      ],
       [...assumptions, ...restrictions].map(({ expr }) => expr),
     );
   }

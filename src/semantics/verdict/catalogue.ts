@@ -60,9 +60,8 @@ export const engineCatalogue = {
     hint: "no choice violates the checks; guard the expression if it should never be undefined",
   },
   W611: {
-    text: (p: { construct: string }) =>
-      `${p.construct} depends on the order of strings, so TLC may check other behaviours`,
-    hint: "Talus orders strings and record fields alphabetically, TLC by first occurrence; make the choice unique, or use \\E",
+    text: () => "this result takes the strings that the spec computes in descending order",
+    hint: "TLC orders them by when it first makes them, so both directions must pass; make each CHOOSE unique, or use \\E",
   },
   W615: {
     text: (p: { name: string; steps: number; constraint: string }) =>

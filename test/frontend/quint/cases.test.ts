@@ -43,7 +43,7 @@ describe.runIf(hasQuint)("Quint's meaning", () => {
     ["fifo", inv("short"), 0, []],
     ["retry", inv("even"), 0, []],
     ["ledger", inv("solvent"), 75, []],
-    ["ring", inv("inside"), 0, ["W292"]],
+    ["ring", inv("inside"), 12, []],
   ])("%s with %j has the exit code %i in each engine", async (name, request, exitCode, warnings) => {
     const model = await modelOf(name, request);
     const options = { workers: 1 };

@@ -1,5 +1,5 @@
 // Random, well-typed Quint expressions that have a value in every state. In a rule, `<T>` is an expression of type T.
-// Quint's simulator differs from its manual on negative division (W292) and on reentrant calls (W294). So the rules
+// Quint's tools differ on negative division, and its simulator from its manual on reentrant calls (W294). So the rules
 // divide natural numbers only, and the operator that is passed to `twice` has no nonterminal, which could call `twice`.
 
 /** The nonterminals of the grammar, with their Quint types. STATE tests a field name that is a keyword of TLA+. */

@@ -31,7 +31,7 @@ test.runIf(hasQuint)("models are recorded, and checked again when an imported fi
   expect((await run("--update")).code).toBe(0);
   const { models } = JSON.parse(readFileSync(join(directory, "talus.json"), "utf8"));
   expect(models).toMatchObject({ "counter.qnt#small": { ...entry, verdict: "holds", states: 3 } });
-  expect(await run()).toMatchObject({ code: 0, stderr: expect.stringContaining("W292") });
+  expect(await run()).toMatchObject({ code: 0, stderr: expect.stringContaining("small passed") });
   writeFileSync(join(directory, "limits.qnt"), library(3));
   const { code, stdout } = await run("counter.qnt");
   expect([code, stdout]).toEqual([

@@ -47,7 +47,7 @@ const rows: readonly (readonly [row: Row, exitCode: number])[] = [
   [{ next: "stop" }, 0],
   [{ next: "stop", deadlock: true }, 11],
   [{ next: "guarded" }, 14],
-  [{ inv: "-7 / 2 == -4 and -7 % 2 == 1" }, 0],
+  [{ inv: "-7 / 2 == -3 and -7 % 2 == -1" }, 0],
   [{ inv: "table.set(1 + B::n, 0) != table" }, 76],
   [{ inv: "table.setBy(1 + B::n, x => x + 1) != table" }, 76],
   [{ inv: "[1].replaceAt(B::n, 0) != []" }, 76],

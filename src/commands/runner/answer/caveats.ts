@@ -14,23 +14,13 @@ import type { Lowered } from "../../../frontend/lower/lowered.ts";
 import type { Model } from "../../../frontend/model/index.ts";
 import { abandonAfter, ticksPerSecond, tuning } from "../../../runtime/index.ts";
 import { runDiagnostic } from "../../task/catalogue.ts";
-import { stringOrderWarnings } from "./string-order.ts";
 
-/** A run builds several answers to one problem. */
-const orderWarnings = remember(
-  (problem: Problem) => remember((length: number) => stringOrderWarnings(problem, length)),
-  new WeakMap(),
-);
-
-/** Warns of false assumptions of instances, of a search without an error whose model checks nothing, and of a success
- *  that depends on the order of strings. */
+/** Warns of false assumptions of instances, and of a search without an error whose model checks nothing. */
 export function caveats(command: CommandName, model: Model, problem: Problem, verdict: Verdict): readonly Diagnostic[] {
   if (model.lowered === null) return [];
   const isSearch = ["check", "prove", "explore", "simulate", "dfs"].includes(command);
   const vacuous = isSearch && !isError(verdict) ? nothingToCheck(model.lowered, model.config, problem) : [];
-  const length = verdict.kind === "holds" && !verdict.complete ? verdict.depth : Infinity;
-  const order = isSuccess(verdict) ? orderWarnings(problem)(length) : [];
-  return [...falseInstanceAssumptions(model.lowered), ...vacuous, ...order];
+  return [...falseInstanceAssumptions(model.lowered), ...vacuous];
 }
 
 /** Warns of each constant ASSUME of an instantiated module that evaluates to FALSE (W341). TLC checks none of them, so

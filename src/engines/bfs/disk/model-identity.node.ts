@@ -5,6 +5,7 @@ import { evaluatedParts, reachable } from "../../../core/ir/reachable.ts";
 import { keysOf } from "../../../core/ir/system-property.ts";
 import { modelValue, modelValueOrder } from "../../../core/value/construct.ts";
 import type { Model } from "../../../frontend/model/index.ts";
+import { stringOrderOf } from "../../../semantics/problem/string-order.ts";
 import { searchedExpressions } from "../../shared/states/aspect.ts";
 import { digestOf } from "./file-access.node.ts";
 import type { StorageRequest } from "./storage.ts";
@@ -98,6 +99,7 @@ function inputsOf(model: Model, problem: Problem, options: StorageRequest, salt?
     ...overrides,
     ...choice,
     systemProperties: undefined,
+    dialect: salt !== undefined && problem.program.dependsOnDialect ? problem.program.dialect : undefined,
     seed: options.seed,
     continue: options.continue || undefined,
   };
@@ -110,6 +112,7 @@ function inputsOf(model: Model, problem: Problem, options: StorageRequest, salt?
       .filter(({ file }) => !file.startsWith("<"))
       .map(({ name, file }) => [`module ${name}`, sources.get(file)] as const),
     [meaningOfGuess, guessesFreely(request, problem) || undefined],
+    ["the order of strings", salt === undefined ? undefined : (stringOrderOf(problem) ?? undefined)],
     ["the configuration", files.config === null ? undefined : sources.get(files.config)],
     ...Object.entries(settings).map(([name, value]) => [`the option '${name}'`, value] as const),
     ...environmentNames(problem).map(

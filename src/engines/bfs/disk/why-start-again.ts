@@ -6,12 +6,14 @@ import { children } from "../../../core/ir/children.ts";
 import { freeLocals } from "../../../core/ir/free-locals.ts";
 import { mentionedVariables } from "../../../core/ir/mentioned-variables.ts";
 import { reaches } from "../../../core/ir/reaches.ts";
+import { stringOrderOf } from "../../../semantics/problem/string-order.ts";
 import { searchedExpressions } from "../../shared/states/aspect.ts";
 import type { MigratedManifest } from "./manifest.node.ts";
 
 /** A stored search, and the model that it belongs to. */
 interface Stored {
   readonly manifest: MigratedManifest;
+  readonly problem: Problem;
   readonly usesSymmetry: boolean;
   /** Whether the search evaluates something that passes the test. */
   readonly has: (test: (e: Argument, program: Program) => boolean) => boolean;
@@ -74,6 +76,8 @@ const faults: readonly Fault[] = [
 const changedMeanings: readonly (readonly [construct: string, isUsed: (stored: Stored) => boolean])[] = [
   ["IsFiniteSet", ({ has }) => has((e) => isBuiltin(e, "IsFiniteSet"))],
   ["BagIn", ({ has }) => has((e) => isBuiltin(e, "BagIn"))],
+  ["a choice among strings", ({ problem }) => stringOrderOf(problem) !== null],
+  ["a division or a repeated key", ({ problem }) => problem.program.dependsOnDialect === true],
 ];
 
 /** Whether a build such as `0.8.0+1f3a9c0b77de` precedes a release. */
@@ -92,7 +96,7 @@ export function whyStartAgain(manifest: MigratedManifest, problem: Problem): str
       problem.liveness.length === 0 ? [] : [...problem.fairness, ...problem.liveness.map(({ expr }) => expr)];
     return [...searchedExpressions(problem), ...temporal].some((e) => mayReach(problem.program, e));
   };
-  const stored = { manifest, usesSymmetry, has };
+  const stored = { manifest, problem, usesSymmetry, has };
   const [changed] = changedMeanings.find(([, isUsed]) => manifest.model.salt === undefined && isUsed(stored)) ?? [];
   if (changed !== undefined) return `the meaning of ${changed} has changed`;
   for (const { fixedIn, text, applies } of faults) {

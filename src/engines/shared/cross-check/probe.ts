@@ -1,7 +1,6 @@
 import {
   createLevelled,
   EvaluationError,
-  type Interchange,
   type Levelled,
   Sampler,
   truthOf,
@@ -36,8 +35,6 @@ export interface Successors {
 interface ProbeOptions {
   /** False: choices are made in order, so that they can follow pinned ones. */
   readonly isRandom?: boolean;
-  /** Other orders of values. A method throws `Asymmetry` if its result depends on the order. */
-  readonly interchange?: Interchange;
 }
 
 /**
@@ -56,13 +53,12 @@ export class Probe {
     { program, checkDeadlock }: Problem,
     ticksAtOnce: number = tuning.crossCheck.ticksAtOnce,
     ticksInAll: number = tuning.crossCheck.ticks,
-    { isRandom = true, interchange }: ProbeOptions = {},
+    { isRandom = true }: ProbeOptions = {},
   ) {
     this.#ticksLeft = ticksInAll;
     this.#maxTicksPerEvaluation = ticksAtOnce;
     this.levelled = createLevelled(program, {
       ...(isRandom ? { sampler: this.sampler } : {}),
-      interchange,
       deadlock: checkDeadlock,
     });
   }

@@ -1,6 +1,6 @@
 import { LRUCache } from "lru-cache";
 import type { Interchange, Variants } from "../../../semantics/evaluator/index.ts";
-import { compareValues } from "../../../core/value/compare.ts";
+import type { Comparison } from "../../../semantics/evaluator/runtime/asymmetry.ts";
 import type { ModelValue, Value } from "../../../core/value/value.ts";
 import { modelValue } from "../../../core/value/construct.ts";
 import { hashOf, sameState } from "../../../core/value/state-map.ts";
@@ -72,16 +72,18 @@ class GroupInterchange implements Interchange {
     return somePart(value, (part) => this.moves(part));
   }
 
-  firsts(values: readonly Value[]): Variants<number> {
+  firsts(values: readonly Value[], order: Comparison): Variants<number> {
     return this.#firsts.get(values, () =>
-      this.#variants(values, (compare) =>
+      this.#variants(values, order, (compare) =>
         values.reduce<number>((least, _, i) => (compare(i, least) < 0 ? i : least), 0),
       ),
     );
   }
 
-  orders(values: readonly Value[]): Variants<readonly number[]> {
-    return this.#orders.get(values, () => this.#variants(values, (compare) => values.map((_, i) => i).sort(compare)));
+  orders(values: readonly Value[], order: Comparison): Variants<readonly number[]> {
+    return this.#orders.get(values, () =>
+      this.#variants(values, order, (compare) => values.map((_, i) => i).sort(compare)),
+    );
   }
 
   /**
@@ -90,6 +92,7 @@ class GroupInterchange implements Interchange {
    */
   #variants<T extends number | readonly number[]>(
     values: readonly Value[],
+    order: Comparison,
     operation: (compare: (i: number, j: number) => number) => T,
   ): Variants<T> {
     spend(values.length * this.#group.length * ticks.element);
@@ -98,7 +101,7 @@ class GroupInterchange implements Interchange {
     const known = new Map([[String(all[0]), 0]]);
     const indexes = new Uint32Array(this.#group.length + 1);
     for (let g = 0; g < this.#group.length; g++) {
-      const result = operation((i, j) => compareValues(images[i][g], images[j][g]));
+      const result = operation((i, j) => order(images[i][g], images[j][g]));
       const key = String(result);
       indexes[g + 1] = known.get(key) ?? all.push(result) - 1;
       known.set(key, indexes[g + 1]);

@@ -31,7 +31,9 @@ export function readCertificate(
   const nextToSpec = (file: string): string => inDirectory(directoryOf(request.spec), file);
   const files = { spec: nextToSpec(`${certificate.module}.tla`), config: nextToSpec(`${certificate.module}.cfg`) };
   const texts = { [files.spec]: certificate.text, [files.config]: config };
-  const model = readModel({ ...request, ...files }, memoryHost(texts, host));
+  const { dialect, stringOrder } = problem.program;
+  const reading = { dialect, rankedStrings: stringOrder?.ranked, reversesComputed: stringOrder?.reversesComputed };
+  const model = readModel({ ...request, ...files, ...reading }, memoryHost(texts, host));
   const { problem: again, constantInit, diagnostics } = pose(model);
   const definition = model.lowered?.find(certificate.invariant) ?? null;
   if (again === null || definition === null) {

@@ -49,7 +49,8 @@ const operators: { readonly [N in BuiltinName]: keyof typeof helpers | Compile }
   "-": "subtract",
   "*": "multiply",
   "^": "power",
-  "%": "remainder",
+  "%": (e, context) =>
+    call(context, e.isDivision ? "failDivisor" : "remainder", operandCodes(e, context), e.span, typeOfBuiltin("%")),
   "\\div": "quotient",
   "<": (e, context) => comparison("less", e, operand(e, 0), operand(e, 1), context),
   ">": (e, context) => comparison("less", e, operand(e, 1), operand(e, 0), context),
@@ -106,11 +107,11 @@ const operators: { readonly [N in BuiltinName]: keyof typeof helpers | Compile }
   SetToSeq: (e, context) =>
     context.unit.base.watched
       ? call(context, "sequenceInAnyOrder", ["R", value(e, 0, context)], e.span, "value")
-      : call(context, "setToSequence", [value(e, 0, context)], e.span, "value"),
+      : call(context, "setToSequence", ["R", value(e, 0, context)], e.span, "value"),
   FoldElements: (e, context) =>
     context.unit.base.watched
       ? call(context, "foldInAnyOrder", ["R", ...operandCodes(e, context)], e.span, "value")
-      : call(context, "foldSet", operandCodes(e, context), e.span, "value"),
+      : call(context, "foldSet", ["R", ...operandCodes(e, context)], e.span, "value"),
   FoldItems: "foldSequence",
   OutsideValue: (e, context) =>
     call(context, "R.outside", [value(e, 0, context), unmoved(e, 1, context)], e.span, "value"),

@@ -120,7 +120,11 @@ export function compileChoose(e: Extract<Expr, { kind: "choose" }>, context: Com
   readSelected(bound, e.body, context);
   context.block.line(`let ${result};`);
   const outer = context.block.braced(`${label}:`);
-  const inner = loopOver(bound, { ...context, block: outer }, false);
+  const set =
+    context.unit.analysis.program.stringOrder === undefined
+      ? bound.set
+      : call({ ...context, block: outer }, "inChoiceOrder", ["R", bound.set, '"CHOOSE"'], e.span, "any").code;
+  const inner = loopOver({ ...bound, set }, { ...context, block: outer }, false);
   const test = condition(e.body, inner, "CHOOSE");
   const element = inner.environment.get(e.variable.id);
   inner.block.line(

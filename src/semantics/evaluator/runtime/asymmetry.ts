@@ -20,14 +20,15 @@ export interface Twins {
   orders(): readonly number[] | null;
 }
 
+/** The real order of values, which is the same in all calls on one `Interchange`. */
+export type Comparison = (a: Value, b: Value) => number;
+
 /** The symmetry group of a search, whose permutations can reorder values. Code that is generated with it monitors every
  *  construct whose result depends on the order; all other TLA+ constructs commute with the permutations. */
 export interface Interchange {
   /** The number of permutations in whose orders an evaluation may be repeated. Null: any dependence on the order is
    *  rejected. */
   readonly comparedOrders: number | null;
-  /** True: only the order of the values changes, so their text may be used. */
-  readonly keepsValues?: true;
   /** Whether an evaluation must fail if it might in any order; see NOTE(hidden-errors). */
   readonly findsHiddenErrors?: boolean;
   /** Present if NOTE(twins) applies. The state must not change while the result is in use. */
@@ -37,9 +38,9 @@ export interface Interchange {
   /** Whether some permutation changes the value as a whole. None changes the set of all permuted values. */
   changes(value: Value): boolean;
   /** Returns, for each order, the position of the value that comes first. `values` is in the real order. */
-  firsts(values: readonly Value[]): Variants<number>;
+  firsts(values: readonly Value[], compare: Comparison): Variants<number>;
   /** Returns, for each order, the positions of the values when they are sorted. `values` is in the real order. */
-  orders(values: readonly Value[]): Variants<readonly number[]>;
+  orders(values: readonly Value[], compare: Comparison): Variants<readonly number[]>;
 }
 
 /** Thrown when an expression breaks symmetry. `construct` names the culprit, as in "the CHOOSE". */

@@ -24,6 +24,7 @@ import * as sequences from "./sequences.ts";
 import { narrowedEnds, narrowedSet } from "./narrow-interval.ts";
 import { partialFunctionSet } from "./partial-function-set.ts";
 import * as sets from "./sets.ts";
+import { inChoiceOrder } from "./in-choice-order.ts";
 import { chosen, foldInAnyOrder, sequenceInAnyOrder, unmoved, withChosen } from "./interchange.ts";
 import { Thunk, UncachedThunk } from "./thunk.ts";
 import { evaluated, requireListed } from "./unlisted.ts";
@@ -118,6 +119,7 @@ export const helpers = {
   typedStrings: (suffix: string) => new InfiniteSet("STRING", suffix),
   anything: new InfiniteSet("Any"),
   chosen,
+  inChoiceOrder,
   withChosen,
   foldInAnyOrder,
   sequenceInAnyOrder,

@@ -3,14 +3,16 @@
 // results in all orders. If they differ, `OrderComparison` repeats the whole evaluation in the other orders; see
 // NOTE(orders). `machine.refuse` gives up the symmetry instead.
 import { isStackOverflow } from "../../../base/is-stack-overflow.ts";
-import { equalValues } from "../../../core/value/compare.ts";
+import { choiceOrderOf } from "../../../core/value/choice-order.ts";
+import { compareValues, equalValues } from "../../../core/value/compare.ts";
 import { makeTuple } from "../../../core/value/construct.ts";
 import type { Value } from "../../../core/value/value.ts";
 import { evaluationDiagnostic } from "../catalogue.ts";
-import type { Interchange, Variants } from "./asymmetry.ts";
+import type { Comparison, Interchange, Variants } from "./asymmetry.ts";
 import { attempt } from "./demand.ts";
 import { Failure, type Site } from "./failure.ts";
-import { cursor, finiteSet, force, set, showOutcome } from "./force.ts";
+import { cursor, force, set, showOutcome } from "./force.ts";
+import { inChoiceOrder, listedInChoiceOrder } from "./in-choice-order.ts";
 import { Cursor, LazySet, type Outcome } from "./lazy.ts";
 import {
   CombinedSet,
@@ -69,28 +71,29 @@ export function foldInAnyOrder(
   site: Site,
 ): Value {
   const start = force(base, site);
-  const listed = finiteSet(elements, "FoldSet", site);
+  const listed = listedInChoiceOrder(machine, elements, "FoldSet", site);
   const add = (accumulator: Value, element: Value): Value => force(step(element, accumulator), site);
   if (!machine.interchange.moves(listed)) return listed.elements.reduce(add, start);
   const fold = (order: readonly number[]): Value =>
     order.reduce<Value>((sum, i) => add(sum, listed.elements[i]), start);
-  const orders = machine.interchange.orders(listed.elements);
+  const orders = machine.interchange.orders(listed.elements, comparisonOf(machine));
   return force(resolveResult(machine, orders, fold, "the fold over a set", site), site);
 }
 
 /** Evaluates SetToSeq in the current order. */
 export function sequenceInAnyOrder(machine: SymmetricMachine, from: Outcome, site: Site): Value {
-  const listed = finiteSet(from, "SetToSeq", site);
+  const listed = listedInChoiceOrder(machine, from, "SetToSeq", site);
   if (!machine.interchange.moves(listed)) return makeTuple(listed.elements);
-  const order = resolve(machine, machine.interchange.orders(listed.elements), "SetToSeq", site);
+  const order = resolve(machine, machine.interchange.orders(listed.elements, comparisonOf(machine)), "SetToSeq", site);
   return makeTuple(order.map((i) => listed.elements[i]));
 }
 
 /** Returns the value, and rejects it if a permutation changes it, since its text would then break symmetry. */
 export function unmoved(machine: SymmetricMachine, value: Value, operator: string, site: Site): Value {
-  const { interchange } = machine;
-  return interchange.keepsValues !== true && interchange.moves(value) ? machine.refuse(operator, site) : value;
+  return machine.interchange.moves(value) ? machine.refuse(operator, site) : value;
 }
+
+const comparisonOf = ({ program }: Machine): Comparison => choiceOrderOf(program)?.compare ?? compareValues;
 
 const singleVariant = <T>(result: T): Variants<T> => ({ all: [result], indexes: [] });
 
@@ -168,7 +171,8 @@ function speculate<T>(machine: SymmetricMachine, construct: string, site: Site, 
  *  twins is recorded here, which saves listing its results for a large group. */
 function candidatesOf(machine: SymmetricMachine, from: Outcome, test: Test, site: Site): Variants<Candidate> {
   const elements = set(from, "CHOOSE", site);
-  const list = elements instanceof LazySet ? cursor(elements, null, site) : new Cursor(elements.elements);
+  const ordered = inChoiceOrder(machine, elements, "CHOOSE", site);
+  const list = ordered instanceof LazySet ? cursor(ordered, null, site) : new Cursor(ordered.elements);
   for (let chunk = list.next(); chunk !== null; chunk = list.next()) {
     for (let at = 0; at < chunk.length; at++) {
       const first = stopAt(chunk[at], test);
@@ -216,7 +220,7 @@ function inAllOrders(
   }
   if (stops.length === 1) return singleVariant(first);
   if (machine.orders?.recordIfTwins(stops, "the CHOOSE", machine.spans[site]) === true) return singleVariant(first);
-  const { all, indexes } = machine.interchange.firsts(stops);
+  const { all, indexes } = machine.interchange.firsts(stops, comparisonOf(machine));
   return { all: all.map((i) => results[i]), indexes };
 }
 

@@ -157,24 +157,28 @@ export class PowerSet extends LazySet {
     return areMembers(value.elements, this.base, site);
   }
   protected *walk(site: Site): Iterable<Value> {
-    const base = listOf(this.base, site);
-    for (let size = 0; size <= base.length; size++) {
-      const chosen: number[] = [];
-      for (let i = 0; i < size; i++) chosen.push(i); // `Array.from` would cost more than the few subsets of a small set
-      for (;;) {
-        yield setOfSorted(chosen.map((i) => base[i]));
-        let at = size - 1;
-        while (at >= 0 && chosen[at] === base.length - size + at) at--;
-        if (at < 0) break;
-        chosen[at]++;
-        for (let i = at + 1; i < size; i++) chosen[i] = chosen[i - 1] + 1;
-      }
+    for (const chosen of subsets(listOf(this.base, site))) yield setOfSorted(chosen);
+  }
+}
+
+/** All sublists, by size, and then like words. */
+export function* subsets(base: readonly Value[]): Iterable<Value[]> {
+  for (let size = 0; size <= base.length; size++) {
+    const chosen: number[] = [];
+    for (let i = 0; i < size; i++) chosen.push(i); // `Array.from` would cost more than the few subsets of a small set
+    for (;;) {
+      yield chosen.map((i) => base[i]);
+      let at = size - 1;
+      while (at >= 0 && chosen[at] === base.length - size + at) at--;
+      if (at < 0) break;
+      chosen[at]++;
+      for (let i = at + 1; i < size; i++) chosen[i] = chosen[i - 1] + 1;
     }
   }
 }
 
 /** All ways to take one element of each factor, the last one changing fastest. */
-function* choices(factors: readonly (readonly Value[])[]): Iterable<Value[]> {
+export function* choices(factors: readonly (readonly Value[])[]): Iterable<Value[]> {
   if (factors.some((f) => f.length === 0)) return;
   const at = factors.map(() => 0);
   for (;;) {

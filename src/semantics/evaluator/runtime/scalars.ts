@@ -132,11 +132,19 @@ export function remainder(a: Outcome, b: Outcome, site: Site): Value {
   }
   const [n, d] = [big(a, "%", site), big(b, "%", site)];
   if (d === 0n) throw new Failure(site, (span) => evaluationDiagnostic("E515", { operator: "%" }, span));
-  if (d < 0n)
-    throw new Failure(site, (span) =>
-      evaluationDiagnostic("E521", { operator: "%", argument: String(d), wanted: "a positive second operand" }, span),
-    );
+  if (d < 0n) failNegative("%", d, site);
   return makeInteger(((n % d) + d) % d);
+}
+
+/** The error of a `\div` whose divisor is negative, where that has no value. */
+export function failDivisor(a: Outcome, b: Outcome, site: Site): never {
+  big(a, "\\div", site);
+  return failNegative("\\div", big(b, "\\div", site), site);
+}
+
+function failNegative(operator: string, divisor: bigint, site: Site): never {
+  const about = { operator, argument: String(divisor), wanted: "a positive second operand" };
+  throw new Failure(site, (span) => evaluationDiagnostic("E521", about, span));
 }
 
 /** Exact division. */

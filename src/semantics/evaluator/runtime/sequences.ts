@@ -3,6 +3,8 @@ import { emptyTuple, makeTuple, setOfSorted, functionOfSorted } from "../../../c
 import type { Value } from "../../../core/value/value.ts";
 import { evaluationDiagnostic } from "../catalogue.ts";
 import { Failure, show, type Site } from "./failure.ts";
+import { listedInChoiceOrder } from "./in-choice-order.ts";
+import type { Machine } from "./machine.ts";
 import { finiteSet, force, showOutcome } from "./force.ts";
 import { failSize, type Outcome } from "./lazy.ts";
 import { bool, failOperand } from "./scalars.ts";
@@ -105,20 +107,21 @@ export function foldSequence(
 
 /** In ascending order of the elements. */
 export function foldSet(
+  machine: Machine,
   step: (element: Value, accumulator: Value) => Outcome,
   base: Outcome,
   elements: Outcome,
   site: Site,
 ): Value {
   let accumulator = force(base, site);
-  for (const element of finiteSet(elements, "FoldSet", site).elements)
+  for (const element of listedInChoiceOrder(machine, elements, "FoldSet", site).elements)
     accumulator = force(step(element, accumulator), site);
   return accumulator;
 }
 
 /** The elements of a set in ascending order. */
-export function setToSequence(s: Outcome, site: Site): Value {
-  return makeTuple(finiteSet(s, "SetToSeq", site).elements);
+export function setToSequence(machine: Machine, s: Outcome, site: Site): Value {
+  return makeTuple(listedInChoiceOrder(machine, s, "SetToSeq", site).elements);
 }
 
 /** All bijections of a set to itself. */

@@ -1,0 +1,37 @@
+import type { Argument, Problem } from "../../core/ir/ir.ts";
+import { orderedSetOf } from "../../core/ir/ordered-set.ts";
+import { reaches } from "../../core/ir/reaches.ts";
+import { choiceOrderOf } from "../../core/value/choice-order.ts";
+import { Probe } from "../../engines/shared/cross-check/probe.ts";
+import { Walker } from "../../engines/shared/cross-check/walker.ts";
+import { formulasOf } from "../../frontend/config/assemble.ts";
+import { onText } from "../../frontend/value-flow/ordered-strings.ts";
+import { tuning } from "../../runtime/index.ts";
+
+const usesOrder = reaches((e) => orderedSetOf(e) !== null);
+const mayComputeText = reaches((e: Argument) => e.kind === "builtin" && onText.includes(e.operator));
+
+/** Whether a choice on random walks compares two computed strings. It finds what the text does not show, such as
+ *  `a \o b` for two variables, which usually hold sequences. */
+export function meetsComputedStrings(posed: Problem): boolean {
+  const { stringOrder } = posed.program;
+  const formulas = formulasOf(posed);
+  const isPossible = [usesOrder, mayComputeText].every((test) => formulas.some((e) => test(posed.program, e)));
+  if (stringOrder === undefined || !isPossible) return false;
+  const program = { ...posed.program, stringOrder: { ...stringOrder } }; // an order that has compared nothing yet
+  const problem = { ...posed, program };
+  const hasMet = (): boolean => choiceOrderOf(program)?.hasComparedComputed === true;
+  const { ticks, ticksAtOnce, orderStates } = tuning.crossCheck;
+  const probe = new Probe(problem, ticksAtOnce, ticks);
+  // each is compiled once more, which is costly if there are many
+  const checks = problem.checks.filter(({ expr }) => usesOrder(program, expr));
+  for (const { states } of new Walker(problem, probe).walks(Infinity, [[]], orderStates))
+    for (const [i, { values }] of states.entries()) {
+      for (const check of checks) {
+        const next = check.about === "step" ? states.at(i + 1)?.values : null;
+        if (next !== undefined) probe.truth(check, i + 1, values, next);
+      }
+      if (hasMet()) return true;
+    }
+  return hasMet();
+}
