@@ -6,7 +6,6 @@ import { codeOnly, sourceFiles } from "./sources.ts";
 const harmless: Readonly<Record<string, readonly string[]>> = {
   "computed once, from nothing that a call supplies": [
     "apps/language/library-operators.ts: cache",
-    "apps/web/playground/main.tsx: engineScript",
     "core/value/hash.ts: smallNumbers",
     "frontend/syntax/parse.ts: grammar",
     "frontend/syntax/scan.ts: lexer",
@@ -44,6 +43,7 @@ const harmless: Readonly<Record<string, readonly string[]>> = {
     "proofs/inference/logic/node.ts: #count",
   ],
   "the state of a process, thread or page, and not of a model": [
+    "apps/web/playground/engine.ts: running",
     "apps/web/trace-answers.ts: opened",
     "base/leftover.ts: listener",
     "runtime/supervise.node.ts: sharedChildren",

@@ -8,14 +8,23 @@ interface PaneProps {
   /** Shown beside the title while the pane is open. */
   readonly caption?: ComponentChildren;
   readonly startsFolded?: boolean;
+  /** Whenever this changes to an object, the pane unfolds, and the page scrolls to it. */
+  readonly revealedFor?: object | null;
   readonly children: ComponentChildren;
 }
 
 /** A region that folds to its title. Folded content stays mounted, and so keeps its state. */
-export function Pane({ title, class: name, caption, startsFolded = false, children }: PaneProps) {
+export function Pane({ title, class: name, caption, startsFolded = false, revealedFor = null, children }: PaneProps) {
   const [isFolded, setFolded] = useState(startsFolded);
+  const section = useRef<HTMLElement>(null);
+  useLayoutEffect(() => {
+    if (revealedFor !== null) setFolded(false);
+  }, [revealedFor]);
+  useLayoutEffect(() => {
+    if (revealedFor !== null && !isFolded) section.current?.scrollIntoView({ block: "nearest" });
+  }, [revealedFor, isFolded]);
   return (
-    <section class={`pane ${name} ${isFolded ? "folded" : ""}`} aria-label={title}>
+    <section ref={section} class={`pane ${name} ${isFolded ? "folded" : ""}`} aria-label={title}>
       <h2>
         <button type="button" aria-expanded={!isFolded} onClick={() => setFolded(!isFolded)}>
           {title}

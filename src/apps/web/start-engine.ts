@@ -4,37 +4,68 @@ import { type Port, startWebWorker } from "../../runtime/web-worker.ts";
 /** A page's connection to the model checker, which runs in a web worker. `Q` lists the queries that it answers. */
 export interface Engine<Q extends QueriesOf<Q>> {
   readonly ask: Ask<Q>;
-  /** Terminates the worker and rejects all pending queries. The next query starts a new worker. */
+  /** Terminates the worker and rejects all pending queries with `stopped`. The next query starts a new worker. */
   end(): void;
 }
 
-/** Returns an engine whose worker starts at the first query. `loadScript` returns its code, which calls `serve`. */
-export function startEngine<Q extends QueriesOf<Q>>(loadScript: () => Promise<string>): Engine<Q> {
+/** The message of a query that `end` has rejected. */
+export const stopped = "Stopped.";
+
+/** Returns the address of the engine's script, which calls `serve`. */
+export type LocateScript = () => Promise<string>;
+
+/** Returns a function that calls `load` until that has succeeded, so that all workers share one copy of the script. */
+export function sharedScript(load: () => Promise<string>): LocateScript {
+  let address: Promise<string> | null = null;
+  return () => {
+    address ??= load().then(
+      (script) => URL.createObjectURL(new Blob([script], { type: "text/javascript" })),
+      (error: unknown) => {
+        address = null;
+        throw error;
+      },
+    );
+    return address;
+  };
+}
+
+/** Returns an engine whose worker starts at the first query. If the worker cannot start, or crashes, the pending
+ *  queries are rejected with the reason, and the next query tries again. */
+export function startEngine<Q extends QueriesOf<Q>>(locateScript: LocateScript): Engine<Q> {
   let worker: Promise<Port> | null = null;
   let lastId = 0;
-  const pending = new Map<number, (answer: ReplyMessage) => void>();
+  const pending = new Map<number, (message: ReplyMessage) => void>();
+  const end = (error: string): void => {
+    worker?.then(
+      (port) => port.terminate(),
+      () => {},
+    );
+    worker = null;
+    for (const [id, receive] of pending) receive({ id, error });
+  };
   const start = async (): Promise<Port> => {
-    const script = new Blob([await loadScript()], { type: "text/javascript" });
-    const started = startWebWorker(URL.createObjectURL(script), engineName);
+    const started = startWebWorker(await locateScript(), engineName);
     started.onmessage = ({ data }: { readonly data: ReplyMessage }) => pending.get(data.id)?.(data);
+    started.onerror = ({ message = "it did not start" }) => end(`The checker has failed: ${message}`);
     return started;
   };
   return {
-    ask: (name, question) =>
+    ask: (name, question, onProgress) =>
       new Promise((resolve, reject) => {
         const id = ++lastId;
-        pending.set(id, (answer) => {
+        // `Q` gives the types of the progress and the answer for this name
+        pending.set(id, (message) => {
+          if ("progress" in message) return onProgress?.(message.progress as never);
           pending.delete(id);
-          if ("error" in answer) reject(new Error(answer.error));
-          else resolve(answer.answer as never); // `Q` gives the answer's type for this name
+          if ("error" in message) reject(new Error(message.error));
+          else resolve(message.answer as never);
         });
         worker ??= start();
-        worker.then((port) => port.postMessage({ id, name, question } satisfies QueryMessage), reject);
+        worker.then(
+          (port) => port.postMessage({ id, name, question } satisfies QueryMessage),
+          (error: Error) => pending.has(id) && end(error.message),
+        );
       }),
-    end() {
-      void worker?.then((port) => port.terminate());
-      worker = null;
-      for (const [id, settle] of pending) settle({ id, error: "Stopped." });
-    },
+    end: () => end(stopped),
   };
 }

@@ -15,8 +15,8 @@ const searchSeconds = 20;
 /** The model of the last `open` query; null before it, and if the model has errors. */
 let opened: { readonly model: Model; readonly simulator: WhatIf } | null = null;
 
-/** Runs `answer` on the opened model. The order of values is global state, and the playground may have read other
- *  models since, so that model's order is restored meanwhile. */
+/** Runs `answer` on the opened model. The order of values is global state, so that model's order is restored
+ *  meanwhile. */
 function withOpenedModel<T>(answer: (simulator: WhatIf, model: Model) => T): T {
   if (opened === null) throw new Error("this page could not load the model");
   const { model, simulator } = opened;
@@ -30,7 +30,7 @@ function withoutData(files: PageModel["files"]): Model["host"] {
 }
 
 /** The handlers of the queries about a trace. */
-export const traceHandlers: Handlers<TraceQueries> = {
+export const traceHandlers = {
   open: async ({ request, files }) => {
     const model = readIndependentModel(request, request.embedsData === true ? memoryHost(files) : withoutData(files));
     const simulator = whatIf(model);
@@ -38,6 +38,13 @@ export const traceHandlers: Handlers<TraceQueries> = {
     return model.diagnostics.filter(({ severity }) => severity === "error").map(({ message }) => message);
   },
   next: async (path) => withOpenedModel((simulator) => simulator.namedNext(reviveTrace(path).states.at(-1) ?? null)),
+  violations: async (path) =>
+    withOpenedModel((simulator) => simulator.violations(reviveTrace(path))).map(
+      ({ of, property, state, diagnostic }) => ({
+        state,
+        text: `${of === "invariant" ? "Invariant" : "Property"} ${property} ${diagnostic === null ? "is violated" : `cannot be evaluated (${diagnostic.message})`}`,
+      }),
+    ),
   complete: async ({ path, goal, length }) =>
     withOpenedModel(async (simulator, model) => {
       const verdict = await simulator.complete(reviveTrace(path), reviveTrace(goal), length, searchSeconds);
@@ -47,4 +54,4 @@ export const traceHandlers: Handlers<TraceQueries> = {
     withOpenedModel((simulator) => simulator.values(expression, reviveTrace(trace))).map((value) =>
       typeof value === "object" && "error" in value ? value.error : readableValue(value),
     ),
-};
+} satisfies Handlers<TraceQueries>;

@@ -17,6 +17,7 @@ import type { Trace, TraceState } from "../../core/trace/index.ts";
 import type { Value } from "../../core/value/value.ts";
 import { verdictOf } from "../../semantics/verdict/conclude.ts";
 import { silentReporter } from "../../semantics/verdict/report.ts";
+import { replayTrace, type Violation } from "../../semantics/replay/index.ts";
 import { distinctSteps } from "../../analysis/stepping/index.ts";
 import { readTraceExpression } from "./trace-expression.ts";
 import { valuesAlong } from "./values-along.ts";
@@ -31,6 +32,8 @@ export interface WhatIf {
   next(before: TraceState | null): readonly TraceState[];
   /** Like `next`, but labels each step with its innermost named action. */
   namedNext(before: TraceState | null): readonly TraceState[];
+  /** Returns the invariants and properties that a behaviour violates, or that cannot be evaluated in it. */
+  violations(path: Trace): readonly Violation[];
   /**
    * Extends the behaviour `path` by as few steps as possible, at most `length`, to the violation that `goal` shows. A
    * loop begins after the path. If there is no such extension, the verdict says how far the search went.
@@ -56,6 +59,7 @@ export function whatIf(model: Model): WhatIf | null {
       successors(before).map((state) =>
         before === null ? state : nameSteps(problem, { variables, states: [before, state] }).states[1],
       ),
+    violations: (path) => replayTrace(problem, path).violations,
     complete: async (path, goal, length, seconds) => {
       const outcome = verdictOfTrace(problem, goal);
       if (outcome.kind !== "error") return unknownVerdict("this trace shows no violation");

@@ -40,12 +40,22 @@ export function parse(text: string, file: string): ParseResult {
   }
   // What follows from an open comment is not worth telling: it swallows the rest of the text.
   const told = whole ? reader.diagnostics : reader.diagnostics.filter(({ code }) => code !== "E111");
-  if (modules.length === 0 && told.length === 0)
-    told.push(syntaxDiagnostic("E110", undefined, { file, start: 0, end: 0 }));
+  if (modules.length === 0 && told.length === 0) told.push(missingModule(text, file));
   return {
     modules,
     laterHeaders: headers.slice(1),
     diagnostics: [...findings, ...told, ...reader.warnings()].sort((a, b) => a.span.start - b.span.start),
+  };
+}
+
+/** Returns E110, at a header with too few dashes if there is one. */
+function missingModule(text: string, file: string): Diagnostic {
+  const header = /(?<!-)-{1,3} *MODULE\b/.exec(text);
+  if (header === null) return syntaxDiagnostic("E110", undefined, { file, start: 0, end: 0 });
+  const span = { file, start: header.index, end: header.index + header[0].length };
+  return {
+    ...syntaxDiagnostic("E110", undefined, span),
+    hint: "write at least four dashes on each side of MODULE Name",
   };
 }
 

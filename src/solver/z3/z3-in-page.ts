@@ -11,6 +11,8 @@ import { Z3Session } from "./z3-session.ts";
 const page = globalThis as {
   /** The folder of z3-built.js and z3-built.wasm; absent if the page has no Z3. */
   readonly z3Folder?: string;
+  /** Tells the page at once, since a portfolio goes on with the engines that do not need Z3. */
+  readonly onZ3Failure?: (message: string) => void;
   readonly crossOriginIsolated?: boolean;
   readonly importScripts?: (address: string) => void;
   readonly initZ3?: unknown;
@@ -27,12 +29,22 @@ export async function z3InPage(table: TermTable): Promise<Solver> {
   if (z3Folder === undefined) throw new SolverUnavailable("Z3 is not bundled with this page");
   if (crossOriginIsolated !== true)
     throw new SolverUnavailable("Z3 needs cross-origin isolation, but this page lacks the COOP and COEP headers");
-  if (page.initZ3 === undefined) page.importScripts?.(`${z3Folder}z3-built.js`);
-  compiled ??= fetch(`${z3Folder}z3-built.wasm`)
-    .then((response) => response.arrayBuffer())
-    .then((bytes) => compileWasm(new Uint8Array(bytes)));
-  const z3 = await startZ3(page.initZ3, await compiled, defaultMegabytes, () => {});
+  compiled ??= download(z3Folder).catch((error: Error) => {
+    compiled = undefined; // the next solver tries again
+    const message = `Z3 could not be downloaded (${error.message})`;
+    page.onZ3Failure?.(message);
+    throw new SolverUnavailable(message);
+  });
+  const code = await compiled;
+  const z3 = await startZ3(page.initZ3, code, defaultMegabytes, () => {});
   return new ThreadSolver("z3-wasm", table, () => inThisThread(new Z3Session(z3)));
+}
+
+async function download(folder: string): Promise<WasmModule> {
+  if (page.initZ3 === undefined) page.importScripts?.(`${folder}z3-built.js`);
+  const response = await fetch(`${folder}z3-built.wasm`);
+  if (!response.ok) throw new Error(`HTTP status ${response.status}`);
+  return compileWasm(new Uint8Array(await response.arrayBuffer()));
 }
 
 /** Wraps a session in this thread as a `ThreadPort`. */

@@ -25,20 +25,39 @@ export interface Opened {
   readonly complaints: readonly string[];
 }
 
-/** Opens a page. `allowed` matches the other URLs that it may request. */
-export async function open(
-  address: string,
-  { width = 1280, dark = false, allowed = /^(blob|data):/ }: { width?: number; dark?: boolean; allowed?: RegExp } = {},
-): Promise<Opened> {
-  const flags = ["--no-sandbox", "--disable-gpu", "--disable-dev-shm-usage", "--font-render-hinting=none"];
+export interface OpenOptions {
+  readonly width?: number;
+  readonly dark?: boolean;
+  /** Matches the other URLs that the page may request. */
+  readonly allowed?: RegExp;
+  /** A page whose storage the new one shares, as a second tab does. */
+  readonly beside?: Page;
+  /** Runs before the page is loaded. */
+  readonly prepare?: (page: Page) => Promise<unknown>;
+}
+
+const flags = [
+  "--no-sandbox",
+  "--disable-gpu",
+  "--disable-dev-shm-usage",
+  "--font-render-hinting=none",
+  "--disable-background-networking",
+  "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1",
+];
+
+/** Opens a page, and waits for its heading. */
+export async function open(address: string, options: OpenOptions = {}): Promise<Opened> {
+  const { width = 1280, dark = false, allowed = /^(blob|data):/, beside, prepare } = options;
   browser ??= chromium.launch({ executablePath: program ?? "chromium", args: flags });
-  const colorScheme = dark ? "dark" : "light";
   const launched = await browser;
-  const page = await launched.newPage({
-    viewport: { width, height: 800 },
-    colorScheme,
-    reducedMotion: "reduce",
-  });
+  const context =
+    beside?.context() ??
+    (await launched.newContext({
+      viewport: { width, height: 800 },
+      colorScheme: dark ? "dark" : "light",
+      reducedMotion: "reduce",
+    }));
+  const page = await context.newPage();
   const complaints: string[] = [];
   page.on("console", (message) => {
     if (["error", "warning"].includes(message.type())) complaints.push(message.text());
@@ -48,6 +67,7 @@ export async function open(
     const url = request.url();
     if (url !== address && !allowed.test(url)) complaints.push(`asks for ${url}`);
   });
+  await prepare?.(page);
   await page.goto(address);
   await page.waitForSelector("h1");
   return { page, complaints };

@@ -1,18 +1,14 @@
 // The playground, in Chromium.
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { afterAll, beforeAll, expect, test } from "vitest";
-import { writePlayground } from "../../../build.js";
+import { beforeAll, expect, test } from "vitest";
 import { hasBrowser, open } from "./browser.ts";
+import { builtPlayground } from "./built-playground.ts";
 import { serve } from "./serve.ts";
 
-const folder = mkdtempSync(join(tmpdir(), "talus-playground-"));
+let folder: string;
 beforeAll(async () => {
-  if (hasBrowser) await writePlayground(folder);
-});
-afterAll(() => {
-  rmSync(folder, { recursive: true, force: true });
+  if (hasBrowser) folder = await builtPlayground();
 });
 
 /** The page may request only its own files. */
@@ -103,28 +99,33 @@ Next == n' = (n + 1) % 20
 Small == n < 11
 ====`;
 
-test.runIf(hasBrowser)("a pasted spec names its files, and the length bounds its check", async () => {
-  const { page, complaints } = await open(await serve(folder, false), localOnly);
-  const paste = async (tab: number, text: string): Promise<void> => {
-    await page.click(`.files [role=tab] >> nth=${tab}`);
-    await page.press(".cm-content", "Control+A");
-    await page.keyboard.insertText(text);
-  };
-  await paste(0, count);
-  await page.waitForSelector("text=was generated");
-  await paste(1, "INIT Init NEXT Next INVARIANT Small");
-  expect(await page.locator(".files [role=tab]").allInnerTexts()).toEqual(["Count.tla", "Count.cfg"]);
-  await page.fill("[type=number]", "3");
-  await page.click("button.run >> text=check");
-  expect(await page.innerText(".result strong", { timeout: 90_000 })).toContain("No error up to 3 steps");
+test.runIf(hasBrowser)(
+  "a pasted spec names its files, and its result says that the error is beyond the length",
+  async () => {
+    const { page, complaints } = await open(await serve(folder, false), localOnly);
+    const paste = async (tab: number, text: string): Promise<void> => {
+      await page.click(`.files [role=tab] >> nth=${tab}`);
+      await page.press(".cm-content", "Control+A");
+      await page.keyboard.insertText(text);
+    };
+    await paste(0, count);
+    await page.waitForSelector("text=is generated");
+    await paste(1, "INIT Init NEXT Next INVARIANT Small");
+    expect(await page.locator(".files [role=tab]").allInnerTexts()).toEqual(["Count.tla", "Count.cfg"]);
+    await page.fill("[type=number]", "3");
+    await page.click("button.run >> text=check");
+    expect(await page.innerText(".scope", { timeout: 90_000 })).toContain(
+      "The error lies beyond the Length of 3 steps",
+    );
 
-  // undo survives the renaming and the change of tabs
-  await page.click(".files >> text=Count.tla");
-  await page.press(".cm-content", "Control+Z");
-  expect(await page.innerText(".files")).toContain("BoundedQueue.cfg");
-  expect(await page.innerText(".stale")).toContain("has changed");
-  expect(complaints).toEqual([]);
-});
+    // undo survives the renaming and the change of tabs
+    await page.click(".files >> text=Count.tla");
+    await page.press(".cm-content", "Control+Z");
+    expect(await page.innerText(".files")).toContain("BoundedQueue.cfg");
+    expect(await page.innerText(".stale")).toContain("has changed");
+    expect(complaints).toEqual([]);
+  },
+);
 
 test.runIf(hasBrowser)("an example has a description, and a pasted spec gets a configuration", async () => {
   const { page, complaints } = await open(await serve(folder, false), localOnly);
@@ -145,10 +146,10 @@ test.runIf(hasBrowser)("an example has a description, and a pasted spec gets a c
   await page.click(".errors li button");
   await page.press(".cm-content", "Control+Delete");
   await page.keyboard.insertText("1");
+  await page.waitForSelector(".errors li", { state: "detached" });
   await page.click("text=Review its constants and checks");
   expect(await page.locator(".files [role=tab]").allInnerTexts()).toEqual(["Count.tla", "Count.cfg"]);
   expect(await page.innerText(".cm-content")).toMatch(/Node = .*INIT Init.*INVARIANTS\s+Small/s);
-  await page.waitForSelector(".errors li", { state: "detached" });
   await page.click("button.run >> text=explore");
   expect(await page.innerText(".trace-view h1", { timeout: 90_000 })).toContain("Small is violated after 11 steps");
   expect(await page.evaluate("document.documentElement.scrollHeight - innerHeight")).toBe(0);
@@ -219,7 +220,7 @@ test.runIf(hasBrowser).each([
   await page.reload();
   await page.press(".cm-content", "Control+A");
   await page.keyboard.insertText(dials);
-  await page.waitForSelector("text=was generated");
+  await page.waitForSelector("text=is generated");
   await page.click(".files [role=tab] >> nth=1");
   await page.press(".cm-content", "Control+A");
   await page.keyboard.insertText("INIT Init NEXT Next INVARIANT Locked");

@@ -1,4 +1,4 @@
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { extname, join } from "node:path";
@@ -21,6 +21,7 @@ export async function serve(folder: string, isolated: boolean): Promise<string> 
       response.setHeader("cross-origin-opener-policy", "same-origin");
       response.setHeader("cross-origin-embedder-policy", "require-corp");
     }
+    if (!existsSync(join(folder, path))) return void response.writeHead(404).end();
     response.setHeader("content-type", types[extname(path)] ?? "text/plain").end(readFileSync(join(folder, path)));
   });
   onTestFinished(() => void server.close());

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { expect, test } from "vitest";
 import { type Files, talus } from "../cli/talus.ts";
+import { bank } from "./bank.ts";
 import { hasBrowser, open } from "./browser.ts";
 import { expectPicture } from "./picture.ts";
 
@@ -79,6 +80,13 @@ test.runIf(hasBrowser)("the page fits on a phone, also in dark mode", async () =
   const { page, complaints } = await open(addressOf(path), { width: 390, dark: true });
   expectPicture(await page.screenshot(), "trace-narrow");
   expect(await page.evaluate("document.documentElement.scrollWidth")).toBe(390);
+  const cutTexts = `[...document.querySelectorAll(".model, th.label, .steps .caption")]
+    .filter((one) => one.scrollWidth > one.clientWidth).map((one) => one.textContent)`;
+  await page.click("text=All states");
+  expect(await page.evaluate(cutTexts)).toEqual([]);
+  await page.click(".why .place");
+  const isInWindow = `(({ top, bottom }) => top >= 0 && bottom <= innerHeight)(document.querySelector(".code .marked").getBoundingClientRect())`;
+  await expect.poll(() => page.evaluate(isInWindow)).toBe(true);
   expect(complaints).toEqual([]);
 });
 
@@ -169,7 +177,42 @@ Settles == <>[](net = {})
   expect(await page.locator(".message:not(.open)").count()).toBe(1);
   await page.click("text=What if");
   await page.waitForSelector(".options li");
+  expect(await page.locator(".options li > button > span").allInnerTexts()).toEqual(["Take(a → b) (this trace)"]);
+  await page.click(".options li button");
+  expect(await page.innerText("h1")).toBe("Modified trace: 3 steps.");
   expect(complaints).toEqual([]);
+});
+
+test.runIf(hasBrowser)("a modified trace marks its violation, and a slow expression can be stopped", async () => {
+  const path = await pageOf({ "Bank.tla": bank }, "--inv", "NoOverdraft");
+  const { page, complaints } = await open(addressOf(path));
+  page.setDefaultTimeout(120_000);
+  for (const expression of ["\\A a, b \\in 1..100000 : a + b > 0", "left - right"]) {
+    await page.fill(".expressions input", expression);
+    await page.keyboard.press("Enter");
+  }
+  expect(await page.innerText(".watches")).toContain("left - right: -5");
+  await page.click(".evaluating button");
+  await page.waitForSelector(".watches >> text=Stopped.");
+  await page.click("text=What if");
+  await page.click(".options >> text=Refund");
+  for (let i = 0; i < 2; i++) await page.click(".options >> text=Pay");
+  expect(await page.innerText(".violations")).toBe("Invariant NoOverdraft is violated in state 7.");
+  expect(complaints).toEqual([]);
+});
+
+test.runIf(hasBrowser)("a self-loop of the graph ends in an arrow at its state", async () => {
+  const text =
+    "---- MODULE Idle ----\nVARIABLE x\nInit == x = 0\nStay == x' = x\nGo == x' = 1\nNext == Stay \\/ Go\n====";
+  const { directory } = await talus.run(["explore", "Idle.tla", "--graph"], { "Idle.tla": text });
+  const { page } = await open(addressOf(join(directory, "Idle_Graph.html")));
+  const endsAtState = `[...document.querySelectorAll(".step polyline")].map(({ points }) => {
+    const [before, { x, y }] = [...points].slice(-2);
+    const distance = (box) => Math.hypot(Math.max(box.x - x, 0, x - box.x - box.width), Math.max(box.y - y, 0, y - box.y - box.height));
+    const gap = Math.min(...[...document.querySelectorAll(".node rect")].map((one) => distance(one.getBBox())));
+    return gap < 2 && Math.hypot(x - before.x, y - before.y) > 9;
+  })`;
+  expect(await page.evaluate(endsAtState)).toEqual([true, true, true]);
 });
 
 test.runIf(hasBrowser).each([1366, 390])(

@@ -1,12 +1,11 @@
-// The files of the playground: adding, renaming and pasting.
-import { describe, expect, test } from "vitest";
+// The files of the playground: adding, renaming and deleting.
+import { expect, test } from "vitest";
 import { readFiles } from "../../../src/apps/web/playground/read-files.ts";
 import {
   addFiles,
   createFile,
   deleteFile,
   editFile,
-  editOrPaste,
   nameError,
   renameFile,
   type Workspace,
@@ -68,37 +67,5 @@ test("files are decoded and named after their modules, and none is skipped silen
       "Skipped A (2).tla: another file is also A.tla.",
       "Skipped A.pdf: it is not UTF-8 text.",
     ],
-  });
-});
-
-describe("pasting", () => {
-  const other = tla("C", "VARIABLE counter\nInit == counter = 0");
-  const isFromExample = () => true;
-
-  test("another module over the root module replaces the configuration", () => {
-    const pasted = editOrPaste(start, other, isFromExample);
-    expect([summary(pasted), pasted.pasted]).toEqual(["C.tla* C.cfg* B.tla", "other name"]);
-  });
-
-  test("editing the configuration afterwards cancels its generation", () => {
-    const pasted = editOrPaste(start, other, isFromExample);
-    expect(editOrPaste({ ...pasted, active: "C.cfg" }, "INIT Init", isFromExample).pasted).toBeUndefined();
-  });
-
-  test("a module of the same name is marked as such", () => {
-    expect(editOrPaste(start, other.replace("MODULE C", "MODULE A"), isFromExample).pasted).toBe("same name");
-  });
-
-  test("a configuration that the user wrote is never replaced", () => {
-    expect(editOrPaste(start, other, () => false).pasted).toBeUndefined();
-  });
-
-  test("a small edit is not a paste", () => {
-    const renamed = start.files["A.tla"].replace("MODULE A", "MODULE AB");
-    expect(editOrPaste(start, renamed, isFromExample).pasted).toBeUndefined();
-  });
-
-  test("a paste over another module than the root keeps the configuration", () => {
-    expect(editOrPaste({ ...start, active: "B.tla" }, other, isFromExample).pasted).toBeUndefined();
   });
 });

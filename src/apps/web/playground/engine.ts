@@ -1,68 +1,42 @@
 // The engine of the playground, which runs in a web worker. The workers of the portfolio run this script too.
-import { exitCodeOf, leadSentence, isCounterexample } from "../../../commands/answer/index.ts";
-import { pageOfCounterexample, pageOfTrace, toText } from "../../../commands/report/index.ts";
-import { diagnosticToJson, hasErrors, renderDiagnostics, sortDiagnostics } from "../../../core/diagnostic/index.ts";
-import { pose } from "../../../frontend/model/index.ts";
+import { diagnosticToJson, sortDiagnostics } from "../../../core/diagnostic/index.ts";
 import { memoryHost } from "../../../frontend/model/memory-host.ts";
-import { readIndependentModel, readModel } from "../../../frontend/model/read-model.ts";
-import { check, diagnose } from "../../../commands/api/check.ts";
+import { readIndependentModel } from "../../../frontend/model/read-model.ts";
+import { withValueOrderOf } from "../../../frontend/model/value-order.ts";
+import { diagnose } from "../../../commands/api/check.ts";
 import { configure } from "../../../commands/api/configure.ts";
-import { explain } from "../../../commands/api/explain.ts";
-import { explore } from "../../../commands/api/explore.ts";
-import { prove } from "../../../commands/api/prove.ts";
-import { whatIf } from "../../../commands/api/what-if.ts";
+import { serveEngines } from "../../../commands/api/serve-engines.ts";
 import type { PageModel } from "../queries.ts";
 import { serve } from "../serve.ts";
 import { traceHandlers } from "../trace-answers.ts";
-import type { Command, PlaygroundQueries, RunResult } from "./queries.ts";
-import { serveEngines } from "../../../commands/api/serve-engines.ts";
+import { hintForPage } from "./page-wording.ts";
+import type { PlaygroundQueries } from "./queries.ts";
+import { runCommand } from "./run-command.ts";
 
 const read = ({ request, files }: PageModel) =>
   readIndependentModel({ ...request, embedsData: true }, memoryHost(files));
-const commandFunctions = { check, explore, prove, explain };
+
+/** Cancels the run in progress. */
+let running: AbortController | null = null;
 
 serveEngines();
 serve<PlaygroundQueries>({
   ...traceHandlers,
-  findings: async ({ request, files }) => {
-    const model = readModel(request, memoryHost(files)); // unlike `read`, keeps the model values of a run in progress
-    return sortDiagnostics(diagnose(model)).map((diagnostic) => diagnosticToJson(diagnostic, model.sources));
+  findings: async (given) => {
+    const model = read(given);
+    return sortDiagnostics(withValueOrderOf(model, () => diagnose(model)))
+      .map((diagnostic) => diagnosticToJson(diagnostic, model.sources))
+      .map((finding) => ({ ...finding, hint: hintForPage(finding.hint ?? "") || null }));
   },
-  configure: async ({ model: { request, files }, keepsValid }) => {
-    const model = readModel(request, memoryHost(files));
-    if (keepsValid && !hasErrors(diagnose(model))) return files[request.config ?? ""] ?? null;
-    return (await configure(model, { force: true })).text;
+  configure: async (given) => {
+    const model = read(given);
+    return (await withValueOrderOf(model, () => configure(model, { force: true }))).text;
   },
-  run: ({ command, model, length }) => runCommand(command, model, length),
-  begin: async (model) => beginSimulation(model),
+  run: ({ command, model: given, length }, report) => {
+    const model = read(given);
+    running = new AbortController();
+    const { signal } = running;
+    return withValueOrderOf(model, () => runCommand(command, model, { length, signal, report }));
+  },
+  stop: async () => running?.abort(),
 });
-
-/** Runs a command. Only `check` and `explain` take the bound `length`. */
-async function runCommand(command: Command, given: PageModel, length: number | undefined): Promise<RunResult> {
-  const model = read(given);
-  const isBounded = length !== undefined && (command === "check" || command === "explain");
-  const answer = await (isBounded ? commandFunctions[command](model, { length }) : commandFunctions[command](model));
-  const style = { color: false, width: 100 };
-  const text = `${toText(answer, style)}\n${renderDiagnostics(answer.warnings, answer.model.sources, style)}`;
-  const isGood = exitCodeOf(answer) === 0;
-  if (answer.kind !== "checked") return { headline: text.split("\n")[0], isGood, text, page: null };
-  const { verdict, problem } = answer;
-  const page =
-    problem !== null && isCounterexample(verdict) ? pageOfCounterexample(answer.model, problem, verdict) : null;
-  return { headline: leadSentence(answer), isGood, text, page };
-}
-
-/** Returns a trace of the first initial state, which the user then extends step by step. */
-function beginSimulation(given: PageModel): RunResult {
-  const model = read(given);
-  const simulator = whatIf(model);
-  const [state] = simulator?.next(null) ?? [];
-  if (simulator === null || state === undefined) {
-    const errors = pose(model, { generators: true }).diagnostics.filter(({ severity }) => severity === "error");
-    const reason = errors[0]?.message ?? "the model has no initial state";
-    return { headline: `Cannot start: ${reason}`, isGood: false, text: "", page: null };
-  }
-  const variables = simulator.problem.program.variables.map(({ name }) => name);
-  const page = pageOfTrace(model, { variables, states: [state] }, "Interactive simulation");
-  return { headline: page.finding, isGood: true, text: "", page };
-}

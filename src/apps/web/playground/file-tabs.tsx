@@ -1,20 +1,24 @@
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
+import { isGenerated } from "./generated-config.ts";
+import { newId } from "./new-id.ts";
+import type { Action } from "./state.ts";
 import { createFile, deleteFile, modulesIn, nameError, renameFile, type Workspace } from "./workspace.ts";
 
 interface Props {
   readonly workspace: Workspace;
-  readonly onChange: (workspace: Workspace) => void;
+  readonly dispatch: (action: Action) => void;
   readonly onOpen: (files: readonly File[]) => void;
 }
 
-/** A tab for each file, under the buttons that open, create, rename and delete files. */
-export function FileTabs({ workspace, onChange, onOpen }: Props) {
-  const { files, active, spec } = workspace;
+/** A tab for each file, under the buttons that open, create, rename, delete and generate files. */
+export function FileTabs({ workspace, dispatch, onOpen }: Props) {
+  const { files, active, spec, config } = workspace;
+  const onChange = (change: (current: Workspace) => Workspace): void => dispatch({ kind: "change", change });
   const [naming, setNaming] = useState<"new" | "rename" | null>(null);
   const picker = useRef<HTMLInputElement>(null);
   const isOnlyModule = active === spec && modulesIn(files).every((file) => file === spec);
   const onName = (name: string | null): void => {
-    if (name !== null) onChange(naming === "new" ? createFile(workspace, name) : renameFile(workspace, name));
+    if (name !== null) onChange((current) => (naming === "new" ? createFile : renameFile)(current, name));
     setNaming(null);
   };
   return (
@@ -33,9 +37,17 @@ export function FileTabs({ workspace, onChange, onOpen }: Props) {
           <button
             type="button"
             disabled={isOnlyModule}
-            onClick={() => confirm(`Delete ${active}?`) && onChange(deleteFile(workspace))}
+            onClick={() => confirm(`Delete ${active}?`) && onChange(deleteFile)}
           >
             Delete
+          </button>
+          <button
+            type="button"
+            title={`Replace ${config} by a configuration that follows the spec`}
+            disabled={isGenerated(workspace, config) || !config.endsWith(".cfg")}
+            onClick={() => dispatch({ kind: "generate again", id: newId() })}
+          >
+            Generate config
           </button>
         </div>
       ) : (
@@ -58,7 +70,7 @@ export function FileTabs({ workspace, onChange, onOpen }: Props) {
             role="tab"
             key={name}
             aria-selected={name === active}
-            onClick={() => onChange({ ...workspace, active: name })}
+            onClick={() => onChange((current) => ({ ...current, active: name }))}
           >
             {name}
           </button>

@@ -1,36 +1,64 @@
 // The entry point of the playground page.
 import { render } from "preact";
-import { startEngine } from "../start-engine.ts";
+import { epochMilliseconds } from "../../../runtime/clock.ts";
+import { sharedScript, startEngine } from "../start-engine.ts";
 import { fromLink } from "./link.ts";
-import { type Example, Playground } from "./playground.tsx";
+import { newId } from "./new-id.ts";
+import { Playground } from "./playground.tsx";
+import { ProjectStore } from "./project-store.ts";
 import type { PlaygroundQueries } from "./queries.ts";
+import { type Example, initialState, projectOf, reduce } from "./state.ts";
 
-/** A line of script that tells the engine where Z3 is, since a worker that starts from a blob has no base address. */
-const z3Preamble = `globalThis.z3Folder = ${JSON.stringify(new URL("z3/", location.href).href)};\n`;
+const z3Channel = newId();
 
-let engineScript: Promise<string> | null = null;
+/** The globals that `z3-in-page.ts` reads. A worker that starts from a blob has no base address. */
+const z3Preamble = `globalThis.z3Folder = ${JSON.stringify(new URL("z3/", location.href).href)};
+globalThis.onZ3Failure = (message) => new BroadcastChannel("${z3Channel}").postMessage(message);
+`;
 
-/** Fetches the engine's script, once for all workers. */
-function loadEngine(): Promise<string> {
-  engineScript ??= fetch("engine.js").then(async (response) => z3Preamble + (await response.text()));
-  return engineScript;
+/** Fetches a file beside the page, and decodes it with `read`. Rejects with a sentence. */
+async function download<T>(file: string, read: (response: Response) => Promise<T>): Promise<T> {
+  try {
+    const response = await fetch(file);
+    if (!response.ok) throw new Error(`HTTP status ${response.status}`);
+    return await read(response);
+  } catch (error) {
+    throw new Error(`Cannot download ${file} (${error instanceof Error ? error.message : String(error)}).`);
+  }
 }
 
-/** Shows the model of the link in the address bar, or else the first example. */
-async function start(): Promise<void> {
-  const examples: readonly Example[] = await (await fetch("examples.json")).json();
-  const linked = location.hash === "" ? examples[0].draft : await fromLink(location.hash.slice(1));
-  const isBrokenLink = typeof linked === "string";
-  const first = isBrokenLink ? examples[0].draft : linked;
-  const notice = isBrokenLink ? `The link ${linked}. Showing an example instead.` : "";
-  const root = document.getElementById("root");
-  if (root === null) return;
+const locateScript = sharedScript(async () => z3Preamble + (await download("engine.js", (body) => body.text())));
+
+const retryMilliseconds = 2000;
+
+async function loadExamples(status: HTMLElement): Promise<readonly Example[]> {
+  for (;;) {
+    const examples = await download("examples.json", (body) => body.json()).catch((error: Error) => error);
+    if (!(examples instanceof Error)) return examples;
+    status.textContent = `${examples.message} Trying again…`;
+    await new Promise((resolve) => setTimeout(resolve, retryMilliseconds));
+  }
+}
+
+/** Shows the model of the link in the address bar, or else the user's last files, or else the first example. */
+async function start(root: HTMLElement): Promise<void> {
+  const examples = await loadExamples(root);
+  const linked = location.hash === "" ? null : await fromLink(location.hash.slice(1));
+  const store = new ProjectStore({
+    local: () => localStorage,
+    session: () => sessionStorage,
+    newId,
+    now: epochMilliseconds,
+  });
+  const restored = initialState(examples, store.restore() ?? projectOf(examples[0].draft, newId()));
+  const first = linked === null ? restored : reduce(restored, { kind: "open link", draft: linked, id: newId() });
+  const engine = () => startEngine<PlaygroundQueries>(locateScript);
   root.replaceChildren(); // the loading message
-  const engine = () => startEngine<PlaygroundQueries>(loadEngine);
   render(
-    <Playground first={first} firstNotice={notice} examples={examples} typing={engine()} running={engine()} />,
+    <Playground {...{ first, store, locateScript }} typing={engine()} runner={{ engine: engine(), z3Channel }} />,
     root,
   );
 }
 
-void start();
+const root = document.getElementById("root");
+if (root !== null) void start(root);

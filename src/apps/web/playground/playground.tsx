@@ -1,100 +1,87 @@
-import { useEffect, useLayoutEffect, useState } from "preact/hooks";
+import { useLayoutEffect, useReducer, useState } from "preact/hooks";
 import type { JsonDiagnostic } from "../../../core/diagnostic/index.ts";
 import { Pane, Splitter } from "../pane.tsx";
-import type { Engine } from "../start-engine.ts";
+import type { Engine, LocateScript } from "../start-engine.ts";
 import { Editor } from "./editor.tsx";
 import { FileTabs } from "./file-tabs.tsx";
-import { useGeneratedConfig } from "./generated-config.ts";
+import { isGenerated } from "./generated-config.ts";
 import { toLink } from "./link.ts";
+import { newId } from "./new-id.ts";
+import type { ProjectStore } from "./project-store.ts";
 import type { PlaygroundQueries } from "./queries.ts";
 import { readFiles } from "./read-files.ts";
-import { modelOf, Result, useRuns } from "./result.tsx";
+import { Recent } from "./recent.tsx";
+import { Result } from "./result.tsx";
 import { RunControls } from "./run-controls.tsx";
-import { addFiles, type Draft, editOrPaste, modulesIn, type Workspace } from "./workspace.ts";
-
-export interface Example {
-  readonly title: string;
-  /** A one-line description of the example. */
-  readonly description: string;
-  readonly draft: Draft;
-}
+import { type Action, exampleOf, isStale, overwrittenBy, projectOf, reduce, type State } from "./state.ts";
+import { useAnalysis } from "./use-analysis.ts";
+import { usePersistence } from "./use-persistence.ts";
+import { type Runner, useRun } from "./use-run.ts";
+import type { Draft } from "./workspace.ts";
 
 interface Props {
-  readonly first: Draft;
-  /** Shown at the start; "" for no notice. */
-  readonly firstNotice: string;
-  readonly examples: readonly Example[];
-  /** `typing` answers queries while the user types. `running` executes commands, which can be stopped. */
+  readonly first: State;
+  readonly store: ProjectStore;
+  readonly locateScript: LocateScript;
+  /** `typing` answers queries while the user types, and `runner` executes commands. */
   readonly typing: Engine<PlaygroundQueries>;
-  readonly running: Engine<PlaygroundQueries>;
+  readonly runner: Runner;
 }
 
-/** The delay between the last key press and the analysis of the text, in milliseconds. */
-const debounceMilliseconds = 150;
+interface ViewProps {
+  readonly state: State;
+  readonly dispatch: (action: Action) => void;
+}
 
 /** The playground page, where the user edits, checks and steps through a spec. */
-export function Playground({ first, firstNotice, examples, typing, running }: Props) {
-  const [workspace, setWorkspace] = useState<Workspace>({ ...first, active: first.spec });
-  const [notice, setNotice] = useState(firstNotice);
-  const runs = useRuns(workspace, running);
-  const isWaiting = useGeneratedConfig(workspace, typing, setWorkspace);
-  // every edit replaces the object `files`, so its identity tells an unedited example
-  const isExample = ({ files }: Draft): boolean => examples.some(({ draft }) => draft.files === files);
-  const openExample = ({ draft, title }: Example): void => {
-    if (!isExample(workspace) && !confirm(`Replace your files with the example ${title}?`)) return;
-    setWorkspace({ ...draft, active: draft.spec });
-    setNotice("");
-  };
+export function Playground({ first, store, locateScript, typing, runner }: Props) {
+  const [state, dispatch] = useReducer(reduce, first);
+  const { workspace } = state.project;
+  const view = { state, dispatch };
+  usePersistence(state, dispatch, store);
+  useAnalysis(workspace, dispatch, typing);
+  useRun(state.run, dispatch, runner);
   const openFiles = async (chosen: readonly File[]): Promise<void> => {
     const { files, notices } = await readFiles(chosen);
-    setNotice(notices.join(" "));
-    if (Object.keys(files).length === 0) return;
-    // a spec replaces an unedited example, but joins the user's own files
-    setWorkspace((current) =>
-      addFiles(isExample(current) && modulesIn(files).length > 0 ? { ...current, files: {} } : current, files),
-    );
+    const overwritten = overwrittenBy(state, files);
+    if (overwritten.length === 0 || confirm(`Replace your ${overwritten.join(", ")} with the opened text?`))
+      dispatch({ kind: "open files", files, notices });
   };
   const isDragging = useFileDrop(openFiles);
   return (
     <div class={`playground ${isDragging ? "dragging" : ""}`}>
       <header>
         <h1>Talus</h1>
-        <Examples examples={examples} onOpen={openExample} />
-        <RunControls workspace={workspace} runs={runs} isWaiting={isWaiting} onChange={setWorkspace} />
-        <button type="button" onClick={() => void share(workspace).then(setNotice)}>
+        <Examples {...view} />
+        <Recent {...view} store={store} />
+        <button type="button" onClick={() => void share(workspace, dispatch)}>
           Copy link
         </button>
+        <RunControls {...view} />
       </header>
-      <About workspace={workspace} examples={examples} onChange={setWorkspace} />
-      {notice !== "" && (
-        <p class="notice" role="status">
-          {notice}
-          <button type="button" class="place" onClick={() => setNotice("")}>
-            Dismiss
-          </button>
-        </p>
-      )}
+      <About {...view} />
+      <Notices {...view} store={store} />
       <div class="split-row">
         <Pane title="Editor" class="editor-pane">
-          <FileTabs workspace={workspace} onChange={setWorkspace} onOpen={openFiles} />
-          <ActiveFile {...{ workspace, examples, typing, isWaiting }} onUpdate={setWorkspace} />
+          <FileTabs workspace={workspace} dispatch={dispatch} onOpen={openFiles} />
+          <ActiveFile key={state.openCount} {...view} />
         </Pane>
         <Splitter label="Resize the editor" dimension="width" resizes="previous" />
         <div class="split-column">
-          {runs.isStale && <p class="notice stale">The model has changed since this run.</p>}
-          <Result found={runs.found} engine={running} />
+          <Result run={state.run} isStale={isStale(state)} locateScript={locateScript} />
         </div>
       </div>
     </div>
   );
 }
 
-function Examples({ examples, onOpen }: Pick<Props, "examples"> & { readonly onOpen: (example: Example) => void }) {
+function Examples({ state: { examples }, dispatch }: ViewProps) {
   return (
     <select
       aria-label="Example"
       onChange={({ currentTarget }) => {
-        if (currentTarget.selectedIndex > 0) onOpen(examples[currentTarget.selectedIndex - 1]);
+        const example = examples[currentTarget.selectedIndex - 1];
+        if (example !== undefined) dispatch({ kind: "open", project: projectOf(example.draft, newId()) });
         currentTarget.selectedIndex = 0; // the list acts as a menu, and returns to its title
       }}
     >
@@ -108,61 +95,85 @@ function Examples({ examples, onOpen }: Pick<Props, "examples"> & { readonly onO
   );
 }
 
-interface AboutProps extends Pick<Props, "examples"> {
-  readonly workspace: Workspace;
-  readonly onChange: (workspace: Workspace) => void;
-}
-
-/** Says what the example shows, or that the configuration is generated. */
-function About({ workspace, examples, onChange }: AboutProps) {
-  const { files, spec, config, generated, pasted } = workspace;
-  if (generated !== undefined && files[config] === generated && pasted === undefined)
-    return (
-      <p class="about">
-        {config} was generated from the spec.{" "}
-        <button type="button" class="place" onClick={() => onChange({ ...workspace, active: config })}>
-          Review its constants and checks
-        </button>
-      </p>
-    );
-  const example = examples.find(
-    ({ draft }) => draft.spec === spec && draft.config === config && draft.files[config] === files[config],
+/** Says what an unedited example shows, or whether the configuration follows the spec. */
+function About({ state, dispatch }: ViewProps) {
+  const { workspace } = state.project;
+  const { config } = workspace;
+  const example = exampleOf(state);
+  if (example !== undefined) return <p class="about">{example.description}</p>;
+  return (
+    <p class="about">
+      {isGenerated(workspace, config)
+        ? `${config} is generated, and follows the spec until you edit it.`
+        : `A run checks only what ${config} lists.`}{" "}
+      <button
+        type="button"
+        class="place"
+        onClick={() => dispatch({ kind: "change", change: (current) => ({ ...current, active: config }) })}
+      >
+        Review its constants and checks
+      </button>
+    </p>
   );
-  return example === undefined ? null : <p class="about">{example.description}</p>;
 }
 
-interface ActiveFileProps extends Pick<Props, "typing" | "examples"> {
-  /** True while the configuration is being generated. The files are not analysed meanwhile. */
-  readonly isWaiting: boolean;
-  readonly workspace: Workspace;
-  readonly onUpdate: (update: (workspace: Workspace) => Workspace) => void;
+function Notices({ state: { notice, findings, storageFailure }, dispatch, store }: ViewProps & Pick<Props, "store">) {
+  const back = notice?.back;
+  return (
+    <>
+      {storageFailure !== null && (
+        <p class="notice failure" role="alert">
+          {storageFailure}, so your edits are lost when you leave this page. Copy link keeps them.
+        </p>
+      )}
+      {typeof findings === "string" && (
+        <p class="notice failure" role="alert">
+          {findings} Trying again…
+        </p>
+      )}
+      {notice !== null && (
+        <p class="notice" role="status">
+          {notice.text}
+          {back !== undefined && (
+            <button
+              type="button"
+              class="place"
+              onClick={() => dispatch({ kind: "open", project: store.find(back.id) ?? back })}
+            >
+              Back to your files
+            </button>
+          )}
+          <button type="button" class="place" onClick={() => dispatch({ kind: "notice", text: null })}>
+            Dismiss
+          </button>
+        </p>
+      )}
+    </>
+  );
 }
+
+const noFindings: readonly JsonDiagnostic[] = [];
 
 /** The editor, above the errors of all files. */
-function ActiveFile({ workspace, examples, typing, isWaiting, onUpdate }: ActiveFileProps) {
-  const { files, spec, config, active } = workspace;
-  const [findings, setFindings] = useState<readonly JsonDiagnostic[]>([]);
+function ActiveFile({ state, dispatch }: ViewProps) {
+  const { workspace } = state.project;
+  const { files, active } = workspace;
+  const findings = typeof state.findings === "string" ? noFindings : state.findings;
   const [revealed, setRevealed] = useState<JsonDiagnostic | null>(null);
-  useEffect(() => {
-    if (isWaiting) return;
-    const parse = (): void => void typing.ask("findings", modelOf(workspace)).then(setFindings, () => {});
-    const timer = setTimeout(parse, debounceMilliseconds);
-    return () => clearTimeout(timer);
-  }, [files, spec, config, typing, isWaiting]);
-  const isSupplied = (text: string): boolean => examples.some(({ draft }) => draft.files[draft.config] === text);
   const reveal = (error: JsonDiagnostic): void => {
     if (!Object.hasOwn(files, error.file)) return;
-    onUpdate((current) => ({ ...current, active: error.file }));
+    dispatch({ kind: "change", change: (current) => ({ ...current, active: error.file }) });
     setRevealed({ ...error }); // a copy, so that a second click on the same error moves the cursor again
   };
   return (
     <>
       <Editor
+        files={files}
         file={active}
-        text={files[active]}
+        isGenerated={isGenerated(workspace, active)}
         findings={findings}
         revealed={revealed}
-        onChange={(text) => onUpdate((current) => editOrPaste(current, text, isSupplied))}
+        onChange={(text) => dispatch({ kind: "edit", text })}
       />
       <ul class="errors" aria-label="Errors">
         {findings
@@ -171,6 +182,7 @@ function ActiveFile({ workspace, examples, typing, isWaiting, onUpdate }: Active
             <li key={i}>
               <button type="button" onClick={() => reveal(error)}>
                 <span class="fails">{error.file ? `${error.file}:${error.line}` : "error"}</span> {error.message}
+                {error.hint !== null && <span class="note">; {error.hint}</span>}
               </button>
             </li>
           ))}
@@ -198,13 +210,15 @@ function useFileDrop(onDrop: (files: readonly File[]) => void): boolean {
   return isDragging;
 }
 
-/** Puts a link to the draft into the address bar and on the clipboard. Returns a notice. */
-async function share(draft: Draft): Promise<string> {
-  history.replaceState(null, "", `#${await toLink(draft)}`);
+/** Puts a link to the draft into the address bar and on the clipboard. */
+async function share(draft: Draft, dispatch: ViewProps["dispatch"]): Promise<void> {
+  history.replaceState(history.state, "", `#${await toLink(draft)}`);
+  const link = location.href;
+  dispatch({ kind: "share", draft });
   try {
-    await navigator.clipboard.writeText(location.href);
-    return "Link copied.";
+    await navigator.clipboard.writeText(link);
+    dispatch({ kind: "notice", text: "Link copied." });
   } catch {
-    return "Copy the link from the address bar.";
+    dispatch({ kind: "notice", text: "Copy the link from the address bar." });
   }
 }

@@ -1,86 +1,101 @@
-import { useMemo, useState } from "preact/hooks";
+import { useEffect, useMemo, useState } from "preact/hooks";
+import { formatCount, plural } from "../../../base/format-count.ts";
+import { repeatEvery, stopwatch } from "../../../runtime/clock.ts";
 import { Pane } from "../pane.tsx";
-import type { PageModel } from "../queries.ts";
-import type { Engine } from "../start-engine.ts";
+import type { LocateScript } from "../start-engine.ts";
 import { TraceView } from "../trace/trace-view.tsx";
-import type { Command, RunResult, PlaygroundQueries } from "./queries.ts";
-import type { Draft } from "./workspace.ts";
+import type { RunProgress } from "./queries.ts";
+import type { Run } from "./state.ts";
 
-/** Converts a draft to the model that the engine reads. */
-export const modelOf = ({ files, spec, config }: Draft): PageModel => ({
-  files,
-  request: config === "" ? { spec } : { spec, config },
-});
-
-/** The state of the last run; null before the first one. */
-type RunState = RunResult | "running" | null;
-
-/** The last run, and the actions that start and stop one. */
-export interface Runs {
-  readonly found: RunState;
-  /** The model has changed since the last run started. */
+interface Props {
+  readonly run: Run | null;
   readonly isStale: boolean;
-  run(command: Command): void;
-  /** Starts an interactive simulation in an initial state. */
-  begin(): void;
-  stop(): void;
+  readonly locateScript: LocateScript;
 }
 
-/** Runs commands on the draft, and keeps the last result. */
-export function useRuns(draft: Draft, runner: Engine<PlaygroundQueries>): Runs {
-  const [checkedDraft, setCheckedDraft] = useState<Draft | null>(null);
-  const isStale =
-    checkedDraft !== null && (["files", "spec", "config"] as const).some((key) => checkedDraft[key] !== draft[key]);
-  const [found, setFound] = useState<RunState>(null);
-  const failed = (error: Error): void => setFound({ headline: error.message, isGood: false, text: "", page: null });
-  const run = (command: Command): void => {
-    setFound("running");
-    setCheckedDraft(draft);
-    runner.ask("run", { command, model: modelOf(draft), length: draft.length }).then(setFound, failed);
-  };
-  const begin = (): void => {
-    setFound("running");
-    setCheckedDraft(draft);
-    runner.ask("begin", modelOf(draft)).then(setFound, failed);
-  };
-  return { found, isStale, run, begin, stop: () => runner.end() };
+/** The progress of the last run, and then its trace or its text. */
+export function Result({ run, isStale, locateScript }: Props) {
+  if (run === null) return <Introduction />;
+  return (
+    <>
+      {isStale && <p class="notice stale">The model has changed since this run.</p>}
+      {run.result === null ? (
+        <Progress key={run.id} run={run} />
+      ) : (
+        <Outcome key={run.id} {...{ run, isStale, locateScript }} result={run.result} />
+      )}
+    </>
+  );
 }
 
-/** The trace of the last run, or its text. */
-export function Result({ found, engine }: { readonly found: RunState; readonly engine: Engine<PlaygroundQueries> }) {
-  const page = found === null || found === "running" ? null : found.page;
-  // The engine must load the page's model before it can answer queries about the trace.
-  const ask = useMemo(() => {
-    const opened = page === null ? Promise.resolve([]) : engine.ask("open", page);
-    opened.catch(() => {}); // the error is reported when a query is made
-    const askWhenOpen: Engine<PlaygroundQueries>["ask"] = async (name, query) => {
-      await opened;
-      return engine.ask(name, query);
-    };
-    return askWhenOpen;
-  }, [page, engine]);
-  if (found === null) return <Introduction />;
-  if (found === "running") return <output class="result scroll">Running…</output>;
+const subjectOf = ({ command, draft: { spec, config } }: Run): string =>
+  `${command} of ${spec}${config === spec ? "" : ` with ${config}`}`;
+
+/** Returns phrases such as `step 4` and `1,200 distinct states`. */
+const extentOf = ({ depth, states }: RunProgress): readonly string[] => [
+  ...(depth === undefined ? [] : [`step ${formatCount(depth)}`]),
+  ...(states === undefined ? [] : [plural(states, "distinct state")]),
+];
+
+function Progress({ run }: { readonly run: Run }) {
+  const elapsed = useMemo(stopwatch, []);
+  const [seconds, setSeconds] = useState(0);
+  useEffect(() => repeatEvery(1, () => setSeconds(Math.round(elapsed()))), []);
+  return (
+    <div class="result scroll">
+      <output>{run.phase === "stopping" ? "Stopping…" : `Running ${subjectOf(run)}…`}</output>
+      <p class="progress">{[...extentOf(run.progress), `${seconds} s`].join(" · ")}</p>
+      <Notes run={run} />
+    </div>
+  );
+}
+
+function Notes({ run }: { readonly run: Run }) {
+  return run.notes.map((note) => (
+    <p key={note} class="run-note">
+      {note}
+    </p>
+  ));
+}
+
+type OutcomeProps = Omit<Props, "run"> & { readonly run: Run; readonly result: NonNullable<Run["result"]> };
+
+function Outcome({ run, result, isStale, locateScript }: OutcomeProps) {
+  const { page, text, tone } = result;
+  const scope = result.scope.length > 0 && (
+    <p class="scope">
+      Result of {subjectOf(run)}. {result.scope.join(" ")}
+    </p>
+  );
   if (page !== null)
     return (
       <>
-        <TraceView page={page} ask={ask} />
-        {found.text !== "" && (
+        {scope}
+        <TraceView page={page} locateScript={locateScript} />
+        {text !== "" && (
           <Pane title="Text output" class="text-output" startsFolded>
-            <pre class="scroll padded">{found.text}</pre>
+            <pre class="scroll padded">{text}</pre>
           </Pane>
         )}
       </>
     );
+  const extent = extentOf(run.progress);
   return (
-    <output class="result scroll">
-      <strong class={found.isGood ? "holds" : "fails"}>{found.headline}</strong>
-      <pre>{withoutHeadline(found.text)}</pre>
-    </output>
+    <>
+      {scope}
+      <output class="result scroll">
+        <strong class={isStale ? "note" : tone}>{result.headline}</strong>
+        {result.isCutOff === true && (
+          <p class="progress">
+            {extent.length === 0 ? "No search had finished a step." : `The search had reached ${extent.join(" and ")}.`}
+          </p>
+        )}
+        {tone === "open" && <Notes run={run} />}
+        <pre>{text}</pre>
+      </output>
+    </>
   );
 }
-
-const withoutHeadline = (text: string): string => text.split("\n").slice(1).join("\n").replace(/^\n+/, "");
 
 function Introduction() {
   return (

@@ -1,21 +1,19 @@
 import { useRef } from "preact/hooks";
-import { commands } from "./queries.ts";
-import type { Runs } from "./result.tsx";
+import { searches } from "./queries.ts";
+import { type Action, isRunning, type State } from "./state.ts";
 import { configsIn, modulesIn, selectSpec, type Workspace } from "./workspace.ts";
 
 interface Props {
-  readonly workspace: Workspace;
-  readonly runs: Runs;
-  /** The configuration is being generated, so no run can start. */
-  readonly isWaiting: boolean;
-  readonly onChange: (workspace: Workspace) => void;
+  readonly state: State;
+  readonly dispatch: (action: Action) => void;
 }
 
-/** Selects the root module, the configuration and the bound, and starts a command. */
-export function RunControls({ workspace, runs, isWaiting, onChange }: Props) {
+/** Selects the root module, the configuration and the bound, and starts or stops a command. */
+export function RunControls({ state, dispatch }: Props) {
+  const { workspace } = state.project;
   const { files, spec, config, length } = workspace;
   const lengthInput = useRef<HTMLInputElement>(null);
-  const isRunning = runs.found === "running";
+  const onChange = (next: Workspace): void => dispatch({ kind: "change", change: () => next });
   const option = (file: string) => (
     <option key={file} value={file}>
       {file}
@@ -34,13 +32,12 @@ export function RunControls({ workspace, runs, isWaiting, onChange }: Props) {
         <select
           name="config"
           value={config}
-          onChange={(e) => onChange({ ...workspace, config: e.currentTarget.value, pasted: undefined })}
+          onChange={(e) => onChange({ ...workspace, config: e.currentTarget.value })}
         >
-          <option value="">(default)</option>
           {configsIn(files).map(option)}
         </select>
       </label>
-      <label title="The maximum number of steps for check and explain, as with --length">
+      <label title="The maximum number of steps for check and explain">
         Length{" "}
         <input
           ref={lengthInput}
@@ -54,19 +51,22 @@ export function RunControls({ workspace, runs, isWaiting, onChange }: Props) {
         />
       </label>
       <span class="commands">
-        {commands.map((command) => (
+        {searches.map((command) => (
           <button
             type="button"
             class="run"
             key={command}
-            disabled={isRunning || isWaiting}
-            onClick={() => lengthInput.current?.reportValidity() && runs.run(command)}
+            disabled={isRunning(state)}
+            onClick={() => lengthInput.current?.reportValidity() && dispatch({ kind: "start", command })}
           >
             {command}
           </button>
         ))}
-        <button type="button" disabled={isWaiting && !isRunning} onClick={isRunning ? runs.stop : runs.begin}>
-          {isRunning ? "Stop" : "Step through"}
+        <button type="button" disabled={isRunning(state)} onClick={() => dispatch({ kind: "start", command: "step" })}>
+          Step through
+        </button>
+        <button type="button" disabled={state.run?.phase !== "running"} onClick={() => dispatch({ kind: "stop" })}>
+          Stop
         </button>
       </span>
     </>

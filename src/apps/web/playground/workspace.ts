@@ -11,23 +11,34 @@ export interface Draft {
   readonly files: Files;
   /** The root module's file; always among `files`. */
   readonly spec: string;
-  /** The configuration's file; "" to look for one as the command line does. */
+  /** The configuration's file; "" until `withConfig` has selected one. */
   readonly config: string;
   /** The bound of `check` and `explain`, in steps. */
   readonly length?: number | undefined;
+  /** The texts of the generated configurations. */
+  readonly generated?: readonly string[] | undefined;
 }
 
 /** A draft with the file that is open in the editor. */
 export interface Workspace extends Draft {
   readonly active: string;
-  /** Set while a pasted root module waits for its configuration. Says whether the module has the same name as the one
-   *  it replaced. */
-  readonly pasted?: "same name" | "other name" | undefined;
-  /** The text of the configuration that was generated last. */
-  readonly generated?: string | undefined;
+  /** An example's configuration that a generated one has replaced, with the text of the example's root module. */
+  readonly displaced?: { readonly module: string; readonly name: string; readonly text: string } | undefined;
 }
 
-const stem = (file: string): string => file.replace(/\.\w+$/, "");
+/** Whether two drafts have the same files and settings. */
+export function isSameDraft(a: Draft, b: Draft): boolean {
+  const names = Object.keys(a.files);
+  return (
+    a.spec === b.spec &&
+    a.config === b.config &&
+    a.length === b.length &&
+    names.length === Object.keys(b.files).length &&
+    names.every((name) => a.files[name] === b.files[name])
+  );
+}
+
+export const stem = (file: string): string => file.replace(/\.\w+$/, "");
 /** The start of a module or a CONFIG section. The groups are the text before the name, and the name. */
 const header = /^([^\S\r\n]*-{4,}[ \t]*(?:MODULE|CONFIG)\s+)(\w+)/gm;
 const moduleNames = (text: string): readonly string[] =>
@@ -70,53 +81,8 @@ function moveWithConfigs(workspace: Workspace, from: string, to: string): Worksp
   return moved;
 }
 
-/** `editFile` for an edit by the user. A root module that is pasted over the old one gets a new configuration, unless
- *  the user has written the current one. `isSupplied` recognizes the configurations of the examples. */
-export function editOrPaste(workspace: Workspace, text: string, isSupplied: (config: string) => boolean): Workspace {
-  const { files, spec, config, active, generated } = workspace;
-  const edited = editFile(workspace, text);
-  // nothing is generated once the user edits the configuration, or if the module has a CONFIG section
-  if (active === config || edited.config === edited.spec) return { ...edited, pasted: undefined };
-  const isUserWritten = config !== "" && files[config] !== generated && !isSupplied(files[config]);
-  if (active !== spec || isUserWritten || !replacesModule(files[active], text)) return edited;
-  // the configuration of a module with the same name may still fit, so it stays for now
-  if (edited.spec === spec && config !== "" && workspace.pasted !== "other name")
-    return { ...edited, pasted: "same name" };
-  // otherwise a placeholder stands in for it until `withGeneratedConfig` is called
-  const name = `${stem(edited.spec)}.cfg`;
-  if (config === "" && Object.hasOwn(edited.files, name)) return edited;
-  const named = config === "" ? { ...edited, config: name } : move(edited, edited.config, name);
-  const placeholder = "\\* The configuration is generated as soon as the spec has no errors.\n";
-  return {
-    ...named,
-    files: { ...named.files, [named.config]: placeholder },
-    generated: placeholder,
-    pasted: "other name",
-  };
-}
-
-/** Whether the text after an edit is a module, and at least half of it is new. */
-function replacesModule(before: string, after: string): boolean {
-  const limit = Math.min(before.length, after.length);
-  // the lengths of the common prefix and the common suffix
-  let head = 0;
-  let tail = 0;
-  while (head < limit && before[head] === after[head]) head++;
-  while (head + tail < limit && before.at(-1 - tail) === after.at(-1 - tail)) tail++;
-  return moduleNames(after).length > 0 && 2 * (head + tail) <= after.length;
-}
-
-/** Installs the generated configuration of a pasted module. `text` may equal its current configuration. */
-export function withGeneratedConfig(workspace: Workspace, text: string): Workspace {
-  const { files, config, generated } = workspace;
-  // meanwhile the user may have opened or selected a configuration of their own
-  const isReplaced = config === "" || (workspace.pasted === "other name" && files[config] !== generated);
-  if (isReplaced || files[config] === text) return { ...workspace, pasted: undefined };
-  return { ...workspace, files: { ...files, [config]: text }, generated: text, pasted: undefined };
-}
-
 /** Renames a file and keeps the order of the tabs. Does nothing if the new name is taken. */
-function move(workspace: Workspace, from: string, to: string): Workspace {
+export function move(workspace: Workspace, from: string, to: string): Workspace {
   const { files, spec, config, active } = workspace;
   if (Object.hasOwn(files, to)) return workspace;
   const moved = (file: string): string => (file === from ? to : file);
@@ -176,9 +142,10 @@ export function addFiles(draft: Draft, added: Files): Workspace {
   return configs.length === 0 || configs.includes(draft.config) ? merged : selectConfig(merged, configs[0]);
 }
 
-/** Selects the root module, and its configuration if it has one. */
+/** Selects the root module, and its configuration. One that is named after another module does not stay selected. */
 export function selectSpec(workspace: Workspace, spec: string): Workspace {
-  return { ...workspace, spec, config: configFor(workspace.files, spec) || workspace.config };
+  const { files, config } = workspace;
+  return { ...workspace, spec, config: configFor(files, spec) || (moduleFor(files, config) ? "" : config) };
 }
 
 /** Selects a configuration, and the module that it is named after. */

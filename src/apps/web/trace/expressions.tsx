@@ -1,8 +1,10 @@
 // Watch expressions: the user's expressions, evaluated in every state of the trace.
-import { useEffect, useState } from "preact/hooks";
-import type { Ask } from "../queries.ts";
+import { useEffect, useRef, useState } from "preact/hooks";
+import type { Trace } from "../../../core/trace/index.ts";
+import { stopped } from "../start-engine.ts";
 import { runsOf } from "./runs.ts";
 import type { Shown } from "./shown.ts";
+import type { TraceEngine } from "./trace-engine.ts";
 
 /** An expression or a field of ALIAS, with its value in each state. */
 export interface Watch {
@@ -12,25 +14,75 @@ export interface Watch {
   readonly remove?: () => void;
 }
 
-/** Returns the watches, evaluated again whenever the trace changes, and a function that adds one. */
-export function useWatches({ trace, aliases }: Shown, ask: Ask): [readonly Watch[], (expression: string) => void] {
-  const [expressions, setExpressions] = useState<readonly string[]>([]);
-  const [result, setResult] = useState<{ trace: Shown["trace"]; watches: readonly Watch[] }>();
+/** An expression of the user. Each has its own engine, so a slow one delays nothing else, and can be stopped alone. */
+interface Evaluation {
+  readonly engine: TraceEngine;
+  /** The trace of the latest query. */
+  trace?: Trace;
+  /** Its values, or a message for all states; absent while the query is pending. */
+  values?: readonly string[] | string | undefined;
+}
+
+interface Watching {
+  readonly watches: readonly Watch[];
+  /** The expressions that are being evaluated. */
+  readonly pending: readonly { readonly name: string; readonly stop: () => void }[];
+  add(expression: string): void;
+}
+
+/** Evaluates the user's expressions whenever the trace changes. A stopped one rests until it is entered again. */
+export function useWatches({ trace, aliases }: Shown, connect: () => TraceEngine): Watching {
+  const evaluations = useRef(new Map<string, Evaluation>()).current;
+  const [, setVersion] = useState(0);
+  const render = (): void => setVersion((version) => version + 1);
+  const evaluate = async (expression: string, evaluation: Evaluation): Promise<void> => {
+    Object.assign(evaluation, { trace, values: undefined });
+    render();
+    const values = await evaluation.engine.ask("values", { expression, trace }).catch((error: Error) => error.message);
+    if (evaluation.trace === trace) evaluation.values = values;
+    render();
+  };
   useEffect(() => {
-    const evaluate = async (expression: string): Promise<Watch> => ({
-      name: expression,
-      values: await ask("values", { expression, trace }).catch((error: Error) => trace.states.map(() => error.message)),
-      remove: () => setExpressions((all) => all.filter((other) => other !== expression)),
-    });
-    let isCurrent = true;
-    void Promise.all(expressions.map(evaluate)).then((watches) => isCurrent && setResult({ trace, watches }));
-    return () => {
-      isCurrent = false;
+    for (const [name, evaluation] of evaluations) if (evaluation.values !== stopped) void evaluate(name, evaluation);
+  }, [trace]);
+  useEffect(
+    () => () => {
+      for (const { engine } of evaluations.values()) engine.end();
+    },
+    [],
+  );
+  const watches = [...evaluations].flatMap(([name, { engine, values, trace: evaluated }]): Watch[] => {
+    if (values === undefined || (evaluated !== trace && values !== stopped)) return [];
+    const remove = (): void => {
+      engine.end();
+      evaluations.delete(name);
+      render();
     };
-  }, [trace, expressions, ask]);
-  const evaluated = result?.trace === trace ? result.watches : []; // the values for another trace are stale
-  const add = (expression: string): void => setExpressions((all) => [...new Set([...all, expression])]);
-  return [[...aliases, ...evaluated], add];
+    return [{ name, values: typeof values === "string" ? trace.states.map(() => values) : values, remove }];
+  });
+  return {
+    watches: [...aliases, ...watches],
+    pending: [...evaluations].flatMap(([name, { engine, values }]) => (values ? [] : [{ name, stop: engine.end }])),
+    add: (name) =>
+      void evaluate(
+        name,
+        evaluations.getOrInsertComputed(name, () => ({ engine: connect() })),
+      ),
+  };
+}
+
+/** The expressions that are being evaluated, each with a Stop button. */
+export function PendingWatches({ pending }: Pick<Watching, "pending">) {
+  return pending.map(({ name, stop }) => (
+    <p key={name} class="evaluating">
+      <span>
+        Evaluating <code>{name}</code>…
+      </span>
+      <button type="button" onClick={stop}>
+        Stop
+      </button>
+    </p>
+  ));
 }
 
 /** The input in which the user adds a watch. */

@@ -2,8 +2,7 @@
 import { render } from "preact";
 import type { GraphPage, ProofPage, ResultPage, TracePage } from "../../../commands/report/index.ts";
 import { remember } from "../../../base/remember.ts";
-import type { Ask, TraceQueries } from "../queries.ts";
-import { startEngine } from "../start-engine.ts";
+import { sharedScript } from "../start-engine.ts";
 import { GraphView } from "./graph-view.tsx";
 import { ProofView } from "./proof-view.tsx";
 import { ResultView } from "./result-view.tsx";
@@ -13,26 +12,14 @@ import { TraceView } from "./trace-view.tsx";
 const textOf = (id: string): string => document.getElementById(id)?.textContent ?? "";
 
 /** Decompresses the engine's script. It is stored at the end of the page, so it does not delay showing the trace. */
-async function loadEngine(): Promise<string> {
-  const bytes = Uint8Array.from(atob(textOf("engine")), (character) => character.charCodeAt(0));
+const locateScript = sharedScript(async () => {
+  if (document.readyState === "loading")
+    await new Promise((resolve) => addEventListener("DOMContentLoaded", resolve, { once: true }));
+  const bytes = Uint8Array.fromBase64(textOf("engine"));
   return new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream("deflate-raw"))).text();
-}
+});
 
-/** Returns the view of a trace. Its engine starts reading the model once the page has loaded. */
-function traceView(page: TracePage) {
-  const engine = startEngine<TraceQueries>(loadEngine);
-  const opened = new Promise<void>((resolve, reject) => {
-    const open = (): void => void engine.ask("open", page).then(() => resolve(), reject);
-    if (document.readyState === "complete") setTimeout(open);
-    else addEventListener("load", () => setTimeout(open));
-  });
-  opened.catch(() => {}); // the error is reported when a query is made
-  const ask: Ask = async (name, query) => {
-    await opened;
-    return engine.ask(name, query);
-  };
-  return <TraceView page={page} ask={ask} />;
-}
+const traceView = (page: TracePage) => <TraceView page={page} locateScript={locateScript} />;
 
 type Page = TracePage | GraphPage | ProofPage | ResultPage;
 

@@ -105,7 +105,7 @@ function Timeline({ row: { label, runs, textAt }, at, onStep }: { readonly row: 
   return (
     <tr>
       <th scope="row" class="label" title={label}>
-        {label}
+        {label.split(/(?=\[)/).map((part) => [<wbr key={part} />, part])}
       </th>
       <td class={`current ${at > 0 && current?.from === at ? "changed" : ""}`} title={current?.value}>
         {textAt === undefined ? current?.value : keepArrows(textAt(at))}

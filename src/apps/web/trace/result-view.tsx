@@ -74,7 +74,7 @@ export function ResultView({ page, traceView }: Props) {
               </button>
             ))}
           </nav>
-          <Source files={files} lines={lines} failing={[]} />
+          <Source files={files} lines={lines} requested={lines} failing={[]} />
         </div>
       </div>
     </div>

@@ -18,12 +18,14 @@ interface Props {
   readonly files: Files;
   /** Null: the root module, with no line marked. */
   readonly lines: Lines | null;
+  /** The lines that the user has asked for last. Whenever they change, the pane comes into view. */
+  readonly requested?: Lines | null;
   /** The source locations of the failing subformulas, such as `Spec.tla:279:5`. */
   readonly failing: readonly string[];
 }
 
 /** Shows the spec, scrolled to `lines`. An editor that embeds the page uses `data-place` to jump to the source. */
-export function Source({ files, lines, failing }: Props) {
+export function Source({ files, lines, requested = null, failing }: Props) {
   const { file, from, to } = lines ?? { file: firstModule(files), from: 0, to: 0 };
   const container = useKeepInView(".marked", "top", [file, from]);
   const highlighted = useMemo(() => tokenize(files[file] ?? "").map((line) => line.map(colored)), [files, file]);
@@ -31,7 +33,7 @@ export function Source({ files, lines, failing }: Props) {
   const classOf = (line: number): string =>
     `${from <= line && line <= to ? "marked" : ""} ${failingLines.has(`${file}:${line}`) ? "wrong" : ""}`;
   return (
-    <Pane title="Spec" class="source" caption={fileName(file)}>
+    <Pane title="Spec" class="source" caption={fileName(file)} revealedFor={requested}>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable text has to be reachable by keyboard */}
       <div class="code scroll" ref={container} tabIndex={0}>
         <div>

@@ -32,6 +32,7 @@ export function StateTable(props: Props) {
   const lengths = useMemo(() => longestValues(shown.trace), [shown]);
   const cellWidth = ({ variables: rows, whole }: Columns): number =>
     Math.max(...rows.map((variable) => lengths[variable][whole?.includes(variable) ? "whole" : "part"]));
+  const wordWidth = (rows: readonly number[]): number => Math.max(...rows.map((variable) => lengths[variable].word));
   const others = layout.others.filter(isShown);
   const tables = layout.tables.filter((table) => table.variables.some(isShown));
   if (others.length + tables.length === 0) return <p class="nothing">No variable matches the filter.</p>;
@@ -41,7 +42,7 @@ export function StateTable(props: Props) {
         <table
           key={`${table.variables[0]} ${printValue(table.keys[0])}`}
           class="keys"
-          style={{ "--columns": table.keys.length, "--cell": cellWidth(table) }}
+          style={{ "--columns": table.keys.length, "--cell": cellWidth(table), "--word": wordWidth(table.variables) }}
         >
           <thead>
             <tr>
@@ -62,7 +63,13 @@ export function StateTable(props: Props) {
         </table>
       ))}
       {others.length > 0 && (
-        <table class="lines" style={{ "--cell": Math.max(...others.map((variable) => lengths[variable].whole)) }}>
+        <table
+          class="lines"
+          style={{
+            "--cell": Math.max(...others.map((variable) => lengths[variable].whole)),
+            "--word": wordWidth(others),
+          }}
+        >
           <tbody>
             {others.map((variable) => (
               <VariableRow key={variable} {...props} variable={variable} paths={[[]]} />
@@ -119,18 +126,22 @@ function VariableRow({ shown, at, filter, onFilter, variable, paths }: RowProps)
 /** The number of states that are sampled to compute the widths of the tables. */
 const samples = 40;
 
-/** The length of each variable's longest value, and of its longest value under one key. They are taken over the trace,
- *  so that the tables stay in place from step to step. */
-function longestValues({ variables, states }: Trace): readonly { readonly whole: number; readonly part: number }[] {
+/** A longer word may break, so that it does not make a table very wide. */
+const maxWord = 28;
+
+/** The length of each variable's longest value, of its longest value under one key, and of its longest word. They are
+ *  taken over the trace, so that the tables stay in place from step to step. */
+function longestValues({ variables, states }: Trace): readonly Readonly<Record<"whole" | "part" | "word", number>>[] {
   const stride = Math.ceil(states.length / samples);
   const sampled = states.filter((_, i) => (states.length - 1 - i) % stride === 0);
-  const longest = (values: readonly Value[]): number =>
-    values.reduce<number>((max, value) => Math.max(max, printValue(value).length), 0);
+  const longest = (texts: readonly string[]): number => texts.reduce((max, { length }) => Math.max(max, length), 0);
   return variables.map((_, variable) => {
     const values = [...new Set(sampled.map((state) => state.values[variable]))];
+    const texts = values.map((value) => printValue(value));
     return {
-      whole: longest(values),
-      part: longest(values.flatMap((value) => partsOf(value).parts.map((part) => part.value))),
+      whole: longest(texts),
+      part: longest(values.flatMap((value) => partsOf(value).parts.map((part) => printValue(part.value)))),
+      word: Math.min(maxWord, longest(texts.flatMap((text) => text.split(" ")))),
     };
   });
 }

@@ -1,5 +1,6 @@
 import { readableAction } from "../../../core/trace/index.ts";
 import { Pane } from "../pane.tsx";
+import type { StateViolation } from "../queries.ts";
 import { useKeepInView } from "./keep-in-view.ts";
 import type { Ends } from "./messages-of.ts";
 import { type Shown, stateAfter } from "./shown.ts";
@@ -12,6 +13,7 @@ interface Props {
   /** The states that pass the filter. */
   readonly steps: readonly number[];
   readonly at: number;
+  readonly violations: readonly StateViolation[];
   readonly onStep: (state: number) => void;
 }
 
@@ -21,8 +23,9 @@ const maxWrapped = 24;
 /**
  * Lists the steps of a behaviour, with the loop of a lasso. A filled dot marks a step that contributes to the error,
  * and a hollow one a step that only enables later steps. If all steps contribute, the caption says so instead.
+ * A cross marks each of the `violations`.
  */
-export function Steps({ shown, ends, steps, at, onStep }: Props) {
+export function Steps({ shown, ends, steps, at, violations, onStep }: Props) {
   const { trace, places, enabling = [] } = shown;
   const { states, loop } = trace;
   const container = useKeepInView("[aria-current]", "row", [at, steps.join()]);
@@ -46,6 +49,7 @@ export function Steps({ shown, ends, steps, at, onStep }: Props) {
             <li key={i} class={loopClass(shown, i)}>
               <button type="button" aria-current={i === at ? "step" : undefined} onClick={() => onStep(i)}>
                 <StepLabel shown={shown} index={i} ends={ends} />
+                <Violated violations={violations.filter(({ state }) => state === i)} />
                 {verbs.has(i) && (
                   <span class="verb" title={`${story?.title} ${story?.subject}`}>
                     {verbs.get(i)}
@@ -74,6 +78,16 @@ export function Steps({ shown, ends, steps, at, onStep }: Props) {
   );
 }
 
+function Violated({ violations }: Pick<Props, "violations">) {
+  if (violations.length === 0) return null;
+  const label = violations.map(({ text }) => text).join("; ");
+  return (
+    <span class="mark violated" role="img" aria-label={label} title={label}>
+      ✗
+    </span>
+  );
+}
+
 /** The class of a step that leads to a state of the loop. */
 export function loopClass({ trace: { loop = Infinity }, closing }: Shown, step: number): string {
   if (step === closing) return "closing";
@@ -96,7 +110,12 @@ function Legend({ hasEnablingSteps }: { readonly hasEnablingSteps: boolean }) {
     );
   return (
     <>
-      <span class="mark">●</span> contributes <span class="mark">○</span> only enables
+      <span class="unbroken">
+        <span class="mark">●</span> contributes
+      </span>{" "}
+      <span class="unbroken">
+        <span class="mark">○</span> only enables
+      </span>
     </>
   );
 }

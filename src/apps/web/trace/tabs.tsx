@@ -2,7 +2,7 @@ import { useMemo, useState } from "preact/hooks";
 import type { Trace } from "../../../core/trace/index.ts";
 import type { Ask } from "../queries.ts";
 import { layoutVariables } from "./columns.ts";
-import { ExpressionForm, useWatches, Watches } from "./expressions.tsx";
+import { ExpressionForm, PendingWatches, useWatches, Watches } from "./expressions.tsx";
 import { type Filter, filterVariables } from "./filter.ts";
 import { VariableFilter } from "./filter-controls.tsx";
 import { useKeepInView } from "./keep-in-view.ts";
@@ -12,12 +12,15 @@ import type { Processes } from "./processes.ts";
 import { MessageFields, Sequence } from "./sequence.tsx";
 import { type Shown, stateAfter } from "./shown.ts";
 import { StateTable } from "./state-table.tsx";
+import type { TraceEngine } from "./trace-engine.ts";
 import { WhatIf } from "./what-if.tsx";
 
 const tabs = ["State", "All states", "Messages", "What if"] as const;
 
 interface Props {
   readonly ask: Ask;
+  /** Returns a further engine. */
+  readonly connect: () => TraceEngine;
   /** The behaviour with the closing step of its loop, and without. */
   readonly shown: Shown;
   readonly unclosed: Shown;
@@ -39,12 +42,12 @@ interface Props {
 
 /** The central pane: four views of the trace under one toolbar. */
 export function Tabs(props: Props) {
-  const { ask, unclosed: shown, ends, processes, filter, onEnds, onFilter } = props;
+  const { connect, unclosed: shown, ends, processes, filter, onEnds, onFilter } = props;
   const { trace } = shown;
   const at = stateAfter(props.shown, props.at);
   const isNewSimulation = trace.states.length <= 1 && !shown.fails;
   const [tab, setTab] = useState<(typeof tabs)[number]>(isNewSimulation ? "What if" : "State");
-  const [watches, addWatch] = useWatches(shown, ask);
+  const { watches, pending, add } = useWatches(shown, connect);
   const unfiltered = useMemo(() => layoutVariables(trace, processes.names, shown.locals), [trace, processes]);
   const layout = useMemo(
     () => filterVariables(filter, unfiltered, trace.variables, processes.names),
@@ -66,7 +69,7 @@ export function Tabs(props: Props) {
       );
     return (
       <div key={tab} class="state-tab">
-        {tab === "What if" && <WhatIf {...props} trace={trace} at={at} fails={shown.fails} />}
+        {tab === "What if" && <WhatIf {...props} />}
         <div class="scroll padded" ref={container}>
           <Watches watches={watches} at={at} />
           <StateTable {...props} layout={layout} />
@@ -91,10 +94,11 @@ export function Tabs(props: Props) {
         ) : (
           <>
             <VariableFilter filter={filter} onFilter={onFilter} />
-            <ExpressionForm onAdd={addWatch} />
+            <ExpressionForm onAdd={add} />
           </>
         )}
       </div>
+      <PendingWatches pending={pending} />
       {content()}
     </main>
   );

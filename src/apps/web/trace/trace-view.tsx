@@ -1,8 +1,9 @@
-import { useEffect, useLayoutEffect, useMemo, useState } from "preact/hooks";
+import { useCallback, useEffect, useLayoutEffect, useMemo, useState } from "preact/hooks";
 import type { TracePage } from "../../../commands/report/index.ts";
 import { readableAction, type Trace } from "../../../core/trace/index.ts";
 import { Pane, Splitter } from "../pane.tsx";
-import type { Ask } from "../queries.ts";
+import type { Ask, StateViolation } from "../queries.ts";
+import type { LocateScript } from "../start-engine.ts";
 import { actorsOf } from "./actors-of.ts";
 import { filterSteps, noFilter } from "./filter.ts";
 import { ProcessFilter } from "./filter-controls.tsx";
@@ -17,17 +18,21 @@ import { stepTitle } from "./step-title.ts";
 import { Steps } from "./steps.tsx";
 import { Stories } from "./stories.tsx";
 import { Tabs } from "./tabs.tsx";
+import { traceEngine } from "./trace-engine.ts";
 import { useSpareRoom } from "./use-spare-room.ts";
+import { useStepper, useViolations } from "./use-stepper.tsx";
 import { complete } from "./what-if.tsx";
 
 interface Props {
   readonly page: TracePage;
-  readonly ask: Ask;
+  readonly locateScript: LocateScript;
 }
 
 /** The trace viewer. The steps get the full height and the tables the remaining width, so that 40 steps and five
  *  processes fit a window of 1366 x 850. */
-export function TraceView({ page, ask }: Props) {
+export function TraceView({ page, locateScript }: Props) {
+  const connect = useCallback(() => traceEngine(locateScript, page), [locateScript, page]);
+  const { ask, stop } = useStepper(connect);
   const original = useMemo(() => shownOf(page), [page]);
   const [shown, setShown] = useState<Shown>(original);
   const [at, setAt] = useState(original.trace.states.length - 1); // the index of the selected state
@@ -49,25 +54,36 @@ export function TraceView({ page, ask }: Props) {
   const goal = page.fails && original.trace.hypothesis === undefined ? original.trace : null;
   const selection = { shown: closed, ends, steps, at, onStep: setAt };
   const column = useSpareRoom();
-  const constants = page.constants?.join("; ") ?? "";
+  // a counterexample has its explanation, and a stored trace without an error its own headline
+  const isStepping = !shown.fails && (shown !== original || trace.states.length === 1);
+  const violations = useViolations(ask, isStepping ? shown.trace : null);
   return (
     <div class="trace-view">
       <header>
         <h1>{shown.finding}</h1>
-        <p class="model" title={constants}>
-          <strong>{page.spec}</strong> {constants}
+        <Violations violations={violations} />
+        <p class="model">
+          <strong>{page.spec}</strong> {page.constants?.join("; ")}
         </p>
         {shown !== original && (
           <ModifiedTraceControls ask={ask} shown={shown} goal={goal} onShow={show} onBack={() => show(original)} />
         )}
         <ProcessFilter names={processes.names} filter={filter} onFilter={onFilter} />
       </header>
+      {stop !== null && (
+        <p class="computing">
+          Computing…{" "}
+          <button type="button" onClick={stop}>
+            Stop
+          </button>
+        </p>
+      )}
       <div class="split-row">
-        <Steps {...selection} />
+        <Steps {...selection} violations={typeof violations === "string" ? [] : violations} />
         <Splitter label="Resize the steps" dimension="width" resizes="previous" />
         <div class="split-column" ref={column}>
           <Tabs
-            {...{ ...selection, unclosed: shown, ask, messages, processes, filter, onFilter, onEnds }}
+            {...{ ...selection, unclosed: shown, ask, connect, messages, processes, filter, onFilter, onEnds }}
             onPath={(path) => show({ ...modifiedTrace(path), locals: original.locals ?? [] })}
           />
           <Splitter label="Resize the changes" dimension="height" resizes="next" />
@@ -78,6 +94,16 @@ export function TraceView({ page, ask }: Props) {
       </div>
     </div>
   );
+}
+
+/** Says where each check first fails. */
+function Violations({ violations }: { readonly violations: readonly StateViolation[] | string }) {
+  if (violations.length === 0) return null;
+  const sentences =
+    typeof violations === "string"
+      ? [violations]
+      : [...Map.groupBy(violations, ({ text }) => text)].map(([text, [{ state }]]) => `${text} in state ${state + 1}.`);
+  return <output class="violations fails">{sentences.join(" ")}</output>;
 }
 
 /** The pane that lists what the step to the selected state changes. */
@@ -129,7 +155,12 @@ function Dock({ files, shown, at, onStep }: DockProps) {
           <Splitter label="Resize the explanation" dimension="width" resizes="previous" />
         </>
       )}
-      <Source files={files} lines={clicked ?? linesOfStep(files, trace, at)} failing={why ? failingPlaces(why) : []} />
+      <Source
+        files={files}
+        lines={clicked ?? linesOfStep(files, trace, at)}
+        requested={clicked}
+        failing={why ? failingPlaces(why) : []}
+      />
     </div>
   );
 }

@@ -5,16 +5,15 @@ import { inReadingOrder, reviveTrace, shorten, type Trace, type TraceState } fro
 import type { Ask } from "../queries.ts";
 import { keepArrows } from "./keep-arrows.tsx";
 import type { Ends } from "./messages-of.ts";
+import { type Shown, stateAfter } from "./shown.ts";
 import { stepChanges } from "./step-changes.ts";
 import { stepTitle } from "./step-title.ts";
 
 interface Props {
   readonly ask: Ask;
-  /** The behaviour on the screen, and the state in it that is selected. */
-  readonly trace: Trace;
+  /** The behaviour on the screen with the closing step of its loop, and the state in it that is selected. */
+  readonly shown: Shown;
   readonly at: number;
-  /** Whether the behaviour ends in an error. If so, the default is to replace the last step, not to continue. */
-  readonly fails: boolean;
   readonly ends: Ends | null;
   /** Called with the new behaviour when the user chooses a step. */
   readonly onPath: (path: Trace) => void;
@@ -24,17 +23,20 @@ interface Props {
 const maxListed = 60;
 
 /** Lists every step that the spec allows instead of the selected one, or after it. Choosing one branches the trace. */
-export function WhatIf({ ask, trace, at, fails, ends, onPath }: Props) {
+export function WhatIf({ ask, shown, at, ends, onPath }: Props) {
+  const { trace, fails } = shown;
   const isAtEnd = at === trace.states.length - 1;
-  const [chosenMode, setChosenMode] = useState<"instead" | "after" | null>(null);
-  const mode = chosenMode ?? (at > 0 && (fails || !isAtEnd) ? "instead" : "after");
+  // the user's choice is about one step of one trace
+  const [chosen, setChosen] = useState<{ trace: Trace; at: number; mode: "instead" | "after" }>();
+  const defaultMode = at > 0 && (fails || !isAtEnd) ? "instead" : "after";
+  const mode = chosen?.trace === trace && chosen.at === at ? chosen.mode : defaultMode;
   const [filter, setFilter] = useState("");
   const length = mode === "instead" ? at : at + 1; // the number of states that are kept
   const path = useMemo(() => {
     const { variables, states, hypothesis } = trace;
     return { variables, states: states.slice(0, length), hypothesis: length === 0 ? undefined : hypothesis };
   }, [trace, length]);
-  const found = useSuccessors(ask, path);
+  const { found, retry } = useSuccessors(ask, path);
   const options = typeof found === "string" ? [] : found.map((state) => ({ state, ...describe(path, state, ends) }));
   const matching = options.filter(({ title, changes }) =>
     `${title} ${changes.join(" ")}`.toLowerCase().includes(filter.toLowerCase()),
@@ -46,14 +48,16 @@ export function WhatIf({ ask, trace, at, fails, ends, onPath }: Props) {
         <select
           aria-label="Branching point"
           value={mode}
-          onChange={({ currentTarget }) => setChosenMode(currentTarget.value === "after" ? "after" : "instead")}
+          onChange={({ currentTarget }) =>
+            setChosen({ trace, at, mode: currentTarget.value === "after" ? "after" : "instead" })
+          }
         >
           <option value="instead">
             {at === 0
               ? "Another initial state"
               : `After state ${at}, instead of ${stepTitle(trace.states[at].action, at, ends)}`}
           </option>
-          <option value="after">After state {at + 1}</option>
+          <option value="after">After state {stateAfter(shown, at) + 1}</option>
         </select>
         <input
           type="search"
@@ -63,6 +67,11 @@ export function WhatIf({ ask, trace, at, fails, ends, onPath }: Props) {
         />
         {typeof found === "string" ? found : `${found.length} ${noun}${found.length === 1 ? "" : "s"}`}
         {length < trace.states.length - 1 && "; choosing one discards the later steps"}
+        {retry !== null && (
+          <button type="button" onClick={retry}>
+            Try again
+          </button>
+        )}
       </p>
       <ul class="options">
         {matching.slice(0, maxListed).map(({ state, title, changes }, i) => (
@@ -82,16 +91,20 @@ export function WhatIf({ ask, trace, at, fails, ends, onPath }: Props) {
   );
 }
 
-/** Returns the successors of a path's last state, or a message while they are computed or if that fails. */
-function useSuccessors(ask: Ask, path: Trace): readonly TraceState[] | string {
+/** Returns the successors of a path's last state, or a message while they are computed or if that fails. `retry` is
+ *  null unless it has failed. */
+function useSuccessors(ask: Ask, path: Trace): { found: readonly TraceState[] | string; retry: (() => void) | null } {
   const [found, setFound] = useState<{ readonly path: Trace; readonly states: readonly TraceState[] | string }>();
-  useEffect(() => {
+  const compute = (): void => {
+    setFound(undefined);
     ask("next", path).then(
       (states) => setFound({ path, states: reviveTrace({ variables: path.variables, states }).states }),
       (error: Error) => setFound({ path, states: `Cannot enumerate the successors: ${error.message}` }),
     );
-  }, [ask, path]);
-  return found?.path === path ? found.states : "Computing successors…";
+  };
+  useEffect(compute, [ask, path]);
+  if (found?.path !== path) return { found: "Computing successors…", retry: null };
+  return { found: found.states, retry: typeof found.states === "string" ? compute : null };
 }
 
 /** Whether a state is the one that the trace on the screen has at `index`. */

@@ -94,11 +94,27 @@ async function placeStates({ states, edges }: StateGraph): Promise<GraphPlaces |
     return { x: Math.round(x), y: Math.round(y), width: Math.round(width), height: Math.round(height), lines };
   });
   const arrows = merged.map((edge) => {
+    if (edge.from === edge.to) return selfLoop(edge, boxes[edge.from]);
     const { points, x = 0, y = 0 } = graph.edge(String(edge.from), String(edge.to));
     const rounded = points.map((p: { x: number; y: number }) => [Math.round(p.x), Math.round(p.y)] as const);
     return { ...edge, x, y, points: rounded };
   });
   return { width, height, states: boxes, edges: arrows };
+}
+
+const loopSize = { width: 18, halfHeight: 7, gap: 4 };
+
+/** Draws a step from a state to itself at the right of its box. dagre leaves room there, but its line misses the box. */
+function selfLoop(edge: GraphEdge, { x, y, width }: GraphPlaces["states"][number]): GraphPlaces["edges"][number] {
+  const near = Math.round(x + width / 2);
+  const [far, top, bottom] = [near + loopSize.width, y - loopSize.halfHeight, y + loopSize.halfHeight];
+  const points = [
+    [near, top],
+    [far, top],
+    [far, bottom],
+    [near, bottom],
+  ] as const;
+  return { ...edge, x: far + loopSize.gap + (labelText.characterWidth * edge.label.length) / 2, y, points };
 }
 
 const truncated = (label: string): string =>
