@@ -55,7 +55,7 @@ export {
 export { type HintStore, hintsInFile, hintsInMemory } from "./commands/api/hint-stores.ts";
 export type { Obligation } from "./semantics/verdict/obligation.ts";
 export type { Diagnostic } from "./core/diagnostic/index.ts";
-export type { Json as LogValue } from "./core/log/index.ts";
+export type { Json as LogValue, Observed } from "./core/log/index.ts";
 export type { Verdict } from "./semantics/verdict/verdict.ts";
 export { diskHost } from "./frontend/model/disk-host.ts";
 export type { Model, ModelRequest } from "./frontend/model/index.ts";

@@ -68,7 +68,7 @@ const released =
   /^(Answer|Checked|Compared|Covered|Evaluated|Followed|Parsed|Replayed|Written|Report|OutFile|Diagnostic|Verdict|Model|ModelRequest|FileHost|Suite|Tested|Trace|TraceState|Value|Following|(browser:)?(Check|Compare|Configure|Dfs|Explain|Explore|Export|Induct|Prove|Replay|Run|Simulate|Tests?|Text|Trace|Translate)Options)$/;
 
 /** Exports that contain themselves without a field in between, so that no `maxDepth` ends their description. */
-const recursive = /^(PlainValue|LogValue)$/;
+const recursive = /^(PlainValue|LogValue|Observed)$/;
 
 function kindOf(checker: Checker, type: Type): string {
   if (type.isLiteralType()) return typeof type.value;

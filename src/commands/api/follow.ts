@@ -1,4 +1,4 @@
-import type { Json } from "../../core/log/index.ts";
+import { fromJavaScript, type Observed, stepRoles } from "../../core/log/index.ts";
 import type { Trace } from "../../core/trace/index.ts";
 import type { Model } from "../../frontend/model/index.ts";
 import { type Accepted, type LiveOptions, rejected, startLiveRun } from "./logs/live-run.ts";
@@ -7,7 +7,7 @@ export type { Accepted };
 
 /** A log record of one step: `action`, `arguments`, `process`, and full or partial values of variables. Omitted fields
  *  are unconstrained. */
-export type Step = Readonly<Record<string, Json>>;
+export type Step = Readonly<Record<string, Observed>>;
 
 /** An incremental trace validation. */
 export interface Following {
@@ -29,7 +29,9 @@ export function follow(model: Model, options: LiveOptions = {}): Following {
   let acceptedSteps = 0;
   return {
     accepts(step) {
-      const line = run.reader.fields.read(step, { file: "", line: acceptedSteps + 1 });
+      const converted = fromJavaScript(step, stepRoles);
+      if ("problem" in converted) return rejected(`the step ${converted.problem}`);
+      const line = run.reader.fields.read(converted.json, { file: "", line: acceptedSteps + 1 });
       if (line !== null && "problem" in line) return rejected(`the step ${line.problem}`);
       const answer = run.accepts(line);
       if (answer.accepted) acceptedSteps++;

@@ -3,7 +3,7 @@ import { withChosenDraws, withoutDraws } from "../../analysis/trace-validation/d
 import { hasLoggedValues } from "../../analysis/trace-validation/logged-values.ts";
 import { RecordedCalls } from "../../analysis/trace-validation/recorded-calls.ts";
 import type { Expr, Problem } from "../../core/ir/ir.ts";
-import type { Json, LogLine } from "../../core/log/index.ts";
+import { fromJavaScript, isObject, type LogLine, type Observed } from "../../core/log/index.ts";
 import type { Trace } from "../../core/trace/index.ts";
 import { type Model, pose } from "../../frontend/model/index.ts";
 import { Budget } from "../../runtime/index.ts";
@@ -27,9 +27,9 @@ export interface SymbolicPath {
   /** The cause of "unknown" or "error". */
   readonly reason: string | null;
   /** Appends a step of the named action, by default of Next. The arguments are written as in a log. */
-  take(action?: string, args?: Json): Promise<SymbolicPath>;
+  take(action?: string, args?: Observed): Promise<SymbolicPath>;
   /** Keeps the behaviours whose last state has these values, which are written as in a log and may be partial. */
-  observe(values: Readonly<Record<string, Json>>): Promise<SymbolicPath>;
+  observe(values: Readonly<Record<string, Observed>>): Promise<SymbolicPath>;
   /** One of the behaviours; null unless the path is possible. Later operations keep its values while they fit. */
   example(): Trace | null;
   /** Checks a definition without parameters in the last state or, if it has primes, on the last step. */
@@ -92,7 +92,9 @@ function handleOf(family: Family, path: paths.SymbolicPath, steps: number): Symb
       if (action === undefined && args !== null) return failed("arguments need the name of an action");
       if (action === undefined)
         return handleOf(family, await extend(path, [{ kind: "step", action: calls.next }]), steps + 1);
-      const line = { ...emptyLine, action, arguments: args };
+      const converted = fromJavaScript(args);
+      if ("problem" in converted) return failed(`the list of arguments ${converted.problem}`);
+      const line = { ...emptyLine, action, arguments: converted.json };
       const named = calls.stepsOf(line);
       if (named.signatures.length === 0 && named.doubt === null) return failed(`the spec has no action '${action}'`);
       const moves: readonly paths.Move[] = [
@@ -101,7 +103,11 @@ function handleOf(family: Family, path: paths.SymbolicPath, steps: number): Symb
       ];
       return handleOf(family, await extend(paths.withDoubt(path, named.doubt), moves), steps + 1);
     },
-    async observe(values) {
+    async observe(observed) {
+      const converted = fromJavaScript(observed);
+      if ("problem" in converted) return failed(`the observation ${converted.problem}`);
+      const values = converted.json;
+      if (!isObject(values)) return failed("the observation is not an object");
       const stranger = Object.keys(values).find((name) => problem.program.variables.every((v) => v.name !== name));
       if (stranger !== undefined) return failed(`the spec has no variable '${stranger}'`);
       const condition = hasLoggedValues(problem, { ...emptyLine, values });

@@ -1,6 +1,7 @@
 import { fileName } from "../../base/path.ts";
 import { cpuProfile, type Profile } from "../../analysis/profile/index.ts";
-import type { Expr } from "../../core/ir/ir.ts";
+import type { Expr, Problem } from "../../core/ir/ir.ts";
+import { classifyProperty } from "../../frontend/config/classify-property.ts";
 import { logOfTrace } from "../../core/log/index.ts";
 import { inLanguageOf } from "../../core/trace/quint-notation.ts";
 import { type Model, textInScope, writtenExpressions } from "../../frontend/model/index.ts";
@@ -145,9 +146,22 @@ function contextOf({ model, problem }: Checked, init: Expr | null, times: Times)
     open: new Set(model.lowered?.unassignedConstants.map((c) => c.name)),
     definitions,
     nameOf,
+    conclusionOf: (property) => problem && conclusionText(model, problem, property),
     config,
     invariants: invariants.map(nameOf),
   };
+}
+
+function conclusionText(model: Model, problem: Problem, property: string): string | null {
+  const [definition, specification] = [property, model.config?.specification?.text ?? "Spec"].map(
+    (name) => model.lowered?.find(name) ?? null,
+  );
+  if (definition === null || model.lowered === null) return null;
+  const { classified } = classifyProperty(model.lowered.program, property, definition.body, specification);
+  const items = problem.liveness.flatMap(({ name, expr }) => (name === property ? expr : []));
+  return classified.needsSpecification
+    ? textInScope(model, problem, { kind: "and", items, span: definition.span })
+    : null;
 }
 
 /** Returns the paths of the modules on disk. Built-in modules have no file. */

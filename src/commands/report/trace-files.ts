@@ -43,6 +43,8 @@ export interface TraceFileContext {
   readonly definitions: readonly string[];
   /** The names of these for expressions; see `writtenExpressions`. */
   readonly nameOf: (text: string) => string;
+  /** The text of a temporal property `Spec => P` without its premise; null for any other property. */
+  readonly conclusionOf?: (property: string) => string | null;
   readonly config: Config | null;
   readonly invariants: readonly string[]; // names, as a configuration lists them
   readonly started: Date;
@@ -80,6 +82,9 @@ function filesOf(
   const itf = toItf(shown, hidesVariables(shown, trace) ? { ...meta, unaliased: exact } : meta, context);
   const own = freshNames(trace, context.declared);
   const { trace: replayed, definitions, replacements } = chosenConstants(trace, context.open);
+  // the replay has a specification of its own, under which the premise would stay
+  const isLiveness = verdict.kind === "violated" && verdict.of === "liveness";
+  const conclusion = isLiveness ? (context.conclusionOf?.(verdict.property) ?? null) : null;
   const moduleOptions = {
     specName: context.spec,
     moduleName: name,
@@ -87,11 +92,15 @@ function filesOf(
     next: context.next,
     declared: context.declared,
     shadowed: ["TLC", "Integers", "Sequences"].filter((m) => builtinsOf(m).some((name) => own(name) !== name)),
-    definitions: [...context.definitions, ...definitions],
+    definitions: [
+      ...context.definitions,
+      ...definitions,
+      ...(conclusion === null ? [] : [`${own("TraceProperty")} == ${conclusion}`]),
+    ],
     finding,
   };
   // TLC checks a temporal property only on infinite behaviours, so a bad prefix stutters in its last state
-  const isBadPrefix = verdict.kind === "violated" && verdict.of === "liveness" && verdict.queue === undefined;
+  const isBadPrefix = isLiveness && verdict.queue === undefined;
   const loop = trace.loop ?? (isBadPrefix ? trace.states.length - 1 : undefined);
   const module = loop === undefined ? toTlaModule(replayed, moduleOptions) : toTlaLasso(replayed, loop, moduleOptions);
   const property = verdict.kind === "violated" && loop !== undefined ? context.nameOf(verdict.property) : null;
@@ -105,7 +114,7 @@ function filesOf(
         context.config,
         [...replacements, ...undeclaredModelValues(trace, context.declared).map((model) => `${model} = ${model}`)],
         context.invariants,
-        property,
+        conclusion === null ? property : own("TraceProperty"),
         own,
       ),
     },

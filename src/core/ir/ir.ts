@@ -91,6 +91,7 @@ export interface Definition {
   readonly body: Expr;
   readonly recursive: boolean; // reaches itself
   readonly local?: true; // LOCAL: a module that extends the spec does not see it
+  readonly isTheorem?: true; // the formula of `THEOREM Name == ...`
   /** Set if it comes through an INSTANCE: its module, and whether it is the expression substituted for a variable. */
   readonly instance?: { readonly module: string; readonly isVariable: boolean };
   readonly level: Level; // of the body, its parameters taken as constants

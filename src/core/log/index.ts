@@ -2,7 +2,8 @@
 // Format. Output: the statement of each line (`line-reader.ts`), its clock, and whether a value matches (`misfits.ts`).
 // Invariant: anything that a line leaves out is unknown, never false. Start reading at `log-line.ts`.
 export { type Clock, isAtMost, isBefore, readClock } from "./clock.ts";
-export { actionsOf, type FieldRole, isCheckable, type LogLine } from "./log-line.ts";
+export { fromJavaScript, type Observed } from "./from-javascript.ts";
+export { actionsOf, type FieldRole, isCheckable, type LogLine, stepRoles } from "./log-line.ts";
 export { LineReader } from "./line-reader.ts";
 export {
   isComposite,

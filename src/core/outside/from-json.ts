@@ -1,18 +1,30 @@
 import { makeInteger, makeRecord, makeTuple } from "../value/construct.ts";
 import type { Value } from "../value/value.ts";
 import { Refusal } from "./outside.ts";
-import { parseJson } from "./parse-json.ts";
 
-/** The value of a JSON text: objects are records, arrays are sequences. A fraction loses what follows the point, as in
- *  TLC; integers of any size are exact. `null` has no value in TLA+. */
+/** The value of a JSON text: objects are records, arrays are sequences, and integers of any size are exact. `null` and
+ *  fractions have no value in TLA+. */
 export function fromJson(text: string): Value {
-  let json: unknown;
+  const exactNumber = (_: string, value: unknown, context?: { readonly source?: string }): unknown =>
+    typeof value === "number" ? integerOf(context?.source ?? "") : value;
   try {
-    json = parseJson(text.replace(/^\uFEFF/, ""), BigInt);
+    return valueOf(JSON.parse(text.replace(/^\uFEFF/, ""), exactNumber));
   } catch (error) {
-    throw new Refusal(error instanceof Error ? error.message : String(error));
+    throw error instanceof SyntaxError ? new Refusal(error.message) : error;
   }
-  return valueOf(json);
+}
+
+/** Reads a whole number such as `2.0` or `1e3` from its digits, since a double would round 2.00000000000000001 to 2. */
+function integerOf(source: string): bigint {
+  if (!Number.isFinite(Number(source)) && /e/i.test(source)) throw new Refusal("a number is too large");
+  const [mantissa, exponent = "0"] = source.split(/e/i);
+  const [whole, fraction = ""] = mantissa.split(".");
+  const digits = BigInt(whole + fraction);
+  const shift = Number(exponent) - fraction.length;
+  if (digits === 0n || shift >= 0) return digits && digits * 10n ** BigInt(shift);
+  const divisor = 10n ** BigInt(Math.min(-shift, mantissa.length));
+  if (digits % divisor !== 0n) throw new Refusal(`the number ${source} is not an integer`);
+  return digits / divisor;
 }
 
 /** One value a line, as a sequence; empty lines are skipped. */
@@ -37,11 +49,6 @@ function valueOf(json: unknown, field?: string): Value {
       return json;
     case "bigint":
       return makeInteger(json);
-    case "number": {
-      const whole = Math.trunc(json);
-      if (!Number.isFinite(whole)) throw new Refusal("a number is too large");
-      return Number.isSafeInteger(whole) ? makeInteger(whole) : makeInteger(BigInt(whole));
-    }
     case "object":
       if (json === null)
         throw new Refusal(`null${field === undefined ? "" : ` in the field "${field}"`} has no TLA+ equivalent`);

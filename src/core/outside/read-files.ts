@@ -22,8 +22,8 @@ export const csvRead: OutsideFunction = (args, outside) => {
   const names = columns.elements.map((_, i) => stringArgument(columns.elements, i, "a column name"));
   const delimiter = regularExpression(stringArgument(args, 1, "the delimiter"));
   const path = fileName(args, 2);
-  const lines = linesOf(textOrNone(path, outside));
-  return understanding(path, () => fromCsv(lines, names, delimiter));
+  const text = textOrNone(path, outside);
+  return understanding(path, () => fromCsv(linesOf(decoded(text)), names, delimiter));
 };
 
 /** Deserialize(file, [format |-> "TXT", ...]): text of the file in `stdout`, or an `exitValue` that is not 0. */
@@ -38,7 +38,7 @@ export const deserialize: OutsideFunction = (args, outside) => {
   const text = outside.read(path);
   const answer: readonly (readonly [string, Value])[] = [
     ["exitValue", text === null ? 1 : 0],
-    ["stdout", text ?? ""],
+    ["stdout", understanding(path, () => decoded(text ?? ""))],
     ["stderr", text === null ? unread(path, outside) : ""],
   ];
   return makeRecord(answer);
@@ -67,9 +67,17 @@ function remembered(outside: Outside, format: string, path: string, understand: 
   if (found !== undefined) return found;
   const text = outside.read(path);
   if (text === null) throw new Refusal(unread(path, outside));
-  const value = understanding(path, () => understand(text));
+  const value = understanding(path, () => understand(decoded(text)));
   values.set(key, value);
   return value;
+}
+
+/** Bytes that are not UTF-8 were all read as U+FFFD, which would make different strings equal. */
+function decoded(text: string): string {
+  const at = text.indexOf("\uFFFD");
+  if (at < 0) return text;
+  const line = linesOf(text.slice(0, at + 1)).length;
+  throw new Refusal(`line ${line} has a character that is not valid UTF-8; save the file in UTF-8`);
 }
 
 function understanding(path: string, understand: () => Value): Value {

@@ -71,7 +71,9 @@ class Assembler {
     const count = invariants.length + actionInvariants.length + traceInvariants.length + properties.length;
     const behaviour = this.#behaviour({
       check: count > 0,
-      fairly: this.#overrides.prefersSpec === true || properties.some(({ liveness }) => liveness.length > 0),
+      fairly:
+        this.#overrides.prefersSpec === true ||
+        properties.some(({ liveness, needsSpecification }) => liveness.length > 0 || needsSpecification),
     });
     const plain: Problem = {
       program: this.#lowered.program,
@@ -117,11 +119,17 @@ class Assembler {
       .map(this.#given);
     const found = this.#named("invariant", given ?? this.#config?.invariants ?? []);
     const isAction = ({ definition }: Named): boolean =>
-      (given !== undefined || this.#overrides.actionInvariants === true) && definition.level === 2;
+      (given !== undefined || this.#overrides.actionInvariants === true) &&
+      definition.level === 2 &&
+      !definition.isTheorem;
     return [found.filter(isAction), found.filter((one) => !isAction(one)), ofTraces.filter((d) => d !== null)];
   }
 
   #invariant({ name, definition }: Named): NamedExpr[] {
+    if (definition.isTheorem) {
+      this.diagnostics.push(configDiagnostic("E345", { name: name.text }, name.span, defined(definition)));
+      return [];
+    }
     const [found] = this.#ofLevel("invariant", { name, definition }, 1);
     if (found === undefined) return [];
     const { body } = definition;
@@ -145,11 +153,20 @@ class Assembler {
       this.#lowered.program,
       name.text,
       applied(definition, definition.span),
+      this.#wholeSpecification(),
     );
     this.diagnostics.push(...diagnostics);
-    if (definition.level <= 1)
+    if (definition.level <= 1 && !hasErrors(diagnostics))
       this.diagnostics.push(configDiagnostic("W302", { name: name.text }, name.span, defined(definition)));
     return classified;
+  }
+
+  /** The specification that `#behaviour` takes, with its fairness, if a property asks for that. */
+  #wholeSpecification(): Definition | null {
+    const config = this.#config;
+    if ((this.#overrides.init ?? this.#overrides.next) !== undefined) return null;
+    if (config?.specification != null) return this.#plain(config.specification.text);
+    return (config?.init ?? config?.next) == null ? this.#plain("Spec") : null;
   }
 
   /** INIT and NEXT of the command line come before those of the configuration, and these before the spec's own Init,

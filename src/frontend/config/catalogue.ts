@@ -100,6 +100,15 @@ export const catalogue = {
     text: (p: { name: string; form: string }) => `the property '${p.name}' is ${p.form}, not a temporal formula`,
     hint: "write [][A]_vars to say that every step is an A step",
   },
+  E344: {
+    text: () => "this string has a character that is not valid UTF-8",
+    hint: "save the file in UTF-8",
+  },
+  E345: {
+    text: (p: { name: string }) =>
+      `the theorem '${p.name}' can be checked only as a property, and only if it is Spec => P for the configured SPECIFICATION`,
+    hint: "a theorem is about all behaviours; to check a formula on those of the model, write it as a definition",
+  },
   E326: {
     text: (p: { name: string }) => `the specification '${p.name}' has more than one next-state relation`,
     hint: "a specification has one conjunct of the form [][Next]_vars",

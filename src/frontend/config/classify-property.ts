@@ -1,25 +1,33 @@
 import type { Span } from "../../base/span.ts";
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
-import type { Check, Expr, NamedExpr, Program } from "../../core/ir/ir.ts";
+import type { Check, Definition, Expr, NamedExpr, Program } from "../../core/ir/ir.ts";
+import { reference } from "../../core/ir/build.ts";
 import { levelOf } from "../lower/levels.ts";
+import { aliasesOf } from "./aliases.ts";
 import { configDiagnostic } from "./catalogue.ts";
-import { close, type Part, unfold } from "./part.ts";
+import { close, type Part, unfold, unfoldFully } from "./part.ts";
 
 /** The conjuncts of a property by how they are checked: as `Problem` has them. */
 export interface ClassifiedProperty {
   readonly checks: readonly Check[];
   readonly liveness: readonly NamedExpr[];
+  /** Whether a premise `Spec =>` was dropped, so that these are right only for the behaviours of that specification. */
+  readonly needsSpecification: boolean;
 }
 
 /** Splits the property `property`, that the user calls `name`, into conjuncts, through definitions, LETs, instances,
  *  operators with arguments and `\A` over constant sets, and classifies each. All parts have the name of the property,
- *  and their own span. A part of action level is reported (E325): it says nothing about behaviours. */
+ *  and their own span. A part of action level is reported (E325): it says nothing about behaviours.
+ *
+ *  `Spec => P` is P if Spec is the `specification` whose behaviours are checked. A theorem must have that form (E345),
+ *  since it is about all behaviours. */
 export function classifyProperty(
   program: Program,
   name: string,
   property: Expr,
+  specification: Definition | null = null,
 ): { readonly classified: ClassifiedProperty; readonly diagnostics: readonly Diagnostic[] } {
-  const classifier = new Classifier(program, name);
+  const classifier = new Classifier(program, name, specification);
   classifier.split({ expr: property, frames: [] });
   return { classified: classifier, diagnostics: classifier.diagnostics };
 }
@@ -28,15 +36,31 @@ class Classifier implements ClassifiedProperty {
   readonly checks: Check[] = [];
   readonly liveness: NamedExpr[] = [];
   readonly diagnostics: Diagnostic[] = [];
+  needsSpecification = false;
+  /** The specification, under each of its names. */
+  readonly #specification: readonly Definition[];
   readonly #program: Program;
   readonly #name: string;
 
-  constructor(program: Program, name: string) {
+  constructor(program: Program, name: string, specification: Definition | null) {
+    this.#specification =
+      specification === null ? [] : aliasesOf(program, { expr: reference(specification), frames: [] });
     this.#program = program;
     this.#name = name;
   }
 
   split(part: Part): void {
+    const conclusion = this.#conclusionOf(part);
+    if (conclusion !== null) {
+      this.needsSpecification = true;
+      this.split(conclusion);
+      return;
+    }
+    const theorem = aliasesOf(this.#program, part).find(({ isTheorem }) => isTheorem);
+    if (theorem !== undefined) {
+      this.diagnostics.push(configDiagnostic("E345", { name: theorem.name }, theorem.span));
+      return;
+    }
     const closed = close(part);
     const level = levelOf(this.#program, closed);
     if (level <= 1) {
@@ -56,6 +80,18 @@ class Classifier implements ClassifiedProperty {
     } else if (expr.kind === "temporal" && expr.operator === "always")
       this.#always({ expr: expr.arguments[0] ?? expr, frames }, expr.span);
     else this.liveness.push(this.#named(closed));
+  }
+
+  /** Returns P if the part is `Spec => P` for the specification. */
+  #conclusionOf(part: Part): Part | null {
+    const { expr, frames } = unfoldFully(this.#program, part);
+    if (expr.kind !== "builtin" || expr.operator !== "=>") return null;
+    const [premise, conclusion] = expr.arguments;
+    if (premise.kind === "lambda" || conclusion.kind === "lambda") return null;
+    const isSpecification = aliasesOf(this.#program, { expr: premise, frames }).some((one) =>
+      this.#specification.includes(one),
+    );
+    return isSpecification ? { expr: conclusion, frames } : null;
   }
 
   /** `[]body`, which is written at `span`: box distributes over conjunction and over \A with a constant set. */

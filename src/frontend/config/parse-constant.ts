@@ -1,5 +1,6 @@
 import { joinSpans } from "../../base/span.ts";
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
+import { stringValue } from "../syntax/string-value.ts";
 import type { Name } from "../syntax/tree.ts";
 import { makeInteger, makeRecord, makeSet, makeTuple, modelValue } from "../../core/value/construct.ts";
 import type { Value } from "../../core/value/value.ts";
@@ -140,7 +141,7 @@ function parseValue(reader: TokenReader, after: string, depth = 0): Value | null
   switch (token.kind) {
     case "string":
       reader.next();
-      return token.text.slice(1, -1); // as TLC: what an escape stands for is not resolved
+      return stringValue(token.text);
     case "word":
       reader.next();
       return token.text === "TRUE" ? true : token.text === "FALSE" ? false : modelValue(token.text);

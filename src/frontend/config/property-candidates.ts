@@ -59,10 +59,16 @@ export function propertyCandidates(lowered: Lowered, behaviour: readonly Expr[])
 }
 
 /**
- * Whether a definition could be checked: it is the user's own, has no parameters, reads the state and may be Boolean.
+ * Whether a definition could be checked: it is the user's own, is no theorem, has no parameters, reads the state and may be Boolean.
  */
-function isFormula({ parameters, level, span, body }: Definition, program: Program): boolean {
-  return parameters.length === 0 && level > 0 && !span.file.startsWith("<") && nonBooleanKind(program, body) === null;
+function isFormula({ parameters, level, span, body, isTheorem }: Definition, program: Program): boolean {
+  return (
+    !isTheorem &&
+    parameters.length === 0 &&
+    level > 0 &&
+    !span.file.startsWith("<") &&
+    nonBooleanKind(program, body) === null
+  );
 }
 
 /** Returns the `doubt` of a formula that no other definition uses. */

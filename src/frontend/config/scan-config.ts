@@ -103,7 +103,7 @@ const backslashed = /\\[A-Za-z]+/y;
 const foreignComment = /(?:#+(?!#)|\/\/+(?!\/))(?!\s*(?:<-(?!-)|←|=(?!=)))/y;
 
 /** The tokens of a TLC configuration, the last of kind "end"; they are TLA+'s own, with its comments, nested ones
- *  included. What cannot be read is reported (E312, E313, E343). */
+ *  included. What cannot be read is reported (E312, E313, E343, E344). */
 export function scanConfig(
   text: string,
   file: string,
@@ -143,7 +143,11 @@ export function scanConfig(
         const end = lineEnd(text, at);
         diagnostics.push(configDiagnostic("E313", { what: "string" }, { file, start: at, end }));
         push("string", text.slice(at, end)); // so that what comes after it is still understood
-      } else push("string", literal);
+      } else {
+        const span = { file, start: at, end: at + literal.length };
+        if (literal.includes("\uFFFD")) diagnostics.push(configDiagnostic("E344", {}, span));
+        push("string", literal);
+      }
     } else {
       const symbol = symbols.find((candidate) => text.startsWith(candidate, at));
       const found = (symbol === undefined || symbol === "\\" ? match(backslashed) : null) ?? symbol;

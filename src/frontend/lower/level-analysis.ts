@@ -32,6 +32,9 @@ type Report = (diagnostic: Diagnostic) => void;
 /** Computes levels bottom up. Definitions are summarised once; `summarise` must have been called on those an expression
  *  refers to. Source: *Specifying Systems*, 17.2. */
 export class LevelAnalysis {
+  /** The `@` of each EXCEPT update that is primed, directly or as the argument of an operator. */
+  readonly primedAts = new Set<LocalId>();
+  readonly #ats = new Set<LocalId>();
   readonly #definitions = new Map<number, OperatorLevel>();
   readonly #locals = new Map<LocalId, ExprLevel | OperatorLevel>();
   #report: Report | null = null;
@@ -302,8 +305,13 @@ export class LevelAnalysis {
   #except(e: Extract<Expr, { kind: "except" }>): ExprLevel {
     const base = this.#atMost(e.base, 2, "EXCEPT");
     const parts = e.updates.flatMap((update) => {
-      this.#locals.set(update.at, base);
-      return [...update.path.map((key) => this.#atMost(key, 2, "EXCEPT")), this.#atMost(update.value, 2, "EXCEPT")];
+      // `@` is followed like a parameter, so that `#limit` sees a prime on it
+      const at = new Set([update.at]);
+      this.#ats.add(update.at);
+      this.#locals.set(update.at, joinLevels([base, { level: 0, parameters: at }]));
+      const keys = update.path.map((key) => this.#atMost(key, 2, "EXCEPT"));
+      const { level, parameters } = this.#atMost(update.value, 2, "EXCEPT");
+      return [...keys, { level, parameters: parameters.difference(at) }];
     });
     return joinLevels([base, ...parts]);
   }
@@ -394,6 +402,10 @@ export class LevelAnalysis {
   }
 
   #limit(id: LocalId, max: Level): void {
+    if (this.#ats.has(id)) {
+      if (max <= 1) this.primedAts.add(id);
+      return;
+    }
     const known = this.#maxima.get(id);
     if (known === undefined || known > max) this.#maxima.set(id, max);
   }

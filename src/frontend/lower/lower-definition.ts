@@ -19,6 +19,8 @@ export function lowerDefinition(lowering: Lowering, symbol: DefinedSymbol, conte
     span: name.span,
     announced: symbol.recursive === true,
     local: "local" in node && node.local,
+    isTheorem:
+      node.kind === "formula" && symbol.home.theorems.some(({ unit }) => unit.kind === "theorem" && unit.name === name),
     instance: { module: symbol.home.name, isVariable: false },
     parameters: parameters.map((parameter) => ({ name: parameter.name.text, arity: parameter.arity })),
     lower: (renaming, own) => {

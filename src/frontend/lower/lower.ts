@@ -20,6 +20,7 @@ import { type Entry, Lowering } from "./lowering.ts";
 import type { Formula, ModuleScope } from "./module-scope.ts";
 import { namespaceOf } from "./namespace.ts";
 import { ConstantOverrides } from "./overrides.ts";
+import { definePrimedAts } from "./primed-at.ts";
 import { resolveSymbol } from "./resolve.ts";
 
 /** Resolves and expands a spec. Every definition of the user's modules is looked at, used or not; library definitions
@@ -51,7 +52,7 @@ export function lower(
   const late = checkEverything(lowering, loaded);
   const found: Diagnostic[] = [];
   const report = (diagnostic: Diagnostic): void => void found.push(diagnostic);
-  const { analysis, recursive } = analyseLevels(lowering.entries.map(bodied), report);
+  const { analysis, recursive } = finalLevels(lowering, report);
   for (const { id, context, parameters, span, announced } of lowering.entries) {
     const summary = recursive[id] === true || announced ? analysis.summaryOf(id) : null;
     if (summary !== null)
@@ -107,6 +108,20 @@ export function lower(
   };
 }
 
+/** Computes the levels of all definitions. That finds each primed `@`, whose definition is then rewritten. */
+function finalLevels(lowering: Lowering, report: (diagnostic: Diagnostic) => void): ReturnType<typeof analyseLevels> {
+  const found: Diagnostic[] = [];
+  const levels = analyseLevels(lowering.entries.map(bodied), (diagnostic) => found.push(diagnostic));
+  const { primedAts } = levels.analysis;
+  if (primedAts.size === 0) {
+    for (const diagnostic of found) report(diagnostic);
+    return levels;
+  }
+  for (const entry of lowering.entries)
+    entry.body &&= definePrimedAts(entry.body, primedAts, () => lowering.freshLocal());
+  return analyseLevels(lowering.entries.map(bodied), report);
+}
+
 function unassignedConstants({ unassigned }: Lowering): readonly UnassignedConstant[] {
   return unassigned.map(({ entry, symbol }) => ({
     definition: entry.id,
@@ -141,6 +156,7 @@ function definitionOf(entry: Entry, recursive: boolean, level: Level): Definitio
     body,
     recursive,
     ...(local ? { local: true } : {}),
+    ...(entry.isTheorem ? { isTheorem: true } : {}),
     ...(instance && { instance }),
     level,
     span,

@@ -22,6 +22,7 @@ export interface Entry {
   /** Declared RECURSIVE. */
   readonly announced: boolean;
   readonly local: boolean;
+  readonly isTheorem: boolean;
   readonly instance: Definition["instance"];
   body: Expr | null; // null until it is lowered
 }
@@ -146,6 +147,7 @@ export class Lowering {
       span: shape.span,
       announced: shape.announced === true,
       local: shape.local === true,
+      isTheorem: shape.isTheorem === true,
       instance: context.instance === null ? undefined : shape.instance,
       body: null,
     };
@@ -196,6 +198,7 @@ export interface DefinitionShape {
   readonly span: Span;
   readonly announced?: boolean;
   readonly local?: boolean;
+  readonly isTheorem?: boolean;
   readonly instance?: Definition["instance"];
   readonly parameters: readonly { readonly name: string; readonly arity: number }[];
   lower(renaming: LoweringFrame["renaming"], own: readonly Parameter[]): Expr;

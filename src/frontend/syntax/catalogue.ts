@@ -121,8 +121,8 @@ export const syntaxCatalogue = {
     hint: "'~' means not, '/\\' means and, '\\/' means or, '#' means unequal",
     repair: (p: { found: string }) => connectives.get(p.found) ?? null,
   },
-  W102: {
-    text: () => "this string has a character that is not valid UTF-8, so it is read as '\uFFFD'",
+  E137: {
+    text: () => "this string has a character that is not valid UTF-8",
     hint: "save the file in UTF-8",
   },
   W103: {

@@ -21,8 +21,9 @@ export function scanFindings(text: string, file: string, scanned: ReturnType<typ
   });
   for (const token of scanned.tokens) {
     const span = { file, start: token.startOffset, end: (token.endOffset ?? -1) + 1 };
+    // all bytes that are not UTF-8 were read as U+FFFD, which would make different strings equal
     if (token.tokenType === Quoted && token.image.includes("\uFFFD"))
-      findings.push(syntaxDiagnostic("W102", undefined, span));
+      findings.push(syntaxDiagnostic("E137", undefined, span));
     if (token.tokenType === OpenComment)
       findings.push(syntaxDiagnostic("E103", undefined, { ...span, end: span.start + 2 }));
     if (token.tokenType === OpenString) findings.push(stringFinding(token.image, file, token.startOffset));

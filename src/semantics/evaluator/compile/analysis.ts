@@ -1,7 +1,16 @@
 import { hasEffect, isDrawnOnce } from "../../../core/ir/effects.ts";
 import { children } from "../../../core/ir/children.ts";
 import { freeLocals } from "../../../core/ir/free-locals.ts";
-import type { Argument, DefId, Expr, LocalDefinition, LocalId, Program, VariableId } from "../../../core/ir/ir.ts";
+import type {
+  Argument,
+  DefId,
+  Expr,
+  Lambda,
+  LocalDefinition,
+  LocalId,
+  Program,
+  VariableId,
+} from "../../../core/ir/ir.ts";
 import { mentionsPrime } from "../../../core/ir/mentions-prime.ts";
 import { evaluatedParts, reachable } from "../../../core/ir/reachable.ts";
 import { reaches } from "../../../core/ir/reaches.ts";
@@ -106,6 +115,10 @@ export class Analysis {
     const found = new Set<LocalId>();
     const lets = new Map<LocalId, LocalDefinition>();
     const seen = new Set<LocalId>();
+    const primesOwn = ({ parameters, body }: Lambda): boolean => {
+      const used = this.usedUnderPrime(body);
+      return parameters.some(({ id }) => used.has(id));
+    };
     const walk = (x: Argument, primed: boolean): void => {
       if (x.kind === "let") x.definitions.forEach((d) => lets.set(d.id, d));
       if ((x.kind === "local" || x.kind === "apply-local") && primed) {
@@ -121,8 +134,11 @@ export class Analysis {
       if (x.kind === "box-action" || x.kind === "angle-action") walk(x.subscript, true);
       if (x.kind === "apply") {
         const primedHere = this.primedParameters(x.definition);
+        // `Apply(F(_), v) == F(v)` has no prime, but primes v if F does
+        const mayPrimeAll =
+          !primed && x.arguments.some((a) => a.kind === "lambda" && this.mentionsPrime(e) && primesOwn(a));
         this.program.definitions[x.definition].parameters.forEach((p, i) => {
-          if (primedHere.has(p.id)) walk(x.arguments[i], true);
+          if (primedHere.has(p.id) || (mayPrimeAll && p.arity === 0)) walk(x.arguments[i], true);
         });
       }
       // What a local operator does with its arguments is not followed: where anything is primed, they may be.

@@ -14,7 +14,7 @@ import { outsideRows } from "./outside-rows.ts";
 const files: Readonly<Record<string, string>> = {
   "specs/trace.ndjson": '{"event": "Send", "to": [1, 2]}\n\n 7 \n"x"\n',
   "specs/state.json":
-    '{"n": -3, "half": 2.9, "third": 0.33333333333333331, "tenth": [1234567890123456789.5e1], "long": 123456789012345678, "flag": true, "none": [], "empty": {}, "key with space": "\\u00e9 12345678901234567890", "deep": [[{"a": 1}]]}',
+    '{"n": -3, "whole": 2.0, "tenth": [1234567890123456789.5e1], "long": 123456789012345678, "flag": true, "none": [], "empty": {}, "key with space": "\\u00e9 12345678901234567890", "deep": [[{"a": 1}]]}',
   "specs/broken.json": '{"n": }',
   "specs/null.json": "[1, null]",
   "specs/lines.ndjson": "1\n{\n",
