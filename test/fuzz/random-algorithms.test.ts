@@ -15,7 +15,7 @@ const storedResults = readFileSync(new URL("random-algorithms.txt", import.meta.
 function resultFor(seed: number): string {
   const text = randomAlgorithm(seed);
   const found = findAlgorithm(text);
-  const translation = found === null ? null : translate(text, "Random.tla", found).translation;
+  const translation = found === null ? null : translate(text, "Random.tla", found, { standard: true }).translation;
   return translation === null ? "refused" : translationSum(linesOf(translation.definitions).join("\n"));
 }
 

@@ -44,7 +44,7 @@ test.each([
   ["without checksums, edited", inTranslation(withoutChecksums(lift)), "12 W216 W218", "0 W216", "12 W216"],
   ["without checksums, harmless", harmless(withoutChecksums(lift)), "0 W216 W218", "0 W216", "0 W216"],
   ["exempt", inAlgorithm(lift).replace('= "74dbf0c4"', "\\in STRING"), "0", "12", "0"],
-  ["untranslatable", lift.replace("open := TRUE", "open = TRUE"), "0 W211", "150 E158", "0 W211"],
+  ["untranslatable", lift.replace("open := TRUE", "open = TRUE"), "150 E158", "150 E158", "0 W211"],
 ])("a translation of 1.7.4, %s", async (_, text, ...expected) => {
   const results = [];
   for (const pluscal of [undefined, "algorithm", "translation"])
@@ -71,9 +71,9 @@ test.each([
   [
     "a group after a define block",
     sample("Named").replace("data ==", "(* define statement *)\ndata =="),
-    "0 W216 W217",
+    "150 W216 E220",
   ],
-  ["a group of variables", sample("Named"), "0 W216 W217"],
+  ["a group of variables", sample("Named"), "0 W216 W218"],
   [
     "an assumption",
     sample("Named").replace("data == << inside >>", "ASSUME FALSE").replaceAll("data", "inside"),
@@ -220,9 +220,10 @@ describe("in doubt", () => {
   const edited = inTranslation(withoutChecksums(lift));
   const defined = withoutChecksums(translated(module("variable x = 0; define { Inv == x = 0 } { a: x := 1 }")));
 
-  test("a text that does not load is named, and the other is checked", async () => {
-    expect(await check(defined.replace("Inv ==", "Fine =="), "Inv")).toBe("12 W216 W217");
+  test("an old translation that does not load is left out, but an algorithm is not", async () => {
+    expect(await check(defined.replace("Inv ==", "Fine =="), "Inv")).toBe("151 W216 E320");
     expect(await check(defined.replace("Inv ==", "Fine =="), "Fine")).toBe("12 W216 W217");
+    expect(await check(defined.replace("x := 1", "x := Amount"), "Inv")).toBe("150 W216 E220");
     expect(await check(defined.replace("Inv ==", "Fine =="), "Neither")).toMatch(/^151 /);
   });
 
@@ -260,7 +261,7 @@ describe("in doubt", () => {
     expect(summary).toBe("12 W216 W216 W218");
     const stale = inAlgorithm(withoutChecksums(lift)).replace("MODULE M", "MODULE N");
     const other = await run({ ...files, "N.tla": stale, "G.tla": sample("Named").replace("MODULE M", "MODULE G") });
-    expect(other.summary).toBe("12 W216 W216 W217 W218");
+    expect(other.summary).toBe("12 W216 W216 W218");
   });
 
   test("an undecided answer calls an invariant proved only if it is in both texts", async () => {

@@ -34,7 +34,7 @@ export async function judgeTranslations(
   for (const module of modules) {
     const { repository, path, text } = module;
     const codes = parseFile(text, path).diagnostics.map(({ code }) => code);
-    const warning = ["W207", "W208", "W210", "W211", "W216"].find((code) => codes.includes(code)) ?? "none";
+    const warning = ["W207", "W208", "W210", "N262", "W216"].find((code) => codes.includes(code)) ?? "none";
     const { kind, isGenerated } = judge(module, warning !== "none", translators, join(root, "bench/results/pluscal"));
     const outcome = await translateCopy(module);
     const isFault =

@@ -34,7 +34,7 @@ DIR holds each repository as OWNER+NAME. --older names the translators of earlie
     const found = findAlgorithm(text);
     if (found === null || seen.has(text)) continue;
     seen.add(text);
-    const { translation } = translate(text, basename(file), found);
+    const { translation } = translate(text, basename(file), found, { standard: true });
     const ours = translation === null ? null : linesOf(translation.definitions).join("\n");
     const outcome = compare(ours, referenceTranslation(values.tlc, basename(file), text));
     counts[outcome]++;

@@ -15,5 +15,5 @@ export function mayRetranslate(text: string, path: string): boolean {
   const found = findAlgorithm(text);
   if (found === null || !hasTranslation(text, found)) return true;
   const { status, isGenerated } = inspectTranslation(text, path, found);
-  return isGenerated && (status === "current" || status === "stale");
+  return isGenerated && (status === "current" || status === "stale" || status === "standard");
 }

@@ -1,9 +1,9 @@
-// Where a file does not show whether its PlusCal algorithm or its translation is current (W216), a success needs both
-// to pass. Every command that can report one has this stage.
+// Where a file does not show whether its PlusCal algorithm or its translation is current (W210, W216), or the standard
+// translator has a fault on it, a success needs both to pass. Every command that can report one has this stage.
 import { type Checked, type Details, exitCodeOf, type Followed, type Witness } from "../answer/index.ts";
 import { exitCodes } from "../answer/exit-code.ts";
 import { noSpan } from "../../base/span.ts";
-import { isInDoubt, likelyText, loadError, notLoaded } from "../../frontend/model/in-doubt.ts";
+import { isInDoubt, likelyText, loadError } from "../../frontend/model/in-doubt.ts";
 import type { Model } from "../../frontend/model/index.ts";
 import { readModel } from "../../frontend/model/read-model.ts";
 import { moduleDiagnostic } from "../../frontend/module/catalogue.ts";
@@ -20,8 +20,8 @@ import type { Stage, Work } from "../runner/stage.ts";
 
 type Judged = Checked | Followed;
 
-/** Returns the models that must all pass: the model itself or, in doubt, those of its two texts that load, the likely
- *  one first. None of them is in doubt. */
+/** Returns the models that must all pass: the model itself or, in doubt, those of its two texts, the likely one first.
+ *  None of them is in doubt. An old translation that no longer loads is left out (W217), but an algorithm never is. */
 export function textsOf(model: Model): readonly Model[] {
   if (!isInDoubt(model)) return [model];
   const read = (inDoubt: PlusCalText): Model => {
@@ -31,14 +31,13 @@ export function textsOf(model: Model): readonly Model[] {
   };
   const likely = likelyText(model);
   const first = read(likely);
-  if (loadError(model) !== undefined) return [first]; // `readModel` has found no text to take its place
-  const both = [first, read(otherText[likely])];
-  const errors = both.map(loadError);
-  const failing = errors.findIndex((error) => error !== undefined);
-  const error = errors[failing];
-  if (error === undefined) return both;
-  const other = both[1 - failing];
-  return [{ ...other, diagnostics: [...other.diagnostics, notLoaded(otherText[textOf(other)], error)] }];
+  if (loadError(first) !== undefined) return [first];
+  const second = read(otherText[likely]);
+  const error = loadError(second);
+  if (error === undefined) return [first, second];
+  if (likely === "translation") return [second];
+  const warning = moduleDiagnostic("W217", { reason: error.message }, noSpan);
+  return [{ ...first, diagnostics: [...first.diagnostics, warning] }];
 }
 
 const otherText = { algorithm: "translation", translation: "algorithm" } as const;

@@ -204,4 +204,16 @@ function textOf(answer: Checked): string {
 }
 
 /** The warnings that the checked text may not be the one that the user means. */
-const plusCalCodes: ReadonlySet<string> = new Set(["W143", "W207", "W208", "W210", "W211", "W216", "W217", "W218"]);
+const plusCalCodes: ReadonlySet<string> = new Set([
+  "W141",
+  "W142",
+  "W143",
+  "W144",
+  "W207",
+  "W208",
+  "W210",
+  "W211",
+  "W216",
+  "W217",
+  "W218",
+]);

@@ -4,6 +4,8 @@ import type { Trace } from "./trace.ts";
 
 /** The facts about a PlusCal algorithm that are needed to show traces of its translation. */
 export interface Algorithm {
+  /** The standard translator has a fault on it, which Talus does not repeat. */
+  readonly isNonstandard?: true;
   /** The variables that have a value per process: `pc`, `stack`, and the variables of procedures. */
   readonly ofAll: readonly string[];
   readonly processes: readonly {

@@ -50,9 +50,8 @@ export function lower(
   lowering.finish();
   const withAssumed = lowering.entries.length;
   const late = checkEverything(lowering, loaded);
-  const found: Diagnostic[] = [];
+  const { analysis, recursive, primesAt, found } = finalLevels(lowering);
   const report = (diagnostic: Diagnostic): void => void found.push(diagnostic);
-  const { analysis, recursive } = finalLevels(lowering, report);
   for (const { id, context, parameters, span, announced } of lowering.entries) {
     const summary = recursive[id] === true || announced ? analysis.summaryOf(id) : null;
     if (summary !== null)
@@ -102,24 +101,24 @@ export function lower(
       constants: lowering.constants,
       labels: [...lowering.labels.values()],
       overridden,
+      primesAt,
       instances,
     },
     diagnostics,
   };
 }
 
-/** Computes the levels of all definitions. That finds each primed `@`, whose definition is then rewritten. */
-function finalLevels(lowering: Lowering, report: (diagnostic: Diagnostic) => void): ReturnType<typeof analyseLevels> {
+type Levels = ReturnType<typeof analyseLevels> & { readonly found: Diagnostic[]; readonly primesAt: boolean };
+
+/** Computes the levels of all definitions, and their errors. That finds each primed `@`, which is then rewritten. */
+function finalLevels(lowering: Lowering, primesAt = false): Levels {
   const found: Diagnostic[] = [];
   const levels = analyseLevels(lowering.entries.map(bodied), (diagnostic) => found.push(diagnostic));
   const { primedAts } = levels.analysis;
-  if (primedAts.size === 0) {
-    for (const diagnostic of found) report(diagnostic);
-    return levels;
-  }
+  if (primedAts.size === 0) return { ...levels, found, primesAt };
   for (const entry of lowering.entries)
     entry.body &&= definePrimedAts(entry.body, primedAts, () => lowering.freshLocal());
-  return analyseLevels(lowering.entries.map(bodied), report);
+  return finalLevels(lowering, true);
 }
 
 function unassignedConstants({ unassigned }: Lowering): readonly UnassignedConstant[] {

@@ -6,7 +6,6 @@ import { lower } from "../lower/lower.ts";
 import { load } from "../module/load.ts";
 import type { FileHost, LoadedModules, ParseFile } from "../module/loaded.ts";
 import { renamedUses } from "../module/renamed-uses.ts";
-import { hasMixedDoubts, isInDoubt, likelyText, loadError, notLoaded } from "./in-doubt.ts";
 import { findModel } from "./find-model.ts";
 import { withConstants } from "./given-constants.ts";
 import { withConstraints } from "./given-constraints.ts";
@@ -38,33 +37,13 @@ EXTENDS Integers, Sequences, FiniteSets, Bags, TLC, FiniteSetsExt, SequencesExt,
  * Reads a spec and its configuration through a host. Never throws for an invalid model: the diagnostics of both are
  * collected in `diagnostics`, so that one call shows all errors. `extra` has the names and expressions that a command
  * needs in addition to the request. For `parse`, see `ParseFile`. A model that is in doubt between a PlusCal algorithm
- * and its translation is that of the algorithm, unless only the translation loads (W217).
+ * and its translation is read from one of them; see `textsOf`.
  */
 export function readModel(
   request: ModelRequest,
   from: FileHost,
   extra: readonly Given[] = [],
   parse: ParseFile | undefined = from.parse,
-): Model {
-  const model = readOneText(request, from, extra, parse);
-  const blocking = request.inDoubt === "algorithm" && hasMixedDoubts(model) ? loadError(model) : undefined;
-  if (blocking !== undefined) {
-    // the spec may need what was added to one translation, which must not keep the other algorithms from being checked
-    const kept = readOneText({ ...request, inDoubt: undefined }, from, extra, parse);
-    return { ...kept, request: model.request, diagnostics: [...kept.diagnostics, notLoaded("algorithm", blocking)] };
-  }
-  const error = isInDoubt(model) && likelyText(model) === "algorithm" ? loadError(model) : undefined;
-  if (error === undefined) return model;
-  const other = readOneText({ ...request, inDoubt: "translation" }, from, extra, parse);
-  if (loadError(other) !== undefined) return model;
-  return { ...other, diagnostics: [...other.diagnostics, notLoaded("algorithm", error)] };
-}
-
-function readOneText(
-  request: ModelRequest,
-  from: FileHost,
-  extra: readonly Given[],
-  parse: ParseFile | undefined,
 ): Model {
   const texts = new Map<string, string | null>();
   const { host, files, loading, translation, toolbox } = loadSpec(request, from, texts, parse);

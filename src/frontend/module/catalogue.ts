@@ -29,6 +29,10 @@ export const moduleCatalogue = {
       `this module declares variables, and hides the library module '${p.name}', which '${p.user}' extends`,
     hint: "rename this module and its file",
   },
+  E263: {
+    text: () => "the translation of this PlusCal algorithm has no end, so it cannot be compared with the algorithm",
+    hint: "write the line \\* END TRANSLATION after it",
+  },
   W206: {
     text: () => "this PlusCal algorithm is not checked, because the module declares variables outside of it",
     hint: "to check it, write the lines \\* BEGIN TRANSLATION and \\* END TRANSLATION after it",
@@ -48,13 +52,13 @@ export const moduleCatalogue = {
     hint: "to discard the edits, run talus translate --force, which keeps a backup",
   },
   W210: {
-    text: (p: { name: string; option: string; checked: string }) =>
-      `the translation assumes the option ${p.option}, which the PlusCal algorithm '${p.name}' does not state; ${p.checked === "algorithm" ? "the algorithm is checked without it" : "the translation is checked, and the result may not hold for the algorithm"}`,
+    text: (p: { name: string; option: string; checked: string | null }) =>
+      `the translation assumes the option ${p.option}, which the PlusCal algorithm '${p.name}' does not state; ${p.checked === null ? "a temporal property must hold with and without it" : `the ${p.checked} is checked`}`,
     hint: "if you removed 'fair' or an option, run talus translate; otherwise state the option: (* PlusCal options (...) *)",
   },
   W211: {
     text: (p: { reason: string }) =>
-      `the PlusCal algorithm does not translate, so the translation in the file is checked instead: ${p.reason}`,
+      `the PlusCal algorithm does not translate, and only the translation in the file is checked: ${p.reason}`,
   },
   W212: {
     text: (p: { name: string; path: string; placeholder: boolean }) =>
@@ -76,6 +80,10 @@ export const moduleCatalogue = {
       `${p.name} in '${p.path}' differs from the built-in fold, so it is evaluated as written, which can slow down the symbolic engines`,
     hint: "if it is meant to be the usual fold, delete this copy of the module: Talus has the module built in",
   },
+  N262: {
+    text: () => "this translation is not checked in place of the algorithm, which has errors",
+    hint: "for a dialect of PlusCal that Talus does not read, --pluscal translation checks the translation",
+  },
   W215: {
     text: (p: { source: string }) =>
       `Talus does not run the Java overrides that ${p.source} may provide; the TLA+ definitions are used`,
@@ -87,8 +95,8 @@ export const moduleCatalogue = {
     hint: "talus check --pluscal algorithm or --pluscal translation selects one; talus translate --force replaces the translation",
   },
   W217: {
-    text: (p: { text: string; reason: string }) =>
-      `the ${p.text} is not checked, because the model does not load with it: ${p.reason}`,
+    text: (p: { reason: string }) =>
+      `the translation is not checked, because the model does not load with it: ${p.reason}`,
   },
   W218: {
     text: (p: { text: string; other: string }) => `this result is about the ${p.text}; ${p.other}`,

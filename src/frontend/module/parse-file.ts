@@ -16,6 +16,7 @@ import { type ModuleNode, parse, parseExpression, type ParseResult, parseUnits, 
 import { moduleDiagnostic } from "./catalogue.ts";
 import { compareDefinitions } from "./compare-definitions.ts";
 import { relocate } from "./relocate.ts";
+import { addedDefinitions } from "./shows-edit.ts";
 import { isDoubtful, type TranslationStatus, translationStatus } from "./translation-status.ts";
 
 /** One of the two texts of a translated PlusCal module. */
@@ -34,6 +35,8 @@ export interface Divergence {
   readonly file: string;
   readonly status: TranslationStatus["kind"];
   readonly text: PlusCalText;
+  /** Both texts have the same behaviours up to fairness, the names of added labels and stuttering at the end. */
+  readonly onlyInFairness?: true;
 }
 
 export interface ParsedFile extends ParseResult {
@@ -57,9 +60,10 @@ type FreshUnits = ReturnType<typeof parseUnits> & Required<Pick<ParsedFile, "tra
  * Parses the modules of a file.
  *
  * If the file has a PlusCal algorithm without a translation, or with a stale one (W207), a fresh translation is used,
- * with spans in the algorithm. The translation in the file is kept if it is current, was edited (W208), needs a
- * translator option (W210), or the algorithm does not translate (W211). Its definitions that match the fresh
- * translation get their spans in the algorithm. In doubt (W216) the algorithm is read. `choice` overrides all this.
+ * with spans in the algorithm. The translation in the file is kept if it is current or was edited (W208). Its
+ * definitions that match the fresh translation get their spans in the algorithm. In doubt (W210, W216, or a fault of
+ * the standard translator) one text is read, and the `divergence` asks for the other. An algorithm that does not
+ * translate is an error. `choice` overrides all this.
  */
 export function parseFile(text: string, file: string, choice: TextChoice = {}): ParsedFile {
   const found = findAlgorithm(text);
@@ -70,7 +74,7 @@ export function parseFile(text: string, file: string, choice: TextChoice = {}): 
   const { translation: existing } = found;
   const parsed =
     existing?.body == null || !hasTranslation(text, found)
-      ? withoutTranslation(text, file, found)
+      ? withoutTranslation(text, file, found, choice)
       : withWrittenTranslation(text, file, found, { head: existing.head, ...existing.body }, choice);
   return withDiagnostics(parsed, ignored);
 }
@@ -91,12 +95,18 @@ function withWrittenTranslation(
   choice: TextChoice,
 ): ParsedFile {
   const { head, start, end } = markers;
+  const headSpan = { file, start: head.start, end: head.start + head.text.length };
   const parsed = parse(text, file);
   // the existing translation may have been made with -label
   const translateWith = (options: Partial<Options>): ReturnType<typeof translate> =>
     translate(text, file, found, { ...options, addLabels: true });
   const untranslatable = (errors: readonly Diagnostic[]): ParsedFile =>
-    withDiagnostics(parsed, choice.pluscal === "algorithm" ? errors : errors.map(asWarning));
+    withDiagnostics(
+      parsed,
+      choice.pluscal === "translation"
+        ? errors.map(asWarning)
+        : [...errors, moduleDiagnostic("N262", undefined, headSpan)],
+    );
   const { translation, diagnostics } = translateWith({});
   if (translation === null) return untranslatable(diagnostics);
   const fresh = parseTranslation(translation);
@@ -112,25 +122,28 @@ function withWrittenTranslation(
   // blank out the translation, so that all other offsets stay the same
   const fromAlgorithm = (): ParsedFile => {
     const rest = parse(text.slice(0, start) + written.text.replace(/[^\r\n]/g, " ") + text.slice(end), file);
-    return withFreshUnits(rest, fresh, head.start);
+    const added = isDoubtful(status.kind) ? addedDefinitions(written, fresh.units, text) : [];
+    return withFreshUnits(rest, { ...fresh, units: [...fresh.units, ...added] }, head.start);
   };
   if (status.kind === "current") return withDiagnostics(fromTranslation(), diagnostics);
 
   const checked = choice.pluscal ?? defaultText(status, choice);
   const about = { name: translation.name.text, checked };
-  const headSpan = { file, start: head.start, end: head.start + head.text.length };
   const warnings = (): readonly Diagnostic[] => {
     if (status.kind === "stale") return [moduleDiagnostic("W207", about, translation.name.span)];
     if (status.kind === "edited") return [moduleDiagnostic("W208", about, headSpan)];
-    if (status.kind === "option") return [moduleDiagnostic("W210", { ...about, option: status.option }, headSpan)];
-    if (!isDoubtful(status.kind)) return [];
+    if (status.kind === "option")
+      return [moduleDiagnostic("W210", { ...about, checked: choice.pluscal ?? null, option: status.option }, headSpan)];
+    if (status.kind === "standard" || status.kind === "exempt") return [];
     const first = units.find((unit) => unit.kind === "operator" && different.includes(unit.name.text));
     const span = first?.kind === "operator" ? first.name.span : headSpan;
     return [moduleDiagnostic("W216", { ...about, checked: choice.pluscal ?? null, different }, span)];
   };
   const result = checked === "algorithm" ? fromAlgorithm() : fromTranslation();
-  const divergence = { file, status: status.kind, text: checked };
-  return withDiagnostics({ ...result, divergence }, [...diagnostics, ...warnings()]);
+  const onlyInFairness = status.kind === "option" || (status.kind === "standard" && different.join() === "Spec");
+  const divergence = { file, status: status.kind, text: checked, ...(onlyInFairness && { onlyInFairness }) };
+  const traps = checked === "translation" || status.kind === "standard" ? translation.traps : [];
+  return withDiagnostics({ ...result, divergence }, [...diagnostics, ...traps, ...warnings()]);
 }
 
 function defaultText({ kind }: TranslationStatus, { inDoubt }: TextChoice): PlusCalText {
@@ -138,7 +151,7 @@ function defaultText({ kind }: TranslationStatus, { inDoubt }: TextChoice): Plus
   return kind === "stale" || kind === "differs" ? "algorithm" : "translation";
 }
 
-/** An error in an algorithm does not block the translation in the file: to TLA+, the algorithm is a comment. */
+/** An error in an algorithm does not block a user who has asked for the translation in the file. */
 function asWarning(diagnostic: Diagnostic): Diagnostic {
   const { severity, message, span } = diagnostic;
   return severity === "error" ? { ...diagnostic, ...moduleDiagnostic("W211", { reason: message }, span) } : diagnostic;
@@ -154,7 +167,7 @@ function unitsBetween(units: readonly Unit[], start: number, end: number): reado
  * Parses a file whose algorithm has no translation. The algorithm is ignored if it lies outside the module (W209), or
  * if the module has its own variables and no place for a translation, and so is a hand-written spec (W206).
  */
-function withoutTranslation(text: string, file: string, found: Found): ParsedFile {
+function withoutTranslation(text: string, file: string, found: Found, choice: TextChoice): ParsedFile {
   const rest = parse(text, file);
   const { translation, diagnostics } = translate(text, file, found);
   const offset = found.translation?.head.start ?? found.end;
@@ -165,8 +178,10 @@ function withoutTranslation(text: string, file: string, found: Found): ParsedFil
   const own = rest.modules
     .flatMap(({ units }) => units)
     .filter((unit) => found.translation === null || unit.span.start >= offset);
-  if (found.translation?.body == null && own.some(({ kind }) => kind === "variables"))
-    return withDiagnostics(rest, [moduleDiagnostic("W206", undefined, span)]);
+  if (found.translation?.body == null && own.some(({ kind }) => kind === "variables")) {
+    const hidesAlgorithm = found.translation !== null && choice.pluscal !== "translation";
+    return withDiagnostics(rest, [moduleDiagnostic(hidesAlgorithm ? "E263" : "W206", undefined, span)]);
+  }
   return withDiagnostics(
     translation === null ? rest : withFreshUnits(rest, parseTranslation(translation), offset),
     diagnostics,
@@ -227,7 +242,7 @@ function withAlgorithmSpans(result: ParseResult, fresh: FreshUnits, alike: Reado
  * span of the algorithm's name. Generated subexpressions such as UNCHANGED keep their spans in the translation.
  */
 function parseTranslation(translation: Translation): FreshUnits {
-  const { name, definitions, owners, renamings } = translation;
+  const { name, definitions, owners, renamings, traps } = translation;
   const file = `<translation of ${name.span.file}>`;
   const { text, placeOf } = printed(definitions, file);
   const parsed = parseUnits(text, "");
@@ -250,7 +265,12 @@ function parseTranslation(translation: Translation): FreshUnits {
       return withSpan({ ...unit, name: named }, named.span);
     }),
     diagnostics: syntaxErrors.length > 0 ? syntaxErrors : diagnostics,
-    translated: { file, text, algorithm: { ...owners, steps }, renamings },
+    translated: {
+      file,
+      text,
+      algorithm: { ...owners, steps, ...(traps.length > 0 && { isNonstandard: true }) },
+      renamings,
+    },
   };
 }
 

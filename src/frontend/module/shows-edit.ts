@@ -6,15 +6,37 @@ const frame: ReadonlySet<string> = new Set(["vars", "ProcSet", "Init", "Terminat
 
 /** Whether a translation has something that no translator writes for any algorithm: a definition of the user's own, or
  *  another form of `vars` or Spec. */
-export function showsEdit({ text, units, different }: WrittenTranslation): boolean {
-  const operators = new Map(
-    units.flatMap((unit) => (unit.kind === "operator" ? [[unit.name.text, unit] as const] : [])),
-  );
+export function showsEdit(written: WrittenTranslation): boolean {
+  const { units, different } = written;
+  const operators = operatorsOf(units);
   const spec = operators.get("Spec");
   if (spec !== undefined && different.includes("Spec") && !isGeneratedSpec(spec.body)) return true;
   const tuple = operators.get("vars")?.body;
   if (tuple?.kind === "tuple" && tuple.elements.flatMap(namesIn).some((name) => operators.has(name))) return true;
-  const actions = actionsOfNext(operators);
+  return ownUnits(written).length > 0;
+}
+
+/** Returns the definitions that the user has added to a translation, and that the rest of the spec may need beside the
+ *  `fresh` one. One that mentions a name which only the old translation has is left out. `source` is the file's text. */
+export function addedDefinitions(written: WrittenTranslation, fresh: readonly Unit[], source: string): readonly Unit[] {
+  const declared = (units: readonly Unit[]): ReadonlySet<string> =>
+    new Set([
+      ...operatorsOf(units).keys(),
+      ...units.flatMap((unit) => (unit.kind === "variables" ? unit.names.map(({ text }) => text) : [])),
+    ]);
+  const lost = new Set(declared(written.units).difference(declared(fresh)));
+  return [...operatorsOf(ownUnits(written))].flatMap(([name, unit]) => {
+    const words = source.slice(unit.body.span.start, unit.body.span.end).match(/\w+/g) ?? [];
+    return !words.some((word) => lost.has(word)) && lost.delete(name) ? [unit] : [];
+  });
+}
+
+function operatorsOf(units: readonly Unit[]): ReadonlyMap<string, OperatorDefinition> {
+  return new Map(units.flatMap((unit) => (unit.kind === "operator" ? [[unit.name.text, unit] as const] : [])));
+}
+
+function ownUnits({ text, units, different }: WrittenTranslation): readonly Unit[] {
+  const actions = actionsOfNext(operatorsOf(units));
   const isOwn = (unit: Unit): boolean => {
     if (unit.kind === "variables" || unit.kind === "constants") return false;
     if (unit.kind !== "operator") return true;
@@ -23,7 +45,7 @@ export function showsEdit({ text, units, different }: WrittenTranslation): boole
   };
   // anything may come from a `define` block, which ends before `vars`
   const vars = units.findIndex((unit) => unit.kind === "operator" && unit.name.text === "vars");
-  return units.slice(text.includes("(* define statement *)") ? Math.max(0, vars) : 0).some(isOwn);
+  return units.slice(text.includes("(* define statement *)") ? Math.max(0, vars) : 0).filter(isOwn);
 }
 
 /** Returns the names that Next reaches through disjunctions and quantifiers: processes, procedures and steps. */

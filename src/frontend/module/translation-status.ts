@@ -9,9 +9,10 @@ export type TranslationStatus =
   /** "current": the definitions are equal. "stale": it is a translator's unedited output for an earlier algorithm.
    *  "exempt": the user has switched the comparison off with `\in STRING`. "differs": the file does not show which of
    *  the two was changed, or both were. "looks-edited": no translator writes it, but the algorithm may have changed too.
+   *  "standard": it is the output of the standard translator, which has a fault on this algorithm.
    *  `isExact` is that of the `Comparison` with another form of translation. */
   | {
-      readonly kind: "current" | "stale" | "edited" | "exempt" | "differs" | "looks-edited";
+      readonly kind: "current" | "stale" | "edited" | "exempt" | "differs" | "looks-edited" | "standard";
       readonly isExact?: boolean;
     }
   /** It is the translation under an option that the file does not state. */
@@ -44,13 +45,33 @@ export function translationStatus(
   translateWith: (options: Partial<Options>) => Translation | null,
 ): TranslationStatus {
   if (written.different.length === 0) return { kind: "current" };
+  const asStandard: typeof translateWith = (options) => translateWith({ ...options, standard: true });
+  if (fresh.traps.length === 0) return statusOfDifferent(found, fresh, written, asStandard);
+  const standard = asStandard({}) ?? fresh;
+  const { different, isExact } = compareWith(standard, written);
+  if (different.length === 0) return { kind: "standard", isExact };
+  const status = statusOfDifferent(found, standard, { ...written, different }, asStandard);
+  if (status.kind === "option") return { kind: "differs" }; // in more than fairness
+  return status.kind === "current" ? { ...status, kind: "standard" } : status;
+}
+
+function compareWith({ definitions }: Translation, { units }: WrittenTranslation): Comparison {
+  return compareDefinitions(parseUnits(linesOf(definitions).join("\n"), "").units, units);
+}
+
+/** Explains why the translation in a file differs from `fresh`, the output of the standard translator. */
+function statusOfDifferent(
+  found: Found,
+  fresh: Translation,
+  written: WrittenTranslation,
+  translateWith: (options: Partial<Options>) => Translation | null,
+): TranslationStatus {
   const text = textEvidence(written);
   const algorithm = algorithmEvidence(found, fresh, written.head);
   if (algorithm === "exempt") return { kind: text === "changed" ? "edited" : "exempt" };
   if (text === "changed" && algorithm === "changed") return { kind: "differs" };
 
-  const compare = ({ definitions }: Translation): Comparison =>
-    compareDefinitions(parseUnits(linesOf(definitions).join("\n"), "").units, written.units);
+  const compare = (other: Translation): Comparison => compareWith(other, written);
   const old = algorithm === "unknown" && text === "unknown" ? translateWith({ unsimplified: true }) : null;
   const asOld = old && compare(old);
   if (asOld?.different.length === 0) return { kind: "current", isExact: asOld.isExact };
@@ -96,7 +117,8 @@ export function translationStatus(
 }
 
 /** Whether the file leaves open which text the user means, so that both must pass. */
-export const isDoubtful = (kind: TranslationStatus["kind"]): boolean => kind === "differs" || kind === "looks-edited";
+export const isDoubtful = (kind: TranslationStatus["kind"]): boolean =>
+  kind === "differs" || kind === "looks-edited" || kind === "option" || kind === "standard";
 
 /** Whether one of the differing definitions has the same text in both, apart from blanks: its bullets have moved. */
 function differsInLayout({ definitions }: Translation, written: WrittenTranslation): boolean {

@@ -73,13 +73,13 @@ export const plusCalCatalogue = {
   },
   W141: {
     text: (p: { name: string }) =>
-      `this tail call does not restore the parameters of the recursive procedure '${p.name}': an outer call continues with the values of the inner one`,
-    hint: "the standard PlusCal translator does the same; put a label before 'return'",
+      `in the standard translation, this tail call does not restore the parameters of the recursive procedure '${p.name}': an outer call continues with the values of the inner one`,
+    hint: "talus translate writes a translation without this fault",
   },
   W142: {
     text: (p: { name: string; other: string }) =>
-      `every process chooses '${p.name}' using the '${p.other}' of one fixed process, so initial states may be missing`,
-    hint: "the standard PlusCal translator does the same; choose the value in a first step, using 'with'",
+      `in the standard translation, every process chooses '${p.name}' using the '${p.other}' of one fixed process, so initial states may be missing`,
+    hint: "talus translate writes a translation without this fault",
   },
   W143: {
     text: (p: { kind: string; from: string; to: string; owner: string }) =>
@@ -88,8 +88,8 @@ export const plusCalCatalogue = {
   },
   W144: {
     text: (p: { procedure: string; process: string }) =>
-      `the fair process '${p.process}' calls '${p.procedure}' only through a macro, so the steps of that procedure are not fair`,
-    hint: "the standard PlusCal translator does the same; call the procedure directly",
+      `the fair process '${p.process}' calls '${p.procedure}' only through a macro, so the standard translation does not make the steps of that procedure fair`,
+    hint: "talus translate writes a translation without this fault",
   },
   E156: { text: (p: { opening: string }) => `this '${p.opening}' is not closed before the expression ends` },
   E158: { text: () => "'=' compares; an assignment is written ':='" },

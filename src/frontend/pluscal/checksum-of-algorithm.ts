@@ -44,7 +44,7 @@ class Describer {
   constructor(algorithm: Algorithm, withPc: boolean) {
     this.#algorithm = algorithm;
     this.#withPc = withPc;
-    this.#splitter = new Splitter(algorithm.procedures, withPc, null);
+    this.#splitter = new Splitter(algorithm.procedures, withPc, null, true);
   }
 
   algorithm(): string {
@@ -72,7 +72,7 @@ class Describer {
 
   #procedure(procedure: Procedure, left: number): string {
     const { name, parameters, variables, body } = procedure;
-    this.#splitter = new Splitter(this.#algorithm.procedures, this.#withPc, procedure);
+    this.#splitter = new Splitter(this.#algorithm.procedures, this.#withPc, procedure, true);
     this.#caller = name.text;
     const { plus, minus } = labelsOf(body);
     const { procedures, processes } = this.#algorithm;
@@ -91,7 +91,7 @@ class Describer {
 
   #process(process: Process, left: number): string {
     const { name, relation, id, variables, body, calls } = process;
-    this.#splitter = new Splitter(this.#algorithm.procedures, this.#withPc, null);
+    this.#splitter = new Splitter(this.#algorithm.procedures, this.#withPc, null, true);
     const { plus, minus } = labelsOf(body);
     const called = quoted([...new Set([...calls, ...this.#reached(calls)])]);
     return record(left, [

@@ -16,6 +16,8 @@ export interface Options {
   readonly fairBody: boolean;
   /** Write `pc` and `Termination` even if no process can end, as translators did before PlusCal 1.5. */
   readonly unsimplified?: boolean;
+  /** Reproduce the faults of the standard translator, to recognize its output; see `knownTraps`. */
+  readonly standard?: boolean;
 }
 
 const fairness: ReadonlyMap<string, Options["fairness"]> = new Map([

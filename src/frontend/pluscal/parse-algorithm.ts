@@ -70,7 +70,7 @@ function parseVariable(reader: TokenReader): Variable {
 function parseDefinitions({ reader, braces }: Syntax): Algorithm["definitions"] {
   if (!reader.skip("define")) return [];
   if (braces) reader.take("{");
-  const definitions = reader.expression(true);
+  const definitions = reader.expression(true, true);
   if (braces) reader.take("}");
   else {
     reader.take("end");

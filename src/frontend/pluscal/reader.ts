@@ -119,8 +119,9 @@ export class TokenReader {
     if (!this.skip(",")) this.semicolon();
   }
 
-  /** Consumes an expression: the tokens up to the next delimiter. It must not be empty, unless `mayBeEmpty`. */
-  expression(mayBeEmpty = false): Block {
+  /** Consumes an expression: the tokens up to the next delimiter. It must not be empty, unless `mayBeEmpty`.
+   *  With `hasCommas`, a comma is no delimiter, as in the `WITH a <- x, b <- y` of a `define` block. */
+  expression(mayBeEmpty = false, hasCommas = false): Block {
     const start = this.#position;
     const open: Token[] = []; // unclosed brackets
     let inQuantifierBounds = false; // a comma in the bounds of a quantifier belongs to it
@@ -131,7 +132,7 @@ export class TokenReader {
         if (last !== undefined) throw new Refusal(plusCalDiagnostic("E156", { opening: last.text }, last.span));
         break;
       }
-      if (last === undefined && (closing.has(text) || (text === "," && !inQuantifierBounds))) break;
+      if (last === undefined && (closing.has(text) || (text === "," && !inQuantifierBounds && !hasCommas))) break;
       if (opening.has(text)) open.push(token);
       else if (closing.has(text)) open.pop();
       else if (last === undefined && /^(?:\\A|\\E|∀|∃)$/.test(text)) inQuantifierBounds = true;

@@ -4,6 +4,7 @@
 import { noSpan, type Span } from "../../base/span.ts";
 import { invariant } from "../../base/invariant.ts";
 import { below, beside, type Block, spaced, word } from "./block.ts";
+import { lossyTailCalls } from "./known-traps.ts";
 import {
   type Action,
   type Algorithm,
@@ -71,8 +72,11 @@ export class Splitter {
   readonly #procedures: Algorithm["procedures"];
   readonly #withPc: boolean;
   readonly #caller: Procedure | null;
+  /** Whether a tail call restores the caller's parameters, which the standard translation never does. */
+  readonly #restoresParameters: boolean;
 
-  constructor(procedures: Algorithm["procedures"], withPc: boolean, caller: Procedure | null) {
+  constructor(procedures: Algorithm["procedures"], withPc: boolean, caller: Procedure | null, isStandard: boolean) {
+    this.#restoresParameters = !isStandard && caller !== null && lossyTailCalls(caller, procedures).length > 0;
     this.#procedures = procedures;
     this.#withPc = withPc;
     this.#caller = caller;
@@ -186,7 +190,9 @@ export class Splitter {
       saved.push(assignment("stack", below(frame(target, returnLabel, span), spaced(word("\\o", span), stack)), span));
     } else if (this.#caller !== null && this.#caller.name.text !== call.procedure) {
       // a tail call pops the caller's frame, and the new frame returns to where that one would have
-      saved.push(...this.#caller.variables.map(({ name }) => restored(name.text, span)));
+      const { variables, parameters } = this.#caller;
+      const own = this.#restoresParameters ? [...variables, ...parameters] : variables;
+      saved.push(...own.map(({ name }) => restored(name.text, span)));
       const rest = spaced(word("\\o", span), applied("Tail", stack));
       saved.push(assignment("stack", below(frame(target, fromFrame("pc", span), span), rest), span));
     }

@@ -13,7 +13,15 @@ import { parseAlgorithm } from "./parse-algorithm.ts";
 import { Refusal } from "./reader.ts";
 import { rename, type Renaming } from "./rename.ts";
 import { scan } from "./scan.ts";
-import { type Algorithm, allStatements, expressionsOf, type Variable } from "./tree.ts";
+import {
+  type Algorithm,
+  allStatements,
+  callsOf,
+  expressionsOf,
+  type Procedure,
+  type Process,
+  type Variable,
+} from "./tree.ts";
 import { formOf, writeAlgorithm } from "./write-algorithm.ts";
 
 /** The TLA+ translation of an algorithm. */
@@ -35,6 +43,8 @@ export interface Translation {
   readonly renamings: readonly Renaming[];
   /** Whether the standard translator writes other steps, because it overlooks a renamed label; see `rename`. */
   readonly deviates: boolean;
+  /** The warnings that apply to the standard translation of the algorithm; see `knownTraps`. */
+  readonly traps: readonly Diagnostic[];
   /**
    * Returns the `chksum(pcal)` that the standard translator writes when it is run with this fairness; by default, that
    * of the options. There is one for each line of releases, the newest first. It costs half as much as the translation.
@@ -46,8 +56,8 @@ export interface Translation {
  * Translates the algorithm of a file, in linear time. `commandLine` takes precedence over the options in the file.
  * `translation` is null if there are errors (E14x, E15x); warnings are W14x.
  *
- * The state graph is that of the standard translation, including the faults that `knownTraps` reports. Precondition, as
- * there: process identifiers are distinct.
+ * The state graph is that of the standard translation, but without the faults that `knownTraps` reports. Precondition,
+ * as there: process identifiers are distinct.
  */
 export function translate(
   text: string,
@@ -70,22 +80,24 @@ export function translate(
     const errors = [...(mayAddLabels ? [] : missing), ...checkReferences(algorithm), ...renamed.diagnostics];
     if (errors.length > 0) return failed(errors);
     const form = options.unsimplified === true ? { withPc: true, canTerminate: true } : formOf(parsed, algorithm);
+    const whole = options.standard === true ? renamed.algorithm : withCallsOfMacros(renamed.algorithm);
     return {
       translation: {
         name: parsed.name,
         report: renamed.report,
         renamings: renamed.renamings,
         deviates: renamed.deviates,
+        traps: knownTraps(withFairness(algorithm, options.fairness), options),
         expressions: expressionsOf(parsed),
         define: parsed.definitions,
         statesFairness: options.fairness !== "" || declaresFairness(parsed),
         nextIsStep: !form.withPc && parsed.processes === null,
         owners: ownersIn(renamed.algorithm, form.withPc),
-        definitions: writeAlgorithm(withFairness(renamed.algorithm, options.fairness), form, options),
+        definitions: writeAlgorithm(withFairness(whole, options.fairness), form, options),
         checksums: (fairness = options.fairness) =>
           checksumsOfAlgorithm(withFairness(rename(algorithm, true).algorithm, fairness), form.withPc),
       },
-      diagnostics: [...warnings, ...knownTraps(withFairness(algorithm, options.fairness), options)],
+      diagnostics: warnings,
     };
   } catch (error) {
     if (error instanceof Refusal) return failed([error.diagnostic]);
@@ -115,6 +127,16 @@ function withFairness(algorithm: Algorithm, fairness: Options["fairness"]): Algo
   const processes =
     algorithm.processes?.map((process) => (process.fairness === "none" ? { ...process, fairness } : process)) ?? null;
   return { ...algorithm, processes };
+}
+
+/** Adds the calls in expanded macros to those that pass on the fairness of a process. */
+function withCallsOfMacros(algorithm: Algorithm): Algorithm {
+  const completed = <P extends Procedure | Process>(part: P): P => ({
+    ...part,
+    calls: [...new Set([...part.calls, ...callsOf(part.body)])],
+  });
+  const { procedures, processes } = algorithm;
+  return { ...algorithm, procedures: procedures.map(completed), processes: processes?.map(completed) ?? null };
 }
 
 function declaresFairness({ fair, fairBody, processes }: Algorithm): boolean {

@@ -1,9 +1,11 @@
 // Prints the TLA+ translation of an algorithm: declarations, Init, an action for each step, process and procedure,
-// Next, Spec and Termination. The definitions are those of the standard translator. Text is built as blocks of tokens
-// (`block.ts`), which keep their spans in the algorithm; `beside`, `spaced` and `below` join them.
+// Next, Spec and Termination. The definitions are those of the standard translator, without its `knownTraps`. Text is
+// built as blocks of tokens (`block.ts`), which keep their spans in the algorithm; `beside`, `spaced` and `below` join
+// them.
 import { noSpan } from "../../base/span.ts";
 import { below, beside, type Block, spaced, type Token, word } from "./block.ts";
 import { plusCalDiagnostic } from "./catalogue.ts";
+import { dependentRanges } from "./known-traps.ts";
 import type { Options } from "./options.ts";
 import { Refusal } from "./reader.ts";
 import { groups, initialValue, isForever, Splitter, type Step } from "./steps.ts";
@@ -177,9 +179,7 @@ class Writer {
     for (const process of processes ?? [])
       add(
         `Process ${process.name.text}`,
-        process.variables.map((variable) =>
-          process.relation === "=" ? plain(variable) : this.#initPerProcess(variable, process.id),
-        ),
+        process.relation === "=" ? process.variables.map(plain) : this.#initOfSet(process),
       );
     if (procedures.length > 0) rows.push(this.#text(`/\\ stack = ${this.#forAllProcesses("<< >>")}`));
     if (this.#form.withPc) rows.push(this.#initialPc());
@@ -200,6 +200,24 @@ class Writer {
       spaced(this.#text(`${i === 0 ? "CASE" : "  []"} self ${relation}`), id, this.#text(`-> ${start(own)}`)),
     );
     return beside(this.#text("/\\ pc = [self \\in ProcSet |-> "), below(...cases), this.#text("]"));
+  }
+
+  /** Prints the initial conditions of the variables of a set of processes. If each process chooses `y` from its own
+   *  set S, that is `y \in [P -> UNION {S : self \in P}]` and `\A self \in P : y[self] \in S`. */
+  #initOfSet(process: Process): readonly Block[] {
+    const { variables, id } = process;
+    const dependent = this.#options.standard === true ? [] : dependentRanges(process).map(({ variable }) => variable);
+    return variables.flatMap((variable) => {
+      if (!dependent.includes(variable)) return [this.#initPerProcess(variable, id)];
+      const name = [nameAtOrigin(variable)];
+      const own = inStep(initialValue(variable), new Set(), this.#context(this.#text("self")));
+      const range = beside(this.#text("("), own, this.#text(")"));
+      const ranges = beside(this.#text(" -> UNION {"), range, this.#text(" : self \\in "), id, this.#text("}]"));
+      return [
+        beside(name, this.#text(" \\in ["), id, ranges),
+        beside(this.#text("\\A self \\in "), id, this.#text(" : "), name, this.#text("[self] \\in "), range),
+      ];
+    });
   }
 
   /** Prints the initial condition of a variable that has one value per process in `set`. */
@@ -235,7 +253,11 @@ class Writer {
   }
 
   #split(body: readonly Statement[], next: string, caller: Procedure | null): readonly Step[] {
-    return new Splitter(this.#algorithm.procedures, this.#form.withPc, caller).steps(groups(body).tail, next);
+    const isStandard = this.#options.standard === true;
+    return new Splitter(this.#algorithm.procedures, this.#form.withPc, caller, isStandard).steps(
+      groups(body).tail,
+      next,
+    );
   }
 
   #procedure(procedure: Procedure): readonly Block[] {

@@ -31,7 +31,7 @@ test("the hint for a missing module names the search path and --library", async 
   );
 });
 
-test("the translation of a PlusCal dialect is checked, with a warning", async () => {
+test("the translation of a PlusCal dialect is checked on request, with a warning", async () => {
   const mail = [
     "EXTENDS Naturals",
     "(* --algorithm M { variables sent = 0; channels post; { a: while (TRUE) { sent := (sent + 1) % 3 } } } *)",
@@ -44,12 +44,14 @@ test("the translation of a PlusCal dialect is checked, with a warning", async ()
     ],
     "Inv == sent < 2",
   ];
-  expect((await run({ "M.tla": mail, "M.cfg": `${behaviour} INVARIANT Inv` })).summary).toBe("12 W211");
+  expect(
+    (await run({ "M.tla": mail, "M.cfg": `${behaviour} INVARIANT Inv` }, { pluscal: "translation" })).summary,
+  ).toBe("12 W211");
 });
 
-// W216: both texts are checked. W217: the algorithm lacks the definition that was added to the translation.
+// W216: both texts are checked, also with a definition that was added to the translation.
 test.each<[end: readonly string[], summary: string]>([
-  [["Inv == x = 0", "\\* END TRANSLATION"], "12 W216 W217"],
+  [["Inv == x = 0", "\\* END TRANSLATION"], "12 W216 W218"],
   [["\\* END TRANSLATION", "Inv == x = 0"], "12 W216 W218"],
 ])("a translation without checksums that differs from its algorithm and ends with %j", async (end, expected) => {
   const lines = [

@@ -14,9 +14,11 @@ test.each(readdirSync(folder))("%s has the same translation and checksum as with
   const found = findAlgorithm(text);
   if (found?.translation?.body == null) throw new Error("each sample has a translation");
   const { head, body } = found.translation;
-  const { translation, diagnostics } = translate(text, name, found);
+  const { translation, diagnostics } = translate(text, name, found, { standard: true });
   // the recursive Factorial of Calls.tla ends in a tail call
-  expect(diagnostics.map(({ code }) => code)).toEqual(name === "Calls.tla" ? ["W141"] : []);
+  expect([...diagnostics, ...(translation?.traps ?? [])].map(({ code }) => code)).toEqual(
+    name === "Calls.tla" ? ["W141"] : [],
+  );
   if (translation === null) throw new Error("a translation without errors");
   const written = [...translation.report, ...linesOf(translation.definitions)].join("\n");
   expect(tokens(written)).toBe(tokens(text.slice(body.start, body.end)));
