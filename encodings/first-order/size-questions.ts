@@ -19,6 +19,7 @@ import {
 } from "./open-constants.ts";
 import type { Refuted } from "./quorum-axioms.ts";
 import { Vocabulary } from "./sorts.ts";
+import { StateSketch } from "./state-sketch.ts";
 import { type States, take } from "./take.ts";
 
 const emptyScope: FirstOrderScope = { locals: new Map(), now: [], next: [], primed: false };
@@ -60,6 +61,8 @@ export class SizeQuestions {
   readonly #elements = new Set<string>();
   /** See `excluding`. */
   #path: readonly Expr[] | null = null;
+  /** See `sketchFirstState`. */
+  #onState: ((lifter: Lifter, states: States) => void) | null = null;
 
   /** The `open` constants have any values that meet their conditions, and the others their configured ones. Once `isOver`
    *  is true, nothing more is proved; it is polled because encoding a query may take a second. `refutesArithmetic` gets
@@ -93,6 +96,18 @@ export class SizeQuestions {
     const queries = new SizeQuestions(this.#problem, this.#open, this.#evaluator, this.#refuted, this.#isOver);
     queries.#path = path;
     return queries;
+  }
+
+  /** Has the next query describe its first state, and passes that description on before the solver is called. */
+  sketchFirstState(onSketch: (sketch: StateSketch) => void): void {
+    this.#onState = ({ vocabulary }, { now }) => {
+      this.#onState = null;
+      const assigned = this.#problem.program.variables.flatMap(({ id, name }) => {
+        const value = now[id];
+        return value === undefined ? [] : [[name, value] as const];
+      });
+      onSketch(new StateSketch(vocabulary, setsAmong(this.#open), new Map(assigned)));
+    };
   }
 
   /** Whether the constant predicate holds. */
@@ -158,6 +173,7 @@ export class SizeQuestions {
 
   /** Returns the formula that a query seeks a model of: the violation, or the first or `primed` state of `#path`. */
   #goal(lifter: Lifter, violation: Formula, states: States, primed = false): Formula {
+    this.#onState?.(lifter, states);
     if (this.#path === null) return violation;
     // the path is one of the configured model, so this also tests that its constants meet their conditions
     const configured = integersAmong(this.#open).map((c) =>

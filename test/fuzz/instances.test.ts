@@ -41,8 +41,8 @@ const faults: Readonly<Record<string, () => unknown>> = {
   },
   "quantifiers share a witness": () => {
     const shared = new WeakMap<FormulaTable, Map<string, FunctionSymbol>>();
-    return vi.spyOn(table, "declare").mockImplementation(function (this: FormulaTable, role, domain, range) {
-      const symbol = declare.call(this, role, domain, range);
+    return vi.spyOn(table, "declare").mockImplementation(function (this: FormulaTable, role, domain, range, name) {
+      const symbol = declare.call(this, role, domain, range, name);
       return role === "witness"
         ? shared.getOrInsert(this, new Map()).getOrInsert(`${domain} ${range}`, symbol)
         : symbol;

@@ -36,7 +36,7 @@ test.each(refutable)("%s is refuted", async (_, ...facts) => {
 });
 
 test("instances saturate if a lemma is missing", async () => {
-  expect(await solver.instantiate(scriptOf(elected, twoLeaders), [], 2, 0)).toEqual({ kind: "saturated" });
+  expect(await solver.instantiate(scriptOf(elected, twoLeaders), [], 2, 0)).toEqual({ kind: "saturated", marked: [] });
 });
 
 test("the core has the assumptions that are needed", async () => {

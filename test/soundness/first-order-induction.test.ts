@@ -47,7 +47,7 @@ const quotes = (cost: string): readonly string[] => [
 ];
 
 test("a CHOOSE over the value of a branch that is not taken removes no state", async () => {
-  expect(reasons(await check(quotes("60 - Len(visits)")))).toContain("Z3 did not prove Inv /\\ Quote => NeverFree'");
+  expect(reasons(await check(quotes("60 - Len(visits)")))).toContain("Talus did not prove Inv /\\ Quote => NeverFree'");
   expect((await check(quotes("60 + Len(visits)"))).proved).toBe(true);
 });
 

@@ -51,7 +51,11 @@ test.each([
     "any M >= 3, as long as N keeps its value. of N: with N = 4, Next does not preserve Inv.2.",
   ],
   ["Node == 1..N", r`\A n \in in : n <= M`, "of N: with N = 4, Next does not preserve Inv.2."],
-  ["Node == 1..N", r`\A n \in in : n < 100`, "of N: Z3 did not prove that Next preserves Inv.2."],
+  [
+    "Node == 1..N",
+    r`\A n \in in : n < 100`,
+    "of N: Talus did not prove that Next preserves Inv.2; no counterexample was found with N = 1, 2, 4, 5 or 6; the invariant probably lacks a lemma, or is false at another size.",
+  ],
   ["Node == 1..N", "Cardinality(in) <= 3", "of N: with N = 4, Next does not preserve Inv.2."],
   ["Node == 1..N", "N % 2 = 1", "of N: with N = 4, Inv.2 does not hold initially."],
   [
@@ -86,7 +90,11 @@ test.each([
   ["{0, 1, 2}", r`0 \in Node`, `${any(0)} Node contains 0.`],
   ["{0, 1, 2}", r`\E a, b \in Node : a < b`, `${any(0)} Node has at least 2 elements.`],
   ["{0, 1, 2}", r`\A n \in in : (CHOOSE a \in Node : \A b \in Node : a <= b) <= n`, `${any(0)} no set is empty.`],
-  ["{0, 1, 2}", r`\A n \in in : n = 0 \/ n - 1 \in Node`, "of Node: Z3 did not prove that Next preserves Inv.2."],
+  [
+    "{0, 1, 2}",
+    r`\A n \in in : n = 0 \/ n - 1 \in Node`,
+    "of Node: Talus did not prove that Next preserves Inv.2; no counterexample was found with 1, 2, 4, 5 or 6 elements.",
+  ],
   ["{0, 1, 2}", r`\A n \in in : n < 3`, "of Node: with 4 elements, Next does not preserve Inv.2."],
 ])("with Node = %s and the conjunct %s, the claim is: %s", async (value, fact, claim) => {
   expect(linesOf(await inductionOf(`CONSTANT Node\n${joining(fact)}`, `Node = ${value}`))).toBe(claim);
@@ -181,7 +189,7 @@ test.each([
   ["Node == {1, 2} INSTANCE Base", "TRUE", `${any(0)} no set is empty.`],
   ["Some == 1..2 INSTANCE Base WITH Node <- Some", "TRUE", "any finite set of integers >= 0 as Some"],
   ["Node == {1, 2, 3} INSTANCE Base", r`in \subseteq 1..3`, "of Node: with 4 elements"],
-  ["Node == {1, 2, 3} INSTANCE Base", r`in \subseteq 0..99`, "of Node: Z3 did not prove"],
+  ["Node == {1, 2, 3} INSTANCE Base", r`in \subseteq 0..99`, "of Node: Talus did not prove"],
   ['Node == {"a", "b"} Faulty == {"a"} INSTANCE Base', "TRUE", "of Node: Faulty lists some of its elements"],
 ])("with %s and %s, the set that an INSTANCE takes gets a claim or a reason", async (text, fact, claim) => {
   const others = { Base: `CONSTANT Node ${joining(fact)}` };
@@ -238,7 +246,7 @@ test.each([
     "Node = {a, b, c}",
     { kind: "not-inductive", size: 2 },
   ],
-  ["CONSTANT Node", "Cardinality(in) <= 4", "Node = {a, b, c}", { kind: "open" }],
+  ["CONSTANT Node", "Cardinality(in) <= 6", "Node = {a, b, c}", { kind: "open" }],
   [
     "CONSTANT Node",
     r`\A S \in SUBSET in : S \subseteq in`,

@@ -18,8 +18,11 @@ export async function otherSizes(
   if (lowered === null) return undefined;
   const reason = whyNotTried(task, induction);
   if (reason !== null) return { anySize: notTried(reason), possible: [], isOpen: false };
-  const sizes = await provedSizes(lowered, problem, candidate, run, { proved: induction.obligations });
-  return { ...sizes, anySize: await withNeighbouringSizes(sizes.anySize, lowered, problem, candidate, run) };
+  const sizes = await provedSizes(lowered, problem, candidate, run, {
+    proved: induction.obligations,
+    examinesGoals: true,
+  });
+  return { ...sizes, anySize: await withNeighbouringSizes(sizes.anySize, { lowered, problem, candidate, run }) };
 }
 
 function whyNotTried({ constantInit, isEquivalent }: InductionTask, induction: Induction): string | null {

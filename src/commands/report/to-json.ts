@@ -300,6 +300,7 @@ function obligationsJson({ candidate, obligations }: Induction, { sources }: Che
       ...(obligation.support === undefined ? {} : { support: obligation.support }),
       ...(obligation.obstacle === undefined ? {} : { obstacle: describePlace(obligation.obstacle, sources) }),
       ...(obligation.refusal && { refusal: withPlaceJson(obligation.refusal, { sources }) }),
+      ...(obligation.answer === "unknown" && obligation.sketch && { sketch: obligation.sketch }),
       ...(obligation.isCached === true ? { cached: true } : {}),
       seconds: roundToMilliseconds(obligation.seconds),
       counterexamples: obligation.counterexamples.length,

@@ -17,7 +17,7 @@ import {
   type ObligationGroup,
 } from "./first-order-obligations.ts";
 import type { FirstOrderResults } from "./join-proofs.ts";
-import { asInProofs, type GoalProof, QuantifiedProver, type Round } from "./quantified-prover.ts";
+import { asInProofs, type GoalProof, type GoalTask, QuantifiedProver, type Round } from "./quantified-prover.ts";
 import type { Subject } from "./proof-cache.ts";
 import {
   describe,
@@ -121,6 +121,16 @@ export class GoalProver {
     return isComplete;
   }
 
+  /** Adds its model to the first goal that has saturated. */
+  async sketchFirst(): Promise<void> {
+    const first = this.#cx.groups.flatMap(goalsOf).filter((goal) => this.#outcomes.get(goal)?.sketch !== undefined);
+    await this.#cx.pool.each(first.slice(0, 1), async (goal, solver) => {
+      const sketch = (await this.#prover.sketch(await this.#taskFor(goal), solver)) ?? [];
+      const outcome = this.#outcomes.get(goal);
+      if (outcome !== undefined) this.#outcomes.set(goal, { ...outcome, sketch });
+    });
+  }
+
   isComplete(): boolean {
     return this.#cx.groups.flatMap(goalsOf).every((goal) => this.#isProved(goal));
   }
@@ -185,7 +195,7 @@ export class GoalProver {
     return goal === null || this.#outcomes.get(goal)?.answer === "holds";
   }
 
-  /** Tries all goals of a group in one query. Returns the outcome for each of them; null if that proves nothing. */
+  /** Tries all goals of a group in one query. Returns the outcome for each of them; null if there is no proof. */
   async #together(group: ObligationGroup, solver: QuantifiedSolver): Promise<((goal: Goal) => Outcome) | null> {
     const goals = goalsOf(group);
     const elapsed = stopwatch();
@@ -200,20 +210,17 @@ export class GoalProver {
     }
   }
 
-  /**
-   * The goal may be proved for parameter sets of any size. That covers the configured model: its sets are not empty and
-   * have the named elements, the axioms of listed quorums are read off its own, and no ASSUME is used.
-   */
   async #prove(goal: Goal, rounds: readonly Round[], solver: QuantifiedSolver): Promise<Outcome> {
-    const { problem, options } = this.#cx;
+    const { options } = this.#cx;
     const elapsed = stopwatch();
     const seconds = (): number => elapsed() + (this.#outcomes.get(goal)?.seconds ?? 0);
-    let reason = `Z3 did not prove ${describe(goal.question, options.candidate.name)}`;
+    let reason = `Talus did not prove ${describe(goal.question, options.candidate.name)}`;
+    // no lemma can help with the initial states
+    const hint = goal.question.kind === "initiation" ? "it is probably false" : "the invariant probably lacks a lemma";
     if (goal.claim === null) reason += ` for ${goal.action?.name}`;
     try {
-      const hypothesis = await this.#hypothesisFor(goal);
-      const task = { goal, hypothesis, open: [], wider: freeSets(problem.program), findsSupport: true };
-      const proofs = await this.#prover.prove(task, rounds, solver);
+      const proofs = await this.#prover.prove(await this.#taskFor(goal), rounds, solver);
+      if (proofs === "saturated") return { ...undecided, seconds: seconds(), reason: `${reason}; ${hint}`, sketch: [] };
       if (typeof proofs !== "string") {
         this.#proofs.set(goal, proofs);
         return provedBy(goal, proofs, seconds());
@@ -223,6 +230,15 @@ export class GoalProver {
       reason = error.message;
     }
     return { ...undecided, seconds: seconds(), reason };
+  }
+
+  /**
+   * The goal may be proved for parameter sets of any size. That covers the configured model: its sets are not empty and
+   * have the named elements, the axioms of listed quorums are read off its own, and no ASSUME is used.
+   */
+  async #taskFor(goal: Goal): Promise<GoalTask> {
+    const hypothesis = await this.#hypothesisFor(goal);
+    return { goal, hypothesis, open: [], wider: freeSets(this.#cx.problem.program), findsSupport: true };
   }
 
   async #hypothesisFor({ question }: Goal): Promise<Hypothesis> {

@@ -101,8 +101,9 @@ function withFirstOrderResult(
     const isCached = needed.some((result) => result.isCached) || undefined;
     return { ...rest, answer: "holds", seconds, reason: null, support: jointSupport(needed), isCached };
   }
-  const reason = needed.find((result) => result.reason !== null)?.reason ?? null;
-  if (reason === null || isSpent(reason)) return { ...o, seconds, reason: reason ?? o.reason };
-  if (isSpent(o.reason)) return { ...o, seconds };
-  return { ...o, seconds, reason: `${o.reason}; it was not proved for arbitrary sizes: ${reason}` };
+  const { reason = null, sketch } = needed.find((result) => result.reason !== null) ?? {};
+  const open = { ...o, seconds, ...(sketch && { sketch }) };
+  if (reason === null || isSpent(reason)) return { ...open, reason: reason ?? o.reason };
+  if (isSpent(o.reason)) return open;
+  return { ...open, reason: `${o.reason}; it was not proved for arbitrary sizes: ${reason}` };
 }

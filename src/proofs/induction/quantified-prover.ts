@@ -3,6 +3,7 @@ import { NotLifted } from "../../../encodings/first-order/lifted.ts";
 import type { OpenConstant } from "../../../encodings/first-order/open-constants.ts";
 import type { Refuted } from "../../../encodings/first-order/quorum-axioms.ts";
 import { type SizePremises, SizeQuestions } from "../../../encodings/first-order/size-questions.ts";
+import type { StateSketch } from "../../../encodings/first-order/state-sketch.ts";
 import { remember } from "../../base/remember.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { tuning } from "../../runtime/index.ts";
@@ -47,6 +48,8 @@ type Attempt = { readonly seconds: number; readonly hasCore: boolean } & (
   | { readonly method: "instances"; readonly seed: number }
 );
 
+type Instances = Extract<Attempt, { method: "instances" }>;
+
 /** What one query asks. */
 interface Posed {
   readonly proves: Goal["proves"];
@@ -58,18 +61,18 @@ interface Posed {
 interface Part {
   readonly goal: Goal;
   readonly proofs: GoalProof[];
-  /** The constants for which instantiation saturates with all lemmas. */
-  readonly saturated: (readonly OpenConstant[])[];
+  /** The attempts that have saturated with all lemmas. */
+  readonly saturated: { readonly open: readonly OpenConstant[]; readonly attempt: Instances }[];
 }
 
 /** Returns the attempts of a round. Z3's own instantiation comes last: it is the better one for arithmetic. Selectors keep
  *  it from simplifying with a lemma, so its long attempt has none. */
 function attemptsOf(round: Round, hasCore: boolean): readonly Attempt[] {
-  const { shortQuery, firstInstances, secondInstances, longQuery } = tuning.integerProofs;
+  const { shortQuery, shortInstanceQuery, usualInstanceQuery, longQuery } = tuning.integerProofs;
   const instances = (seed: number, seconds: number): Attempt => ({ method: "instances", seed, seconds, hasCore });
-  if (round === "short") return [instances(0, firstInstances), { method: "z3", seconds: shortQuery, hasCore }];
+  if (round === "short") return [instances(0, shortInstanceQuery), { method: "z3", seconds: shortQuery, hasCore }];
   if (round === "long") return [instances(2, longQuery), instances(3, longQuery)];
-  return [instances(1, secondInstances), { method: "z3", seconds: tuning.z3.quantifiedQuery, hasCore: false }];
+  return [instances(1, usualInstanceQuery), { method: "z3", seconds: tuning.z3.quantifiedQuery, hasCore: false }];
 }
 
 const briefly = (): Attempt => ({ method: "z3", seconds: tuning.integerProofs.shortQuery, hasCore: false });
@@ -116,6 +119,33 @@ export class QuantifiedProver {
     return isSaturated(this.#partsOf(goal).whole, open) ? "saturated" : "unknown";
   }
 
+  /** Returns facts about the first state of a model in which the goal has saturated, by repeating that attempt. They are
+   *  not replayed, and may contradict an instance that was not tried. Null if the goal has not saturated. */
+  async sketch(
+    { goal, hypothesis, open: own, wider = [] }: GoalTask,
+    solver: GoalSolver,
+  ): Promise<readonly string[] | null> {
+    const { whole, parts } = this.#partsOf(goal);
+    if (!isSaturated(whole, own)) return null;
+    // a model with open sets has only the elements that it needs
+    const all = [whole, ...parts].flatMap((part) => part.saturated.map((found) => ({ ...found, part })));
+    const { open, attempt, part } =
+      all.find((one) => one.open === wider) ?? all.find((one) => one.open === own) ?? all[0];
+    let sketch: StateSketch | undefined;
+    let facts: readonly string[] = [];
+    const describe: Refuted = async (lines) => {
+      const found = await solver.instantiate([...lines, ...(sketch?.lines ?? [])], [], attempt.seconds, attempt.seed);
+      if (found.kind === "saturated") facts = sketch?.print(found.marked) ?? [];
+      return false;
+    };
+    const queries = this.#queries(open, describe, solver);
+    queries.sketchFirstState((made) => (sketch = made));
+    await part.goal.proves(queries, { ...hypothesis, selectors: null }).catch((error: unknown) => {
+      if (!(error instanceof NotLifted)) throw error;
+    });
+    return facts;
+  }
+
   readonly #partsOf = remember((goal: Goal): { readonly whole: Part; readonly parts: readonly Part[] } => {
     const { claim, forPart } = goal;
     const partFor = (own: Goal): Part => ({ goal: own, proofs: [], saturated: [] });
@@ -125,7 +155,7 @@ export class QuantifiedProver {
   });
 
   /** Returns a proof for each part, or null at the first that has none. */
-  async #byInstances(task: GoalTask, attempt: Attempt, solver: GoalSolver): Promise<readonly GoalProof[] | null> {
+  async #byInstances(task: GoalTask, attempt: Instances, solver: GoalSolver): Promise<readonly GoalProof[] | null> {
     const { whole, parts } = this.#partsOf(task.goal);
     const proofs: GoalProof[] = [];
     for (const part of parts) {
@@ -141,7 +171,7 @@ export class QuantifiedProver {
     return proofs;
   }
 
-  async #provePart(task: GoalTask, part: Part, attempt: Attempt, solver: GoalSolver): Promise<GoalProof | null> {
+  async #provePart(task: GoalTask, part: Part, attempt: Instances, solver: GoalSolver): Promise<GoalProof | null> {
     const { hypothesis, support, wider = [] } = task;
     const known = part.proofs.find(({ open }) => isAmong(task.open, open));
     if (known !== undefined) return known;
@@ -155,7 +185,7 @@ export class QuantifiedProver {
           if (open === wider && error instanceof NotLifted) return "unknown" as const;
           throw error;
         });
-        if (result === "saturated" && assumed === hypothesis) part.saturated.push(open);
+        if (result === "saturated" && assumed === hypothesis) part.saturated.push({ open, attempt });
         if (typeof result === "string") continue;
         part.proofs.push(result);
         return result;
@@ -183,17 +213,22 @@ export class QuantifiedProver {
       core = found ?? [];
       return found !== null;
     };
-    const refutesArithmetic: Refuted = (lines) => remember(() => solver.refutes(lines), this.#arithmetic)(lines.join());
-    const queries = new SizeQuestions(this.#problem, open, this.#evaluator, refutes, this.#isOver, refutesArithmetic);
+    const queries = this.#queries(open, refutes, solver);
     if (!(await proves(queries, { ...hypothesis, selectors: selectors.length === 0 ? null : selectors })))
       return failure;
     const used = attempt.hasCore ? lemmas.filter((_, i) => core.includes(selectors[i])) : lemmas;
     return { lemmas: used, open, premises: queries.premises, method: attempt.method };
   }
+
+  #queries(open: readonly OpenConstant[], refutes: Refuted, solver: GoalSolver): SizeQuestions {
+    const arithmetic: Refuted = (lines) =>
+      this.#arithmetic.getOrInsertComputed(lines.join(), () => solver.refutes(lines));
+    return new SizeQuestions(this.#problem, open, this.#evaluator, refutes, this.#isOver, arithmetic);
+  }
 }
 
 const isSaturated = ({ saturated }: Part, open: readonly OpenConstant[]): boolean =>
-  saturated.some((other) => isAmong(open, other) && isAmong(other, open));
+  saturated.some(({ open: other }) => isAmong(open, other) && isAmong(other, open));
 
 /** Returns the hypothesis with only the goal's own lemma, and its known support. */
 function likelyHypothesis({ goal, hypothesis, support = [] }: GoalTask): Hypothesis {

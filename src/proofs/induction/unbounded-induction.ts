@@ -111,6 +111,7 @@ async function proveOrRefute(
   const { steps = [] } = prover.results();
   if (steps.length === 0 || steps.some((o) => o.answer !== "holds"))
     await search.enlarge(Infinity, provedSteps(joined()));
+  if (!search.isRefuted() && triesAll === true) await prover.sketchFirst();
   return joined();
 }
 

@@ -93,7 +93,7 @@ export async function withObstacles(task: ProofTask, report: ProofResult): Promi
     ? await readBack(task.model, task.problem, certificate)
     : null;
   if (read === null) return report;
-  const { obstacles = [] } = await withNeighbouringSizes(anySize, read.lowered, read.problem, read.candidate, run);
+  const { obstacles = [] } = await withNeighbouringSizes(anySize, { ...read, run });
   // the spec may be right at that size, with another invariant
   const remedy = run.advice === "basic" ? '; the advice "full" searches longer' : "";
   const ofFound = (o: SizeObstacle): SizeObstacle => {

@@ -18,7 +18,7 @@ import {
   stateGroup,
 } from "../induction/first-order-obligations.ts";
 import { evaluable, keyOf, noDeadlock, type Obligation } from "../induction/obligation.ts";
-import { type GoalProof, type GoalSolver, QuantifiedProver } from "../induction/quantified-prover.ts";
+import { type GoalProof, type GoalSolver, type GoalTask, QuantifiedProver } from "../induction/quantified-prover.ts";
 import { splitClaim } from "../induction/split-claim.ts";
 
 /** How hard a goal is tried. */
@@ -88,11 +88,20 @@ export class SizeObligations {
 
   /** Whether the goal is proved. */
   async proves(goal: Goal, open: readonly OpenConstant[], effort: Effort): Promise<boolean> {
-    const support = this.#supports.get(keyOf(goal.question));
-    const task = { goal, hypothesis: this.hypothesis, support, open, findsSupport: false };
+    const task = this.#taskFor(goal, open);
     const proofs = await this.#prover.prove(task, effort === "usual" ? ["short", "usual"] : ["long"], this.#solver);
     if (typeof proofs !== "string") this.#record(proofs);
     return typeof proofs !== "string";
+  }
+
+  /** See `QuantifiedProver.sketch`. */
+  sketch(goal: Goal, open: readonly OpenConstant[]): Promise<readonly string[] | null> {
+    return this.#prover.sketch(this.#taskFor(goal, open), this.#solver);
+  }
+
+  #taskFor(goal: Goal, open: readonly OpenConstant[]): GoalTask {
+    const support = this.#supports.get(keyOf(goal.question));
+    return { goal, hypothesis: this.hypothesis, support, open, findsSupport: false };
   }
 
   #record(proofs: readonly GoalProof[]): void {
@@ -162,7 +171,7 @@ export async function holdForAll(
     for (const group of obligations.groups)
       for (const goal of (await obligations.provesAll(group, open)) ? [] : goalsOf(group))
         if (!(await obligations.proves(goal, open, "usual")))
-          return { kind: "unknown", reason: `Z3 did not prove that ${statementOf(goal)}` };
+          return { kind: "unknown", reason: `Talus did not prove that ${statementOf(goal)}` };
     return { kind: "holds", premises: obligations.premises };
   } catch (error) {
     if (error instanceof NotLifted) return { kind: "unknown", reason: error.message };

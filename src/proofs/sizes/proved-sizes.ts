@@ -19,6 +19,7 @@ import type { GoalSolver } from "../induction/quantified-prover.ts";
 import type { ProofRun } from "../task.ts";
 import { claimOf } from "./claim-of.ts";
 import { crossCheckAnySize } from "./cross-check-any-size.ts";
+import { examineGoal } from "./examine-goal.ts";
 import { fixedConstants } from "./fixed-constants.ts";
 import { SizeObligations } from "./hold-for-all.ts";
 import { formulasOf, groupedObstacles, noSize, reusedByAssumption, tiedConstants } from "./obstacles.ts";
@@ -45,6 +46,8 @@ export interface SizeOptions {
   readonly named?: readonly string[];
   /** The obligations of the proof for the configured constants. */
   readonly proved?: readonly Obligation[];
+  /** Search for a counterexample as soon as a goal fails; see `examineGoal`. */
+  readonly examinesGoals?: boolean;
   /** Only find the `possible` sets, which needs no query. */
   readonly provesNothing?: boolean;
   /** Integers, and sets of them, keep their values. */
@@ -113,10 +116,12 @@ export async function provedSizes(
     proof.close((c) => c.kind === "set" && c.elements.some((v) => named.includes(printValue(v))), namesElements);
     if (types !== candidate) await proof.encode(obligations);
     const showProgress = progressOf(run);
-    await proof.proveObligations(problem, obligations, (done, total) => {
+    const onProgress = (done: number, total: number): void => {
       showProgress(done, total);
       if (ofIntegers.spent() !== null && !isOver()) proof.close((c) => c.kind !== "set", spent);
-    });
+    };
+    const examine = examineGoal({ lowered, problem, candidate, run }, obligations, () => proof.open);
+    await proof.proveObligations(problem, obligations, onProgress, options.examinesGoals ? examine : undefined);
     // a set that the spec merely defines is not worth a claim of its own
     const isFailed = proof.open.length === 0 && proof.failures.size > 0;
     const open = proof.claimed.filter((c) => !isFailed || standsForConstant(program, c.definition));

@@ -4,7 +4,7 @@ import { NotLifted } from "../../../encodings/first-order/lifted.ts";
 import type { OpenConstant } from "../../../encodings/first-order/open-constants.ts";
 import type { Refuted } from "../../../encodings/first-order/quorum-axioms.ts";
 import type { SizeObstacle } from "../../semantics/verdict/verdict.ts";
-import { goalsOf } from "../induction/first-order-obligations.ts";
+import { type Goal, goalsOf } from "../induction/first-order-obligations.ts";
 import { greedySubset, type Holds, strongest, weakened } from "./conditions.ts";
 import { type Effort, type SizeObligations, statementOf } from "./hold-for-all.ts";
 import { assumptionsAbout, proveAssumption } from "./size-assumptions.ts";
@@ -12,11 +12,18 @@ import { assumptionsAbout, proveAssumption } from "./size-assumptions.ts";
 /** Why a goal was not proved. */
 export type Failure = Omit<SizeObstacle, "constants">;
 
+type Findings = ReadonlyMap<OpenConstant["definition"], Failure>;
+
+/** Finds out more about a goal that is not proved for these constants. */
+export type Examine = (goal: Goal, failure: Failure, closed: readonly OpenConstant[]) => Promise<Findings>;
+
 /** A goal of a `SizeProof`. */
 interface SizeGoal {
   /** Throws NotLifted. */
   holds(open: readonly OpenConstant[], effort: Effort): Promise<boolean>;
   readonly failure: Failure;
+  /** Returns more precise failures for the constants that are about to be closed. */
+  readonly examine?: ((closed: readonly OpenConstant[]) => Promise<Findings>) | undefined;
   /** The goal may raise the least size of a parameter set, and gets no long query. */
   readonly isAssumption?: true;
 }
@@ -90,6 +97,7 @@ export class SizeProof {
     problem: Problem,
     obligations: SizeObligations,
     onProgress: (done: number, total: number) => void,
+    examine?: Examine,
   ): Promise<void> {
     const { groups } = obligations;
     const isRestricted = checksOf(problem, "restriction").length > 0;
@@ -99,9 +107,10 @@ export class SizeProof {
       const goals = goalsOf(group);
       if (goals.length > 1 && (await obligations.provesAll(group, this.open).catch(asFailure)) === true) continue;
       for (const goal of goals) {
-        const reason = `Z3 did not prove that ${statementOf(goal)}${isRestricted ? " (no constraint is assumed)" : ""}`;
+        const reason = `Talus did not prove that ${statementOf(goal)}${isRestricted ? " (no constraint is assumed)" : ""}`;
+        const failure = { kind: "open", reason } as const;
         const holds: SizeGoal["holds"] = (open, effort) => obligations.proves(goal, open, effort);
-        await this.#prove({ holds, failure: { kind: "open", reason } });
+        await this.#prove({ holds, failure, examine: examine && ((closed) => examine(goal, failure, closed)) });
       }
     }
   }
@@ -118,18 +127,25 @@ export class SizeProof {
     if (open.length === 0 || (await holds(open))) return;
     const strong = open.map((c) => strongest(c, goal.isAssumption === true));
     const isStronger = strong.some((c, i) => c !== open[i]);
-    let kept: readonly OpenConstant[] | null = isStronger && (await holds(strong)) ? strong : null;
     // closing a constant loses less than a long query that uses up the budget
-    kept ??= await greedySubset(strong, holds);
-    const mayBeHard = !kept.some((c) => c.definition === open[0].definition) && goal.isAssumption !== true;
-    if (mayBeHard && refusals.size === 0 && (await holds(open, "long"))) return;
-    this.#keep(await weakened(kept, open, holds), (c) => refusals.get(c.definition) ?? goal.failure);
+    const kept = isStronger && (await holds(strong)) ? strong : await greedySubset(strong, holds);
+    const closed = open.filter((c) => !kept.some(({ definition }) => definition === c.definition));
+    const unrefused = closed.filter((c) => !refusals.has(c.definition));
+    const findings = unrefused.length === 0 || this.#isOver() ? undefined : await goal.examine?.(unrefused);
+    const isFalse = findings?.values().some(({ kind }) => kind === "not-inductive") ?? false;
+    const mayBeHard = closed.includes(open[0]) && goal.isAssumption !== true && refusals.size === 0 && !isFalse;
+    if (mayBeHard && (await holds(open, "long"))) return;
+    const failureOf = ({ definition }: OpenConstant): Failure =>
+      findings?.get(definition) ?? refusals.get(definition) ?? goal.failure;
+    this.#keep(await weakened(kept, open, holds), failureOf);
   }
 
   #keep(kept: readonly OpenConstant[], failureOf: (closed: OpenConstant) => Failure): void {
-    for (const c of this.open)
-      if (!kept.some(({ definition }) => definition === c.definition))
-        this.failures.set(c, this.#isOver() ? spent : failureOf(c));
+    for (const c of this.open.filter((one) => !kept.some(({ definition }) => definition === one.definition))) {
+      const failure = failureOf(c);
+      const isExplained = failure.kind === "not-inductive" || failure.sketch !== undefined;
+      this.failures.set(c, this.#isOver() && !isExplained ? spent : failure);
+    }
     this.open = kept;
   }
 }

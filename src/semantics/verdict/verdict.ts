@@ -173,7 +173,7 @@ export interface IntegerClaim {
 export interface SizeObstacle {
   /** Empty if it concerns the whole proof. */
   readonly constants: readonly string[];
-  /** "open": Z3 did not prove an obligation. "tied": the constant cannot change by itself. "limit": the attempt ran out of
+  /** "open": an obligation was not proved. "tied": the constant cannot change by itself. "limit": the attempt ran out of
    *  time or work, or was interrupted. */
   readonly kind: "not-inductive" | "unsupported" | "open" | "assumption" | "tied" | "limit" | "no-size" | "not-tried";
   readonly reason: string;
@@ -181,6 +181,12 @@ export interface SizeObstacle {
   readonly span?: Span;
   /** Of "not-inductive": the value of the integer, or the number of elements of the set. */
   readonly size?: number;
+  /** Of "not-inductive": the replayed states, with each value as TLA+. */
+  readonly counterexample?: readonly Readonly<Record<string, string>>[];
+  /** Of "open": the sizes at which the obligation has no small counterexample. */
+  readonly searched?: readonly number[];
+  /** Of "open", if its instances saturate: facts about a state from which it seems to fail. */
+  readonly sketch?: readonly string[];
 }
 
 /** The other constants for which the safety properties of a proof, and all assumptions about the sets, hold. */

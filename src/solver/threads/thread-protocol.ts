@@ -1,4 +1,5 @@
 import type { CheckLimits } from "../solver.ts";
+import type { Marked } from "../z3/quantified.ts";
 import type { WasmModule } from "../z3/z3-api.ts";
 
 /** The instructions of a packet. Each defines the next number, from 1 on (0 is TRUE). A reference to a boolean is its
@@ -47,7 +48,9 @@ export interface InstancesReply {
   readonly kind: "instances";
   readonly state:
     | { readonly kind: "refuted"; readonly core: readonly string[]; readonly script: readonly string[] }
-    | { readonly kind: "saturated" | "unknown" | "paused" };
+    | { readonly kind: "saturated"; readonly marked: readonly Marked[] }
+    | { readonly kind: "unknown" }
+    | { readonly kind: "paused" };
   /** The work of this slice. */
   readonly steps: number;
 }

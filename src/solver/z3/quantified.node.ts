@@ -113,7 +113,7 @@ async function instantiate(
       recordRefuted(state.script, "ground");
       return { kind: "refuted", core: state.core };
     }
-    if (state.kind !== "paused") return { kind: state.kind };
+    if (state.kind !== "paused") return state;
   }
   return { kind: "unknown" };
 }

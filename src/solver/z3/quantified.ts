@@ -1,7 +1,16 @@
 /** The end of a refutation by instances. "saturated": some model satisfies every instance over its own terms, so the
  *  query is probably satisfiable. */
 export type Instantiated =
-  { readonly kind: "refuted"; readonly core: readonly string[] } | { readonly kind: "saturated" | "unknown" };
+  | { readonly kind: "refuted"; readonly core: readonly string[] }
+  | { readonly kind: "saturated"; readonly marked: readonly Marked[] }
+  | { readonly kind: "unknown" };
+
+/** A script may define a formula `shown` with predicates `shown0`, `shown1`, ..., to learn their arguments wherever the
+ *  saturated model reaches them. A value is 0 or 1 for a formula, an integer, the id of an element, or NaN if unknown. */
+export interface Marked {
+  readonly marker: string;
+  readonly values: readonly number[];
+}
 
 /** A solver for quantified first-order formulas, given as lines of SMT-LIB. It takes one query at a time. */
 export interface QuantifiedSolver {

@@ -53,14 +53,19 @@ const noDeadlockCheck = "CHECK_DEADLOCK FALSE";
 test.each([
   ["Set", "\\A m \\in sent : map[m.by] # None", noDeadlockCheck, "holds"],
   ["Set", "\\A n \\in Node : map[n] = None \\/ [is |-> map[n], by |-> n] \\in sent", noDeadlockCheck, "holds"],
-  ["Set", "\\A m \\in sent : map[m.by] = m.is", noDeadlockCheck, "Z3 did not prove that Set preserves Inv.4"],
-  ["Join", "Cardinality(in) <= 3", noDeadlockCheck, "Z3 did not prove that Join preserves Inv.4"],
+  ["Set", "\\A m \\in sent : map[m.by] = m.is", noDeadlockCheck, "Talus did not prove that Set preserves Inv.4"],
+  ["Join", "Cardinality(in) <= 3", noDeadlockCheck, "Talus did not prove that Join preserves Inv.4"],
   ["Join", "First \\in Node", noDeadlockCheck, "holds"],
-  ["Join", "\\A n \\in in : n # First", noDeadlockCheck, "Z3 did not prove that Join preserves Inv.4"],
+  ["Join", "\\A n \\in in : n # First", noDeadlockCheck, "Talus did not prove that Join preserves Inv.4"],
   // quorums that are listed, defined by size, too small, or missing for some sizes
   ["Join", "\\A P, Q \\in Quorum : P \\intersect Q # {}", noDeadlockCheck, "holds Quorum"],
   ["Join", "\\A P, Q \\in Majority : \\E n \\in P : n \\in Q", noDeadlockCheck, "holds"],
-  ["Join", "\\A P, Q \\in Half : P \\intersect Q # {}", noDeadlockCheck, "Z3 did not prove that Inv.4 holds initially"],
+  [
+    "Join",
+    "\\A P, Q \\in Half : P \\intersect Q # {}",
+    noDeadlockCheck,
+    "Talus did not prove that Inv.4 holds initially",
+  ],
   [
     "Join",
     "\\E Q \\in Three : TRUE",
@@ -75,29 +80,39 @@ test.each([
     "holds",
   ],
   ["Join", "Cardinality(Node) >= 2 * Cardinality(in) \\/ in # {}", noDeadlockCheck, "holds"],
-  ["Join", "Cardinality(in) * 2 <= Cardinality(Node)", noDeadlockCheck, "Z3 did not prove that Join preserves Inv.4"],
+  [
+    "Join",
+    "Cardinality(in) * 2 <= Cardinality(Node)",
+    noDeadlockCheck,
+    "Talus did not prove that Join preserves Inv.4",
+  ],
   // an application outside the domain, and deadlocks
-  ["Join /\\ map[None] = None", "TRUE", noDeadlockCheck, "Z3 did not prove that Next can be evaluated"],
+  ["Join /\\ map[None] = None", "TRUE", noDeadlockCheck, "Talus did not prove that Next can be evaluated"],
   [
     "\\E n \\in Node : n \\notin in /\\ in' = in \\union {n} /\\ UNCHANGED <<map, sent>>",
     "TRUE",
     "",
-    "Z3 did not prove that there is no deadlock",
+    "Talus did not prove that there is no deadlock",
   ],
   ["\\E S \\in SUBSET Node : S # in /\\ in' = S /\\ UNCHANGED <<map, sent>>", "TRUE", "", "holds"],
   // CHOOSE and counts
   ["Join", "LET c == CHOOSE n \\in Node : TRUE IN c = CHOOSE m \\in Node : m = m", noDeadlockCheck, "holds"],
-  ["Join", "(CHOOSE n \\in Node : TRUE) \\notin in", noDeadlockCheck, "Z3 did not prove that Join preserves Inv.4"],
+  ["Join", "(CHOOSE n \\in Node : TRUE) \\notin in", noDeadlockCheck, "Talus did not prove that Join preserves Inv.4"],
   [
     "Join",
     "Cardinality(in) + Cardinality(sent) < Cardinality(Node)",
     noDeadlockCheck,
-    "Z3 did not prove that Join preserves Inv.4",
+    "Talus did not prove that Join preserves Inv.4",
   ],
   // a constraint is not assumed
   ["Join", "TRUE", `${noDeadlockCheck}\nCONSTRAINT Idle`, "holds"],
-  ["Join", "Cardinality(in) <= 1", `${noDeadlockCheck}\nCONSTRAINT Idle`, "Z3 did not prove that Join preserves Inv.4"],
-  ["Join", "TRUE", `${noDeadlockCheck}\nCONSTRAINT Fails`, "Z3 did not prove that Fails can be evaluated"],
+  [
+    "Join",
+    "Cardinality(in) <= 1",
+    `${noDeadlockCheck}\nCONSTRAINT Idle`,
+    "Talus did not prove that Join preserves Inv.4",
+  ],
+  ["Join", "TRUE", `${noDeadlockCheck}\nCONSTRAINT Fails`, "Talus did not prove that Fails can be evaluated"],
 ])("%s preserves %s (%s): %s", async (next, clause, extraConfig, expected) => {
   expect(await proveForAnySize(next, clause, extraConfig)).toBe(expected);
 });

@@ -40,7 +40,7 @@ test.each([
     "a property of initial states",
     "Next == \\E n \\in Node : in' = in \\ {n} /\\ k' = k\nStart == in = Node /\\ k = 0\nInv == Types\nFirst == Cardinality(in) <= 3",
     `${nodes}CONSTANT Other = 0\nCONSTANT Init <- Start\nPROPERTY First`,
-    "Node: Z3 did not prove that First holds initially",
+    "Node: Talus did not prove that First holds initially",
   ],
   [
     "a set that another one contains",
@@ -95,12 +95,12 @@ test.each([
   [
     "an update that uses the one before",
     "in' = in /\\ k' = [[i \\in {1} |-> k] EXCEPT ![1] = 4, ![1] = IF <<0, 0, 0, 0>>[@ + 1] = 0 THEN 0 ELSE 0][1]",
-    "Z3 did not prove that Next can be evaluated",
+    "Talus did not prove that Next can be evaluated",
   ],
   [
     "a sum with something else than a number",
     "k' = k /\\ in' = in /\\ (IF k = 0 THEN \"none\" ELSE 1) + Cardinality(IF k = 0 THEN {} ELSE {1}) = 1",
-    "Z3 did not prove that Next can be evaluated",
+    "Talus did not prove that Next can be evaluated",
   ],
   [
     "a set of values that cannot be compared",

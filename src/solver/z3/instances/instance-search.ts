@@ -1,8 +1,10 @@
-import type { SearchContext } from "./candidates.ts";
+import type { Marked } from "../quantified.ts";
+import { Candidates, type SearchContext } from "./candidates.ts";
 import { type Choice, InstancePlanner, type Plan } from "./instance-planner.ts";
 import { InstanceStore } from "./instance-store.ts";
 import type { Node } from "./kernel/formula-table.ts";
 import type { Grounding } from "./kernel/grounding.ts";
+import { markedValues } from "./marked-values.ts";
 import { PartialModel } from "./partial-model.ts";
 import { ValueFlow } from "./value-flow.ts";
 
@@ -52,6 +54,16 @@ export class InstanceSearch {
     } finally {
       this.#visits += model.visits;
     }
+  }
+
+  /** Returns the markers of the formula `shown` that hold in the last model. Precondition: the search is saturated. */
+  marked(): readonly Marked[] {
+    const { query, store, flow } = this.#cx;
+    if (query.shown === null) return [];
+    const model = new PartialModel(this.#grounding, store, flow);
+    const marked = markedValues(query.shown, model, new Candidates(this.#cx, model));
+    this.#visits += model.visits;
+    return marked;
   }
 
   #extend(atoms: readonly Node[], planner: InstancePlanner): "extended" | "saturated" | "stopped" {

@@ -58,7 +58,8 @@ export class Instantiation {
     while (progress === "extended" && search.steps < end) progress = search.round(maxSteps);
     const { core } = grounding;
     if (core !== null) return { kind: "refuted", core, script: wantsScript ? groundScript(grounding) : [] };
-    return { kind: ({ extended: "paused", saturated: "saturated", stopped: "unknown" } as const)[progress] };
+    if (progress === "saturated") return { kind: progress, marked: search.marked() };
+    return { kind: progress === "extended" ? "paused" : "unknown" };
   }
 
   #end(): void {

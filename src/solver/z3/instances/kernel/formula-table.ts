@@ -4,6 +4,8 @@
 /** An uninterpreted function or constant, or a constant of an enumeration. */
 export interface FunctionSymbol {
   readonly id: number;
+  /** Empty unless the query declares it. */
+  readonly name: string;
   readonly role: "declared" | "quantifier" | "witness" | "arbitrary";
   readonly domain: readonly string[];
   readonly range: string;
@@ -63,8 +65,9 @@ export class FormulaTable {
     role: Exclude<FunctionSymbol["role"], "quantifier">,
     domain: readonly string[],
     range: string,
+    name = "",
   ): FunctionSymbol {
-    return { id: this.#symbolCount++, role, domain, range, quantifier: null };
+    return { id: this.#symbolCount++, name, role, domain, range, quantifier: null };
   }
 
   variable(index: number, sort: string): Node {
@@ -160,7 +163,7 @@ export class FormulaTable {
     const key = `${schema.id} ${bound.sort} ${domain.join(" ")}`;
     const predicate = this.#predicates.getOrInsertComputed(key, () => {
       const quantifier = { sort: bound.sort, body: schema, witness: this.declare("witness", domain, bound.sort) };
-      return { id: this.#symbolCount++, role: "quantifier", domain, range: "Bool", quantifier };
+      return { id: this.#symbolCount++, name: "", role: "quantifier", domain, range: "Bool", quantifier };
     });
     return this.apply(predicate, operands);
   }

@@ -8,6 +8,8 @@ export interface Query {
   readonly enumerations: ReadonlyMap<string, readonly FunctionSymbol[]>;
   /** The Boolean constants that are assumed to be true, by their names. */
   readonly assumptions: ReadonlyMap<string, Node>;
+  /** The formula `shown`, if the script defines one. It is not asserted. */
+  readonly shown: Node | null;
 }
 
 type Expression = string | readonly Expression[];
@@ -31,7 +33,8 @@ export function readQuery(text: string, assumed: readonly string[]): Query {
   const reader = new Reader();
   const formula = reader.table.and(parse(text).flatMap((command) => reader.command(listOf(command)) ?? []));
   const assumptions = new Map(assumed.map((name) => [name, reader.formula(name, outermost)]));
-  return { table: reader.table, formula, enumerations: reader.enumerations, assumptions };
+  const shown = reader.defines("shown") ? reader.formula("shown", outermost) : null;
+  return { table: reader.table, formula, enumerations: reader.enumerations, assumptions, shown };
 }
 
 class Reader {
@@ -60,6 +63,10 @@ class Reader {
       if (head === "declare-datatype") this.#enumerate(name, listOf(rest[0]).map(listOf));
     } else ensure(head === "set-option", String(head));
     return null;
+  }
+
+  defines(name: string): boolean {
+    return this.#definitions.has(name);
   }
 
   formula(e: Expression, scope: Scope): Node {
@@ -113,7 +120,7 @@ class Reader {
   }
 
   #declare(name: string, domain: readonly string[], range: string): FunctionSymbol {
-    const symbol = this.table.declare("declared", domain, range);
+    const symbol = this.table.declare("declared", domain, range, name);
     this.#define(name, { domain, apply: (operands) => this.table.apply(symbol, operands) });
     return symbol;
   }
