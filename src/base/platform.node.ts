@@ -145,22 +145,6 @@ export function replaceFile(from: string, to: string, system: System = thisSyste
   }
 }
 
-/** The result of `statfs`. Only recent versions of Node have `frsize`. */
-interface Blocks {
-  readonly bavail: number;
-  readonly bsize: number;
-  readonly frsize?: number;
-}
-
-const usualBlockBytes = 4096;
-
-/** Returns the free bytes of a folder's file system. Linux counts blocks in `frsize`, whereas `bsize` is the preferred size
- *  of a transfer: 1 MiB in a folder that Docker on macOS shares. Without `frsize`, `stat` is asked about a large `bsize`. */
-export function freeBytes(folder: string, { bavail, bsize, frsize }: Blocks, system: System = thisSystem): number {
-  if (frsize || system.platform !== "linux" || bsize <= usualBlockBytes) return bavail * (frsize || bsize);
-  return bavail * (Number(attempt(() => system.run("stat", ["-f", "-c", "%S", "--", folder]))) || usualBlockBytes);
-}
-
 /** Returns the user's name, or the id if the user has no name, as under `docker run --user 1234`. */
 export function userName(system: System = thisSystem): string {
   return attempt(system.userName) ?? String(system.userId() ?? "user");

@@ -1,7 +1,6 @@
 // A file that cannot be deleted for a while, and the free space of a folder.
 import fs from "node:fs";
 import { expect, test } from "vitest";
-import { freeBytes, thisSystem } from "../../../src/base/platform.node.ts";
 import { explore } from "../../commands/portfolio/alone.ts";
 import { intercept, resultOf, scratchFolder, shift } from "./stored-search.ts";
 
@@ -29,18 +28,4 @@ test("files that stay busy get a note, and the checkpoint among them can still b
   fs.rmSync(`${checkpointFolder}/talus-checkpoint.lock`);
   expect(resultOf(await explore(shift(200), { ...options, checkpointFolder, resume: true }))).toEqual(resultOf(answer));
   expect(fs.readdirSync(checkpointFolder)).toEqual([]);
-});
-
-function fails(): string {
-  throw new Error("no such program");
-}
-
-test.each([
-  ["Node reports the unit", "linux", { bsize: 2 ** 20, frsize: 512 }, fails, 512],
-  ["only stat knows it", "linux", { bsize: 2 ** 20 }, (): string => "8192\n", 8192],
-  ["it is not known", "linux", { bsize: 2 ** 20 }, fails, 4096],
-  ["the block is small", "linux", { bsize: 1024 }, fails, 1024],
-  ["the system has one unit", "darwin", { bsize: 2 ** 16 }, fails, 2 ** 16],
-] as const)("free blocks have their own size if %s", (_, platform, sizes, run, unit) => {
-  expect(freeBytes(".", { bavail: 3, ...sizes }, { ...thisSystem, platform, run })).toBe(3 * unit);
 });

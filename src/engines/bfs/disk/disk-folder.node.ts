@@ -3,7 +3,7 @@
 import fs from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { freeBytes, replaceFile } from "../../../base/platform.node.ts";
+import { replaceFile } from "../../../base/platform.node.ts";
 import { formatCount } from "../../../base/format-count.ts";
 import { noteLeftover } from "../../../base/leftover.ts";
 import { tuning } from "../../../runtime/index.ts";
@@ -98,7 +98,8 @@ export class DiskFolder implements Disk {
       if (dataFileName.test(name) && !this.#checkpointFiles.has(name)) this.remove({ name });
   }
 
-  /** Replaces the checkpoint atomically: a crash at any point leaves the old one or the new one. */
+  /** Replaces the checkpoint atomically: a crash at any point leaves the old one or the new one. The draft
+   *  is not left to `writeAtomically`: as a data file it counts against the limit, and `adopt` removes it after a crash. */
   commit(manifest: string, files: readonly StoredFile[]): void {
     const [folder, old] = [this.#folder, this.#checkpointFiles];
     const draft = this.write("manifest", [new TextEncoder().encode(manifest)]);
@@ -164,8 +165,9 @@ export class DiskFolder implements Disk {
   get #limit(): number {
     if (this.#maxBytes !== undefined) return this.#maxBytes;
     const folder = this.#folder;
-    const free = withDiskErrors(folder, () => freeBytes(folder, fs.statfsSync(folder)));
-    this.#maxBytes = (this.#bytes + free) * tuning.disk.defaultShare;
+    // blocks are counted in `frsize`; `bsize` is the preferred size of a transfer, 1 MiB in a folder that Docker shares
+    const { bavail, frsize } = withDiskErrors(folder, () => fs.statfsSync(folder));
+    this.#maxBytes = (this.#bytes + bavail * frsize) * tuning.disk.defaultShare;
     return this.#maxBytes;
   }
 
