@@ -31,7 +31,7 @@ export function readArguments(argv: readonly string[], commandNames: readonly Co
   const given = givenOptions(parsed);
   const words = parsed._.map(String);
   const command = words[0] === "help" ? words[1] : words[0];
-  const known = commandNames.find((name) => name === command || commandWord(name) === command) ?? null;
+  const known = commandNames.find((name) => commandWord(name) === command) ?? null;
   if (given.version !== undefined) return { kind: "version" };
   if ((words[0] === "help" || words[0] === "explain") && /^[EWN]\d{3}$/i.test(words[1]))
     return { kind: "code", code: words[1] };

@@ -1,7 +1,6 @@
 import type { CommandName } from "../../commands/answer/index.ts";
 
-/** Returns the preferred name of a command on the command line. The `CommandName`, which JSON reports and the library
- *  use, is accepted as an alias. */
+/** Returns the name of a command on the command line. JSON reports and the library use the `CommandName`. */
 export function commandWord(name: CommandName): string {
   return name === "tests" ? "gen-tests" : name;
 }

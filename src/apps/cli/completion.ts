@@ -22,7 +22,6 @@ export function completionScript(shell: string): string {
 
 const names = Object.keys(commands) as readonly CommandName[]; // the keys of a literal table
 const words = listCommands().map(({ word }) => word);
-const spellings = (name: CommandName): readonly string[] => [...new Set([commandWord(name), name])];
 const entries = Object.entries<OptionEntry>(options);
 const withChoices = entries.filter(([, entry]) => entry.choices !== undefined);
 
@@ -32,7 +31,7 @@ const choiceArms = withChoices.map(([name, { choices }]) => `    --${name}) word
 /** The arms of a `case` on the command, which complete the name of an option. */
 const optionArms = names.map((name) => {
   const flags = optionsOf(name).map(([option]) => `--${option}`);
-  return `      ${spellings(name).join("|")}) words="${flags.join(" ")}" ;;`;
+  return `      ${commandWord(name)}) words="${flags.join(" ")}" ;;`;
 });
 
 /** If no word matches, `-o default` completes file names. */
@@ -56,7 +55,7 @@ const quoted = (text: string): string => `'${text.replace(/[\\']/g, "\\$&")}'`;
 function fishOption(name: string, { commands: acceptedBy, value, choices, text, alias }: OptionEntry): string {
   const parts = [
     "complete -c talus",
-    acceptedBy === undefined ? "" : `-n '__fish_seen_subcommand_from ${acceptedBy.flatMap(spellings).join(" ")}'`,
+    acceptedBy === undefined ? "" : `-n '__fish_seen_subcommand_from ${acceptedBy.map(commandWord).join(" ")}'`,
     `-l ${name}`,
     alias === undefined ? "" : `-s ${alias}`,
     value === null ? "" : "-r",

@@ -59,6 +59,7 @@ export const foreignOptions: Readonly<Record<string, string>> = {
 export const foreignCommands: Readonly<Record<string, string>> = {
   typecheck: "types are not needed: did you mean talus parse?",
   test: "a test is a check of one step: talus check SPEC.tla --init PREPARE --next ACTION --inv ASSERTION --length 1",
+  tests: "talus gen-tests generates tests from a spec, and talus test checks a folder of models",
   tracee: "did you mean talus replay?",
   transpile: "did you mean talus export?",
   run: "did you mean talus simulate?",

@@ -150,11 +150,11 @@ export interface ListedCommand {
   readonly summary: string;
 }
 
-/** Returns the commands, aliases and drop-ins in the order of the help. */
+/** Returns the commands and drop-ins in the order of the help. */
 export function listCommands(): readonly ListedCommand[] {
   const names = Object.keys(commandHelp) as CommandName[]; // the keys of a literal table
   const all = [
-    ...names.flatMap(withAlias),
+    ...names.map(listedCommand),
     ...dropIns.map(({ name, summary }) => ({
       word: name,
       heading: commandGroups.integrate,
@@ -165,14 +165,6 @@ export function listCommands(): readonly ListedCommand[] {
   return Object.values(commandGroups).flatMap((heading) => all.filter((command) => command.heading === heading));
 }
 
-/** Returns a command under its preferred name and, if that differs from `name`, under `name` as an alias. */
-function withAlias(name: CommandName): readonly ListedCommand[] {
-  const command = listedCommand(name);
-  if (command.word === name) return [command];
-  return [command, { ...command, word: name, summary: `alias of ${command.word}` }];
-}
-
-/** Returns a command under its preferred name. */
 function listedCommand(name: CommandName): ListedCommand {
   const { group, operands = "SPEC.tla", summary } = commandHelp[name];
   return { word: commandWord(name), heading: commandGroups[group], operands, summary };

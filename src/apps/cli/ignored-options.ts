@@ -17,11 +17,6 @@ interface Rule {
 }
 
 const rules: readonly Rule[] = [
-  {
-    commands: ["export"],
-    ignores: ["encoding"],
-    reason: "on an export: the format and the model determine the encoding",
-  },
   { commands: ["merge", "run-job", "worker"], ignores: ["library"], reason: "on jobs, which contain their modules" },
   { commands: ["init"], ignores: ["const"], reason: "on a generated configuration: edit the values in the file" },
   { commands: ["translate"], ignores: ["config", "const"], reason: "on a translation" },

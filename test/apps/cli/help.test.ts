@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import type { CommandName } from "../../../src/commands/answer/index.ts";
 import { type Request, readArguments } from "../../../src/apps/cli/arguments.ts";
 import { commands } from "../../../src/apps/cli/commands.ts";
+import { commandWord } from "../../../src/apps/cli/command-word.ts";
 import { completionScript } from "../../../src/apps/cli/completion.ts";
 import { exitCodesText, helpText } from "../../../src/apps/cli/help.ts";
 import { optionsOf } from "../../../src/apps/cli/options.ts";
@@ -15,7 +16,7 @@ test("the help lists every command within 46 lines of 80 columns", () => {
   expect(lines.length).toBeLessThanOrEqual(46);
   expect(lines.filter((line) => line.length > 80)).toEqual([]);
   const listed = lines.flatMap((line) => /^ {2}(\S+)/.exec(line)?.[1] ?? []);
-  expect(listed.sort()).toEqual([...names, "gen-tests", "tlc", "apalache", "quint"].sort());
+  expect(listed.sort()).toEqual([...names.map(commandWord), "tlc", "apalache", "quint"].sort());
 });
 
 test.each(names)("the help of %s lists exactly its options", (name) => {
@@ -39,10 +40,10 @@ test("talus help exit-codes lists the exit codes", () => {
   expect(exitCodesText(false, 80)).toMatch(/^ {2}11 +deadlock$/m);
 });
 
-test("tests is an alias of gen-tests", () => {
-  expect(read("gen-tests M.tla --depth 3")).toEqual(read("tests M.tla --depth 3"));
+test("the command that generates tests is gen-tests alone", () => {
+  expect(() => read("tests M.tla")).toThrow("unknown command 'tests'");
   expect(read("help gen-tests")).toMatchObject({ command: "tests" });
-  expect(completionScript("bash")).toMatch(/gen-tests\|tests\) words=".*--cover/);
+  expect(completionScript("bash")).toMatch(/gen-tests\) words=".*--cover/);
 });
 
 test.each<[line: string, hint: string]>([

@@ -50,7 +50,7 @@ test.each<[string, number, string]>([
   ["step Spec.tla other.itf.json", 21, "rejected"],
   ["init Odd.tla", 0, "configured"],
   ["translate Count.tla", 0, "translated"],
-  ["tests Spec.tla", 0, "covered"],
+  ["gen-tests Spec.tla", 0, "covered"],
   ["translate Odd.tla", 64, "error"],
   ["check Spec.tla --inv Small", 12, "violated"],
   ["check Spec.tla --inv Fine --profile", 20, "holds"],

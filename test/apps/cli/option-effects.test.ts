@@ -137,7 +137,6 @@ async function expectEffectOrWarning(command: CommandName, option: string): Prom
 }
 
 test.each<[command: CommandName, line: string, warning: string]>([
-  ["export", "M.tla --encoding bits", "--encoding has no effect on an export"],
   ["explore", "M.tla --walks 5", "--walks has no effect without --simulate"],
   ["explore", "M.tla --simulate --graph", "--graph has no effect with --simulate"],
   ["explain", "M.tla t.itf.json --length 3", "--length has no effect on a saved trace"],
@@ -154,9 +153,9 @@ test.each<[command: CommandName, line: string, warning: string]>([
 });
 
 test("the warning is in the messages and in the JSON, and does not change the exit code", async () => {
-  const settings = settingsOf("export", "@/M.tla --encoding bits");
-  const order = { command: "export", settings, color: false, width: 100, startedAt: 0 } as const;
+  const settings = settingsOf("explore", "@/M.tla --inv Fine --no-deadlock --walks 5");
+  const order = { command: "explore", settings, color: false, width: 100, startedAt: 0 } as const;
   const { messages, json, exitCode } = await runOrder(order, { emit: () => {} });
-  expect(messages).toContain("warning W708: --encoding has no effect");
+  expect(messages).toContain("warning W708: --walks has no effect");
   expect([exitCode, json.warnings]).toMatchObject([0, [{ code: "W708" }]]);
 });

@@ -245,8 +245,7 @@ export const searchOptions = {
     text: "integer encoding",
     default: "auto",
     choices: encodings,
-    commands: ["check", "prove", "induct", "export", "compare", "explain", "split"],
-    byCommand: { export: { text: "has no effect, since the format and the model determine the integer encoding" } },
+    commands: ["check", "prove", "induct", "compare", "explain", "split"],
     read: (value) => ({ options: { encoding: value.choice(encodings) } }),
   },
   "no-cross-check": {
