@@ -121,17 +121,15 @@ function holdsFairly(
 
 /** What a search that found nothing has left out. */
 export function exception({
-  except,
   sampled,
   within: restrictions = [],
 }: {
-  readonly except?: string;
   readonly sampled?: string;
   readonly within?: readonly Restriction[];
 }): string {
   const view = restrictions.find((r) => r.kind === "VIEW");
   const sample = sampled === undefined ? "" : ` The search is not exhaustive: the spec depends on ${sampled}.`;
-  return `${sample}${except === undefined ? "" : ` Not checked: ${except}.`}${view === undefined ? "" : ` States were deduplicated by VIEW ${view.name}.`}`;
+  return `${sample}${view === undefined ? "" : ` States were deduplicated by VIEW ${view.name}.`}`;
 }
 
 /** `7 steps`, `1 step`. */

@@ -20,9 +20,14 @@ export function migrateFindings(
   };
 }
 
+/** Returns the values that a stored success has left out, which it named in a field of its own; null if none. */
+function leftOutOf(verdict: Verdict): string | null {
+  return verdict.kind === "holds" && "except" in verdict ? String(verdict.except) : null;
+}
+
 function omissionsIn(verdict: Verdict, hasOthers: boolean): readonly Omission[] {
-  if (verdict.kind === "holds" && verdict.except !== undefined)
-    return [{ reason: "values", detail: `a job did not check ${verdict.except}` }];
+  const except = leftOutOf(verdict);
+  if (except !== null) return [{ reason: "values", detail: `a job did not check ${except}` }];
   if (verdict.kind !== "unknown") return [];
   const { cause, otherwise, detail } = verdict;
   // the names of the checks were not stored; the obligations, which `merge` derives, have them
@@ -75,7 +80,7 @@ export function migrateCoverage(
   const isComplete = claim.kind === "holds" ? claim.complete : claim.otherwise === "no error";
   const isStopped = claim.kind === "unknown" && claim.otherwise === undefined;
   const hasGaps =
-    claim.kind === "holds" ? claim.except !== undefined : !isStopped && stored.omissions.some(omitsBehaviours);
+    claim.kind === "holds" ? leftOutOf(claim) !== null : !isStopped && stored.omissions.some(omitsBehaviours);
   const reach: Reach = { extent: isStopped ? "stopped" : isComplete ? "all" : "bound", depth: claim.depth, within };
   const searched = cover(ids, reach, {
     kind: claim.kind === "holds" && claim.isProved === true ? "fixpoint" : "search",

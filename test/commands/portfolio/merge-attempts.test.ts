@@ -113,7 +113,7 @@ test.each<[string, Verdict]>([
 
 test.each<[string, Verdict, ...Verdict[]]>([
   ["all/the visited states", complete(3, { sampled: "random values" })],
-  ["-", bounded(3, { except: "larger sets" })],
+  ["-", Object.assign(bounded(3), { except: "larger sets" })],
   ["all/CONSTRAINT C/VIEW V", proved({ within })],
   ["all", complete(3, { within: [{ kind: "ACTION_CONSTRAINT", name: "first steps: A" }] })],
   ["all", unknown(1), complete(3)],
