@@ -12,7 +12,6 @@ import type { SymTable } from "../values/sym-table.ts";
 import type { Range } from "../../../src/solver/term/range.ts";
 import type { Chooser } from "../../../src/core/ir/positive-binders.ts";
 import { isHuge } from "../operators/intervals.ts";
-import { append } from "../../../src/base/append.ts";
 
 /** The action that an outcome belongs to, with guarded arguments. */
 export interface LabelSym {
@@ -192,7 +191,7 @@ function joinGroup(cx: Context, inputs: Inputs, group: readonly Outcome[]): Outc
 function joinLabels(m: SymTable, outcomes: readonly Guarded<Outcome["labels"]>[]): Outcome["labels"] {
   const ways = new Map<LabelSym | null, Term[]>();
   for (const o of outcomes) {
-    for (const { guard, value } of o.value) append(ways, value, m.terms.and(o.guard, guard));
+    for (const { guard, value } of o.value) ways.getOrInsert(value, []).push(m.terms.and(o.guard, guard));
   }
   return [...ways].map(([value, guards]) => ({ guard: m.terms.any(guards), value }));
 }

@@ -21,7 +21,6 @@ import { emptyPath } from "../path.ts";
 import { richShapeOf } from "./rich-records.ts";
 import { extended, type Row } from "./rows.ts";
 import type { FunctionCell, Guarded, Lazy, PlainSym, Sym } from "./sym.ts";
-import { append } from "../../../src/base/append.ts";
 
 /** A set of the given cells. A value that is not ground is listed into ground cells where it may be few values only,
  *  so that sets over small universes are rows of bits with keys. Elements that occur twice share a cell. Elements of
@@ -105,9 +104,10 @@ export function requireComparable(cx: Context, cells: readonly Guarded<Sym>[], s
     for (const p of partsOf(c.value)) {
       const guard = cx.m.terms.and(c.guard, p.guard);
       const sort = sortOfPart(p.value);
-      if (sort !== null) append(sorts, sort, guard);
+      if (sort !== null) sorts.getOrInsert(sort, []).push(guard);
       else
-        for (const a of scalarsOf(cx.m, p.value)) append(sorts, sortOf(a.value.value), cx.m.terms.and(guard, a.guard));
+        for (const a of scalarsOf(cx.m, p.value))
+          sorts.getOrInsert(sortOf(a.value.value), []).push(cx.m.terms.and(guard, a.guard));
     }
   }
   if (sorts.size < 2) return;

@@ -4,7 +4,6 @@ import type { Guarded, Sym } from "./sym.ts";
 import type { SymTable } from "./sym-table.ts";
 import { mergeAll } from "./merge.ts";
 import { richShapeOf } from "./rich-records.ts";
-import { append } from "../../../src/base/append.ts";
 
 /** A group of cells that will become one. They have the same form, and no branch has two of them. */
 interface Slot {
@@ -26,7 +25,8 @@ export function shareCells<T>(
 ): readonly ReadonlyMap<Sym, T>[] {
   if (m.terms.integers.variables === 0 && !hasRichRecord(m, columns)) return columns;
   const branchesOfCell = new Map<Sym, number[]>();
-  for (const [i, column] of columns.entries()) for (const cell of column.keys()) append(branchesOfCell, cell, i);
+  for (const [i, column] of columns.entries())
+    for (const cell of column.keys()) branchesOfCell.getOrInsert(cell, []).push(i);
   // first fit: each cell joins the first slot that is free in all its branches
   const slots: Slot[] = [];
   for (const [value, ownBranches] of branchesOfCell) {

@@ -1,4 +1,3 @@
-import { append } from "../../base/append.ts";
 import { EvaluationError } from "../../semantics/evaluator/index.ts";
 import { type Action, keyOf, labelActions, listActions, wrapperLabels } from "../../semantics/actions/index.ts";
 import { actionGoal, type Goal as Formula, premisesOf } from "../goals/index.ts";
@@ -70,7 +69,7 @@ export class CoverageTracker {
   #addAction(action: Action, formula: Formula, isPartial: boolean): void {
     const goal = this.#goalOf(null, action);
     this.#actions.set(goal, [action]);
-    for (const label of action.labels ?? []) append(this.#goalsByLabel, label, goal);
+    for (const label of action.labels ?? []) this.#goalsByLabel.getOrInsert(label, []).push(goal);
     if (isPartial) this.#addFormula(goal, formula);
     else this.formulas.set(goal, formula);
   }

@@ -27,7 +27,6 @@ import { fitsLabel, isProcess, misfitsOfState } from "./fits.ts";
 import { type LineSteps, lineSteps } from "./line-steps.ts";
 import { nearestStates } from "./nearest-states.ts";
 import { type FollowContext, type Refusal, refusalOf } from "./refusal.ts";
-import { append } from "../../base/append.ts";
 
 export interface FollowOptions {
   /** The maximum number of unlogged steps before each line. Default 0. */
@@ -400,7 +399,7 @@ export class Follower {
   /** Moves on to the next line. It unlinks old candidates from their predecessors, so that memory stays bounded. */
   #advance(candidates: readonly Candidate[]): LineOutcome {
     this.#candidates = candidates;
-    append(this.#kept, ++this.#level, candidates);
+    this.#kept.getOrInsert(++this.#level, []).push(candidates);
     const expired = this.#level - this.#options.kept;
     for (const group of this.#kept.get(expired) ?? []) for (const c of group) c.before = null;
     this.#kept.delete(expired);

@@ -1,7 +1,6 @@
 import type { BuiltinName } from "../../core/ir/builtins.ts";
 import type { Argument, LocalId, Problem, Program, VariableId } from "../../core/ir/ir.ts";
 import { evaluatedParts, reachable } from "../../core/ir/reachable.ts";
-import { append } from "../../base/append.ts";
 
 const sequenceOperators: readonly BuiltinName[] = ["Append", "Head", "Len", "SelectSeq", "SubSeq", "Tail"];
 
@@ -35,11 +34,11 @@ function findSequences({ program, init, next, checks }: Problem): ReadonlySet<Va
 function bindingsIn(program: Program, parts: readonly Argument[]): ReadonlyMap<LocalId, readonly Argument[]> {
   const boundTo = new Map<LocalId, Argument[]>();
   const locals = new Map(parts.flatMap((e) => (e.kind === "let" ? e.definitions : [])).map((d) => [d.id, d]));
-  for (const { id, body } of locals.values()) append(boundTo, id, body);
+  for (const { id, body } of locals.values()) boundTo.getOrInsert(id, []).push(body);
   for (const e of parts) {
     if (e.kind !== "apply" && e.kind !== "apply-local") continue;
     const definition = e.kind === "apply" ? program.definitions[e.definition] : locals.get(e.id);
-    definition?.parameters.forEach(({ id }, i) => append(boundTo, id, e.arguments[i]));
+    definition?.parameters.forEach(({ id }, i) => boundTo.getOrInsert(id, []).push(e.arguments[i]));
   }
   return boundTo;
 }

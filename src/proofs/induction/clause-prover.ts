@@ -1,4 +1,3 @@
-import { append } from "../../base/append.ts";
 import type { Expr, Program } from "../../core/ir/ir.ts";
 import { reaches } from "../../core/ir/reaches.ts";
 import type { Machine } from "../../../encodings/tla/index.ts";
@@ -52,7 +51,8 @@ export class ClauseProver {
     const isSubset = (core: readonly Term[]): boolean => core.every((t) => literals.includes(t));
     if (literals.some((t) => this.#cores.get(t)?.some(isSubset))) return true;
     const answer = await this.#check(literals, { conflicts: tuning.clauses.conflicts });
-    if (answer.kind === "unsat" && answer.core.length > 0) append(this.#cores, answer.core[0], answer.core);
+    if (answer.kind === "unsat" && answer.core.length > 0)
+      this.#cores.getOrInsert(answer.core[0], []).push(answer.core);
     return answer.kind === "unsat";
   }
 

@@ -1,7 +1,6 @@
 // Lemmas as people write them. The search keeps a lemma as the states that it excludes, such as
 // `\E m \in msgs : m.type = "ack" /\ \E n \in Node : m.to = n /\ done[n] # TRUE`. A certificate says
 // `\A m \in msgs, n \in Node : m.type = "ack" /\ m.to = n => done[n]`, and joins the lemmas with one premise.
-import { append } from "../../../base/append.ts";
 import { freeLocals } from "../../../core/ir/free-locals.ts";
 import { bind, implication } from "../../../core/ir/build.ts";
 import type { Expr } from "../../../core/ir/ir.ts";
@@ -31,7 +30,7 @@ export function asImplications(excluded: readonly Node[], survey: Survey, writer
     const groups = new Map<string, (readonly [readonly Clause[], Clause])[]>();
     for (const readings of rest)
       for (const [key, clause] of new Map(readings.toReversed().map(withPremiseKey)))
-        append(groups, key, [readings, clause]);
+        groups.getOrInsert(key, []).push([readings, clause]);
     const [largest] = [...groups.values()].sort((a, b) => b.length - a.length);
     const [[first]] = largest;
     const isJoined = largest.length > 1 && largest[0][1].literals.length > 1;

@@ -1,7 +1,6 @@
 // Arranges steps and traps under the tests of their paths. The states of a batch are alike, so most guards are false in
 // all its lanes, and the kernel skips whatever is under them.
 import type { Path } from "../../../../../encodings/tla/path.ts";
-import { append } from "../../../../base/append.ts";
 import { FALSE, type Term, type TermTable } from "../../../../solver/term/term-table.ts";
 import type { GuardedStep } from "./encode-steps.ts";
 import type { Trap } from "./list-steps.ts";
@@ -35,7 +34,7 @@ export function statementsOf(terms: TermTable, steps: readonly NumberedStep[], t
   const bodyAround = ({ term, parent }: Path): Statement[] =>
     parent === null ? top : (firstBodies.get(term) ?? bodyAround(parent));
   const trapsIn = new Map<Statement[], Term[]>();
-  for (const { path, term } of traps) append(trapsIn, bodyAround(path), terms.and(path.term, term));
+  for (const { path, term } of traps) trapsIn.getOrInsert(bodyAround(path), []).push(terms.and(path.term, term));
   for (const [body, conditions] of trapsIn) {
     const term = terms.any([...new Set(conditions)]);
     if (term !== FALSE) body.push({ kind: "trap", term });
