@@ -153,7 +153,7 @@ test.each<[command: CommandName, line: string, warning: string]>([
 });
 
 test("the warning is in the messages and in the JSON, and does not change the exit code", async () => {
-  const settings = settingsOf("explore", "@/M.tla --walks 5");
+  const settings = settingsOf("explore", "@/M.tla --no-deadlock --walks 5");
   const order = { command: "explore", settings, color: false, width: 100, startedAt: 0 } as const;
   const { messages, json, exitCode } = await runOrder(order, { emit: () => {} });
   expect(messages).toContain("warning W708: --walks has no effect");
