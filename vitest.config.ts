@@ -10,7 +10,7 @@ const quickSoundness = `
   action-labels axioms conclude configuration constraints drawn-sets element-order exit-request export-obligations
   fairness-errors fingerprints first-order first-order-axioms first-use guess held-counters java-overrides
   lazy-function library-copies merged-results mixed-kinds model-value-order partial-results planted-faults
-  print-output recursion-limit several-models skipped-errors string-order threads tlc-registers truncated-choice
+  print-output recursion-limit several-models skipped-errors threads tlc-registers truncated-choice
   undefined-values worker-order
 `.split(/\s+/);
 

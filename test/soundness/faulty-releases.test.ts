@@ -39,6 +39,10 @@ test("a checkpoint starts again if the meaning of an operator in its model has c
   };
   const reasons = [reasonFor("IsFiniteSet(x)"), reasonFor("IsFiniteSet(x)", "new"), reasonFor("x = {}")];
   expect(reasons).toEqual(["the meaning of IsFiniteSet has changed", null, null]);
+  const choices = ['{"zoe", "amy"}', '{"amy", "zoe"}', "1..2"].map((set) =>
+    reasonFor(`(CHOOSE s \\in ${set} : TRUE) \\in x`),
+  );
+  expect(choices).toEqual(["the meaning of a choice among strings has changed", null, null]);
 });
 
 test("merge trusts no answer that lacks its build", async () => {

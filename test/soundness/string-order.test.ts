@@ -5,6 +5,8 @@ import type { Model, ModelRequest } from "../../src/frontend/model/index.ts";
 import { memoryHost } from "../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
 import { check, dfs, explore, filesOf, induct, prove } from "../../src/index.ts";
+import { talus } from "../apps/cli/talus.ts";
+import { temporaryFolder } from "../temporary-folder.ts";
 import { modelOfLines } from "./model-of-lines.ts";
 
 const r = String.raw;
@@ -98,4 +100,18 @@ test("the module of a trace keeps the order", async () => {
   const replay = readModel({ spec: "Spec_Trace1.tla" }, memoryHost(written, model.host));
   expect(replay.diagnostics.filter(({ severity }) => severity !== "note")).toEqual([]);
   expect((await explicit(replay)).verdict).toMatchObject({ kind: "violated", property: "Inv" });
+});
+
+test.each([
+  ['x # "n" \\o "2"', 12],
+  ["Len(x) > 1", 0],
+])("jobs check both directions: %s gives %i", async (invariant, code) => {
+  const { texts } = modelOf(r`x' = P!One({"n" \o ToString(k) : k \in 1..2})`, invariant);
+  const directory = temporaryFolder(
+    Object.fromEntries(texts.entries().flatMap(([name, text]) => (text === null ? [] : [[name, text]]))),
+  );
+  const run = (line: string) => talus.run(line.split(" "), {}, { directory });
+  await run("split Spec.tla jobs --engine explore --parts 1");
+  for (const job of [1, 2]) await run(`run-job jobs/job-${job}.json`);
+  expect((await run("merge jobs")).code).toBe(code);
 });

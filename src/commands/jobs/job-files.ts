@@ -5,6 +5,7 @@
 //   texts-HASH.json       the bundle of the model's source files
 //   answer-of-job-N.json  the answer, once the job has run
 //   error-found-HASH      the name of a job that has found an error
+import { readingName } from "../stages/other-reading.ts";
 import type { Details } from "../answer/index.ts";
 import type { OutFile } from "../report/index.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
@@ -37,8 +38,9 @@ const answerFile = (job: string): string => `answer-of-${job}`;
 
 /** The marker file that a job writes when it finds an error. Other jobs with the same constants and the same PlusCal
  *  text can then stop. */
-export function stopFileOf({ request: { constants = [], inDoubt } }: Job): string {
-  return `error-found-${hashOf(plainJson(constants) + (inDoubt ?? ""))}`;
+export function stopFileOf({ request }: Job): string {
+  const { constants = [], inDoubt } = request;
+  return `error-found-${hashOf(plainJson(constants) + (inDoubt ?? "") + readingName(request))}`;
 }
 
 const textsFile = (bundle: string): string => `texts-${bundle}.json`;

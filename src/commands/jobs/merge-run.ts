@@ -47,6 +47,7 @@ import { answerOf } from "../runner/answer/answer-of.ts";
 import { bugWarning } from "../task/bug-warning.ts";
 import { completedWarnings } from "../runner/completed-warnings.ts";
 import { plans } from "../runner/plans.ts";
+import { readingName } from "../stages/other-reading.ts";
 import { runPlan } from "../runner/run-plan.ts";
 import type { Search } from "../runner/stage.ts";
 
@@ -66,10 +67,12 @@ export async function mergeRun(model: Model, read: ReadFile, options: Options = 
   return runPlan(plans.jobs, { name: "merge", search }, model, options);
 }
 
-/** Merges the jobs about the model's PlusCal text. A job that names none is about the likely one. */
+/** Merges the jobs about the model's PlusCal text and reading. A job that names no text is about the likely one. */
 async function mergeOneText(model: Model, read: ReadFile, options: Options): Promise<Checked> {
   const likely = likelyText(model);
-  const isOwn = ({ request }: Job): boolean => (request.inDoubt ?? likely) === (model.request.inDoubt ?? likely);
+  const isOwn = ({ request }: Job): boolean =>
+    (request.inDoubt ?? likely) === (model.request.inDoubt ?? likely) &&
+    readingName(request) === readingName(model.request);
   const run = begin(options);
   const manifest = readRun(read);
   if ("code" in manifest) return mergeJobs(model, [], run);

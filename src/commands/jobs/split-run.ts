@@ -22,6 +22,7 @@ import type { Options } from "../api/options.ts";
 import { diagnose } from "../api/check.ts";
 import { findingsOfInduction } from "../api/induct.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
+import { readingName, readingsOf } from "../stages/other-reading.ts";
 import { textsOf } from "../stages/pluscal-texts.ts";
 import { hasTimedOut } from "./join-answers.ts";
 
@@ -42,6 +43,7 @@ export function splitRun(
   const jobs = allCombinations.flatMap((constants, combination) => {
     const instance = constants.length === 0 ? model : readModel(withConstants(request, constants), model.host);
     return textsOf(instance)
+      .flatMap(readingsOf)
       .flatMap((text) => jobsOf(text, bundle, options))
       .map((job): ListedJob => ({ job, combination, of: null }));
   });
@@ -96,15 +98,16 @@ export function continueRun(read: ReadFile): readonly OutFile[] | Diagnostic {
   if ("code" in run) return run;
   const bundle = readBundle(run.bundle, read);
   if ("code" in bundle) return bundle;
-  // One splitter for each combination of constants and PlusCal text. It reads its model only if one of its jobs has
+  // One splitter for each combination of constants, PlusCal text and reading. It reads its model only if one of its jobs has
   // timed out.
   const splitters = run.combinations.map((constants) => {
-    const byText = new Map<string | undefined, (job: Job) => readonly Job[]>();
+    const byText = new Map<string, (job: Job) => readonly Job[]>();
     return (job: Job): readonly Job[] => {
-      const { inDoubt } = job.request;
-      const request = { ...withConstants(run.request, constants), inDoubt };
-      const split = byText.get(inDoubt) ?? splitterOf(readModel(request, bundleHost(bundle).host));
-      byText.set(inDoubt, split);
+      const { inDoubt, dialect, reversesComputed } = job.request;
+      const key = `${inDoubt} ${readingName(job.request)}`;
+      const request = { ...withConstants(run.request, constants), inDoubt, dialect, reversesComputed };
+      const split = byText.get(key) ?? splitterOf(readModel(request, bundleHost(bundle).host));
+      byText.set(key, split);
       return split(job);
     };
   });

@@ -2,9 +2,10 @@
 // and TLC orders computed strings by when its search happens to make them (NOTE(choice order)).
 import { noSpan } from "../../base/span.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
+import type { Problem } from "../../core/ir/ir.ts";
 import { reachable } from "../../core/ir/reachable.ts";
 import { formulasOf } from "../../frontend/config/assemble.ts";
-import type { Model, ModelRequest } from "../../frontend/model/index.ts";
+import { type Model, type ModelRequest, pose } from "../../frontend/model/index.ts";
 import { readModel } from "../../frontend/model/read-model.ts";
 import { definitionBodies, mayOrderComputedStrings, onText } from "../../frontend/value-flow/ordered-strings.ts";
 import { tuning } from "../../runtime/index.ts";
@@ -27,7 +28,8 @@ interface Reading {
   readonly warnings: readonly Diagnostic[];
   /** Whether the text already suggests that the readings differ. */
   readonly isLikely: boolean;
-  readonly mayDiffer: (first: Checked) => boolean;
+  /** With `isThorough`, this may take random walks. */
+  readonly mayDiffer: (problem: Problem, isThorough: boolean) => boolean;
 }
 
 function otherReadingOf({ disputes = [], lowered, request }: Model): Reading | null {
@@ -43,10 +45,9 @@ function otherReadingOf({ disputes = [], lowered, request }: Model): Reading | n
     return null;
   let isInText: boolean | undefined;
   let isMet: boolean | undefined;
-  const mayDiffer = ({ problem, verdict }: Checked): boolean => {
-    if (problem === null) return false;
+  const mayDiffer = (problem: Problem, isThorough: boolean): boolean => {
     isInText ??= isLikely && mayOrderComputedStrings(problem.program, formulasOf(problem));
-    if (!isInText && isSuccess(verdict)) isMet ??= meetsComputedStrings(problem);
+    if (!isInText && isThorough) isMet ??= meetsComputedStrings(problem);
     return isInText || isMet === true;
   };
   const warnings = [engineDiagnostic("W611", undefined, noSpan)];
@@ -59,16 +60,36 @@ function otherReadingOf({ disputes = [], lowered, request }: Model): Reading | n
   };
 }
 
+const readIn = ({ request, host, diagnostics, quint }: Model, reading: Reading): Model => ({
+  ...readModel({ ...request, ...reading.request }, host),
+  diagnostics,
+  quint,
+});
+
+/** Returns the models that must all pass: the model itself, and that of its other reading if the two may differ. */
+export function readingsOf(model: Model): readonly Model[] {
+  const reading = otherReadingOf(model);
+  const problem = reading && pose(model, { traceInvariants: true }).problem;
+  return reading !== null && problem !== null && reading.mayDiffer(problem, true)
+    ? [model, readIn(model, reading)]
+    : [model];
+}
+
+/** Tells the requests of `readingsOf` apart; empty for a request that names no reading. */
+export const readingName = ({ dialect, reversesComputed }: ModelRequest): string =>
+  (dialect ?? "") + (reversesComputed === true ? "reversed" : "");
+
 /** Answers the query for the other reading too, unless the first has an error. */
 export const otherReading: Stage = ({ model, options }) => {
   const reading = model.problem === undefined ? otherReadingOf(model) : null;
   if (reading === null) return null;
   let second: Checked | undefined;
-  const isOpen = (first: Checked): boolean => (!fails(first) || options.keepGoing === true) && reading.mayDiffer(first);
+  const isOpen = (first: Checked): boolean =>
+    (!fails(first) || options.keepGoing === true) &&
+    first.problem !== null &&
+    reading.mayDiffer(first.problem, isSuccess(first.verdict));
   const checkOther: Work = async ({ ask }) => {
-    const read = readModel({ ...model.request, ...reading.request }, model.host);
-    const other = { ...read, diagnostics: model.diagnostics, quint: model.quint };
-    second = await ask(auxiliaryQuery(other, options), (partial) => (second = partial));
+    second = await ask(auxiliaryQuery(readIn(model, reading), options), (partial) => (second = partial));
   };
   return {
     reserve: reading.isLikely ? { share: tuning.stages.required, isVariant: true } : undefined,
