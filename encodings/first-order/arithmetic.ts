@@ -6,6 +6,7 @@ import { bagToSet, combinedBags, copiesIn, isBag } from "./bags.ts";
 import { cardinality, sizeAfter } from "./cardinality.ts";
 import { enumerated } from "./enumeration.ts";
 import { all, any, choose, type Formula, no, not, yes } from "./formula.ts";
+import { optionalSequence } from "./function-cases.ts";
 import { atMost, integer, integerOf, integers, interval, isInteger } from "./integers.ts";
 import {
   type Branch,
@@ -76,6 +77,15 @@ const onBags =
       ? null
       : { value: apply(operands, vocabulary), fails: not(all(operands.slice(first).map(isBag))) };
 
+/** Builds the rule of an operator whose first `count` operands are sequences. It fails if one is None instead. */
+const onSequences =
+  (count: number, apply: (operands: readonly Lifted[], vocabulary: Vocabulary) => Applied): Rule =>
+  (operands, vocabulary) => {
+    const present = operands.slice(0, count).map(optionalSequence);
+    const { value, fails } = apply([...present.map((one) => one.value), ...operands.slice(count)], vocabulary);
+    return { value, fails: any([...present.map(({ isMissing }) => isMissing), fails]) };
+  };
+
 const isNotPositive = (term: Formula): Formula => atMost(term, "0");
 
 const rules: Readonly<Partial<Record<BuiltinName, Rule>>> = {
@@ -100,17 +110,20 @@ const rules: Readonly<Partial<Record<BuiltinName, Rule>>> = {
   Nat: (_, vocabulary) => total(integers(vocabulary, (x) => atMost("0", x))),
   Int: (_, vocabulary) => total(integers(vocabulary, () => "true")),
   Seq: ([set], vocabulary) => total(sequences(vocabulary, enumerated(set, vocabulary))),
-  Len: ([seq]) => total(integer(sequenceOf(seq).length)),
-  Head: ([seq]) => ({ value: sequenceOf(seq).at("1"), fails: isNotPositive(sequenceOf(seq).length) }),
-  Tail: ([seq], vocabulary) => {
+  Len: onSequences(1, ([seq]) => total(integer(sequenceOf(seq).length))),
+  Head: onSequences(1, ([seq]) => ({ value: sequenceOf(seq).at("1"), fails: isNotPositive(sequenceOf(seq).length) })),
+  Tail: onSequences(1, ([seq], vocabulary) => {
     const { length, at } = sequenceOf(seq);
     const value = sequence(vocabulary, { length: `(- ${length} 1)`, at: (i) => at(`(+ ${i} 1)`) });
     return { value, fails: isNotPositive(length) };
-  },
-  Append: ([seq, item], vocabulary) =>
+  }),
+  Append: onSequences(1, ([seq, item], vocabulary) =>
     total(sequence(vocabulary, concatenation(sequenceOf(seq), { length: "1", at: () => item }))),
-  "\\o": ([a, b], vocabulary) => total(sequence(vocabulary, concatenation(sequenceOf(a), sequenceOf(b)))),
-  SubSeq: ([seq, ...bounds], vocabulary) => {
+  ),
+  "\\o": onSequences(2, ([a, b], vocabulary) =>
+    total(sequence(vocabulary, concatenation(sequenceOf(a), sequenceOf(b)))),
+  ),
+  SubSeq: onSequences(1, ([seq, ...bounds], vocabulary) => {
     const whole = sequenceOf(seq);
     const [from, to] = bounds.map(integerOf);
     const length = choose(atMost(from, to), `(+ (- ${to} ${from}) 1)`, "0");
@@ -119,7 +132,7 @@ const rules: Readonly<Partial<Record<BuiltinName, Rule>>> = {
     const isOutside = all([atMost(from, to), any([isNotPositive(from), not(atMost(to, whole.length))])]);
     const value = sequence(vocabulary, { length, at: (i) => whole.at(from === "1" ? i : `(+ ${i} ${offset})`) });
     return { value, fails: any([notIntegers(bounds), isOutside]) };
-  },
+  }),
   "->": ([a, b], vocabulary) => total(withExactPick(functions(enumerated(a, vocabulary), enumerated(b, vocabulary)))),
   SUBSET: ([set], vocabulary) => total(powerset(enumerated(set, vocabulary), vocabulary)),
   "\\union": (operands, vocabulary) => {

@@ -13,10 +13,11 @@ import { countedQuorums } from "./counted-quorums.ts";
 import { all, any, type Formula, no, not, yes } from "./formula.ts";
 import { scopeOfBody } from "./function-value.ts";
 import { applyHigherOrder } from "./higher-order.ts";
-import { combinations, operand, partialType } from "./lift-builtin.ts";
+import { combinations, operand } from "./lift-builtin.ts";
 import { encodedAt, functionOf, groundCases, type Lifted, type LiftedSet, NotLifted, same, test } from "./lifted.ts";
 import { asFunction, type Lifter, type FirstOrderScope, unsupportedKinds } from "./lifter.ts";
 import { truthsUntil } from "./short-circuit.ts";
+import { unionOfFunctions } from "./union-of-functions.ts";
 
 /** Returns an over-approximation of the condition under which evaluating `e` fails: it includes operands that
  *  short-circuit evaluation might skip. `isAction`: `e` is a conjunct of Init or Next, where TLC also explores the
@@ -208,8 +209,11 @@ function builtinFailures(
   scope: FirstOrderScope,
   isAction: boolean,
 ): Formula {
-  const sets = partialType(e);
-  if (sets !== null) return any(sets.map((set) => failures(lifter, set, scope)));
+  const type = unionOfFunctions(e);
+  if (type !== null) {
+    lifter.value(e, scope); // throws NotLifted unless the operands are sets
+    return any(type.operands.map((set) => failures(lifter, set, scope)));
+  }
   const higherOrder = applyHigherOrder(lifter, e, scope);
   if (higherOrder !== null)
     return any([

@@ -7,9 +7,6 @@ import { sameExpression } from "../../src/core/ir/same-expression.ts";
 import type { Value } from "../../src/core/value/index.ts";
 import { all, any, type Formula, iff, no, not } from "./formula.ts";
 import { applyArithmetic } from "./arithmetic.ts";
-import { forMembership, lazyFunctions } from "../../src/core/ir/lazy-functions.ts";
-import { partialFunctions } from "./bags.ts";
-import { enumerated } from "./enumeration.ts";
 import { comparedCount } from "./compared-count.ts";
 import { applyHigherOrder } from "./higher-order.ts";
 import type { Lifter, FirstOrderScope } from "./lifter.ts";
@@ -29,6 +26,7 @@ import {
 } from "./lifted.ts";
 import { bigUnion } from "./sets.ts";
 import { truthsUntil } from "./short-circuit.ts";
+import { unionOfFunctions } from "./union-of-functions.ts";
 
 type Builtin = Extract<Expr, { kind: "builtin" }>;
 
@@ -70,8 +68,15 @@ export function liftBuiltin(lifter: Lifter, e: Builtin, scope: FirstOrderScope):
       return truth(not(set(1).has(value(0))));
     case "\\subseteq":
       return truth(within(set(0), set(1)));
-    case "UNION":
-      return lazyUnion(lifter, e, scope) ?? bigUnion(set(0));
+    case "UNION": {
+      const type = unionOfFunctions(e);
+      return (
+        type?.build(
+          type.operands.map((x) => lifter.set(x, scope)),
+          lifter.vocabulary,
+        ) ?? bigUnion(set(0))
+      );
+    }
     case "DOMAIN":
       return each(value(0), (v) => asFunction(v).domain);
     case "TLCEval":
@@ -87,18 +92,6 @@ export function liftBuiltin(lifter: Lifter, e: Builtin, scope: FirstOrderScope):
     default:
       return overCombinations(lifter, e, scope);
   }
-}
-
-/** Returns the sets of keys and of values if `e` is a type of partial functions, and else null. */
-export function partialType(e: Builtin): readonly Expr[] | null {
-  const type = lazyFunctions(forMembership(e, true));
-  if (type?.domains.kind !== "builtin" || type.domains.operator !== "SUBSET") return null;
-  return [operand(type.domains.arguments[0]), type.range];
-}
-
-function lazyUnion(lifter: Lifter, e: Builtin, scope: FirstOrderScope): LiftedSet | null {
-  const sets = partialType(e)?.map((set) => enumerated(lifter.value(set, scope), lifter.vocabulary));
-  return sets === undefined ? null : partialFunctions(sets[0], sets[1], lifter.vocabulary);
 }
 
 /** If `a` and `b` are items of one sequence, as in `s[j] # s[i]`, adds the axiom that each item has a first occurrence.

@@ -26,6 +26,7 @@ const variables = {
     u: ["SUBSET (1..3)", "{2, 3}"],
     q: ["Seq(Nat)", "<<3, 1, 2>>"],
     f: ["[1..2 -> Nat]", "<<5, 0>>"],
+    seqs: [r`[1..2 -> Seq(Nat) \union {None}]`, "<<<<4, 5>>, None>>"],
     opt: [r`[1..2 -> [a : Nat, c : SUBSET (1..2)] \union {None}]`, "<<[a |-> 4, c |-> {1}], None>>"],
   },
   parameterized: {

@@ -62,6 +62,12 @@ export const exact = {
       q \in Seq(1..3) ;; q \in Seq(u) ;; <<>> \in Seq(u) ;; None \in Seq(u) ;; \E v \in 1..n : Tail(q)[v] = 3
       \E v \in 1..n : Tail(q)[v] = 2 ;; SelectSeq(<<n, k, 3>>, LAMBDA v : v > 1) ;; [q EXCEPT ![n] = 7]
       IF b THEN 0 ELSE Len(<<q>>[2])`,
+    "optional sequences": rows`
+      Len(seqs[k]) ;; Head(seqs[k]) ;; Tail(seqs[k]) ;; Append(seqs[k], None) ;; seqs[k] \o seqs[k] ;; SubSeq(seqs[k], n, 2)`,
+    "unions of functions": rows`
+      q \in UNION {[1..v -> Nat] : v \in 0..n} ;; q \in UNION {[1..v -> Nat] : v \in 1..(n + 1)} ;; f \in UNION {[1..n -> Nat]}
+      <<>> \in UNION {[1..v -> 0..n] : v \in 0..n} ;; <<>> \in UNION {[1..v -> 0..n] : v \in 1..n}
+      f \in UNION {[1..v -> 0..n] : v \in 0..n} ;; None \in UNION {[1..v -> 0..n] : v \in 0..n}`,
     selection: rows`SelectSeq(q, LAMBDA v : v > 3) ;; SelectSeq(q, LAMBDA v : v = 1)[1]`,
     "merged functions": rows`
       (1 :> n) @@ (1 :> k) @@ (2 :> k) ;; (n :> 7) @@ f ;; f @@ (n :> 7) ;; f @@ (n + 1 :> 7) ;; (1 :> 7) @@ (n :> 8)
@@ -134,6 +140,8 @@ export const failing = {
   both: rows`1 \div (n - 2) ;; t + 1 ;; {n} \union {t}`,
   arithmetic: rows`
     f[n + 1] ;; 1 % (k - n) ;; Assert(~b, "no") ;; CASE ~b -> 1 ;; n = t ;; {n, t} ;; n /\ b
+    Len(seqs[n]) ;; Head(seqs[n]) ;; Tail(seqs[n]) ;; Append(seqs[n], 1) ;; q \o seqs[n] ;; SubSeq(seqs[n], 1, 1) ;; UNION {n}
+    q \in UNION {[1..v -> Nat] : v \in 0..t} ;; q \in UNION {[1..v -> 0..f[n + 1]] : v \in 0..3}
     opt[n].a ;; [opt EXCEPT ![n].a = 1] ;; [opt[n] EXCEPT !.a = 1] ;; \A v \in 1..2 : opt[v].a > 0 ;; t[1]
     n[1] ;; 1 \in n ;; UNION {{n}, {t}} ;; {IF v = 2 THEN t ELSE v : v \in u} ;; {t} \ u ;; u \intersect {t}
     u = f ;; n \in u \X u ;; [a |-> n].c ;; \E <<v, w>> \in {<<n>>} : TRUE ;; CHOOSE v \in u : v < n ;; CHOOSE v : v = n
@@ -177,6 +185,7 @@ export const actions = {
     y' \in k..n ;; LET G == y' = n IN \E v \in BOOLEAN : v /\ G ;; y' \in [{1} -> {<<1>>, <<2>>}]
     y' \subseteq {<<v, v + w>> : v \in k..n, w \in {1}} ;; y' \subseteq [a : {n}] \union [c : {"a", "b"}]
     y' \in [{"a", "b"} -> (k..n) \ {1}] ;; y' \in [{1} -> (k..n) \union {None}] ;; y' \in [SUBSET {1} -> {k, n}]
+    y' \in UNION {[1..v -> {k}] : v \in 0..k}
     y' \in [{1} -> (k..n) \intersect Nat] ;; \E v \in {1, 2} : y' = Tail(q)[v]
     \E h \in [{"a", "b", "c"} -> BOOLEAN] : y' = <<h[t], h["b"], h["c"]>> ;; \E h \in [{1, 2} -> BOOLEAN] : y' = <<h[n], h[2], h[k]>>
     y' \in {} \/ (y' \in u /\ y' < k) ;; y' = f[n + 1] ;; y' \in {f[n + 1]} ;; \E v \in {f[n + 1]} : y' = 1

@@ -32,11 +32,14 @@ export function scopeOf(command: CommandName, model: Model, options: Options): P
   const listed = listObligations(command, model, problem);
   const parts = options.candidate ?? [];
   const candidate = parts.length === 1 ? parts[0] : parts.map(asOperand).join(" /\\ ");
-  const safety = options.safety ?? listed.filter(({ kind }) => kind === "invariant").map(({ name }) => name);
+  const namesOf = (wanted: Obligation["kind"]): readonly string[] =>
+    listed.filter(({ kind }) => kind === wanted).map(({ name }) => name);
+  const properties = namesOf("property").filter((name) => options.safety?.includes(name) ?? true);
+  const safety = options.safety?.filter((name) => !properties.includes(name)) ?? namesOf("invariant");
   const hasSearch = options.engines?.includes("explore") ?? true;
   const mayEnumerate = command === "explore" || (command === "check" && hasSearch);
   return {
-    obligations: command === "induct" ? forInduction(listed, { candidate, parts, safety }) : listed,
+    obligations: command === "induct" ? forInduction(listed, { candidate, parts, safety, properties }) : listed,
     within: mayEnumerate && options.trustView === true ? restrictionsOf(problem, true) : constraintsOf(problem),
     sampled: mayEnumerate ? hiddenInput(problem) : null,
   };

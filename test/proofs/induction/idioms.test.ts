@@ -193,3 +193,22 @@ test.each([
     : withTuning(short, () => verdictOf(bags(extra, lemma))));
   expect(verdict === "proved").toBe(isInductive);
 });
+
+/** `extra` needs three nodes, and the configuration has two. */
+const joining = (extra: string): string => r`INSTANCE FiniteSets
+VARIABLES joined, net
+Put(m) == IF m \in DOMAIN net THEN [net EXCEPT ![m] = @ + 1] ELSE net @@ (m :> 1)
+Init == joined = {} /\ net = <<>>
+Next == \/ \E n \in Node \ joined : joined' = joined \union {n} /\ net' = Put([from |-> n, log |-> <<>>])
+        \/ \E m \in DOMAIN net : Cardinality(joined) >= 3 /\ net' = (${extra}) /\ UNCHANGED joined
+Inv == /\ joined \subseteq Node /\ net \in UNION {[d -> Nat] : d \in SUBSET [from : Node, log : Seq(Nat)]}
+       /\ \A m \in DOMAIN net : net[m] = 1 /\ m.from \in joined`;
+
+test.each([
+  [r`[k \in DOMAIN net \ {m} |-> net[k]]`, true],
+  ["Put(m)", false],
+])("a bag that becomes %s with three nodes has a claim for any size: %s", async (extra, hasClaim) => {
+  const answer = await inductionOf(joining(extra), { maxSize: 1 });
+  expect(answer.verdict.kind).toBe("proved");
+  expect(textOf(answer).includes("any number of elements in Node")).toBe(hasClaim);
+});
