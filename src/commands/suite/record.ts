@@ -10,7 +10,7 @@ import { formatVersions } from "../../base/stored-formats.ts";
 import { reachedPremises } from "./recorded-premises.ts";
 
 /** A `talus.json`, updated with the results of a run. */
-export interface RecordedFile {
+interface RecordedFile {
   readonly path: string;
   readonly text: string;
   /** The models whose entries were added or changed. */

@@ -25,7 +25,6 @@ export type Claim =
       readonly temporal?: readonly string[];
       /** Those of `temporal` that were checked on a decision diagram. */
       readonly byDiagram?: readonly string[];
-      readonly except?: string;
       /** The search was not exhaustive, because the spec depends on this: "random values". */
       readonly sampled?: string;
       /** Complete by a proof, so `depth` is not the diameter. */
@@ -35,8 +34,7 @@ export type Claim =
       /** That search was depth first. */
       readonly isDepthFirst?: true;
       readonly within?: readonly Restriction[];
-      // complete: no state is left beyond the bound; temporal: properties of whole behaviours that hold; except: what was
-      // left out
+      // complete: no state is left beyond the bound; temporal: properties of whole behaviours that hold
     }
   /** `invariant`: the text of a module, or the name of the inductive invariant; `properties`: what follows from it, by
    *  name; `temporal`: properties of whole behaviours that have proofs of their own; `anySize`: `properties` also hold for
