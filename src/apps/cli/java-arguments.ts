@@ -8,8 +8,8 @@ export interface JavaArguments {
   readonly properties: ReadonlyMap<string, string>;
   /** Directories with modules: TLA-Library, then those on the class path. */
   readonly libraries: readonly string[];
-  /** Possible sources of Java overrides: `-Dtlc2.overrides...`, and jars whose modules are not built in. */
-  readonly foreignCode: readonly string[];
+  /** The jars and wildcards of the class path, except those whose modules are built in. */
+  readonly jars: readonly string[];
   readonly rest: readonly string[];
 }
 
@@ -44,11 +44,8 @@ export function javaArguments(
   const properties = systemProperties(options);
   const paths = [properties.get("TLA-Library") ?? "", classPath].flatMap((list) => list.split(delimiter));
   const libraries = paths.filter((path) => path !== "" && !archive.test(path));
-  const foreignCode = [
-    ...[jar, ...paths].filter((path) => archive.test(path) && !knownJar.test(path)),
-    ...options.filter((option) => option.startsWith("-Dtlc2.overrides")),
-  ];
-  return { properties, libraries, foreignCode, rest };
+  const jars = [jar, ...paths].filter((path) => archive.test(path) && !knownJar.test(path));
+  return { properties, libraries, jars, rest };
 }
 
 /** Removes the JVM's options from the front of `words`. Returns them after those of the environment, so that a later

@@ -12,8 +12,8 @@ export interface TlcRequest {
   readonly spec: string;
   readonly config: string | undefined;
   readonly libraries: readonly string[];
-  /** Jars and options that may supply Java overrides, which Talus does not run. */
-  readonly foreignCode: readonly string[];
+  /** The jars that may supply Java overrides, which Talus does not run. */
+  readonly jars: readonly string[];
   readonly systemProperties: readonly string[];
   /** The directories below which the spec may write files. */
   readonly writable: readonly string[];
@@ -54,7 +54,7 @@ type FlagValues = (flag: Flag | "") => readonly (readonly string[])[];
 
 /** Reads the arguments of `java ... tlc2.TLC`, or of TLC alone. Throws `UsageError`. */
 export function readTlcArguments(args: readonly string[], env: NodeJS.ProcessEnv): TlcRequest | "help" | "version" {
-  const { rest, libraries, foreignCode, properties } = javaArguments(args, "tlc2.TLC", env);
+  const { rest, libraries, jars, properties } = javaArguments(args, "tlc2.TLC", env);
   const groups = groupWords(rest);
   const given: FlagValues = (flag) => groups.filter(([name]) => name === flag).map((group) => group.slice(1));
   const last = (flag: Flag): string | undefined => given(flag).at(-1)?.[0];
@@ -75,7 +75,7 @@ export function readTlcArguments(args: readonly string[], env: NodeJS.ProcessEnv
     spec: specs[0],
     config: last("config"),
     libraries,
-    foreignCode,
+    jars,
     systemProperties: [...properties].map((property) => property.join("=")),
     writable: [".", ...given("-allow-write").flat()],
     invariants: given("inv").flat(),

@@ -1,19 +1,32 @@
-import { basename, dirname, isAbsolute, join } from "node:path";
-import { noSpan } from "../../base/span.ts";
-import { moduleDiagnostic } from "../../frontend/module/catalogue.ts";
+import { basename, delimiter, dirname, isAbsolute, join } from "node:path";
 import { diskHost } from "../../frontend/model/disk-host.ts";
 import type { Model, ModelRequest } from "../../frontend/model/index.ts";
+import { memoryHost } from "../../frontend/model/memory-host.ts";
 import { readModel } from "../../frontend/model/read-model.ts";
 import { writingHost } from "../../frontend/model/writing-host.ts";
+import { loadedClassFile } from "../../frontend/module/java-overrides.ts";
 import { isThere } from "../../frontend/module/loaded.ts";
 import type { TlcRequest } from "./arguments.ts";
+import { overrideClasses } from "./override-classes.ts";
 
-/** Reads the model from the files that TLC would use: a configuration is required, and MCSPEC never replaces SPEC. */
+/** Reads the model from the files that TLC would use: a configuration is required, and MCSPEC never replaces SPEC. An
+ *  operator that TLC would take from its class path has no value. Throws `UnreadableJar`. */
 export function readTlcModel(request: TlcRequest): Model {
   const model = readFiles(request);
-  // W215 warns that Java overrides are not run
-  const foreign = request.foreignCode.map((source) => moduleDiagnostic("W215", { source }, noSpan));
-  return { ...model, diagnostics: [...model.diagnostics, ...foreign] };
+  const own = model.modules.filter(({ file }) => !file.startsWith("<"));
+  const prefix = "tlc2.overrides.TLCOverrides=";
+  const indexes = request.systemProperties.find((property) => property.startsWith(prefix))?.slice(prefix.length);
+  const classes = overrideClasses(
+    own.map(({ name }) => name),
+    {
+      folders: [".", dirname(model.request.spec), ...request.libraries],
+      jars: request.jars,
+      indexes: (indexes ?? "tlc2.overrides.TLCOverrides").split(delimiter),
+    },
+  );
+  if (classes.size === 0) return model;
+  const files = Object.fromEntries([...classes].map(([path, text]) => [loadedClassFile(path), text]));
+  return readModel(model.request, memoryHost(files, model.host));
 }
 
 function readFiles({ spec, config, libraries, writable, invariants, flags, systemProperties }: TlcRequest): Model {

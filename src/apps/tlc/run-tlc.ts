@@ -22,6 +22,7 @@ import { closingMessages, coverageMessages, initialMessage, progressMessage } fr
 import { dumpText } from "./dump.ts";
 import { endingOf, generalError, spansOf, withCodeFrame } from "./ending.ts";
 import { messageCodes } from "./message-codes.ts";
+import { UnreadableJar } from "./override-classes.ts";
 import { readTlcModel } from "./read-tlc-model.ts";
 import { traceText, walkText } from "./trace-formats.ts";
 import { sanyReport, toolMessages } from "./tool-locations.ts";
@@ -56,7 +57,7 @@ export async function runTlc(request: TlcRequest, session: Session): Promise<num
     writeResults(sampled.answer, run);
     return code;
   } catch (error) {
-    if (!(error instanceof OutputError)) throw error;
+    if (!(error instanceof OutputError || error instanceof UnreadableJar)) throw error;
     print({ code: messageCodes.general, kind: "error", text: error.message });
     return generalError;
   } finally {

@@ -10,7 +10,7 @@ export function isDepthFirst(properties: Properties): boolean {
   return properties.get(queueProperty) === "StateDeque" && !hasOlderQueue;
 }
 
-/** Overrides get the warning W215 instead of a note, and action composition is always on. */
+/** Overrides are looked up, and action composition is always on. */
 const honoured = /^(TLA-Library|tlc2\.(TLC\.(stopAfter|progressInterval)|overrides\..*|tool\.impl\.Tool\.cdot))$/;
 
 /** These select TLC's data structures, tune them, or concern its telemetry, debugger or distributed mode. */

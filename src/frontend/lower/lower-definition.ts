@@ -42,7 +42,7 @@ export function lowerDefinition(lowering: Lowering, symbol: DefinedSymbol, conte
 /** An expression with the level of `body` that no engine can evaluate, so that every result that needs it is `unknown`. */
 function unsupported(name: string, body: Expr): Expr {
   const { span } = body;
-  const value = `${name}, which is a placeholder for a Java override,`;
+  const value = `${name}, which stands for a Java override,`;
   const fail = (): Expr => ({
     kind: "builtin",
     operator: "NotSupported",

@@ -35,8 +35,8 @@ export const modelCatalogue = {
   },
   W713: {
     text: (p: { names: readonly string[] }) =>
-      `${p.names.join(", ")}: no program is started and no file is written; the exit value is assumed to be 0`,
-    hint: "the result assumes that the programs succeed; a result that depends on their output is 'unknown'",
+      `${p.names.join(", ")}: no program is started, so a result that needs its exit value or its output is 'unknown'`,
+    hint: "to assume a result, replace the operator in the configuration: IOExec <- MyExec",
   },
 } as const satisfies Catalogue;
 

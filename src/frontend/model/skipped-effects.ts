@@ -3,23 +3,18 @@ import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import type { Program } from "../../core/ir/ir.ts";
 import { modelDiagnostic } from "./catalogue.ts";
 
-/** Operators that write a file when TLC evaluates them, and are TRUE here. */
+/** Operators that write a file when TLC evaluates them, and only report success here. */
 const fileWriters: ReadonlySet<string> = new Set([
   "JsonSerialize",
   "ndJsonSerialize",
   "IOSerialize",
+  "Serialize",
   "CSVWrite",
   "CSVWriteRecord",
 ]);
 
-/** Operators that start a program or write a file in TLC, and only report success here. */
-const programRunners: ReadonlySet<string> = new Set([
-  "IOExec",
-  "IOEnvExec",
-  "IOExecTemplate",
-  "IOEnvExecTemplate",
-  "Serialize",
-]);
+/** Operators that start a program in TLC, and have no known result here. */
+const programRunners: ReadonlySet<string> = new Set(["IOExec", "IOEnvExec", "IOExecTemplate", "IOEnvExecTemplate"]);
 
 /**
  * Warns about the library operators in a spec that would write files or start programs in TLC, but have no effect here.

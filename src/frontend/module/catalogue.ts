@@ -61,9 +61,9 @@ export const moduleCatalogue = {
       `the PlusCal algorithm does not translate, and only the translation in the file is checked: ${p.reason}`,
   },
   W212: {
-    text: (p: { name: string; path: string; placeholder: boolean }) =>
-      `Talus does not run the Java override of '${p.name}' in ${p.path}; ${p.placeholder ? "its TLA+ definition is a placeholder, so a result that needs it is 'unknown'" : "its TLA+ definition is used"}`,
-    hint: "define the operator in TLA+ as the Java code does, or replace it in the configuration: Op <- MyOp",
+    text: (p: { name: string; path: string; placeholder: boolean; isLoaded: boolean }) =>
+      `Talus does not run the Java override of '${p.name}' in ${p.path}; ${p.isLoaded ? "TLC would, so a result that needs it is 'unknown'" : p.placeholder ? "its TLA+ definition is a placeholder, so a result that needs it is 'unknown'" : "its TLA+ definition is used"}`,
+    hint: "replace it in the configuration with a definition in TLA+: Op <- MyOp. Only `talus tlc` distrusts a definition that is not a placeholder",
   },
   W213: {
     text: (p: { file: string; path: string }) =>
@@ -83,11 +83,6 @@ export const moduleCatalogue = {
   N262: {
     text: () => "this translation is not checked in place of the algorithm, which has errors",
     hint: "for a dialect of PlusCal that Talus does not read, --pluscal translation checks the translation",
-  },
-  W215: {
-    text: (p: { source: string }) =>
-      `Talus does not run the Java overrides that ${p.source} may provide; the TLA+ definitions are used`,
-    hint: "check that no definition only stands in for Java code, or replace it in the configuration: Op <- MyOp",
   },
   W216: {
     text: (p: { name: string; different: readonly string[]; checked: string | null }) =>

@@ -1,7 +1,8 @@
-import { directoryOf, inDirectory } from "../../base/path.ts";
+import { directoryOf, fileName, inDirectory } from "../../base/path.ts";
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import type { ExprNode, ModuleNode, OperatorDefinition } from "../syntax/tree.ts";
 import { moduleDiagnostic } from "./catalogue.ts";
+import { libraryModules } from "./library/index.ts";
 import type { FileHost } from "./loaded.ts";
 import { isAlwaysBuiltIn } from "./standard-modules.ts";
 
@@ -9,7 +10,15 @@ import { isAlwaysBuiltIn } from "./standard-modules.ts";
 interface JavaOverride {
   readonly definition: OperatorDefinition;
   readonly path: string;
+  /** The class is on the class path of the TLC that this run replaces. */
+  readonly isLoaded: boolean;
 }
+
+/** The folder in which a host has the classes that TLC would load. */
+const loadedFolder = "<class path>";
+
+/** Returns the name under which a host must have such a class. */
+export const loadedClassFile = (path: string): string => inDirectory(loadedFolder, encodeURIComponent(path));
 
 /** Whether a path names Java source or a compiled class. */
 export function isJavaFile(path: string): boolean {
@@ -18,11 +27,11 @@ export function isJavaFile(path: string): boolean {
 
 /**
  * TLC lets Java code replace the definition of an operator; we cannot run that code. This finds the operators
- * overridden by `M.java` or `M.class` beside `M.tla`, or by an annotation in `tlc2/overrides` there, and warns of each
- * (W212). Jars and the rest of TLC's class path are not searched.
+ * overridden by `M.java` or `M.class` beside `M.tla`, or by an annotation in `tlc2/overrides` there, or by a `loadedClassFile`,
+ * and warns of each (W212).
  *
- * `placeholders` are those whose TLA+ body must not be evaluated. Any other body is trusted to agree with the Java
- * code.
+ * `placeholders` are those whose TLA+ body must not be evaluated: it is a placeholder, or TLC would run a loaded class
+ * instead. Any other body is trusted to agree with the Java code.
  */
 export function javaOverrides(
   modules: Iterable<ModuleNode>,
@@ -32,34 +41,59 @@ export function javaOverrides(
   readonly placeholders: ReadonlySet<OperatorDefinition>;
   readonly diagnostics: readonly Diagnostic[];
 } {
+  const loaded = (host.list?.(loadedFolder) ?? []).map((file) => ({
+    path: decodeURIComponent(file),
+    text: host.read(inDirectory(loadedFolder, file)) ?? "",
+    isLoaded: true,
+  }));
   const overrides = [...modules]
     .filter(({ name, span }) => !span.file.startsWith("<") && !isAlwaysBuiltIn(name.text))
-    .flatMap((module) => overridesOf(module, host));
+    .flatMap((module) => overridesOf(module, host, loaded));
   const definitions = overrides.map(({ definition }) => definition);
-  const placeholders = new Set(definitions.filter(isPlaceholder));
-  const diagnostics = overrides.map(({ definition, path }) => {
+  const placeholders = new Set(
+    overrides.flatMap(({ definition, isLoaded }) => (isLoaded || isPlaceholder(definition) ? [definition] : [])),
+  );
+  const diagnostics = overrides.map(({ definition, path, isLoaded }) => {
     const { text: name, span } = definition.name;
-    return moduleDiagnostic("W212", { name, path, placeholder: placeholders.has(definition) }, span);
+    return moduleDiagnostic("W212", { name, path, isLoaded, placeholder: placeholders.has(definition) }, span);
   });
   return { definitions, placeholders, diagnostics };
 }
 
-function overridesOf({ name, span, units }: ModuleNode, host: FileHost): readonly JavaOverride[] {
+interface JavaFile extends Omit<JavaOverride, "definition"> {
+  readonly text: string;
+}
+
+function overridesOf(
+  { name, span, units }: ModuleNode,
+  host: FileHost,
+  loaded: readonly JavaFile[],
+): readonly JavaOverride[] {
   const directory = directoryOf(span.file);
   const folder = inDirectory(directory, "tlc2/overrides");
   const siblings = ["java", "class"].map((extension) => inDirectory(directory, `${name.text}.${extension}`));
   const annotated = (host.list?.(folder) ?? []).filter(isJavaFile).map((file) => inDirectory(folder, file));
-  const files = [...siblings, ...annotated].flatMap((path) => {
+  const beside = [...siblings, ...annotated].flatMap((path) => {
     const text = host.read(path) ?? "";
     // an implementation of the spec may have the module's name too, but does not use TLC's classes
     const isOverride = text.includes("tlc2") && (siblings.includes(path) || hasName(path, text, name.text));
-    return isOverride ? [{ path, text }] : [];
+    return isOverride ? [{ path, text, isLoaded: false }] : [];
   });
+  const isOfModule = ({ path, text }: JavaFile): boolean =>
+    text.includes("tlc2") && (fileName(path) === `${name.text}.class` || hasName(path, text, name.text));
+  const files = [...loaded.filter(isOfModule), ...beside];
   return units.flatMap((definition) => {
     if (definition.kind !== "operator") return [];
-    const file = files.find(({ path, text }) => hasName(path, text, definition.name.text));
-    return file === undefined ? [] : [{ definition, path: file.path }];
+    const operator = definition.name.text;
+    const file = files.find((one) => hasName(one.path, one.text, operator) && !isBuiltIn(one, name.text, operator));
+    return file === undefined ? [] : [{ definition, path: file.path, isLoaded: file.isLoaded }];
   });
+}
+
+/** Whether a loaded class is that of the CommunityModules, for an operator that Talus implements itself. */
+function isBuiltIn({ path, isLoaded }: JavaFile, module: string, operator: string): boolean {
+  const isOfLibrary = isLoaded && /tlc2[\\/](overrides|module)[\\/]/.test(path);
+  return isOfLibrary && (libraryModules.get(module)?.split(/\W+/).includes(operator) ?? false);
 }
 
 /** Returns a text without code, in which `javaOverrides` finds the same overrides as in this Java file; null if it

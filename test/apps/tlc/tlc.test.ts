@@ -258,7 +258,7 @@ test.each(["../f", "link/f", "dangling", ".git/f"])("a spec cannot write %s", as
 
 test("--allow-write adds a directory, and no program is started", async () => {
   enterFolder(ring("", 'ASSUME JsonSerialize("../f", <<1>>) /\\ IOExec(<<"touch", "g">>).exitValue = 0'));
-  expect((await tlc("--allow-write .. Ring")).output).toContain("W713");
+  expect(await tlc("--allow-write .. Ring")).toEqual({ code: 20, output: expect.stringContaining("W713") });
   expect([read("../f"), existsSync("g")]).toEqual(["[1]", false]);
 });
 
@@ -282,29 +282,6 @@ test("Guess is CHOOSE, with a warning", async () => {
   enterFolder({ "G.tla": module("G", ...lines), "G.cfg": "INIT Init NEXT Next INVARIANT Inv" });
   const { code, output } = await tlc("G");
   expect([code, output.includes("W349")]).toEqual([0, true]);
-});
-
-test.each<[javaArguments: string, warnedSource: string | null]>([
-  ["-cp tla2tools.jar tlc2.TLC", null],
-  ["-cp lib/CommunityModules-deps-202505152026.jar tlc2.TLC", null],
-  ["-jar /opt/tla2tools-1.8.0.jar", null],
-  ["-cp mine.jar tlc2.TLC", "mine.jar"],
-  ["-cp lib/* tlc2.TLC", "lib/*"],
-  ["-jar all-in-one.jar", "all-in-one.jar"],
-  ["-Dtlc2.overrides.TLCOverrides=my.Overrides tlc2.TLC", "-Dtlc2.overrides.TLCOverrides=my.Overrides"],
-])("Java code on the command line %s gets a warning: %s", async (java, source) => {
-  enterFolder(ring(""));
-  const { code, output } = await tlc(`${java} Ring`);
-  expect([code, /W215.* overrides that (\S+) may/.exec(output)?.[1] ?? null]).toEqual([0, source]);
-});
-
-test.each([
-  ["JAVA_TOOL_OPTIONS", '-DTLA-Library="my lib"', "my lib"],
-  ["JDK_JAVA_OPTIONS", "-Xss4m '-DTLA-Library=my lib'", "my lib"],
-  ["JAVA_OPTS", `-cp "Ann's lib"`, "Ann's lib"],
-  ["JAVA_TOOL_OPTIONS", '-DTLA-Library="\\my lib\\new\\" -Xss4m', "\\my lib\\new\\"],
-])("quotes in %s=%s keep a word together, with its backslashes", (name, value, library) => {
-  expect(readTlcArguments(["A"], { [name]: value })).toMatchObject({ libraries: [library] });
 });
 
 test("JAVA_OPTS overrides Java's own variables, and the command line overrides it", () => {

@@ -4,9 +4,11 @@ LOCAL INSTANCE Integers
 LOCAL INSTANCE Sequences
 LOCAL INSTANCE TalusFolds
 
-\* It has gone well, as far as a spec may ask. Over STRING, because then no value is computed that nobody asks for.
-LOCAL Skipped(operator) == [field \in STRING |->
-  IF field = "exitValue" THEN 0 ELSE NotSupported(operator \o "(...)." \o field \o ", which a program would write,")]
+\* These results are over STRING, because then no field is computed that nobody asks for.
+LOCAL NotRun(operator) == [field \in STRING |->
+  NotSupported(operator \o "(...)." \o field \o ", which only the program can tell,")]
+LOCAL NotWritten == [field \in STRING |->
+  IF field = "exitValue" THEN 0 ELSE NotSupported("Serialize(...)." \o field \o ", which needs the file,")]
 
 \* Files are read as text; the binary format of TLC is not.
 Deserialize(src, options) == OutsideValue("Deserialize", <<src, options>>)
@@ -20,13 +22,13 @@ LOCAL IsWritten(value, dest, options) == WriteFile("Serialize", <<value, dest, o
 Serialize(value, dest, options) ==
   IF options.format = "NDJSON" THEN IsWritten(value, dest, options) \in BOOLEAN \* TRUE, like ndJsonSerialize
   ELSE IF IsWritten(value, dest, options) THEN [exitValue |-> 0, stdout |-> "", stderr |-> ""]
-  ELSE Skipped("Serialize")
+  ELSE NotWritten
 
 \* No program is started.
-IOExec(command) == Skipped("IOExec")
-IOEnvExec(env, command) == Skipped("IOEnvExec")
-IOExecTemplate(commandTemplate, parameters) == Skipped("IOExecTemplate")
-IOEnvExecTemplate(env, commandTemplate, parameters) == Skipped("IOEnvExecTemplate")
+IOExec(command) == NotRun("IOExec")
+IOEnvExec(env, command) == NotRun("IOEnvExec")
+IOExecTemplate(commandTemplate, parameters) == NotRun("IOExecTemplate")
+IOEnvExecTemplate(env, commandTemplate, parameters) == NotRun("IOEnvExecTemplate")
 
 IOEnv == OutsideValue("IOEnv", <<>>)
 atoi(str) == OutsideValue("atoi", <<str>>)

@@ -70,8 +70,6 @@ export const outsideRows: readonly LibraryRow[] = [
   ["IOUtils", "IOEnv.HOME", '"here"'],
   ["IOUtils", "DOMAIN IOEnv", '{"HOME", "TRACE"}'],
   ["IOUtils", 'IOSerialize(1, "none", TRUE)', "TRUE"],
-  ["IOUtils", 'IOExec(<<"ls">>).exitValue', "0"],
-  ["IOUtils", 'LET run == IOExecTemplate(<<"echo %s">>, <<"x">>) IN run.exitValue', "0"],
   ["IOUtils", 'Serialize("x", "f", [format |-> "TXT"]).exitValue', "0"],
   ["IOUtils", 'atoi("42")', "42"],
   ["IOUtils", 'atoi("-17")', "-17"],
