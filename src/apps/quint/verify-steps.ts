@@ -89,8 +89,11 @@ export function addWarnings(all: readonly Diagnostic[], { sources }: Model, run:
   for (const text of rendered(warnings, sources)) run.warnings.add(text);
 }
 
-/** Prints the line `[ok]`, which only a success earns. */
-export function announceSuccess(_: NoError, { announce }: Run, claim = "No violation found"): void {
+/** Prints the line `[ok]`, which only a success earns. Throws `UsageError` if an assumption of any module is false. */
+export function announceSuccess(_: NoError, { announce, spec }: Run, claim = "No violation found"): void {
+  const [name] = spec.falseAssumptions();
+  if (name !== undefined)
+    throw new UsageError(`the assumption ${name} is false; Quint passes, since it checks only those of the main module`);
   announce(`[ok] ${claim}`);
 }
 

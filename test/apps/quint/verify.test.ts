@@ -84,7 +84,7 @@ describe.runIf(hasQuint)("verify", () => {
       "[warning] No reachable state satisfies nine.",
     ],
     ["instance", "violation", "{ instance::sized::k: 2 }"],
-    ["instance --no-invariant", "ok", "warning: the assumption large is false"],
+    ["instance --no-invariant", "failure", "the assumption large is false; Quint passes"],
     ["assuming", "failure", "E534"],
     ["ring --invariant false", "violation", "❌ false"],
     ["assuming --backend tlc", "failure", "E534"],
