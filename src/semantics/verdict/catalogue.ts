@@ -27,7 +27,9 @@ export const engineCatalogue = {
   },
   W606: {
     text: (p: { names: readonly string[]; within: string | null }) =>
-      `${p.within === null ? "no behaviour is fair" : `no fair behaviour stays within ${p.within}`}: ${p.names.join(", ")} could not be violated`,
+      p.within === null
+        ? `no behaviour is fair: ${p.names.join(", ")} could not be violated`
+        : `no fair behaviour stays within ${p.within}, so no lasso can violate ${p.names.join(", ")}`,
     hint: "fairness requires steps that Next or a constraint forbids; make each fair action a subaction of Next, and bound the spec with guards. An entry of talus.json can accept the model as it is",
   },
   W630: {
