@@ -68,6 +68,14 @@ test("a sample passes only if it has finished", async () => {
   expect((await stoppedEarly(drawing("n + 1"))).map(outcome)).toEqual(["holds 20", "holds 20"]);
 });
 
+test("the search that goes on past an undefined value has a bound of its own", async () => {
+  const lines = ["VARIABLE n", "Init == n = 0", "Next == n' = n + 1 /\\ (<<TRUE>>[2] \\/ TRUE)", "Inv == n < 50"];
+  const model = modelOfLines(lines, "INIT Init NEXT Next INVARIANT Inv");
+  const options: CheckOptions = { workers: 1, engines: ["bounded", "explore"], undefinedValues: "skip" };
+  expect(outcome(await check(model, options))).toBe("holds 20");
+  expect(outcome(await check(model, { ...options, length: 3 }))).toBe("holds 0");
+});
+
 test("a sweep gives up if one of its models does", async () => {
   const options: CheckOptions = { workers: 1, solver: "sat" };
   expect(outcome(await sweep(wide(), [["Size=2"], ["Size=99"]], options, check))).toBe("holds 20");

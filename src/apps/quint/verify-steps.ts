@@ -92,8 +92,10 @@ export function addWarnings(all: readonly Diagnostic[], { sources }: Model, run:
 /** Prints the line `[ok]`, which only a success earns. Throws `UsageError` if an assumption of any module is false. */
 export function announceSuccess(_: NoError, { announce, spec }: Run, claim = "No violation found"): void {
   const [name] = spec.falseAssumptions();
-  if (name !== undefined)
+  if (name !== undefined) {
+    announce("[failure] Found an error in the spec");
     throw new UsageError(`the assumption ${name} is false; Quint passes, since it checks only those of the main module`);
+  }
   announce(`[ok] ${claim}`);
 }
 

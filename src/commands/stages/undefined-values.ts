@@ -4,6 +4,7 @@ import { errorsOf, withCheckErrors } from "../portfolio/further-errors.ts";
 import { runDiagnostic } from "../task/catalogue.ts";
 import { defaultLength } from "../task/options.ts";
 import type { Unconcluded } from "../runner/answer/answer-of.ts";
+import { needingAllStates } from "../runner/answer/needing-all-states.ts";
 import { runBounded } from "../runner/run-alone.ts";
 import type { Stage, Work } from "../runner/stage.ts";
 
@@ -46,7 +47,7 @@ function joined(strict: Checked, skipping: Checked): Unconcluded {
     verdict.reason !== "incomplete" ||
     verdict.depth >= (statesToUndefined(strict) ?? 0)
   )
-    return withEarlierErrors(skipping, strict);
+    return withEarlierErrors(strict.details.needsAllStates === true ? needingAllStates(skipping) : skipping, strict);
   const reason = headline(verdict, { brief: true }).replace(/\.$/, "");
   return { ...strict, warnings: [...strict.warnings, runDiagnostic("W735", { reason }, verdict.span ?? noSpan)] };
 }
