@@ -94,7 +94,9 @@ export function announceSuccess(_: NoError, { announce, spec }: Run, claim = "No
   const [name] = spec.falseAssumptions();
   if (name !== undefined) {
     announce("[failure] Found an error in the spec");
-    throw new UsageError(`the assumption ${name} is false; Quint passes, since it checks only those of the main module`);
+    throw new UsageError(
+      `the assumption ${name} is false; Quint passes, since it checks only those of the main module`,
+    );
   }
   announce(`[ok] ${claim}`);
 }

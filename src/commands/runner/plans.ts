@@ -82,8 +82,8 @@ export const plans = {
   /** For `talus apalache`, which ends a search as soon as it has its answer. */
   prefixes: [badPrefixes],
   /** `talus test` tries engines for a model, and then completes the answer of the one that it has chosen. */
-  testEngine: [plusCalTexts, otherReading, witnesses, foldOrders],
-  testAnswer: [sanityChecks, coverage, fairBehaviour, badPrefixes, disputedValues],
+  testEngine: [plusCalTexts, otherReading, witnesses, fairBehaviour, badPrefixes, foldOrders],
+  testAnswer: [sanityChecks, coverage, disputedValues],
   /** Jobs, on a cluster or in a folder, are about one text. Their merged answer is about one set of constants. */
   jobs: [plusCalTexts, otherReading],
   mergedAnswer: [witnesses, fairBehaviour, badPrefixes],

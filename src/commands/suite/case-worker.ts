@@ -53,7 +53,7 @@ async function checkCase(caseRequest: CaseRequest, { emit }: Supervisor<CaseEven
     emit({ found: foundOf(draft), engine: method.engine, inputs: null, certificate: null });
   const chosen = { name: "test", search: async () => choice.answer, loadEngine: loadStrategy } as const;
   const goalOptions = { timeoutSeconds: share * timeoutSeconds, memoryMegabytes, onDraft };
-  const answer = acceptingVacuity(await runPlan(plans.testAnswer, chosen, model, goalOptions));
+  const answer = await runPlan(plans.testAnswer, chosen, model, goalOptions);
   const run = {
     found: foundOf(answer),
     engine: method.engine,
@@ -144,5 +144,5 @@ async function runOneEngine(
     options,
   );
   // a search that has seen all states and is still undecided has no depth to record
-  return { answer, affordableDepth: affordableDepth === Infinity ? -1 : affordableDepth };
+  return { answer: acceptingVacuity(answer), affordableDepth: affordableDepth === Infinity ? -1 : affordableDepth };
 }

@@ -130,7 +130,13 @@ function loadSpec(
   const translation = request.translation === undefined ? null : readTranslation(request.translation, original);
   const found = translation?.source === request.spec ? translation.files : filesOf(request, original);
   const { libraries: libraryPaths = [], systemProperties } = request;
-  const options = { libraryPaths, parse: translation?.parse ?? parse, choice: request, systemProperties };
+  const options = {
+    libraryPaths,
+    parse: translation?.parse ?? parse,
+    choice: request,
+    systemProperties,
+    prefersWorking: request.dialect === "tlc",
+  };
   const spec = load(found.spec, original, options);
   // a Toolbox model generates a new root module, which extends the spec and is loaded in its place
   const toolbox = toolboxModel(found, spec.loaded, original);

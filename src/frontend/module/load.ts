@@ -28,11 +28,18 @@ export function load(
     readonly libraryPaths?: readonly string[];
     readonly parse?: ParseFile;
     readonly choice?: TextChoice;
+    /** The working directory comes first, as for TLC. */
+    readonly prefersWorking?: boolean;
     readonly systemProperties?: readonly string[] | undefined;
   } = {},
 ): LoadResult {
-  const { libraryPaths = [], parse = parseOrRecall, choice } = options;
-  const loader = new Loader(host, [directoryOf(rootPath), ...libraryPaths], (text, file) => parse(text, file, choice));
+  const { libraryPaths = [], parse = parseOrRecall, choice, prefersWorking = false } = options;
+  const loader = new Loader(
+    host,
+    [directoryOf(rootPath), ...libraryPaths],
+    (text, file) => parse(text, file, choice),
+    prefersWorking,
+  );
   const root = loader.loadRoot(rootPath);
   loader.ignoreUnusedText();
   const { sources, modules, diagnostics, algorithms, divergences, renamings } = loader;
@@ -87,8 +94,10 @@ class Loader {
   readonly #laterHeaders = new Map<string, readonly number[]>();
   readonly #missing = new Set<string>();
   readonly #parseFile: ParseFile;
+  readonly #prefersWorking: boolean;
 
-  constructor(host: FileHost, searchPath: readonly string[], parse: ParseFile) {
+  constructor(host: FileHost, searchPath: readonly string[], parse: ParseFile, prefersWorking: boolean) {
+    this.#prefersWorking = prefersWorking;
     this.#host = host;
     this.#parseFile = parse;
     this.#searchPath = [...new Set(searchPath)];
@@ -201,7 +210,8 @@ class Loader {
     const isLocal =
       isRelative(this.#searchPath[0]) && !isAlwaysBuiltIn(name.text) && this.#host.list?.("").includes(file) === true;
     const working = isRelative(this.#searchPath[0]) ? "" : (this.#host.fullPath?.("") ?? "");
-    const directories = [...new Set([...this.#searchPath, ...(isLocal || !isBuiltIn ? [working] : [])])];
+    const first = isLocal && this.#prefersWorking ? [working] : [];
+    const directories = [...new Set([...first, ...this.#searchPath, ...(isLocal || !isBuiltIn ? [working] : [])])];
     for (const directory of directories) {
       const path = inDirectory(directory, file);
       const text = this.#host.read(path);

@@ -90,3 +90,13 @@ test.each([
   const files = { "Suite.tla": module("Suite", "EXTENDS IOUtils", text), "Suite.cfg": config };
   for (const command of ["check", "tlc"]) expect((await talus.run([command, "Suite.tla"], files)).code).toBe(exitCode);
 });
+
+test("a module of the working directory precedes one beside the spec", async () => {
+  enterFolder({
+    "models/M.tla": module("M", "EXTENDS Limit", "ASSUME IsSafe"),
+    "models/M.cfg": "",
+    "models/Limit.tla": module("Limit", "IsSafe == TRUE"),
+    "Limit.tla": module("Limit", "IsSafe == FALSE"),
+  });
+  expect((await tlc("models/M")).code).toBe(10);
+});
