@@ -32,6 +32,8 @@ export interface Growth extends MeasureText {
   /** The first and the largest value of the measure. */
   readonly start: number;
   readonly max: number;
+  /** A bound that leaves room for a few of the increments that were seen, and for every action that was taken. */
+  readonly bound: number;
   /** An action that has raised it, with the span of its assignment; null if it is not known. */
   readonly action: Pick<ActionLabel, "name" | "span"> | null;
   /** A VIEW can omit the variable: no guard, check or constraint depends on it, and there is no temporal property. */
@@ -69,7 +71,8 @@ export function diagnoseSize(
   const cone = found.length > 0 && witnesses.length === 0 && mayHaveView ? coneOfInfluence(problem) : null;
   const levelled = createLevelled(program);
   const growing = found.slice(0, tuning.diagnosis.maxListed).map((measure): Growth => {
-    const { location, kind, start, max } = measure;
+    const { location, kind, start, max, firstMaxima, needed } = measure;
+    const bound = Math.max(Math.max(0, start) + firstMaxima.length, ...firstMaxima, needed);
     const variable = program.variables[location.variable].name;
     const action = raisingAction(behaviours, measure, levelled);
     const isUnread = cone?.has(location.variable) === false;
@@ -77,7 +80,7 @@ export function diagnoseSize(
     const text = quint === undefined ? tla : inQuint(quint, variable, measure, tla);
     const isOutsideView =
       view !== null && !mentionedVariables(program, view.expr).has(program.variables[location.variable].id);
-    return { ...text, variable, kind, start, max, action, isUnread, ...(isOutsideView && { isOutsideView }) };
+    return { ...text, variable, kind, start, max, bound, action, isUnread, ...(isOutsideView && { isOutsideView }) };
   });
   return { growing, sample: counter.counts(program, false) };
 }

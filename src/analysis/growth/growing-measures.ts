@@ -30,6 +30,7 @@ export function growingMeasures(problem: Problem, counter: ValueCounter, budget:
   const sample = (workSeconds: number, admits: (path: Path) => boolean): Measures => {
     const measures = new Measures(variables, fields);
     sampleWithin(budget, workSeconds, () => climb(new Stepper(tools, 1), measures, admits));
+    sampleWithin(budget, workSeconds, () => measures.findNeeds());
     return measures;
   };
   const free = sample(seconds, ({ state }) => {

@@ -1,7 +1,7 @@
 // A state space is infinite only if some part of the state grows. This file finds the numbers, lengths and sizes in
 // states. All entries of a function share their measures, as do all members of a set.
 import { domainList, isFunction, isInteger, rangeList, type Value } from "../../core/value/index.ts";
-import type { Path } from "../../engines/simulation/path.ts";
+import { type Path, prefixesOf } from "../../engines/simulation/path.ts";
 import { spend, tuning } from "../../runtime/index.ts";
 
 /** The step from a value to its parts: `v.name`, `v[2]`, `v[i]`, `i \in DOMAIN v` or `e \in v`. */
@@ -32,6 +32,10 @@ export interface Measure {
   path: Path;
   /** The same, when it had just risen often enough to count. Its states are still small enough to explain. */
   example: Path;
+  /** The first few values to which steps have raised `max`. */
+  readonly firstMaxima: number[];
+  /** Its largest value on the shortest paths that were found to each action; set by `findNeeds`. */
+  needed: number;
   /** The number of steps that have raised `max`. */
   raises: number;
   /** The number of walks that have tried to raise it since. */
@@ -44,12 +48,15 @@ const maxNesting = 6;
 /** A longer tuple is a sequence. */
 const maxPositions = 6;
 const ticksPerValue = 3;
+const keptMaxima = 3;
 
 /** The maxima of all measures in the states so far. */
 export class Measures {
   readonly all: Measure[] = [];
   readonly #roots: readonly Location[];
   readonly #fields: ReadonlySet<Value>;
+  /** By action, the shortest path that ends with it. */
+  readonly #shortest = new Map<number, Path>();
 
   /** A record without any of the `fields` is a function on strings, whose domain may depend on the constants. */
   constructor(variables: readonly number[], fields: ReadonlySet<Value>) {
@@ -60,6 +67,18 @@ export class Measures {
   /** Measures the last state of a path. Precondition: its prefix was added. */
   add(path: Path): void {
     this.#visitChanges(path, (location, kind, amount) => this.#record(location, kind, amount, path));
+    const isShortest = path.depth > 0 && path.depth < (this.#shortest.get(path.action)?.depth ?? Infinity);
+    if (isShortest) this.#shortest.set(path.action, path);
+  }
+
+  /** Sets `needed` of each measure. Bounds that are at least as large leave a path to every action that was taken. */
+  findNeeds(): void {
+    const paths = new Set(this.#shortest.values().flatMap(prefixesOf));
+    for (const path of paths)
+      this.#visitChanges(path, ({ measures }, kind, amount) => {
+        const measure = measures[kind];
+        if (measure !== undefined && amount < Infinity) measure.needed = Math.max(measure.needed, amount);
+      });
   }
 
   /** Whether the last step of a path takes one of these measures more than `room` above its start. */
@@ -116,7 +135,8 @@ export class Measures {
   #record(location: Location, kind: MeasureKind, amount: number, path: Path): void {
     const measure = location.measures[kind];
     if (measure === undefined) {
-      const first = { location, kind, start: amount, max: amount, path, example: path, raises: 0, failures: 0 };
+      const values = { start: amount, max: amount, firstMaxima: [], needed: 0 };
+      const first = { location, kind, ...values, path, example: path, raises: 0, failures: 0 };
       location.measures[kind] = first;
       this.all.push(first);
       return;
@@ -124,6 +144,7 @@ export class Measures {
     if (path.depth === 0) measure.start = Math.max(measure.start, amount);
     if (amount <= measure.max || amount === Infinity) return;
     if (path.depth > 0 && path !== measure.path) measure.raises++;
+    if (measure.raises > 0 && measure.raises <= keptMaxima) measure.firstMaxima[measure.raises - 1] = amount;
     measure.max = amount;
     measure.path = path;
     if (measure.raises === tuning.diagnosis.minRaises) measure.example = path;

@@ -48,19 +48,19 @@ function growthLines(
   ];
 }
 
-/** Returns a state constraint that lets each of these grow by `room`, in the language of the spec; null if none can be
- *  written. */
-export function constraintOn(growing: readonly Growth[], room = 3): string | null {
-  const inQuint = growing.flatMap(({ quintBound, start }) =>
-    quintBound === undefined ? [] : [`${quintBound.before} ${Math.max(0, start) + room}${quintBound.after}`],
+/** Returns a state constraint that keeps each of these within its `bound`, in the language of the spec; null if none
+ *  can be written. */
+export function constraintOn(growing: readonly Growth[]): string | null {
+  const inQuint = growing.flatMap(({ quintBound, bound }) =>
+    quintBound === undefined ? [] : [`${quintBound.before} ${BigInt(bound)}${quintBound.after}`],
   );
-  return inQuint.length > 0 ? inQuint.join(" and ") : tlaConstraintOn(growing, room);
+  return inQuint.length > 0 ? inQuint.join(" and ") : tlaConstraintOn(growing);
 }
 
 /** Returns the same constraint in TLA+. */
-export function tlaConstraintOn(growing: readonly Growth[], room: number): string | null {
-  const bounds = growing.flatMap(({ boundPrefix, start }) =>
-    boundPrefix === null ? [] : [`${boundPrefix} ${Math.max(0, start) + room}`],
+export function tlaConstraintOn(growing: readonly Growth[]): string | null {
+  const bounds = growing.flatMap(({ boundPrefix, bound }) =>
+    boundPrefix === null ? [] : [`${boundPrefix} ${BigInt(bound)}`],
   );
   if (bounds.length <= 1) return bounds[0] ?? null;
   return bounds.map((bound) => (bound.includes("\\") ? `(${bound})` : bound)).join(" /\\ ");

@@ -60,6 +60,14 @@ test.each([
 });
 
 test.each([
+  ["x' = x + 1 /\\ y' = y", "x <= 3"],
+  ["x' = x + 500 /\\ y' = y", "x <= 1500"],
+  ["(x' = x + 1 /\\ y' = y) \\/ (x = 12 /\\ x' = x /\\ y' = 1)", "x <= 12"],
+])("the constraint for %s leaves room for its increments and for each action: %s", async (next, constraint) => {
+  expect(constraintOn(await growthOf("0", next))).toBe(constraint);
+});
+
+test.each([
   ["a long counter", "0", "x < 10^6 /\\ x' = x + 1 /\\ y' = y", ""],
   ["a guard behind parameters", "0", "LET m == 90000 IN Below(x, m) /\\ x' = x + 1 /\\ y' = y", ""],
   ["a modulus", "<<0>>", "x' = [x EXCEPT ![1] = (@ + 1) % 90000] /\\ y' = y", ""],

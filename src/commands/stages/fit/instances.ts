@@ -32,12 +32,13 @@ export function instancesOf(
   const at = (sizes: Sizes, growths: readonly Growth[] = bounded): Instance => {
     const entries = constants.entriesFor(sizes);
     const room = sizes[sizes.length - 1];
-    const [constraint, tla] = [constraintOn(growths, room), tlaConstraintOn(growths, room)];
+    const resized = growths.map((one) => ({ ...one, bound: Math.max(0, one.start) + room }));
+    const [constraint, tla] = [constraintOn(resized), tlaConstraintOn(resized)];
     const request = withConstants(model.request, entries);
     const constrained = constraint === null || tla === null ? request : withConstraint(request, constraint, tla);
     const labelled = [
       ...constants.names.map((label, i) => ({ label, size: sizes[i], isBound: false })),
-      ...growths.map((one) => ({ label: labelOf(one), size: Math.max(0, one.start) + room, isBound: true })),
+      ...resized.map((one) => ({ label: labelOf(one), size: one.bound, isBound: true })),
     ];
     return { constants: entries, constraint, sizes: labelled, request: constrained };
   };
