@@ -116,8 +116,9 @@ interface Distance {
   readonly failing: readonly Part[];
 }
 
-/** A false guard or a wrong new value counts as closer than a disagreement about which variables change. */
-const costs = { condition: 1, missingChange: 2, forbiddenChange: 3 };
+/** One false guard or wrong new value counts as closer than a disagreement about which variables change. One forgotten
+ *  update counts as closer than two of those. */
+const costs = { condition: 2, missingChange: 3, forbiddenChange: 6 };
 
 /** A conjunction costs the sum of its conjuncts. A disjunction or `\E` costs as much as its nearest alternative. */
 function distanceOf(scene: Scene, part: Part): Distance {

@@ -2,6 +2,7 @@
 import { expect, test } from "vitest";
 import { explain } from "../../../src/commands/api/explain.ts";
 import { toJson } from "../../../src/commands/report/index.ts";
+import { modelOf } from "../../frontend/model/project.ts";
 import { scripted, section, specs } from "./explained.ts";
 
 /** A behaviour of specs/Chain.tla in which a client reads a value that the abstract log has not committed. */
@@ -82,4 +83,26 @@ P == ${property}
     "M.cfg": "INIT Init\nNEXT Next\nPROPERTY P",
   };
   expect(section(scripted(files, "M.tla", "Next"), "Failure")).toEqual(expect.arrayContaining(lines));
+});
+
+test("an action that lacks one update is nearer than one with a false guard and a wrong value", async () => {
+  const files = {
+    "A.tla": String.raw`---- MODULE A ----
+EXTENDS Naturals
+VARIABLES load, trips
+Fill == load = 0 /\ load' = 5 /\ trips' = trips
+Unload == load > 0 /\ load' = 0 /\ trips' = trips + 1
+Spec == [][Fill \/ Unload]_<<load, trips>>
+====`,
+    "M.tla": String.raw`---- MODULE M ----
+VARIABLES load, trips
+I == INSTANCE A
+Init == load = 5 /\ trips = 0
+Next == load' = 0 /\ UNCHANGED trips
+P == I!Spec
+====`,
+    "M.cfg": "INIT Init NEXT Next PROPERTY P",
+  };
+  const answer = await explain(await modelOf(files), { engines: ["explore"], workers: 1 });
+  expect(toJson(answer).explanation).toMatchObject({ why: { refinement: { action: "I!Unload" } } });
 });
