@@ -72,6 +72,11 @@ export const valueFlowCatalogue = {
     text: () => "this result has the value of `quint verify` for a key that this Map repeats",
     hint: "`quint verify` takes the first value, and `quint run` the last; both must pass",
   },
+  W368: {
+    text: (p: { property: string }) =>
+      `both sides of this comparison are the same expression, so ${p.property} may check less than intended`,
+    hint: "one side probably has the wrong name or index",
+  },
 } as const satisfies Catalogue;
 
 export const valueFlowDiagnostic = diagnosticsOf(valueFlowCatalogue);

@@ -6,13 +6,14 @@ import { type Context, SiteCollector } from "./collect-sites.ts";
 import { Interpreter } from "./interpreter.ts";
 import { mismatchedShapes } from "./mismatched-shapes.ts";
 import { missingStrings } from "./missing-strings.ts";
+import { selfComparisons } from "./self-comparisons.ts";
 import { swallowedItems } from "./swallowed-items.ts";
 
 /**
  * Warns of comparisons that can never be true (W360 to W362), such as `pc = "Dnoe"`, in the formulas of a problem and
- * in `others`, of assignments that parse as guards (W363), and of items that a quantifier swallows (W365). Reports only
- * the last if the analysis exceeds the limits of `tuning.valueFlow`. Its work is not charged to a budget, so it changes
- * no verdict.
+ * in `others`, of assignments that parse as guards (W363), of items that a quantifier swallows (W365), and of
+ * comparisons of an expression with itself (W368). Reports only the last two if the analysis exceeds the limits of
+ * `tuning.valueFlow`. Its work is not charged to a budget, so it changes no verdict.
  */
 export function impossibleTests(
   problem: Problem,
@@ -23,6 +24,7 @@ export function impossibleTests(
   if (init === null || next === null) return [];
   const formulas = [init, next, ...[...checks, ...liveness].map(({ expr }) => expr), ...fairness, ...others];
   const swallowed = swallowedItems(program, formulas, sources);
+  const trivial = selfComparisons(program, [...checks.filter(({ role }) => role === "required"), ...liveness], sources);
   const interpreter = new Interpreter(program);
   const sites = new SiteCollector(interpreter);
   const walk = (e: Expr, assigns: Context["assigns"], property: string | null): void =>
@@ -49,5 +51,5 @@ export function impossibleTests(
       ...accidentalGuards(interpreter, kept, changed, sources),
     ];
   });
-  return sortDiagnostics([...(found ?? []), ...swallowed]);
+  return sortDiagnostics([...(found ?? []), ...swallowed, ...trivial]);
 }
