@@ -8,6 +8,7 @@ export { type ActionNode, nodesTo } from "./action-node.ts";
 export { actionTree, type Call, definitionKey, keyOf } from "./action-tree.ts";
 export { actionsAround } from "./actions-around.ts";
 export { withCallersAsLabels } from "./callers-as-labels.ts";
+export { guardingDisjunct } from "./guarding-disjunct.ts";
 export { innerActions } from "./inner-actions.ts";
 export { type Action, type LabelAction, labelActions, listActions, wrapperLabels } from "./list-actions.ts";
 export { anyOf, restrict } from "./restrict.ts";

@@ -35,6 +35,19 @@ describe("advice", () => {
   });
 
   test.each([
+    ["(msgs = {} \\/ (CHOOSE m \\in msgs : TRUE) > 0) /\\ UNCHANGED <<node, msgs>>", true],
+    ['\\E n \\in {"c"} : (msgs = {} \\/ node[n].epoch > 0) /\\ UNCHANGED <<node, msgs>>', true],
+    ['UNCHANGED <<node, msgs>> /\\ IF msgs # {} \\/ node["c"].epoch > 0 THEN TRUE ELSE FALSE', false],
+    ['UNCHANGED <<node, msgs>> \\/ node["c"].epoch > 0', false],
+  ])("a disjunct as a guard in %s is named: %s", async (next, isNamed) => {
+    const answer = await exploreText(["EXTENDS Naturals", ...head, `Next == ${next}`]);
+    const text = toText(answer, { color: false, width: 100 });
+    expect(answer.verdict.kind).toBe("evaluation-error");
+    expect(text.includes("If msgs = {} is meant to guard this one, write ~(msgs = {}) => ...")).toBe(isNamed);
+    expect(text.includes("--undefined skip")).toBe(!isNamed);
+  });
+
+  test.each([
     [
       '!["a"].state',
       '"state" is not in the domain of [epoch |-> 0, status |-> "idle"]',

@@ -1,5 +1,7 @@
 // The block that ends an answer: a row for each check, then the verdict. A client may add one next command.
 import { paintFor, wrapWords } from "../../../core/diagnostic/index.ts";
+import { guardingDisjunct } from "../../../semantics/actions/index.ts";
+import { sourceText } from "../../../semantics/problem/source-text.ts";
 import { failedCheck, isCounterexample } from "../../../semantics/verdict/verdict.ts";
 import { type Checked, isAboutUndefined } from "../../answer/index.ts";
 import { firstConjectureLines, syntaxOf } from "./conjectures-text.ts";
@@ -24,7 +26,7 @@ export function checkRows(answer: Checked, style: Style, listsChecks: boolean): 
   const { faint } = paintFor(style.color);
   return [
     ...obligationRows(answer.obligations ?? [], style, keepGoingHint(answer)),
-    ...optionHints(answer).map((hint) => faint(`  ${hint}`)),
+    ...remedies(answer).map((hint) => faint(`  ${hint}`)),
   ];
 }
 
@@ -61,11 +63,24 @@ function keepGoingHint({ command, verdict, details, obligations = [] }: Checked)
   return command === "explore" ? "use talus check --keep-going" : "add --keep-going";
 }
 
-function optionHints(answer: Checked): readonly string[] {
+function remedies(answer: Checked): readonly string[] {
   if (answer.verdict.kind === "deadlock") return ["If the spec may stop there, add --no-deadlock."];
-  if (!isSkippable(answer)) return [];
+  const cause = unguardedLines(answer);
+  if (cause.length > 0 || !isSkippable(answer)) return cause;
   const how = answer.command === "check" ? "add" : "use talus check with";
   return [`To skip the steps that need this value, ${how} --undefined skip.`];
+}
+
+/** Explains an error in `B` of an action `A \/ B`, whose author expects `A` to guard it. */
+function unguardedLines({ verdict, problem, model }: Checked): readonly string[] {
+  if (!isAboutUndefined(verdict) || verdict.in !== "next" || problem?.next == null || model.quint) return [];
+  const guard = guardingDisjunct(problem.program, problem.next, verdict.diagnostic.span);
+  if (guard === null) return [];
+  const text = sourceText({ expr: guard, frames: [] }, model.sources);
+  return [
+    "An action evaluates every disjunct, even if an earlier one is true.",
+    `If ${text} is meant to guard this one, write ~(${text}) => ..., or use IF.`,
+  ];
 }
 
 /** Whether a search stopped at an undefined value in Next, which `--undefined skip` would pass over. */
