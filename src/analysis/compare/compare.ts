@@ -1,3 +1,4 @@
+import { plural } from "../../base/format-count.ts";
 import { type Budget, tuning } from "../../runtime/index.ts";
 import { chooseEncoding } from "../../../encodings/index.ts";
 import { createAfterAssumptions, replay } from "../../semantics/evaluator/index.ts";
@@ -28,6 +29,8 @@ import { verdictOf } from "../../semantics/verdict/conclude.ts";
 export interface CompareOptions extends CheckOptions {
   /** States that the enumeration makes at most. */
   readonly states: number;
+  /** The threads of the explicit search. Default 1. */
+  readonly workers?: number | undefined;
   /** Seconds since 1970, for JavaTime. */
   readonly now: () => number;
   /** Takes the rows so far, whenever there are more. */
@@ -98,7 +101,12 @@ export async function compareEngines(
   const acceptance = (): AcceptanceOptions =>
     symbolicSettings(options, options.budget.child({ timeShare: 0.4, workSeconds }));
   const checked = await checkOrRefusal(problem, { ...options, budget: share(0.4) }, reporter, engines);
-  const explored = await engines.explore(problem, { ...exploreOptions(options, share(0.3)), views: "both" }, reporter);
+  const bounded = checked instanceof ReplayRefused ? {} : { check: plural(Math.max(0, checked.depth), "step") };
+  options.onPoints?.([coveredPoint(bounded)]);
+  const search = { ...exploreOptions(options, share(0.3)), workers: options.workers ?? 1, views: "both" } as const;
+  const explored = await engines.explore(problem, search, reporter);
+  const explicit = `${plural(Math.max(0, explored.depth), "step")}, ${plural(explored.details.search.distinct, "state")}`;
+  options.onPoints?.([coveredPoint({ ...bounded, explore: explicit })]);
   const enumeration = enumerateWith(problem, options, share(0.4), engines);
   const asked: Asked = {
     enumeration,
@@ -142,6 +150,9 @@ export async function compareEngines(
     stats: { ...(isRefused ? nothingSpent : checked.stats), distinct: enumeration.states.length },
   };
 }
+
+/** The only row of a comparison that is stopped before the checkers have all run. */
+const coveredPoint = (said: Point["said"]): Point => ({ what: "covered", said, agree: null, note: null });
 
 const nothingAt: LayerComparison = { points: [], lost: null };
 const nothingSpent = { solverSeconds: 0, terms: 0 };

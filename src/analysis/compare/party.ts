@@ -192,7 +192,7 @@ export function isFinding(wrong: Fault, finding: Finding): boolean {
 function openReason(report: Evidence): string | null {
   const verdict = verdictOf(report);
   if (verdict.kind === "unknown")
-    return `${upTo(report.depth)}: ${verdict.detail === "" ? verdict.reason : verdict.detail}`;
+    return `${upTo(report.depth)}: ${verdict.detail === "" || verdict.reason === "interrupted" ? verdict.reason : verdict.detail}`;
   return verdict.kind === "error" ? (verdict.diagnostics[0]?.message ?? "the input is invalid") : null;
 }
 

@@ -22,7 +22,7 @@ import { refused } from "../runner/answer/refused.ts";
 import type { OptionsOf } from "./options.ts";
 import { beyondSafety } from "../task/skip-checks.ts";
 
-export type CompareOptions = OptionsOf<"length" | "solver" | "encoding" | "seed" | "tlc" | "onRows">;
+export type CompareOptions = OptionsOf<"length" | "solver" | "encoding" | "seed" | "workers" | "tlc" | "onRows">;
 
 /** The maximum number of states in the reference enumeration; larger models are for `explore`. */
 const enumeratedStates = 300_000;
@@ -60,6 +60,7 @@ export async function compare(
         encoding,
         budget: run.budget.child({ timeShare: tlc === "" ? 1 : engineShareBeforeTlc }),
         states: enumeratedStates,
+        workers: options.workers,
         now: run.now,
         onPoints,
       },

@@ -201,6 +201,16 @@ test("a row that runs out of work cannot tell, and the others are reported befor
   expect(all.filter(({ agree }) => agree !== true)).toMatchObject([
     { what: "the explicit trace", said: { check: "cannot tell" } },
   ]);
-  expect(seen[0]).toEqual(expect.arrayContaining(["verdict", "the trace of check"]));
-  expect(seen[0]).not.toContain("the explicit trace");
+  const first = seen.find((rows) => rows.includes("verdict"));
+  expect(first).toContain("the trace of check");
+  expect(first).not.toContain("the explicit trace");
+});
+
+test("before any row is decided, the progress says what each checker has covered", async () => {
+  const seen: unknown[] = [];
+  await compareEngines(violating, { ...options, length: 1, onPoints: ([row]) => void seen.push(row) }, silentReporter);
+  expect(seen.slice(0, 2)).toMatchObject([
+    { what: "covered", said: { check: "1 step" } },
+    { what: "covered", said: { check: "1 step", explore: expect.stringMatching(/^1 step, \d+ states$/) } },
+  ]);
 });

@@ -24,8 +24,9 @@ export const resourceOptions = {
   workers: {
     value: "N",
     text: "number of threads, or auto (default: one per processor)",
-    commands: ["check", "mutate", "explain", "prove", "induct", "explore", "simulate", "test", "worker"],
+    commands: ["check", "mutate", "explain", "prove", "induct", "explore", "simulate", "compare", "test", "worker"],
     byCommand: {
+      compare: { text: "number of threads of the explicit search (default 1)" },
       test: { text: "number of models to check in parallel, or auto (default: one per processor)" },
       worker: { text: "number of jobs to run in parallel, or auto (default: one per processor)" },
     },
