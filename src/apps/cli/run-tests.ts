@@ -53,6 +53,7 @@ async function runOnce(
     paths,
     libraries: request.libraries,
     pluscal: request.pluscal,
+    adoptsConfigs: settings.update,
     ...(cachedResults === null ? {} : { results: cachedResults }),
     signal: signals.soon,
     onResults: (text) => {

@@ -41,9 +41,14 @@ export interface FoundCases {
   readonly warnings: readonly Diagnostic[];
 }
 
+export interface Discovery extends Reading {
+  /** Whether a configuration in a folder without modules is a model too, if a module elsewhere fits it. */
+  readonly adoptsConfigs?: boolean | undefined;
+}
+
 /** Finds the models in the given folders, modules and configurations. In a folder with a manifest, only the listed
- *  configurations are models; elsewhere, all are. Raises E740 to E746. */
-export function findCases(paths: readonly string[], host: FileHost, reading: Reading = {}): FoundCases {
+ *  configurations are models; elsewhere, all are that lie beside a module. Raises E740 to E746. */
+export function findCases(paths: readonly string[], host: FileHost, reading: Discovery = {}): FoundCases {
   const given = paths.map((path) => canonical(path.replaceAll("\\", "/"), !paths.every(isAbsolute)));
   const missing = given.filter((path) => kindOf(fileOf(path)) === null);
   const sources = new Map<string, string>();
@@ -71,13 +76,13 @@ export function findCases(paths: readonly string[], host: FileHost, reading: Rea
   const unlisted = [...new Set(given)]
     .filter((path) => quintSpecOf(path) === path && !cases.some(({ spec }) => spec === path))
     .map((path): Case => ({ config: path, spec: path, expected: null, span: null, seconds: null }));
-  const selected = [...cases, ...unlisted].filter(isSelected).sort((a, b) => (a.config < b.config ? -1 : 1));
+  const selected = [...cases, ...unlisted].filter(isSelected).sort(byConfig);
   const isError = ({ severity }: Diagnostic): boolean => severity === "error";
   const found = [...readings.flatMap((one) => one.diagnostics), ...diagnostics.filter(isError)];
   const unknownLabels = given.filter((path) => fileOf(path) !== path && !cases.some(({ config }) => config === path));
   if (unknownLabels.length > 0) found.push(suiteDiagnostic("E740", { paths: unknownLabels }, noSpan));
-  if (selected.length === 0 && found.length === 0) found.push(suiteDiagnostic("E740", { paths }, noSpan));
   const { kept, warnings } = completeCases({ selected, cases, given, files }, host, reading);
+  if (kept.length === 0 && found.length === 0) found.push(suiteDiagnostic("E740", { paths }, noSpan));
   const traces = unrequestedTraces(kept, given, host);
   const ofTraces = traces.map(({ config }) => leftOut(config, "it replays a saved trace"));
   const ofManifests = diagnostics.filter((one) => !isError(one));
@@ -112,7 +117,7 @@ interface Selection {
 function completeCases(
   { selected, cases, given, files }: Selection,
   host: FileHost,
-  reading: Reading,
+  { adoptsConfigs = false, ...reading }: Discovery,
 ): { readonly kept: readonly Case[]; readonly warnings: readonly Diagnostic[] } {
   const configs = selected.map(({ config }) => config);
   const copies = new Map(
@@ -139,13 +144,17 @@ function completeCases(
     .filter((config) => config.endsWith(".cfg") && !configs.includes(config))
     .filter((config) => given.some((path) => contains(path, config)) && !hasModules(config, files))
     .filter((config) => isTlaConfig(config, host))
-    .map((config) => {
+    .map((config): Case => {
       const above = filesIn(canonical(posix.join(folderOf(config), "..")));
       const module = fitting(infer(config, above)) ?? fitting(infer(config, [...files]));
-      return leftOut(
-        config,
-        `its folder has no module${module === null ? "" : `, but it fits ${module}`}; ${howToAssign}`,
-      );
+      return { config, spec: module, isInferred: true, expected: null, span: null, seconds: null };
+    });
+  const adopted = orphans.filter(({ spec }) => adoptsConfigs && spec !== null);
+  const ofOrphans = orphans
+    .filter((one) => !adopted.includes(one))
+    .map(({ config, spec }) => {
+      const remedy = spec === null ? `; ${howToAssign}` : `, but it fits ${spec}; talus test --update adds it`;
+      return leftOut(config, `its folder has no module${remedy}`);
     });
   const listed = new Set(cases.map(({ config }) => config));
   // beside a module, only a manifest keeps a configuration from being a model
@@ -165,8 +174,8 @@ function completeCases(
   };
   const folders = given.flatMap((path) => (kindOf(path) === "folder" ? leftOutFolders(path, new Set(configs)) : []));
   return {
-    kept: selected.filter(({ config }) => !copies.has(config)).map(withModule),
-    warnings: [...folders, ...orphans, ...unlisted, ...skipped, ...copies.values()],
+    kept: [...selected.filter(({ config }) => !copies.has(config)).map(withModule), ...adopted].sort(byConfig),
+    warnings: [...folders, ...ofOrphans, ...unlisted, ...skipped, ...copies.values()],
   };
 }
 
@@ -180,6 +189,8 @@ export function suiteFiles(paths: readonly string[]): readonly string[] {
   const above = given.flatMap(foldersAround).flatMap((folder) => lists.map((name) => posix.join(folder, name)));
   return [...given, ...below, ...above];
 }
+
+const byConfig = (a: Case, b: Case): number => (a.config < b.config ? -1 : 1);
 
 const howToAssign = 'name its module as "spec" in talus.json';
 

@@ -29,6 +29,8 @@ export interface TestOptions extends Pick<Options, "workers" | "timeoutSeconds" 
   readonly libraries?: readonly string[];
   /** The text to check where a PlusCal algorithm and its translation differ; see `ModelRequest`. */
   readonly pluscal?: "algorithm" | "translation";
+  /** Also checks each configuration in a folder without modules that a module elsewhere fits, as `--update` does. */
+  readonly adoptsConfigs?: boolean;
   /** Returns the data that a spec may read. Default: any. */
   readonly accessFor?: (spec: string) => DataAccess;
   /** The cache of an earlier run: the last text that `onResults` received. */
@@ -47,7 +49,7 @@ export async function testModels(options: TestOptions = {}): Promise<Suite> {
   const { paths = ["."], libraries, pluscal } = options;
   const workers = options.workers ?? Math.min(processors(), processesWithin(options.memoryMegabytes));
   const host = options.onInput === undefined ? diskHost() : reportingHost(diskHost(), options.onInput);
-  const { cases, ...files } = findCases(paths, host, { libraries, pluscal });
+  const { cases, ...files } = findCases(paths, host, { libraries, pluscal, adoptsConfigs: options.adoptsConfigs });
   if (hasErrors(files.diagnostics)) return { ...files, models: [] };
   const cache = new ResultCache(options.results ?? null, buildId);
   const plan = (testCase: Case, isSecond: boolean): Plan =>

@@ -104,3 +104,19 @@ test("an inferred module runs and is recorded, and a misfit says how to assign o
   );
   expect(JSON.parse(recordedFiles(suite)[0].text).models["Base.cfg"]).toMatchObject({ spec: "Fan.tla", states: 1 });
 });
+
+test("an update adds a configuration in a subfolder with the module that fits it, and later runs keep it", async () => {
+  const root = written({
+    ...fan,
+    "models/Base.cfg": config,
+    "models/Other.cfg": "SPECIFICATION Spec",
+    "talus.json": '{ "models": {} }',
+  });
+  const suite = await testModels({ paths: [root], workers: 1, adoptsConfigs: true });
+  expect(suite.warnings?.map(({ message }) => message)).toEqual([expect.stringContaining("Other.cfg' was skipped")]);
+  for (const { path, text } of recordedFiles(suite)) writeFileSync(path, text);
+  const again = await testModels({ paths: [root], workers: 1 });
+  expect(again.models).toMatchObject([
+    { status: "passed", spec: expect.stringMatching(/Fan\.tla$/), expected: { states: 1 } },
+  ]);
+});
