@@ -2,9 +2,9 @@ import type { CommandName } from "../../commands/answer/index.ts";
 
 /** The headings of `talus --help`, in order. */
 export const commandGroups = {
+  main: "Main commands",
   write: "Write a spec",
-  find: "Find and explain errors",
-  prove: "Prove",
+  find: "Run one search, and explain errors",
   test: "Test specs and implementations",
   distribute: "Distribute a check",
   integrate: "Work with other tools",
@@ -23,7 +23,7 @@ interface CommandHelp {
 /** The description of each command, for the help, shell completion and the reference. */
 export const commandHelp: Readonly<Record<CommandName, CommandHelp>> = {
   check: {
-    group: "find",
+    group: "main",
     summary: "run all engines in parallel and report the strongest result",
     about: [
       "Checks invariants, temporal properties, deadlock, assertions and evaluation errors with a portfolio of",
@@ -43,7 +43,7 @@ export const commandHelp: Readonly<Record<CommandName, CommandHelp>> = {
     ],
   },
   prove: {
-    group: "prove",
+    group: "main",
     summary: "prove invariants and liveness by inferring an inductive invariant",
     about: [
       "Infers an inductive invariant with IC3, Houdini and Spacer, or finds a counterexample. The certificate is a",
@@ -52,7 +52,7 @@ export const commandHelp: Readonly<Record<CommandName, CommandHelp>> = {
     examples: ["talus prove Spec.tla", "talus prove Spec.tla --inv Agreement --out proof"],
   },
   induct: {
-    group: "prove",
+    group: "main",
     summary: "check that a given invariant is inductive and implies safety",
     about: [
       "Checks Init => Inv, Inv /\\ Next => Inv' and Inv => Safety, for each conjunct and action. A failure is shown",
@@ -100,7 +100,7 @@ export const commandHelp: Readonly<Record<CommandName, CommandHelp>> = {
     examples: ["talus dfs Spec.tla", "talus dfs Spec.tla --length 500 --inv Safe"],
   },
   compare: {
-    group: "test",
+    group: "main",
     summary: "compare the bounded and the explicit search, and optionally TLC",
     about: [
       "Runs check, explore and a reference enumeration to the same depth. Compares their verdicts, violated",
@@ -125,7 +125,7 @@ export const commandHelp: Readonly<Record<CommandName, CommandHelp>> = {
     ],
   },
   test: {
-    group: "test",
+    group: "main",
     operands: "[PATH...]",
     summary: "regression-test all models of a repository against talus.json",
     about: [

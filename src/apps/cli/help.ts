@@ -157,7 +157,7 @@ export function listCommands(): readonly ListedCommand[] {
     ...names.map(listedCommand),
     ...dropIns.map(({ name, summary }) => ({
       word: name,
-      heading: commandGroups.integrate,
+      heading: name === "tlc" ? commandGroups.main : commandGroups.integrate,
       operands: "ARGS",
       summary,
     })),

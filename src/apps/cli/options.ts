@@ -12,15 +12,45 @@ const generalOptions = {
   version: { value: null, text: "show the version", alias: "V", read: () => ({}) },
 } as const satisfies OptionTable;
 
+const {
+  engine,
+  strategy,
+  compile,
+  solver,
+  encoding,
+  "no-cross-check": noCrossCheck,
+  ...checkingOptions
+} = searchOptions;
+const { "eager-threads": eagerThreads, ...limitOptions } = resourceOptions;
+
+/** These only select or tune an engine. */
+const tuningOptions = {
+  engine,
+  strategy,
+  compile,
+  solver,
+  encoding,
+  "no-cross-check": noCrossCheck,
+  "eager-threads": eagerThreads,
+};
+
 /** Every option of the command line. */
-export const options = { ...modelOptions, ...searchOptions, ...resourceOptions, ...outputOptions, ...generalOptions };
+export const options = {
+  ...modelOptions,
+  ...checkingOptions,
+  ...limitOptions,
+  ...outputOptions,
+  ...tuningOptions,
+  ...generalOptions,
+};
 
 /** The same options under their headings in the help. */
 export const optionGroups: Readonly<Record<string, OptionTable>> = {
   Model: modelOptions,
-  Checking: searchOptions,
-  Resources: resourceOptions,
+  Checking: checkingOptions,
+  Resources: limitOptions,
   Output: outputOptions,
+  "Engine tuning": tuningOptions,
   General: generalOptions,
 };
 

@@ -19,6 +19,20 @@ test("the help lists every command within 46 lines of 80 columns", () => {
   expect(listed.sort()).toEqual([...names.map(commandWord), "tlc", "apalache", "quint"].sort());
 });
 
+test("the help leads with the main commands, and lists the options that tune an engine apart", () => {
+  const namesUnder = (heading: string, text: string) =>
+    text
+      .split(`${heading}\n`)[1]
+      .split("\n\n")[0]
+      .match(/(?<=^ {2})\S+/gm);
+  const general = helpText(null, false, 80);
+  expect(general.split("\n")[3]).toBe("Main commands");
+  expect(namesUnder("Main commands", general)).toEqual(["check", "prove", "induct", "compare", "test", "tlc"]);
+  expect(namesUnder("Engine tuning", helpText("check", false, 80))).toEqual(
+    expect.arrayContaining(["--solver", "--compile"]),
+  );
+});
+
 test.each(names)("the help of %s lists exactly its options", (name) => {
   const listed = [...helpText(name, false, 80).matchAll(/^ {2}(?:-\w, )?--([\w-]+)/gm)].map(([, option]) => option);
   expect(listed).toEqual(optionsOf(name).map(([option]) => option));
