@@ -49,8 +49,9 @@ export function strictEqual(a: Value, b: Value): boolean {
   if (isSame(a, b)) return true;
   if (typeof a === "object" && typeof b === "object") {
     if (a.kind === "model" || b.kind === "model") return equalModel(a, b);
-    if (everyOrder.isOn && mayMismatch(a, b)) throw new KindMismatch(a, b);
+    // no permutation changes the order in which the components of tuples are compared
     if (a.kind === "tuple" && b.kind === "tuple") return strictEqualLists(a.elements, b.elements);
+    if (everyOrder.isOn && mayMismatch(a, b)) throw new KindMismatch(a, b);
     if (anyUnlisted && isUnlisted(a, b)) return whenListed(a, b, strictEqual, equalUnlisted);
     if (a.kind === "set") {
       if (b.kind !== "set") throw new KindMismatch(a, b);

@@ -4,6 +4,7 @@ import type { Problem, Program } from "../../../core/ir/ir.ts";
 import { trustedView } from "../../../semantics/verdict/restriction.ts";
 import { type Facts, factValue, newFacts } from "./facts.ts";
 import { hiddenInput } from "./hidden-input.ts";
+import { ConfirmingEvaluator } from "../symmetry/confirming-evaluator.ts";
 import { interchangeOf } from "../symmetry/group-interchange.ts";
 import type { SharedSearch } from "./shared-search.ts";
 import { type Fingerprints, StateIdentity } from "./state-identity.ts";
@@ -27,8 +28,8 @@ export interface SearchTools {
   readonly swaps: Swaps | null;
   /** Whether the symmetry is a detected one. */
   readonly isDetected: boolean;
-  /** Whether evaluations follow NOTE(hidden-errors). They do under a detected group and with twins, where a search
-   *  without the reduction is the alternative. */
+  /** Whether evaluations follow NOTE(hidden-errors), as they do under every group. `evaluator` also follows
+   *  NOTE(confirmed errors), unless the group is detected or has twins. */
   readonly findsHiddenErrors: boolean;
   /** The statistics that the spec can read with TLCGet. */
   readonly facts: Facts;
@@ -100,7 +101,7 @@ export function searchTools(problem: Problem, settings: ToolSettings): SearchToo
   const facts = newFacts(problem, { mode, shared, seed: settings.seed });
   const compares = problem.liveness.length === 0;
   const swaps = usesTwins && compares && mayUseTwins(problem) ? new Swaps(symmetry) : null;
-  const findsHiddenErrors = isDetected || swaps !== null;
+  const findsHiddenErrors = symmetry.length > 0;
   let muteDepth = 0;
   const muted = <T>(evaluate: () => T): T => {
     muteDepth++;
@@ -111,20 +112,31 @@ export function searchTools(problem: Problem, settings: ToolSettings): SearchToo
     }
   };
   const [output, warnings] = [divertible(settings.print), divertible(settings.warn)];
-  const evaluatorFor: SearchTools["evaluatorFor"] = (program, options) =>
+  const statistic: EvaluatorOptions["statistic"] = (name, registers) => factValue(facts, name, registers);
+  const withOutput = (program: Program, options: EvaluatorOptions, isWary: boolean): Evaluator =>
     createEvaluator(program, {
       ...evaluatorOptions,
-      ...options,
-      // an evaluation with `reads` is repeated if it warns
-      warn: options.reads === undefined ? (options.warn ?? settings.warn) : undefined,
       print: (text) => {
         if (muteDepth === 0) output.send(text);
       },
       writesFiles: () => muteDepth === 0 && settings.print !== undefined,
-      interchange: interchangeOf(symmetry, compares, findsHiddenErrors, swaps),
-      statistic: (name, registers) => factValue(facts, name, registers),
+      ...options,
+      // an evaluation with `reads` is repeated if it warns
+      warn: options.reads === undefined ? (options.warn ?? settings.warn) : undefined,
+      interchange: interchangeOf(symmetry, compares, isWary, swaps),
+      statistic,
     });
-  const evaluator = evaluatorFor(problem.program, { warn: settings.warn && warnings.send });
+  const evaluatorFor: SearchTools["evaluatorFor"] = (program, options) =>
+    withOutput(program, options, findsHiddenErrors);
+  const { program } = problem;
+  const own = { warn: settings.warn && warnings.send };
+  const confirming = (): Evaluator => {
+    const real = withOutput(program, own, false);
+    const wary = withOutput(program, { ...own, print: undefined, writesFiles: undefined, profiler: undefined }, true);
+    const ofImages = createEvaluator(program, { seed: settings.seed, now: settings.now, statistic });
+    return new ConfirmingEvaluator({ real, wary, ofImages }, symmetry, settings.profiler !== undefined);
+  };
+  const evaluator = findsHiddenErrors && !isDetected && swaps === null ? confirming() : evaluatorFor(program, own);
   return {
     problem,
     evaluator,
