@@ -33,9 +33,10 @@ test("its files stay until the new search has passed it", async () => {
 test("a checkpoint starts again if the meaning of an operator in its model has changed", () => {
   const reasonFor = (invariant: string, salt?: string): string | null => {
     const lines = ["VARIABLE x", "Init == x = {}", "Next == x' = x", `Inv == ${invariant}`];
-    const { problem } = pose(modelOfLines(lines, "INIT Init NEXT Next INVARIANT Inv"));
-    const manifest = { builds: ["0.10.0+0"], model: { salt }, search: { aspect: "all", warnings: [] } };
-    return problem && whyStartAgain(JSON.parse(JSON.stringify(manifest)), problem);
+    const model = modelOfLines(lines, "INIT Init NEXT Next INVARIANT Inv");
+    const { problem } = pose(model);
+    const manifest = { builds: ["0.10.0+0"], model: { salt, dataFiles: [] }, search: { aspect: "all", warnings: [] } };
+    return problem && whyStartAgain(JSON.parse(JSON.stringify(manifest)), model, problem);
   };
   const reasons = [reasonFor("IsFiniteSet(x)"), reasonFor("IsFiniteSet(x)", "new"), reasonFor("x = {}")];
   expect(reasons).toEqual(["the meaning of IsFiniteSet has changed", null, null]);
@@ -43,6 +44,16 @@ test("a checkpoint starts again if the meaning of an operator in its model has c
     reasonFor(`(CHOOSE s \\in ${set} : TRUE) \\in x`),
   );
   expect(choices).toEqual(["the meaning of a choice among strings has changed", null, null]);
+});
+
+test("so does one whose configuration has an escape", () => {
+  const model = modelOfLines(
+    ["CONSTANT C", "VARIABLE x", "Init == x = C", "Next == x' = x"],
+    'CONSTANT C = "a\\tb" INIT Init NEXT Next',
+  );
+  const { problem } = pose(model);
+  const manifest = JSON.stringify({ builds: [], model: { dataFiles: [] }, search: { aspect: "all", warnings: [] } });
+  expect(problem && whyStartAgain(JSON.parse(manifest), model, problem)).toContain("an escape in the configuration");
 });
 
 test("merge trusts no answer that lacks its build", async () => {

@@ -121,7 +121,7 @@ test.each<[culprit: string, ...Row]>([
   [
     "Fresh",
     "a quantifier fails only in a renaming of the explored state",
-    [r`Busy == busy # {} => \E i \in Id : <<TRUE>>[IF i \in busy THEN 1 ELSE 2]`],
+    [r`Busy == Cardinality(busy) > 1 => \E i \in Id : <<TRUE>>[IF i \in busy THEN 1 ELSE 2]`],
     "INVARIANT Busy",
   ],
   ["Fresh", "the spec reads its path", [r`New == Free # {} /\ Len(Trace) < 4 /\ Take(Fresh)`]],

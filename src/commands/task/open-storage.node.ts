@@ -83,7 +83,7 @@ function openFolder(search: Search): Storage {
     if (resume === false) disk.clear();
     const manifest = resume === false ? null : readManifest(folder, model);
     if (manifest === null && resume === true) throw new CannotResume("it holds no checkpoint");
-    const whyAgain = manifest && whyStartAgain(manifest, problem);
+    const whyAgain = manifest && whyStartAgain(manifest, model, problem);
     // format 1, which starts again, treated `Guess` as CHOOSE
     const all = manifest === null ? [] : changesSince(manifest.model, model, problem, request);
     const changes = all.filter((name) => name !== meaningOfGuess || whyAgain === null);

@@ -88,7 +88,11 @@ const guessesFreely = ({ deterministicGuess }: Model["request"], { program }: Pr
 /** Returns the digest of each input. Paths are left out, so the spec can be moved. An undefined input is left out
  *  too. */
 function inputsOf(model: Model, problem: Problem, options: StorageRequest, salt?: string): Digests {
-  const { modules, sources, files, request, divergences = [] } = model;
+  const { modules, sources, files, request } = model;
+  // before format 6, the standard translation in a file was always the one that was checked
+  const divergences = (model.divergences ?? []).filter(
+    ({ status, text }) => status !== "standard" || text !== "translation",
+  );
   const { spec: _spec, config: _config, libraries: _libraries, deterministicGuess: _guess, ...overrides } = request;
   // a checkpoint without this input was made from the algorithm
   const texts = divergences.flatMap(({ status, text }) =>

@@ -6,6 +6,7 @@ import { children } from "../../../core/ir/children.ts";
 import { freeLocals } from "../../../core/ir/free-locals.ts";
 import { mentionedVariables } from "../../../core/ir/mentioned-variables.ts";
 import { reaches } from "../../../core/ir/reaches.ts";
+import type { Model } from "../../../frontend/model/index.ts";
 import { stringOrderOf } from "../../../semantics/problem/string-order.ts";
 import { searchedExpressions } from "../../shared/states/aspect.ts";
 import type { MigratedManifest } from "./manifest.node.ts";
@@ -13,6 +14,7 @@ import type { MigratedManifest } from "./manifest.node.ts";
 /** A stored search, and the model that it belongs to. */
 interface Stored {
   readonly manifest: MigratedManifest;
+  readonly model: Model;
   readonly problem: Problem;
   readonly usesSymmetry: boolean;
   /** Whether the search evaluates something that passes the test. */
@@ -72,12 +74,29 @@ const faults: readonly Fault[] = [
   },
 ];
 
+const configTexts = ({ files, sources, request }: Model): readonly string[] => [
+  sources.get(files.config ?? "") ?? "",
+  ...(request.constants ?? []),
+];
+
+const searchesNonstandardAlgorithm = ({ algorithms, divergences = [] }: Model): boolean =>
+  algorithms.filter(({ isNonstandard }) => isNonstandard).length >
+  divergences.filter(({ status, text }) => status === "standard" && text === "translation").length;
+
 /** The constructs whose meaning has changed since format 5, which is the last without a salt. */
 const changedMeanings: readonly (readonly [construct: string, isUsed: (stored: Stored) => boolean])[] = [
   ["IsFiniteSet", ({ has }) => has((e) => isBuiltin(e, "IsFiniteSet"))],
   ["BagIn", ({ has }) => has((e) => isBuiltin(e, "BagIn"))],
   ["a choice among strings", ({ problem }) => stringOrderOf(problem) !== null],
   ["a division or a repeated key", ({ problem }) => problem.program.dependsOnDialect === true],
+  ["a primed @", ({ model }) => model.lowered?.primesAt === true],
+  ["an escape in the configuration", ({ model }) => configTexts(model).some((text) => /"[^"\n]*\\/.test(text))],
+  ["its PlusCal algorithm", ({ model }) => searchesNonstandardAlgorithm(model)],
+  [
+    "a fraction in a data file",
+    ({ manifest, problem }) =>
+      manifest.model.dataFiles.some(([path]) => /\d\.\d*[1-9]/.test(problem.program.outside.read(path) ?? "")),
+  ],
 ];
 
 /** Whether a build such as `0.8.0+1f3a9c0b77de` precedes a release. */
@@ -85,7 +104,7 @@ const isBefore = (build: string, release: string): boolean =>
   /^\d/.test(build) && build.split("+")[0].localeCompare(release, "en", { numeric: true }) < 0;
 
 /** Returns why the search of a checkpoint must start again from Init; null if it can go on. */
-export function whyStartAgain(manifest: MigratedManifest, problem: Problem): string | null {
+export function whyStartAgain(manifest: MigratedManifest, model: Model, problem: Problem): string | null {
   const { builds, search, weakHash } = manifest;
   const usesSymmetry = problem.symmetry !== null && (search.reduced ?? search).aspect === "all";
   if (weakHash === "always" || (weakHash === "under symmetry" && usesSymmetry))
@@ -96,7 +115,7 @@ export function whyStartAgain(manifest: MigratedManifest, problem: Problem): str
       problem.liveness.length === 0 ? [] : [...problem.fairness, ...problem.liveness.map(({ expr }) => expr)];
     return [...searchedExpressions(problem), ...temporal].some((e) => mayReach(problem.program, e));
   };
-  const stored = { manifest, problem, usesSymmetry, has };
+  const stored = { manifest, model, problem, usesSymmetry, has };
   const [changed] = changedMeanings.find(([, isUsed]) => manifest.model.salt === undefined && isUsed(stored)) ?? [];
   if (changed !== undefined) return `the meaning of ${changed} has changed`;
   for (const { fixedIn, text, applies } of faults) {
