@@ -37,7 +37,7 @@ const rules: readonly Rule[] = [
   {
     commands: ["explore"],
     when: ({ simulate }) => simulate,
-    ignores: ["coverage", "graph", "disk", "spill", "eager-threads"],
+    ignores: ["coverage", "graph", "disk", "spill", "eager-threads", "trust-view"],
     reason: "with --simulate",
   },
   {
@@ -49,7 +49,7 @@ const rules: readonly Rule[] = [
   {
     commands: ["check", "explain"],
     when: ({ options }) => options.engines?.includes("explore") === false,
-    ignores: ["disk", "spill"],
+    ignores: ["disk", "spill", "trust-view"],
     reason: "without the engine explore",
   },
   {

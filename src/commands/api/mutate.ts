@@ -27,7 +27,9 @@ import { verdictOf } from "../../semantics/verdict/conclude.ts";
 import type { Coverage } from "../../semantics/verdict/coverage.ts";
 import { answerOf } from "../runner/answer/answer-of.ts";
 
-export type MutateOptions = OptionsOf<"seed" | "workers" | "memoryMegabytes" | "onDraft" | "mutant" | "threshold">;
+export type MutateOptions = OptionsOf<
+  "seed" | "trustView" | "workers" | "memoryMegabytes" | "onDraft" | "mutant" | "threshold"
+>;
 
 /** Mutation testing: checks the model, then changes one place of its behaviour at a time and checks whether a property
  *  notices. `details.mutation` has the mutants, unless the original fails. */

@@ -31,6 +31,7 @@ export type JobOptions = Pick<
   | "walks"
   | "walkLength"
   | "seed"
+  | "trustView"
   | "encoding"
   | "besideSearch"
   | "besideOthers"
@@ -120,6 +121,7 @@ const optionFields: Readonly<Record<keyof JobOptions, Kind>> = {
   walks: "number",
   walkLength: "number",
   seed: "number",
+  trustView: "boolean",
   encoding: "string",
   besideSearch: "boolean",
   besideOthers: "boolean",

@@ -26,7 +26,14 @@ export function mutantCheckers(model: Model, options: Options, remote: Runner | 
     const checker: MutantChecker = ({ request, lead, workSeconds }, signal) => {
       // Counted work limits a mutant, not time, so that the result does not depend on the machine's load.
       const timeoutSeconds = tuning.queue.unlimitedSeconds;
-      const jobOptions = { seed, crossCheck, workSeconds, timeoutSeconds, ...extraOptions };
+      const jobOptions = {
+        seed,
+        crossCheck,
+        ...(options.trustView && { trustView: true }),
+        workSeconds,
+        timeoutSeconds,
+        ...extraOptions,
+      };
       return run(newJob({ bundle: bundle.hash, request, engine: lead, options: jobOptions }), signal);
     };
     return Array.from({ length: places }, () => checker);

@@ -209,7 +209,7 @@ describe("a run", () => {
   test("does not count a search that a VIEW cut short as survival", async () => {
     const body = "Next == x # 1 /\\ x' = x + 1\nSign == x > 0\nSmall == x < 300";
     const viewed = modelOf(body, `${plain} INVARIANT Small VIEW Sign`);
-    const search = () => explore(mutantModel(viewed, mutantsOf(viewed)[0]), { workers: 1 });
+    const search = () => explore(mutantModel(viewed, mutantsOf(viewed)[0]), { workers: 1, trustView: true });
     const answer = await run(modelOf(body, `${plain} INVARIANT Small`), {}, search);
     expect(answer.details.mutation?.mutants[0].status).toBe("undecided");
   });

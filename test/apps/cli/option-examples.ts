@@ -223,6 +223,7 @@ export const examples: Readonly<Record<string, string>> = {
   "--main": "other",
   "prove --no-cross-check": "| --no-deadlock",
   "induct --no-cross-check": "| @/M.tla --inv Type",
+  "mutate --trust-view": "| @/M.tla --config @/Viewed.cfg --inv TRUE --mutant 2 --workers 1",
   "mutate --no-cross-check": "| @/Rises.tla --inv Inv --mutant 1 --workers 1",
   "--spill": "@/M.tla/states",
   "check --spill": "@/M.tla/states | @/M.tla --engine explore",

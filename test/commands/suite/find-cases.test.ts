@@ -139,7 +139,7 @@ test.each<[name: string, input: Parameters<typeof check>, models: readonly strin
       },
     ],
     [
-      'specifications/lock/Lock.cfg of specifications/lock/Lock.tla {"verdict":"holds","states":7}',
+      'specifications/lock/Lock.cfg of specifications/lock/Lock.tla {"verdict":"holds","states":7,"symmetric":true}',
       'specifications/lock/Lock2.cfg of specifications/lock/Lock.tla {"engine":"walks","walks":5,"timeout":5,"partial":true,"verdict":"violated"}',
       'specifications/lock/Lock3.cfg of specifications/lock/Lock.tla {"skip":"its manifest has no expected result"}',
     ],
@@ -161,7 +161,7 @@ test.each<[name: string, input: Parameters<typeof check>, diagnostics: readonly 
     "unknown fields",
     [{ ...lock, "talus.json": expecting(["Lock.cfg", { state: 3 }]) }],
     [
-      "talus.json:3: E743 unknown field 'state': the fields are spec, main, init, next, invariants, properties, constants, deadlock, witnesses, keepGoing, engine, length, depth, walks, timeout, partial, skip, note, verdict, property, steps, states, symmetric, actions, premises, reached, failing, checked, reachable, bounds, vacuous, withoutDeadlock",
+      "talus.json:3: E743 unknown field 'state': the fields are spec, main, init, next, invariants, properties, constants, deadlock, witnesses, keepGoing, trustView, engine, length, depth, walks, timeout, partial, skip, note, verdict, property, steps, states, symmetric, addedToView, actions, premises, reached, failing, checked, reachable, bounds, vacuous, withoutDeadlock",
     ],
   ],
   [

@@ -183,7 +183,7 @@ export const searchOptions = {
   "trust-view": {
     value: null,
     text: "identify states by the VIEW alone, as TLC does, even if that may hide errors",
-    commands: ["check", "explore", "dfs"],
+    commands: ["check", "explore", "dfs", "mutate"],
     read: () => ({ options: { trustView: true } }),
   },
   simulate: {
