@@ -329,6 +329,7 @@ export const infinite: readonly Row[] = [
   ["IsFiniteSet(SUBSET {x \\in Nat : x < 2})", "E514"],
   ["IsFiniteSet({1} \\X (Nat \\ Int))", "E514"],
   ["Nat \\X {}", "{}"],
+  ["<<>> \\in [Nat \\ {0} -> {}]", "FALSE"],
   ["[b : Seq(Int), a : {}]", "{}"],
   ["[STRING -> {}]", "{}"],
   ["[{} -> Int]", "{<<>>}"],

@@ -7,6 +7,7 @@ import { inOrder as ascending } from "./choose.ts";
 import { type Context, type Failure, derive, fail, inOrder, onlyWhere, under } from "../context.ts";
 import { equal, equalElements, within } from "../values/equal.ts";
 import { expand } from "../values/expand.ts";
+import { isEnumerable } from "../values/finiteness.ts";
 import { isInfinite, isPlainlyEmpty } from "../values/infinite.ts";
 import { lessOrEqual } from "./integers.ts";
 import type { LazySet } from "../values/lazy-set.ts";
@@ -263,7 +264,7 @@ function subsetPart(cx: Context, p: PlainSym, s: Sym, span: Span): Term {
 }
 
 function memberOfFunctions(cx: Context, f: PlainSym, domain: Sym, range: Sym, span: Span): Term {
-  if (isInfinite(domain) && isPlainlyEmpty(cx.m.lazy({ kind: "functions", domain, range }))) return FALSE;
+  if (isPlainlyEmpty(range) && isEnumerable(cx, domain, span) === FALSE) return FALSE;
   const cells = cellsOfFunction(cx.m, f);
   const keys = cx.m.set(cells.map((c) => ({ guard: c.guard, value: c.key })));
   return hasValuesIn(cx, equal(cx, domain, keys, span), cells, range, span, (c) => c.key);

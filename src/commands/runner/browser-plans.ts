@@ -1,6 +1,7 @@
 import type { Stage } from "./stage.ts";
 import { coverage } from "../stages/coverage.ts";
 import { explanation } from "../stages/explanation.ts";
+import { otherReading } from "../stages/other-reading.ts";
 import { witnesses } from "../stages/witnesses.ts";
 
 /** Like `plans`, for the library for browsers. Every trace page embeds that library, so it must not
@@ -8,5 +9,5 @@ import { witnesses } from "../stages/witnesses.ts";
 export const browserPlans = {
   /** The bounded search as a part of another command. */
   bounded: [explanation],
-  check: [coverage, witnesses, explanation],
+  check: [coverage, otherReading, witnesses, explanation],
 } as const satisfies Record<string, readonly Stage[]>;
