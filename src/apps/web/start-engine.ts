@@ -29,7 +29,7 @@ export function sharedScript(load: () => Promise<string>): LocateScript {
   };
 }
 
-/** Returns an engine whose worker starts at the first query. If the worker cannot start, or crashes, the pending
+/** Returns an engine whose worker starts at the first query. If the worker cannot start, the pending
  *  queries are rejected with the reason, and the next query tries again. */
 export function startEngine<Q extends QueriesOf<Q>>(locateScript: LocateScript): Engine<Q> {
   let worker: Promise<Port> | null = null;
@@ -45,8 +45,11 @@ export function startEngine<Q extends QueriesOf<Q>>(locateScript: LocateScript):
   };
   const start = async (): Promise<Port> => {
     const started = startWebWorker(await locateScript(), engineName);
-    started.onmessage = ({ data }: { readonly data: ReplyMessage }) => pending.get(data.id)?.(data);
-    started.onerror = ({ message = "it did not start" }) => end(`The checker has failed: ${message}`);
+    started.onerror = ({ message = "no reason is known" }) => end(`The checker did not start (${message}).`);
+    started.onmessage = ({ data }: { readonly data: ReplyMessage }) => {
+      started.onerror = () => {}; // the errors of its own workers arrive here too, and a run survives those
+      pending.get(data.id)?.(data);
+    };
     return started;
   };
   return {

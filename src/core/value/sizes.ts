@@ -5,8 +5,7 @@ import { spend, ticks } from "../../runtime/index.ts";
 export const mostBits = 2 ** 20;
 export const mostCharacters = 2 ** 20;
 
-const largest = 2n ** BigInt(mostBits);
-const smallest = -largest;
+const mostBitsAsBigInt = BigInt(mostBits);
 
 /** Counts the work of building or reading so many characters. A short string is part of a step's flat cost. */
 export function spendOnText(length: number): void {
@@ -19,8 +18,8 @@ export function spendOnInteger(n: bigint): bigint {
   return n;
 }
 
-/** Does `n` have more than `mostBits` bits? */
-export const isTooLarge = (n: bigint): boolean => n >= largest || n <= smallest;
+/** Does `n` have more than `mostBits` bits? It shifts, since Firefox cannot allocate 2 ^ `mostBits` to compare with. */
+export const isTooLarge = (n: bigint): boolean => (n < 0n ? -n : n) >> mostBitsAsBigInt !== 0n;
 
 /** Has `base ^ exponent` more than `mostBits` bits, for natural exponents? It may have one more than is found here.
  *  Cost: the length of the base. */

@@ -11,3 +11,11 @@ NoOverdraft == left >= 0
 ====`;
 
 export const bankWithoutOverdraft = bank.replace("NoOverdraft == left >= 0\n", "");
+
+/** Returns a script that pastes a text into the playground's editor, without the system's clipboard. */
+export const pasteScript = (text: string): string => `{
+  const clipboardData = new DataTransfer();
+  clipboardData.setData("text/plain", ${JSON.stringify(text)});
+  const paste = Object.assign(new Event("paste", { bubbles: true, cancelable: true }), { clipboardData });
+  document.querySelector(".cm-content").dispatchEvent(paste);
+}`;

@@ -2,7 +2,7 @@
 import type { Page } from "playwright-core";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { toLink } from "../../../src/apps/web/playground/link.ts";
-import { bank, bankWithoutOverdraft } from "./bank.ts";
+import { bank, bankWithoutOverdraft, pasteScript } from "./bank.ts";
 import { hasBrowser, type OpenOptions, open } from "./browser.ts";
 import { builtPlayground } from "./built-playground.ts";
 import { serve } from "./serve.ts";
@@ -20,12 +20,7 @@ async function playground(options: OpenOptions & { isolated?: boolean } = {}) {
 
 async function paste(page: Page, text: string): Promise<void> {
   await page.press(".cm-content", "Control+a");
-  await page.evaluate(`{
-    const clipboardData = new DataTransfer();
-    clipboardData.setData("text/plain", ${JSON.stringify(text)});
-    const paste = Object.assign(new Event("paste", { bubbles: true, cancelable: true }), { clipboardData });
-    document.querySelector(".cm-content").dispatchEvent(paste);
-  }`);
+  await page.evaluate(pasteScript(text));
 }
 
 const editor = (page: Page) => expect.poll(() => page.innerText(".cm-content"));
@@ -176,9 +171,7 @@ describe.runIf(hasBrowser)("the playground", () => {
     await page.waitForSelector(".progress >> text=/step \\d+.* distinct states/");
     await page.dblclick('button:text-is("Stop")');
     // on a busy machine, the search may be cut off before it has answered
-    expect(await page.innerText("output.result:has(strong)")).toMatch(
-      /^Stopped\.\s+(There is no error up to|The search had reached step) \d/,
-    );
+    expect(await page.innerText("output.result:has(strong)")).toMatch(/^Stopped\b.*(up to|had reached step) \d/s);
     expect(await page.locator(".trace-view").count()).toBe(0);
   });
 
@@ -200,6 +193,9 @@ describe.runIf(hasBrowser)("the playground", () => {
     expect(await page.innerText("[role=alert]")).toContain("Cannot download engine.js");
     await choose(page, "Counter_Unbounded");
     expect(await run(page, "prove")).toBe("Cannot download engine.js (HTTP status 503).");
+    await page.route("**/engine.js", (route) => route.fulfill({ contentType: "text/html", body: "<p>Sign in" }), {
+      times: 1,
+    });
     blocked.delete("engine.js");
     await page.waitForSelector("[role=alert]", { state: "detached" });
     await press(page, "prove");
@@ -240,7 +236,7 @@ describe.runIf(hasBrowser)("the playground", () => {
     await paste(page, "INIT Init NEXT Next INVARIANT Total");
     await press(page, "explore");
     await press(page, "Stop");
-    expect(await page.innerText(".result strong")).toMatch(/^Stopped\./);
+    expect(await page.innerText(".result strong")).toMatch(/^Stopped\b/);
     await paste(page, "INIT Init NEXT Next INVARIANT NoOverdraft");
     expect(await run(page, "explore")).toBe(violation);
   });

@@ -21,6 +21,8 @@ async function download<T>(file: string, read: (response: Response) => Promise<T
   try {
     const response = await fetch(file);
     if (!response.ok) throw new Error(`HTTP status ${response.status}`);
+    // a proxy or a sign-in page answers every request with success
+    if (response.headers.get("content-type")?.startsWith("text/html")) throw new Error("a web page came instead");
     return await read(response);
   } catch (error) {
     throw new Error(`Cannot download ${file} (${error instanceof Error ? error.message : String(error)}).`);
