@@ -77,7 +77,7 @@ const onBags =
       ? null
       : { value: apply(operands, vocabulary), fails: not(all(operands.slice(first).map(isBag))) };
 
-/** Builds the rule of an operator whose first `count` operands are sequences. It fails if one is None instead. */
+/** Builds the rule of an operator whose first `count` operands are sequences. It fails on a model value. */
 const onSequences =
   (count: number, apply: (operands: readonly Lifted[], vocabulary: Vocabulary) => Applied): Rule =>
   (operands, vocabulary) => {
