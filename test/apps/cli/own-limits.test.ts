@@ -49,7 +49,7 @@ const notEvaluated: Readonly<Record<(typeof testedCommands)[number], readonly st
   explore: ["ALIAS"],
   simulate: [],
   prove: ofSearches,
-  induct: [...ofSearches, "PROPERTY of steps", "PROPERTY of behaviours", "POSTCONDITION"],
+  induct: [...ofSearches, "PROPERTY of behaviours", "POSTCONDITION"],
   compare: ["ALIAS"],
   // the verdict says only that the trace is a behaviour
   replay: Object.keys(positions).filter((position) => !/^(Init|Next)$|CONSTRAINT/.test(position)),

@@ -212,3 +212,12 @@ test.each([
   expect(answer.verdict.kind).toBe("proved");
   expect(textOf(answer).includes("any number of elements in Node")).toBe(hasClaim);
 });
+
+test("a type without an encoding is named in the first round, with a way to rewrite it", async () => {
+  const spec = r`VARIABLES net, n
+Init == net = {} /\ n = 0
+Next == n' = n + 1 /\ UNCHANGED net
+Inv == net \subseteq [log : Seq(STRING)] /\ n \in Nat /\ n < 2`;
+  const text = textOf(await inductionOf(spec, { advice: "none" }));
+  expect(text).toMatch(/is not an inductive.*cannot prove this for unbounded values:.*Instead, .* list the strings/s);
+});
