@@ -15,6 +15,7 @@ import { readModel } from "../../../src/frontend/model/read-model.ts";
 import { bounded } from "../../commands/portfolio/alone.ts";
 import { tuning } from "../../../src/runtime/index.ts";
 import { scratchFolder, shift } from "../../engines/bfs/stored-search.ts";
+import { withTuning } from "../../override-tuning.ts";
 import { modelOfLines } from "../../soundness/model-of-lines.ts";
 import { module, talus } from "./talus.ts";
 
@@ -78,6 +79,10 @@ const exceed: Readonly<Record<string, () => Promise<Outcome>>> = {
   "States on disk": () => explore(shift(10 ** 6), { ...tinyMemory, diskMegabytes: 0.2, spillFolder: scratchFolder() }),
   "States without a disk": () => explore(shift(10 ** 6), { ...tinyMemory, diskMegabytes: 0 }),
   "Liveness graph": () => explore(shift(10 ** 6, "PROPERTY Live"), tinyMemory),
+  "Completing a VIEW": () =>
+    withTuning({ "view.minStates": 50 }, () =>
+      explore(spec({ next: "x' = x + 1", inv: "x >= 0", more: "Parity == x % 2", config: "VIEW Parity" })),
+    ),
   "Liveness under a VIEW": () =>
     explore(
       spec({
