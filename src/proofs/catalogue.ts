@@ -7,6 +7,7 @@ export const proofCatalogue = {
     hint: "--lemma takes Boolean formulas without primes and temporal operators",
   },
   W738: {
+    kind: "advice",
     text: (p: { name: string; steps: number }) =>
       `the lemma '${p.name}' is not true in a state that is reachable in ${p.steps} ${p.steps === 1 ? "step" : "steps"}`,
     hint: "the proof does not assume it; `talus check` with --inv shows a trace",

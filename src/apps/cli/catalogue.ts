@@ -7,12 +7,15 @@ export const cliCatalogue = {
     hint: "give --out a writable directory",
   },
   W705: {
+    kind: "housekeeping",
     text: (p: { cause: string }) => `${p.cause}; this is the last partial result`,
   },
   W708: {
+    kind: "housekeeping",
     text: (p: { option: string; reason: string }) => `--${p.option} has no effect ${p.reason}`,
   },
   W769: {
+    kind: "housekeeping",
     text: (p: { reason: string }) => `--require-complete is not met: ${p.reason}`,
     hint: "the exit code is 20; a search that is complete within a --constraint meets it",
   },

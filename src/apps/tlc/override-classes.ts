@@ -1,7 +1,7 @@
 // Finds the Java classes from which TLC would load overrides, in the folders and jars of its class path.
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { ZipFile } from "node:zlib";
+import * as zlib from "node:zlib"; // a named import of ZipFile would stop every run before Node 26.8
 
 /** Returns the path and the bytes, one in each character, of the class with this name, such as `tlc2/module/M`. */
 type ClassLoader = (name: string) => readonly [path: string, text: string] | null;
@@ -73,7 +73,7 @@ function jarLoader(jar: string, opened: DisposableStack): ClassLoader {
     }
   };
   const zip = opened.adopt(
-    reading(() => ZipFile.openSync(jar)),
+    reading(() => zlib.ZipFile.openSync(jar)),
     (one) => one.closeSync(),
   );
   return (name) => {

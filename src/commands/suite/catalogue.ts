@@ -20,31 +20,40 @@ export const suiteCatalogue = {
   },
   E746: { text: (p: { path: string }) => `there is no such file or folder: '${p.path}'` },
   E749: { text: (p: { reason: string }) => `this file ${p.reason}` },
-  W740: { text: (p: { path: string; reason: string }) => `'${p.path}' was skipped: ${p.reason}` },
+  W740: {
+    kind: "housekeeping",
+    text: (p: { path: string; reason: string }) => `'${p.path}' was skipped: ${p.reason}`,
+  },
   W741: {
+    kind: "advice",
     text: (p: { model: string; reason: string }) => `${p.model} passes vacuously: ${p.reason}`,
     hint: "if that is intended, `talus test --update` records it",
   },
   W742: {
+    kind: "housekeeping",
     text: (p: { model: string }) => `the size of ${p.model} is not recorded, so a smaller model would pass too`,
     hint: "`talus test --update` records it",
   },
   W743: {
+    kind: "housekeeping",
     text: (p: { model: string; field: string }) =>
       `'${p.field}' of ${p.model} was not compared: this run did not measure it`,
     hint: "has the engine changed, or the model grown? `talus test --update` records what can be compared",
   },
   W744: {
+    kind: "housekeeping",
     text: (p: { model: string }) =>
       `the states of ${p.model} were not compared: its entry may have been counted under other reductions`,
     hint: "`talus test --update` records the current count",
   },
   W745: {
+    kind: "advice",
     text: (p: { model: string; checks: readonly string[] }) =>
       `${p.model} stops at its recorded error, and leaves unchecked: ${p.checks.join(", ")}`,
     hint: "check them in another configuration",
   },
   W746: {
+    kind: "advice",
     text: (p: { model: string; checks: readonly string[] }) =>
       `${p.model} records only its deadlock, so it passes regardless of: ${p.checks.join(", ")}`,
     hint: "`talus test --update` records the other results",
@@ -55,6 +64,7 @@ export const suiteCatalogue = {
     hint: "without its entry in talus.json, `talus test --update` tries for a complete answer, and goes as deep as `--timeout` allows",
   },
   W748: {
+    kind: "housekeeping",
     text: (p: { model: string }) =>
       `the reached witnesses of ${p.model} are not recorded, so it could pass without them`,
     hint: "`talus test --update` records them",

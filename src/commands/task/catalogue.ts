@@ -59,36 +59,46 @@ export const runCatalogue = {
       `the clock ${p.clock} on line ${p.line} of '${p.path}' cannot be ordered: ${p.problem}`,
     hint: "all logs need clocks of one format that never decrease within a log; --field NAME=ignore leaves a field out",
   },
-  W770: { text: (p: { path: string; what: string }) => `skipped ${p.what} of '${p.path}'` },
+  W770: {
+    kind: "housekeeping",
+    text: (p: { path: string; what: string }) => `skipped ${p.what} of '${p.path}'`,
+  },
   W771: {
+    kind: "advice",
     text: (p: { field: string; role: string; outcome: string }) =>
       `'${p.field}' is both a variable of the spec and a reserved log field. ${p.outcome}. Choose with --field ${p.field}=variable or --field ${p.field}=${p.role}`,
   },
   W772: {
+    kind: "advice",
     text: (p: { action: string; parameters: readonly string[] }) =>
       `the process of ${p.action} may be its argument ${p.parameters.join(" or ")}; any is accepted if it is the same on every line`,
     hint: "--actor ACTION=ARG names the argument that identifies the process",
   },
   W773: {
+    kind: "advice",
     text: (p: { action: string }) =>
       `no argument of ${p.action} is the line's process, so any process may take this step`,
     hint: "--actor ACTION=ARG names the argument or its field, such as m.dest; --actor ACTION=none confirms this",
   },
   W774: {
+    kind: "advice",
     text: (p: { path: string; line: number }) =>
       `the clock runs backwards on line ${p.line} of '${p.path}'; the lines were checked in the order of the file`,
     hint: "to order them by their clocks, sort the file or give each process its own",
   },
   W775: {
+    kind: "advice",
     text: (p: { field: string }) =>
       `the logs were merged by their field '${p.field}', which assumes synchronized clocks`,
     hint: "--field NAME=clock confirms this; --field NAME=ignore allows any interleaving",
   },
   W776: {
+    kind: "advice",
     text: (p: { field: string }) => `FromLog computes with '${p.field}', so it was truncated to an integer`,
     hint: "TLA+ has only integers: log the value in a smaller unit",
   },
   W777: {
+    kind: "housekeeping",
     text: (p: { name: string }) =>
       `the assumption ${p.name} was not checked: it cannot be enumerated, and Z3 did not decide it`,
     hint: "the induction does not use it; check by hand that the configured constants satisfy it",
@@ -108,22 +118,27 @@ export const runCatalogue = {
     hint: "`talus check` and `talus prove` take an action with --inv",
   },
   W762: {
+    kind: "housekeeping",
     text: (p: { name: string }) => `the initial condition of ${p.name} is not checked, as in TLC's simulation mode`,
     hint: "talus simulate checks it",
   },
   W764: {
+    kind: "housekeeping",
     text: (p: { name: string }) => `the export omits the temporal part of the property '${p.name}'`,
     hint: "a checker's 'safe' says nothing about it; talus check and talus prove check it",
   },
   W731: {
+    kind: "advice",
     text: (p: { bound: number; error: string }) => `the spec has an error beyond --length ${p.bound}: ${p.error}`,
     hint: "--beyond-length makes it the verdict and shows the trace; --json has the trace under 'beyond'",
   },
   W732: {
+    kind: "housekeeping",
     text: (p: { option: string }) => `--${p.option} selects the bounded search alone; the other engines did not run`,
     hint: "omit it to run all engines, or add --engine bounded to confirm the choice",
   },
   W733: {
+    kind: "housekeeping",
     text: (p: { option: string; engines: string }) => `--${p.option} has no effect with --engine ${p.engines}`,
     hint: "--engine bounded supports it",
   },
@@ -132,36 +147,44 @@ export const runCatalogue = {
     hint: "write the action as a trace prints it, or only its name for any arguments",
   },
   W735: {
+    kind: "housekeeping",
     text: (p: { reason: string }) => `the search could not go on past the undefined value (${p.reason})`,
     hint: "only the bounded search skips undefined values; guard the expression",
   },
   W734: {
+    kind: "housekeeping",
     text: () => "only one counterexample is shown: the bounded search, which looks for more, did not reach its length",
     hint: "talus simulate --max-error N and talus explore --continue find several deep errors",
   },
   W714: {
+    kind: "housekeeping",
     text: (p: { names: readonly string[] }) => `cannot infer a sample value for ${p.names.join(", ")}`,
     hint: "complete the configuration before you use it",
   },
   W720: {
+    kind: "housekeeping",
     text: () => "the sample values of the constants do not satisfy this ASSUME",
     hint: "change them in the configuration before you use it",
   },
   W710: {
+    kind: "housekeeping",
     text: (p: { path: string; names: string }) =>
       `the trace '${p.path}' has values for ${p.names}, which the spec does not declare; they are ignored`,
   },
   W712: {
+    kind: "housekeeping",
     text: (p: { engine: string; message: string }) =>
       `the engine '${p.engine}' stopped with an internal error: ${p.message}`,
     hint: "the verdict comes from the other engines; please report this with the spec",
   },
   W715: {
+    kind: "housekeeping",
     text: (p: { engine: string; error: string }) =>
       `a bug in Talus: the engine '${p.engine}' found no error within the depth of this one: ${p.error}`,
     hint: "the counterexample was replayed and is valid; please report this with the spec",
   },
   W716: {
+    kind: "housekeeping",
     text: (p: { isOff: boolean; isFirstOrder?: boolean }) =>
       p.isFirstOrder === true
         ? "the first-order encoding of this proof was not cross-checked: no concrete step could be tested"
@@ -169,11 +192,13 @@ export const runCatalogue = {
     hint: "it rests on the symbolic encoding alone",
   },
   W717: {
+    kind: "housekeeping",
     text: (p: { engine: string; message: string }) =>
       `a bug in Talus: the explicit evaluator refutes the symbolic encoding of '${p.engine}': ${p.message}`,
     hint: "no symbolic engine can show that this spec has no error; try `talus explore`, and please report this with the spec",
   },
   W767: {
+    kind: "housekeeping",
     text: (p: { focus: string; fault: string; others: string }) =>
       `the focus ${p.focus} ${p.fault}${p.others === "" ? "" : `; choose from ${p.others}`}`,
     hint: "the first failure is shown instead",
@@ -187,41 +212,50 @@ export const runCatalogue = {
     hint: "each search needs a writable folder of its own",
   },
   W781: {
+    kind: "housekeeping",
     text: (p: { states: number }) => `the graph shows only the first ${p.states} states`,
     hint: "use smaller constants to draw all states",
   },
   W780: {
+    kind: "housekeeping",
     text: (p: { reason: string }) => `no checkpoints are saved: ${p.reason}`,
     hint: "checkpoints need the command line, or the library under Node.js",
   },
   W782: {
+    kind: "housekeeping",
     text: (p: { folder: string; reason: string }) =>
       `the search of the checkpoint in ${p.folder} starts again from Init: ${p.reason}`,
     hint: "its files stay until the new search has got as far",
   },
   W783: {
+    kind: "housekeeping",
     text: (p: { folder: string; others: string; own: string }) =>
       `the checkpoint in ${p.folder} contains states from Talus ${p.others}, and this is ${p.own}`,
     hint: "those states are not checked again: no fault of that build is known that affects this model",
   },
   W784: {
+    kind: "housekeeping",
     text: (p: { name: string; reason: string }) => `cannot read hints from ${p.name}: ${p.reason}`,
     hint: "the run goes without hints and leaves the file unchanged; name another file, or delete this one",
   },
   W785: {
+    kind: "housekeeping",
     text: (p: { name: string; reason: string }) => `cannot write hints to ${p.name}: ${p.reason}`,
     hint: "the result is not affected, but the next run cannot use its traces",
   },
   W789: {
+    kind: "advice",
     text: (p: { name: string; type: string }) =>
       `the values of ${p.name} are of different kinds, so the inferred type ${p.type} cannot be evaluated`,
     hint: "use a model value, such as None, in place of a number or string that stands for no value",
   },
   W790: {
+    kind: "advice",
     text: (p: { instance: string; error: string }) => `with ${p.instance}: ${p.error}`,
     hint: "this error does not replay on the configured model, which may or may not have it; check the instance to see its trace",
   },
   W791: {
+    kind: "housekeeping",
     text: (p: { name: string }) => `${p.name} ran out of its budget, and might have given a proof`,
     hint: "name a type invariant after --inv that gives each variable its smallest set",
   },

@@ -20,8 +20,13 @@ export interface Diagnostic {
   readonly related?: readonly { readonly message: string; readonly span: Span }[];
 }
 
+/** A warning is "advice" about the model as written, or "housekeeping" about the run, its options and its files. No
+ *  kind says that the verdict may be wrong: such a doubt belongs in the evidence, where it prevents a success. */
+export type WarningKind = "advice" | "housekeeping";
+
 /** An entry of a catalogue: the text as a function of its parameters, and a hint where one helps. */
 export interface CatalogueEntry {
+  readonly kind?: WarningKind;
   // The parameter type of each entry is fixed by the entry itself; a catalogue only has to be callable.
   readonly text: (parameters: never) => string;
   readonly hint?: string;
@@ -30,7 +35,8 @@ export interface CatalogueEntry {
   readonly limit?: true;
 }
 
-export type Catalogue = Readonly<Record<string, CatalogueEntry>>;
+/** The entries by their codes. Each warning has a kind. */
+export type Catalogue = Readonly<Record<string, CatalogueEntry> & Record<`W${string}`, CatalogueEntry & { readonly kind: WarningKind }>>;
 
 type Parameters_<E extends CatalogueEntry> = E["text"] extends (parameters: infer P) => string ? P : never;
 

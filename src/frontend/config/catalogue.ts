@@ -44,6 +44,7 @@ export const catalogue = {
     hint: "keep SPECIFICATION, or keep INIT and NEXT",
   },
   W306: {
+    kind: "advice",
     text: (p: { name: string }) => `the constant '${p.name}' is given twice; the last value is used`,
     hint: "keep one of the two",
   },
@@ -149,72 +150,88 @@ export const catalogue = {
   E336: { text: (p: { name: string }) => `the ${p.name} must not depend on the state` },
 
   W301: {
+    kind: "advice",
     text: (p: { names: readonly string[] }) =>
       `the subscript of the next-state relation omits the variable${p.names.length === 1 ? "" : "s"} ${p.names.join(", ")}`,
     hint: "list every variable, or stuttering steps may change the omitted ones",
   },
   W302: {
+    kind: "advice",
     text: (p: { name: string }) =>
       `the property '${p.name}' is a state predicate: it is checked in initial states only`,
     hint: "write []P, or put P under INVARIANT, to check it in every state",
   },
   W303: {
+    kind: "advice",
     text: (p: { name: string }) => `the invariant '${p.name}' mentions no variable`,
     hint: "it is the same in every state, unless it depends on TLCGet",
   },
   W304: {
+    kind: "housekeeping",
     text: (p: { section: string; name: string }) => `${p.section} '${p.name}' is not checked`,
     hint: "it depends on the whole state space, or on the timing of a TLC run",
   },
   W305: {
+    kind: "housekeeping",
     text: (p: { section: string }) => `${p.section} is ignored: it only affects TLC's simulation mode`,
   },
   W337: {
+    kind: "advice",
     text: (p: { name: string }) => `this value is ignored, because '${p.name}' is also replaced with '<-'`,
     hint: "keep one of the two",
   },
   W338: {
+    kind: "advice",
     text: (p: { name: string }) =>
       `--init and --next replace the specification '${p.name}', so temporal properties are checked without fairness`,
     hint: "define a specification with that initial predicate or next-state relation, and name it under SPECIFICATION",
   },
   W339: {
+    kind: "advice",
     text: (p: { name: string; module: string }) =>
       `this override of '${p.name}' has no effect inside the INSTANCE of ${p.module}, as in TLC`,
     hint: "name the module: Op <- [Module] MyOp",
   },
   W340: {
+    kind: "advice",
     text: (p: { name: string }) => `this replacement has no effect: nothing that is checked uses '${p.name}'`,
   },
   W341: {
+    kind: "advice",
     text: (p: { module: string }) => `this ASSUME of ${p.module} is false in an INSTANCE`,
     hint: "as in TLC, this does not stop the run; check the values that the INSTANCE substitutes",
   },
   W307: {
+    kind: "advice",
     text: (p: { what: string }) => `TLC does not accept a ${p.what} here`,
     hint: "to use this configuration with TLC as well, define the value in a module (D == -1) and write 'C <- D'",
   },
   W308: {
+    kind: "advice",
     text: (p: { action: string | null; names: readonly string[] }) =>
       `${p.action === null ? "this branch of the next-state relation" : `'${p.action}'`} leaves ${p.names.map((name) => `'${name}'`).join(", ")} unassigned`,
     hint: "give every variable a next value: x' = e, x' \\in S, or UNCHANGED x",
   },
   W309: {
+    kind: "advice",
     text: (p: { name: string }) => `'${p.name}' is changed here and UNCHANGED in the same conjunction`,
     hint: "the action is enabled only when the new value equals the old one",
   },
   W310: {
+    kind: "advice",
     text: (p: { checkDeadlock: boolean; names: readonly string[] }) =>
       `no invariant or property is configured: only ${p.checkDeadlock ? "deadlocks and " : ""}evaluation errors are reported${p.names.length === 0 ? "" : `; the spec defines ${p.names.join(", ")}`}`,
     hint: "name invariants with --inv, or under INVARIANT in the configuration",
   },
   W311: {
+    kind: "advice",
     text: (p: { name: string }) =>
       `nothing was checked: ${p.name} has no variables, no behaviour spec and no assumptions`,
     hint: "define Init and Next, or write ASSUME before a formula to check",
   },
   E350: { text: (p: { reason: string }) => `cannot read this Toolbox model: ${p.reason}` },
   W350: {
+    kind: "housekeeping",
     text: (p: { setting: string }) => `a setting of this Toolbox model is ignored: ${p.setting}`,
   },
   N301: {

@@ -7,6 +7,7 @@ export const generateCatalogue = {
     hint: "larger values and values of other types are not checked",
   },
   W349: {
+    kind: "advice",
     text: () => "Guess always returns the same element, as in TLC; the other elements are not checked",
     hint: "talus check and talus apalache try every element",
   },

@@ -19,6 +19,7 @@ export const lowerCatalogue = {
     hint: "rename one of them; TLA+ has no shadowing",
   },
   W225: {
+    kind: "advice",
     text: (p: { name: string }) => `'${p.name}' is imported from two modules; the first is used`,
   },
   E226: {
@@ -111,6 +112,7 @@ export const lowerCatalogue = {
   },
   E391: { text: (p: { name: string }) => `the config replaces '${p.name}', which the specification does not declare` },
   W391: {
+    kind: "advice",
     text: (p: { name: string }) => `the config gives a value to '${p.name}', which the specification does not declare`,
   },
   E392: {

@@ -34,38 +34,46 @@ export const moduleCatalogue = {
     hint: "write the line \\* END TRANSLATION after it",
   },
   W206: {
+    kind: "advice",
     text: () => "this PlusCal algorithm is not checked, because the module declares variables outside of it",
     hint: "to check it, write the lines \\* BEGIN TRANSLATION and \\* END TRANSLATION after it",
   },
   W209: {
+    kind: "advice",
     text: () => "this PlusCal algorithm is not checked, because it is outside the module",
     hint: "move the comment between ---- MODULE Name ---- and ====",
   },
   W207: {
+    kind: "advice",
     text: (p: { name: string; checked: string }) =>
       `the PlusCal algorithm '${p.name}' has changed since it was translated; the ${p.checked === "algorithm" ? "current algorithm" : "stale translation"} is checked`,
     hint: "talus translate writes the new translation into the file",
   },
   W208: {
+    kind: "advice",
     text: (p: { name: string; checked: string }) =>
       `the translation of the PlusCal algorithm '${p.name}' was edited; the ${p.checked === "algorithm" ? "algorithm" : "edited translation"} is checked`,
     hint: "to discard the edits, run talus translate --force, which keeps a backup",
   },
   W210: {
+    kind: "advice",
     text: (p: { name: string; option: string; checked: string | null }) =>
       `the translation assumes the option ${p.option}, which the PlusCal algorithm '${p.name}' does not state; ${p.checked === null ? "a temporal property must hold with and without it" : `the ${p.checked} is checked`}`,
     hint: "if you removed 'fair' or an option, run talus translate; otherwise state the option: (* PlusCal options (...) *)",
   },
   W211: {
+    kind: "advice",
     text: (p: { reason: string }) =>
       `the PlusCal algorithm does not translate, and only the translation in the file is checked: ${p.reason}`,
   },
   W212: {
+    kind: "housekeeping",
     text: (p: { name: string; path: string; placeholder: boolean; isLoaded: boolean }) =>
       `Talus does not run the Java override of '${p.name}' in ${p.path}; ${p.isLoaded ? "TLC would, so a result that needs it is 'unknown'" : p.placeholder ? "its TLA+ definition is a placeholder, so a result that needs it is 'unknown'" : "its TLA+ definition is used"}`,
     hint: "replace it in the configuration with a definition in TLA+: Op <- MyOp. Only `talus tlc` distrusts a definition that is not a placeholder",
   },
   W213: {
+    kind: "housekeeping",
     text: (p: { file: string; path: string }) =>
       `'${p.path}' is used, but TLC would read the different '${p.file}' of the working directory`,
     hint: "rename one of the two, or run from the directory of the spec",
@@ -85,18 +93,22 @@ export const moduleCatalogue = {
     hint: "for a dialect of PlusCal that Talus does not read, --pluscal translation checks the translation",
   },
   W216: {
+    kind: "advice",
     text: (p: { name: string; different: readonly string[]; checked: string | null }) =>
       `the PlusCal algorithm '${p.name}' and its translation differ in ${someOf(p.different)}, and the file does not show which is current; ${p.checked === null ? "a check succeeds only if both pass" : `the ${p.checked} is checked`}`,
     hint: "talus check --pluscal algorithm or --pluscal translation selects one; talus translate --force replaces the translation",
   },
   W217: {
+    kind: "housekeeping",
     text: (p: { reason: string }) =>
       `the translation is not checked, because the model does not load with it: ${p.reason}`,
   },
   W218: {
+    kind: "housekeeping",
     text: (p: { text: string; other: string }) => `this result is about the ${p.text}; ${p.other}`,
   },
   W219: {
+    kind: "advice",
     text: () => "this PlusCal algorithm is not checked: only the first one inside the module is",
     hint: "move it to a file of its own, or below the last line of the module",
   },

@@ -68,25 +68,30 @@ export const plusCalCatalogue = {
     hint: "pass a variable",
   },
   W140: {
+    kind: "advice",
     text: (p: { option: string }) => `'${p.option}' is not a PlusCal option`,
     hint: "the options are -wf, -sf, -wfNext, -nof, -termination, -noDoneDisjunct, -label, -labelRoot and -lineWidth",
   },
   W141: {
+    kind: "advice",
     text: (p: { name: string }) =>
       `in the standard translation, this tail call does not restore the parameters of the recursive procedure '${p.name}': an outer call continues with the values of the inner one`,
     hint: "talus translate writes a translation without this fault",
   },
   W142: {
+    kind: "advice",
     text: (p: { name: string; other: string }) =>
       `in the standard translation, every process chooses '${p.name}' using the '${p.other}' of one fixed process, so initial states may be missing`,
     hint: "talus translate writes a translation without this fault",
   },
   W143: {
+    kind: "advice",
     text: (p: { kind: string; from: string; to: string; owner: string }) =>
       `this does not refer to the ${p.kind} '${p.from}'${p.owner === "" ? "" : ` of ${p.owner}`}, which the translation renames to '${p.to}'`,
     hint: "the translation makes all names unique; give it a name of its own in the algorithm",
   },
   W144: {
+    kind: "advice",
     text: (p: { procedure: string; process: string }) =>
       `the fair process '${p.process}' calls '${p.procedure}' only through a macro, so the standard translation does not make the steps of that procedure fair`,
     hint: "talus translate writes a translation without this fault",

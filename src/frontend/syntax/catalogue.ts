@@ -126,6 +126,7 @@ export const syntaxCatalogue = {
     hint: "save the file in UTF-8",
   },
   W103: {
+    kind: "advice",
     text: (p: { prefix: string; infix: string }) =>
       `this is read as ${p.prefix} (a ${p.infix} b), but older versions of TLC read it as (${p.prefix} a) ${p.infix} b`,
     hint: "add parentheses to make the grouping explicit",
@@ -136,6 +137,7 @@ export const syntaxCatalogue = {
     hint: "add parentheses to make the grouping explicit",
   },
   W101: {
+    kind: "advice",
     text: (p: { symbol: string }) =>
       `this '${p.symbol}' is not aligned with the bullets above it, so it belongs to the item before it`,
     hint: "align the bullets of a list in one column",

@@ -127,6 +127,7 @@ export const evaluationCatalogue = {
   E542: { limit: true, text: () => "the time limit was reached during this evaluation" },
   E543: { limit: true, text: () => "this evaluation was interrupted" },
   W501: {
+    kind: "advice",
     text: (p: { function: string; argument: string }) =>
       `EXCEPT has no effect, because ${p.argument} is not in the domain of ${p.function}`,
   },

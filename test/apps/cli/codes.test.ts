@@ -86,9 +86,14 @@ test.each([
 });
 
 test("no page shows a number in place of a parameter", () => {
-  const fixedNumbers = /UTF-8|Z3|format 1|assumed to be 0/g;
+  const fixedNumbers = /UTF-8|Z3|format 1/g;
   expect(codes.filter((code) => /\d/.test(codePage(code)?.message.replace(fixedNumbers, "") ?? ""))).toEqual([]);
 });
+
+test.each([
+  ["W603", "advice about the model"],
+  ["W780", "housekeeping"],
+])("the page of the warning %s names its kind", (code, kind) => expect(codePage(code)?.about).toContain(kind));
 
 test("there are examples for the most common codes", () => expect(codeExamples.size).toBeGreaterThanOrEqual(50));
 

@@ -1,4 +1,4 @@
-import { type Catalogue, type Severity, severityOf } from "../../../core/diagnostic/diagnostic.ts";
+import { type Catalogue, type Severity, severityOf, type WarningKind } from "../../../core/diagnostic/diagnostic.ts";
 import { type CodeExample, codeExamples } from "./code-examples.ts";
 import { apiCatalogue } from "../../../commands/api/catalogue.ts";
 import { cliCatalogue } from "../catalogue.ts";
@@ -31,13 +31,13 @@ export const codes: readonly string[] = ["E", "W", "N"].flatMap((kind) =>
 export function codePage(name: string): CodePage | null {
   const code = name.toUpperCase();
   if (!Object.hasOwn(codeEntries, code)) return null;
-  const { text, hint = null, limit = false } = codeEntries[code];
+  const { text, hint = null, limit = false, kind } = codeEntries[code];
   const severity = severityOf(code);
   return {
     code,
     severity,
     message: (text as (parameters: unknown) => string)(placeholders),
-    about: aboutOf(code, severity, limit),
+    about: aboutOf(code, severity, limit, kind),
     hint,
     example: codeExamples.get(code) ?? null,
   };
@@ -58,14 +58,16 @@ const areas: Readonly<Record<string, string>> = {
   7: "files and the command line",
 };
 
-function aboutOf(code: string, severity: Severity, isLimitation: boolean): string {
+function aboutOf(code: string, severity: Severity, isLimitation: boolean, kind: WarningKind | undefined): string {
   const area = `Category: ${areas[code[1]]}.`;
   if (isLimitation) return `${area} This is a limitation of Talus, not an error in the spec: the verdict is 'unknown'.`;
   switch (severity) {
     case "error":
       return area;
     case "warning":
-      return `${area} The run continues, but it may check less than you intended.`;
+      return kind === "advice"
+        ? `${area} This is advice about the model as written, which may not be the one that you intended.`
+        : `${area} This is housekeeping: it reports how the run has dealt with its options, files and limits.`;
     case "note":
       return `${area} This note is informational.`;
   }

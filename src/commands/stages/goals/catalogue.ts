@@ -3,6 +3,7 @@ import { type Catalogue, diagnosticsOf } from "../../../core/diagnostic/diagnost
 /** The diagnostics about premises that a run has not made true, witnesses, bad prefixes and sanity checks. */
 export const premiseCatalogue = {
   W612: {
+    kind: "advice",
     text: (p: { name: string; isSet: boolean; isAboutAllStates: boolean }) =>
       p.isAboutAllStates
         ? `${p.name} holds vacuously: ${p.isSet ? "this set is always empty" : "its premise is never true"}`
@@ -10,6 +11,7 @@ export const premiseCatalogue = {
     hint: "is a guard or a constraint too strong, or a constant too small? To state that P never holds, write ~P",
   },
   W613: {
+    kind: "advice",
     text: (p: { names: readonly string[]; steps: number }) =>
       `never exercised within ${p.steps} ${p.steps === 1 ? "step" : "steps"}, since a premise stays false: ${p.names.join(", ")}`,
     hint: "the answer says little about such a property; search deeper, or list the premises with `talus check --coverage`",
@@ -20,6 +22,7 @@ export const premiseCatalogue = {
     hint: "`talus check --coverage` lists the premises, and searches for them longer",
   },
   W616: {
+    kind: "advice",
     text: (p: { name: string }) => `Next never calls the action ${p.name}, so the witness is read as a formula`,
     hint: "a step of any other action may satisfy it; add the action to Next, or put the witness in parentheses",
   },
@@ -34,11 +37,13 @@ export const premiseCatalogue = {
     hint: "this model says nothing about such an action; check it with other constants too",
   },
   W621: {
+    kind: "advice",
     text: (p: { action: string; steps: number }) =>
       `this fairness excludes behaviours instead of forcing a step: ${p.action} is enabled ${p.steps === 0 ? "in an initial state" : `after ${p.steps} ${p.steps === 1 ? "step" : "steps"}`}, but Next does not allow it there`,
     hint: "a temporal property may hold only for that reason; add the action to Next, or give it the guards that it has in Next",
   },
   W622: {
+    kind: "advice",
     text: () => "this arm of a CASE is never taken: whenever its guard is true, so is an earlier one",
     hint: "as in TLC, only the first true arm is checked; write a choice with \\/ or \\E, or put the more specific guard first",
   },
