@@ -36,7 +36,9 @@ export interface CatalogueEntry {
 }
 
 /** The entries by their codes. Each warning has a kind. */
-export type Catalogue = Readonly<Record<string, CatalogueEntry> & Record<`W${string}`, CatalogueEntry & { readonly kind: WarningKind }>>;
+export type Catalogue = Readonly<
+  Record<string, CatalogueEntry> & Record<`W${string}`, CatalogueEntry & { readonly kind: WarningKind }>
+>;
 
 type Parameters_<E extends CatalogueEntry> = E["text"] extends (parameters: infer P) => string ? P : never;
 

@@ -82,6 +82,7 @@ export const valueFlowCatalogue = {
     hint: "`quint verify` takes the first value, and `quint run` the last; both must pass",
   },
   W368: {
+    kind: "advice",
     text: (p: { property: string }) =>
       `both sides of this comparison are the same expression, so ${p.property} may check less than intended`,
     hint: "one side probably has the wrong name or index",
