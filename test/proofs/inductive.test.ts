@@ -88,7 +88,7 @@ test("types in several invariants still give a proof for any size", async () => 
 test("an inferred invariant for any size replaces a written one for the configured size", async () => {
   const lines = [
     ...setSpec("\\subseteq").map((line) => line.replace("Safe == ", "Safe == x = {} \\/ ")),
-    "TypeOK == x \\in UNION {SUBSET Node}",
+    "TypeOK == x \\in {Node \\ s : s \\in SUBSET Node}",
   ];
   const written = await proofAsWritten(lines, twoNodes);
   expect(written.verdict).toMatchObject({ kind: "proved", anySize: { sets: [] } });
