@@ -72,6 +72,30 @@ test("a bad prefix beyond the reach of the bounded search counts too", async () 
   expect(headline(verdict)).toBe("Property Durable is violated after 32 steps, whatever follows.");
 });
 
+test.each([
+  ["a depth that the search does not reach", "Durable", { depth: 100 }],
+  ["a liveness part", "Mixed", {}],
+  ["an invariant that counts in a register", "Durable INVARIANT Counts", {}],
+])("a long bad prefix is found with %s", async (_, checks, options) => {
+  const lines = [
+    ...latch(12),
+    "Mixed == [](committed => ([]committed /\\ <>(clock > 1)))",
+    "ASSUME TLCSet(1, 0)",
+    "Counts == TLCSet(1, TLCGet(1) + 1)",
+  ];
+  const { verdict } = await explore(modelOfLines(lines, config(checks)), { workers: 1, ...options });
+  expect(headline(verdict)).toContain("is violated after 14 steps, whatever follows.");
+});
+
+test.each(commands)("%s needs a behaviour with the fairness that a property assumes", async (_, run) => {
+  const exitCode = async (property: string): Promise<number> => {
+    const model = modelOfLines([...latch(3), `P == ${property}`], "INIT Init NEXT Next CONSTRAINT Small PROPERTY P");
+    return exitCodeOf(await run(model));
+  };
+  expect(await exitCode("WF_vars(Tick) => Never")).toBe(20);
+  expect(await exitCode("WF_vars(clock < 2 /\\ Tick) => <>(clock = 2)")).toBe(0);
+});
+
 test("a run that ends before the search for bad prefixes does not pass", async () => {
   const stop = new AbortController();
   const onDraft = ({ omissions }: Checked): void => (omissions.length > 0 ? stop.abort() : undefined);

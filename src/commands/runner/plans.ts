@@ -69,6 +69,7 @@ export const plans = {
     plusCalTexts,
     otherReading,
     witnesses,
+    fairBehaviour,
     badPrefixes,
     foldOrders,
   ],

@@ -5,11 +5,13 @@ import type { Checked } from "../answer/index.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
 import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
+import { mayInfluenceSearch } from "../../engines/shared/states/hidden-input.ts";
 import { placeOf } from "../../frontend/value-flow/index.ts";
 import { tuning } from "../../runtime/index.ts";
 import { createEvaluator } from "../../semantics/evaluator/index.ts";
 import { confirmPrefixOf } from "../../semantics/lasso/index.ts";
 import { isMachineClosed } from "../../semantics/temporal/is-machine-closed.ts";
+import { decides, strongest } from "../../semantics/verdict/coverage.ts";
 import { errorIn, withOmissions } from "../../semantics/verdict/evidence.ts";
 import type { Verdict } from "../../semantics/verdict/verdict.ts";
 import { withCheckErrors } from "../portfolio/further-errors.ts";
@@ -66,7 +68,10 @@ async function search(problem: Problem, main: Checked, options: Options, turn: T
     ...new Set(open.filter(({ expr }) => isMachineClosed(problem, evaluator, expr)).map(({ name }) => name)),
   ];
   if (found.pending.length > 0) turn.report();
-  const { stutters, seed, length = main.bound ?? defaultLength } = options;
+  // only the bounded search finds the prefixes of a property that also has a liveness part
+  const hasMixed = found.pending.length > 0 && safetyAmong({ ...problem, liveness: open }).length < open.length;
+  const reach = hasMixed && open.some(({ name }) => isProved(name, main)) ? 2 * main.depth : 0;
+  const { stutters, seed, length = main.bound ?? Math.max(defaultLength, reach) } = options;
   const ask = (own: Problem, engine: Strategy, settings: Options): Promise<Checked> => {
     const share = turn.budget.child({ workSeconds: Math.max(tuning.stages.sideQuery, workFor(main, false).engine) });
     const model = { ...main.model, problem: own };
@@ -90,7 +95,10 @@ async function search(problem: Problem, main: Checked, options: Options, turn: T
     if (names.length > 0) found.warnings.push(premiseDiagnostic("N619", { names, length }, open[0].span));
     break;
   }
-  if (main.bound !== undefined || options.depth !== undefined) return;
+  // these queries lack the checks, whose writes to registers may change the behaviours
+  const whole = main.problem ?? problem;
+  if (main.bound !== undefined || checksOf(whole, "required").some(({ expr }) => mayInfluenceSearch(whole, expr)))
+    return;
   for (;;) {
     // Without fairness, a behaviour may stop anywhere, so a safety property has a lasso exactly if it has a bad prefix.
     const liveness = safetyAmong({ ...problem, liveness: open }).filter(({ name }) => isProved(name, main));
@@ -107,10 +115,13 @@ async function search(problem: Problem, main: Checked, options: Options, turn: T
 const resultOf = (name: string, { obligations }: Checked): string | undefined =>
   obligations?.find((one) => one.kind === "temporal" && one.name === name)?.result.status;
 
-/** A property that is open for want of a fair behaviour has had a complete search too. */
-const isProved = (name: string, answer: Checked): boolean =>
-  resultOf(name, answer) === "proved" ||
-  answer.omissions.some(({ reason, checks }) => reason === "vacuous" && checks?.includes(name) === true);
+/** Whether a search or a proof has finished without finding a violation, be it a sample or vacuous. */
+function isProved(name: string, answer: Checked): boolean {
+  const id = { kind: "temporal", name } as const;
+  const coverage = strongest(answer.covered, id);
+  const hasFinished = coverage !== undefined && (coverage.extent === "all" || coverage.isExhausted === true);
+  return hasFinished && decides(coverage, id) && resultOf(name, answer) !== "violated";
+}
 
 /** Whether the answer has neither a bad prefix of the property, nor a finished bounded search for one. Unless `isAsked`,
  *  only a property in which the answer has found no error needs that. */

@@ -1,10 +1,12 @@
 // If the constraints cut off every fair behaviour, a temporal property has not been checked at all. The searches for
-// fair cycles notice that, but a certificate does not show it, so this stage looks for a fair behaviour after a proof.
+// fair cycles notice that for the fairness of the spec. A certificate does not, and no engine does for the premise of
+// `Fairness => F`, so this stage then looks for a fair behaviour.
 import type { Checked } from "../answer/index.ts";
 import { call, junction } from "../../core/ir/build.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
-import type { Problem } from "../../core/ir/ir.ts";
-import { type Coverage, decides } from "../../semantics/verdict/coverage.ts";
+import type { Expr, Problem } from "../../core/ir/ir.ts";
+import { conclusionOf } from "../../semantics/temporal/conclusion-of.ts";
+import { type Coverage, decides, strongest } from "../../semantics/verdict/coverage.ts";
 import { withOmissions } from "../../semantics/verdict/evidence.ts";
 import { nothingFair } from "../../semantics/verdict/no-states.ts";
 import type { ObligationId } from "../../semantics/verdict/obligation.ts";
@@ -19,39 +21,66 @@ import { sideQuery } from "./side-query.ts";
 
 export const fairBehaviour: Stage = ({ model: { request }, options }) => {
   if (options.besideOthers === true || request.mutation !== undefined) return null;
-  let exists: boolean | undefined;
+  /** For each conjunct of a property that was searched, by its index: whether it has a fair behaviour. */
+  const exists = new Map<number, boolean | undefined>();
   return {
     after: (main) => {
       const { problem } = main;
-      if (problem === null || onlyCertified(main).length === 0) return null;
-      return async (turn) => void (exists = await search(problem, main, options, turn));
+      const open = inDoubt(main);
+      if (problem === null || open.length === 0) return null;
+      return async (turn) => {
+        const ask = (premises: readonly Expr[]): Promise<boolean | undefined> =>
+          search({ ...problem, fairness: [...problem.fairness, ...premises] }, main, options, turn);
+        let ofSpec: Promise<boolean | undefined> | undefined;
+        for (const { index, premises } of open)
+          exists.set(index, await (premises.length > 0 ? ask(premises) : (ofSpec ??= ask([]))));
+      };
     },
     join: (main): Unconcluded => {
       const { problem } = main;
-      const names = onlyCertified(main);
-      if (problem === null || names.length === 0 || exists === true) return main;
-      if (exists === undefined) {
-        const detail = `no fair behaviour within ${restrictionText(constraintsOf(problem))} was found, so the proof of ${names.join(", ")} may be vacuous`;
-        return withOmissions(main, [{ reason: "undecided", detail, checks: names }]);
-      }
-      const marked = (one: Coverage): Coverage =>
-        one.obligations.some(isTemporal) ? { ...one, isVacuous: true } : one;
-      return { ...main, covered: main.covered.map(marked), warnings: [...main.warnings, nothingFair(problem, names)] };
+      const open = inDoubt(main);
+      if (problem === null || open.length === 0) return main;
+      const having = (answer: boolean | undefined): readonly Doubt[] =>
+        open.filter(({ index }) => exists.get(index) === answer);
+      const [vacuous, checks] = [having(false), having(undefined)].map((all) => [
+        ...new Set(all.map(({ name }) => name)),
+      ]);
+      const marked = having(false).map(({ coverage }): Coverage => ({ ...coverage, isVacuous: true }));
+      const warnings = [...main.warnings, ...(vacuous.length === 0 ? [] : [nothingFair(problem, vacuous)])];
+      const detail = `no fair behaviour within ${restrictionText(constraintsOf(problem))} was found, so ${checks.join(", ")} may hold vacuously`;
+      const omissions = checks.length === 0 ? [] : [{ reason: "undecided", detail, checks } as const];
+      return withOmissions({ ...main, covered: [...main.covered, ...marked], warnings }, omissions);
     },
   };
 };
 
-const isTemporal = ({ kind }: ObligationId): boolean => kind === "temporal";
-
-/** Returns the temporal properties that are proved within constraints, unless a search for fair cycles has finished. */
-function onlyCertified({ problem, covered }: Checked): readonly string[] {
-  if (problem === null || problem.fairness.length === 0 || constraintsOf(problem).length === 0) return [];
-  const complete = covered.filter(
-    (one) => one.extent === "all" && one.obligations.some((id) => isTemporal(id) && decides(one, id)),
-  );
-  if (complete.some(({ basis }) => basis.kind !== "certificate")) return [];
-  return [...new Set(complete.flatMap(({ obligations }) => obligations.filter(isTemporal).map(({ name }) => name)))];
+/** A conjunct of a temporal property, with its index in the problem, and the fairness that it assumes itself. */
+interface Doubt {
+  readonly index: number;
+  readonly name: string;
+  readonly premises: readonly Expr[];
+  readonly coverage: Coverage;
 }
+
+/** Returns the conjuncts that hold within constraints, and for which no engine has looked for a fair behaviour. */
+function inDoubt({ problem, covered }: Checked): readonly Doubt[] {
+  if (problem === null || constraintsOf(problem).length === 0) return [];
+  const hasFinished = ({ extent, isExhausted }: Coverage): boolean => extent === "all" || isExhausted === true;
+  const isSearched = covered.some(
+    (one) => hasFinished(one) && one.basis.kind !== "certificate" && one.obligations.some(isTemporal),
+  );
+  return problem.liveness.flatMap(({ name, expr }, index) => {
+    const id = { kind: "temporal", name } as const;
+    const coverage = strongest(covered, id);
+    if (coverage === undefined || !hasFinished(coverage) || !decides(coverage, id) || coverage.isVacuous) return [];
+    const { premises = [] } = conclusionOf(problem.program, expr) ?? {};
+    const isCut = coverage.within.some(({ kind }) => kind !== "VIEW");
+    const isOpen = premises.length > 0 || (!isSearched && problem.fairness.length > 0);
+    return isCut && isOpen ? [{ index, name, premises, coverage: { ...coverage, obligations: [id] } }] : [];
+  });
+}
+
+const isTemporal = ({ kind }: ObligationId): boolean => kind === "temporal";
 
 /** Returns whether a fair behaviour stays within the constraints; undefined if that is not known. Such a behaviour is
  *  a counterexample to the negated fairness. */
