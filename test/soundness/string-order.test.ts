@@ -77,6 +77,17 @@ describe.each([
   });
 });
 
+test("a late choice among strings that are joined from variables must pass in both directions", async () => {
+  const lines = [
+    "VARIABLES n, ends, w",
+    r`Init == n = 0 /\ ends = [p |-> "id-", a |-> "y", b |-> "z"] /\ w = "none"`,
+    r`Choice == CHOOSE s \in {ends.p \o ends.b, ends.p \o ends.a} : TRUE`,
+    r`Next == n' = (n + 1) % 1000 /\ UNCHANGED ends /\ w' = IF n = 999 THEN Choice ELSE w`,
+    r`Inv == w # ends.p \o ends.b`,
+  ];
+  expect((await explicit(modelOfLines(lines, "INIT Init NEXT Next INVARIANT Inv"))).verdict.kind).toBe("violated");
+});
+
 test("a symmetric search follows the order", async () => {
   const next = r`x' = P!One(Names \X Ids)[1]`;
   expect(passes(await explicit(modelOf(next, r`x \in {"none", "zoe"}`, {}, "SYMMETRY Sym")))).toBe(true);

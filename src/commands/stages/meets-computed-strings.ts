@@ -5,19 +5,22 @@ import { choiceOrderOf } from "../../core/value/choice-order.ts";
 import { Probe } from "../../engines/shared/cross-check/probe.ts";
 import { Walker } from "../../engines/shared/cross-check/walker.ts";
 import { formulasOf } from "../../frontend/config/assemble.ts";
-import { onText } from "../../frontend/value-flow/ordered-strings.ts";
+import { onText } from "../../frontend/value-flow/collect-sites.ts";
+import { mayOrderResultsOf } from "../../frontend/value-flow/ordered-strings.ts";
+import { textOperations } from "../../frontend/value-flow/text-operations.ts";
 import { tuning } from "../../runtime/index.ts";
 
 const usesOrder = reaches((e) => orderedSetOf(e) !== null);
 const mayComputeText = reaches((e: Argument) => e.kind === "builtin" && onText.includes(e.operator));
 
-/** Whether a choice on random walks compares two computed strings. It finds what the text does not show, such as
- *  `a \o b` for two variables, which usually hold sequences. */
+/** Whether a choice may meet a string from `a \o b` or the like, whose operands usually hold sequences. The value flow
+ *  decides, and random walks look for the operands that it cannot follow. */
 export function meetsComputedStrings(posed: Problem): boolean {
   const { stringOrder } = posed.program;
   const formulas = formulasOf(posed);
   const isPossible = [usesOrder, mayComputeText].every((test) => formulas.some((e) => test(posed.program, e)));
   if (stringOrder === undefined || !isPossible) return false;
+  if (mayOrderResultsOf(posed.program, formulas, textOperations(posed))) return true;
   const program = { ...posed.program, stringOrder: { ...stringOrder } }; // an order that has compared nothing yet
   const problem = { ...posed, program };
   const hasMet = (): boolean => choiceOrderOf(program)?.hasComparedComputed === true;

@@ -19,6 +19,7 @@ import { inputsOf, WatchedEnvironment } from "./inputs.ts";
 import { type Choice, chooseEngine, hasReached, isFinal, type Measured, type Method, share } from "./choose-engine.ts";
 import { workwatch } from "../../runtime/index.ts";
 import { serveSupervisor, type Supervisor } from "../../runtime/serve-supervisor.node.ts";
+import { readingsOf } from "../stages/other-reading.ts";
 import { isInDoubt } from "../../frontend/model/in-doubt.ts";
 import type { Options } from "../api/options.ts";
 import { readSpec } from "../api/read-spec.ts";
@@ -41,8 +42,10 @@ async function checkCase(caseRequest: CaseRequest, { emit }: Supervisor<CaseEven
   for (const [name, value] of host.environment ?? []) environment.set(name, value);
   const { model } = await readSpec(caseRequest.request, { ...host, environment });
   const { earlier, timeoutSeconds, memoryMegabytes } = caseRequest;
-  const certificate = isInDoubt(model) ? null : (earlier?.certificate ?? null); // it is about one of two texts
-  if (certificate !== null && (await revalidate(model, certificate, begin({ timeoutSeconds })))) return "confirmed";
+  const certificate = earlier?.certificate ?? null;
+  // it is about one text and one reading
+  const isReusable = certificate !== null && !isInDoubt(model) && readingsOf(model).length === 1;
+  if (isReusable && (await revalidate(model, certificate, begin({ timeoutSeconds })))) return "confirmed";
   const runEngine = (method: Method): Promise<Measured> => runOneEngine(method, model, caseRequest, emit);
   const choice =
     caseRequest.engine === null

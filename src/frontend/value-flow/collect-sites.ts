@@ -47,6 +47,9 @@ export interface Context {
   readonly polarity: Polarity;
 }
 
+/** The operators that take a string as a sequence. */
+export const onText: readonly string[] = ["\\o", "SubSeq", "Tail"];
+
 const comparing: ReadonlySet<string> = new Set(["=", "#", "\\in", "\\notin", "\\subseteq"]);
 const negated = { positive: "negative", alternative: "negative", negative: "positive", operand: "operand" } as const;
 
@@ -59,6 +62,8 @@ export class SiteCollector {
   readonly assignments: Assignment[] = [];
   readonly comparisons: Comparison[] = [];
   readonly kept: KeptVariable[] = [];
+  /** The uses of `onText`, each in one calling context. */
+  readonly sequenceOperations: { readonly expr: Node<"builtin">; readonly scope: FlowScope | null }[] = [];
   readonly #interpreter: Interpreter;
   /** The contexts in which each definition or argument has been walked. */
   readonly #walked = new Map<object, Context[]>();
@@ -209,6 +214,7 @@ export class SiteCollector {
       this.#compare(e, { expr: left, scope }, { expr: right, scope }, context);
       return this.#walkAll(e.arguments, scope, asOperand(context));
     }
+    if (onText.includes(e.operator)) this.sequenceOperations.push({ expr: e, scope });
     e.arguments.forEach((argument, i) => {
       const polarity = polarityOfArgument(e.operator, i, context.polarity);
       if (argument.kind !== "lambda") return this.walk(argument, scope, withPolarity(polarity, context));

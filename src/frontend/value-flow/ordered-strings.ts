@@ -9,6 +9,7 @@ import { throughNames } from "../../core/ir/through-names.ts";
 import { choiceOrderOf } from "../../core/value/choice-order.ts";
 import { domainList, rangeList } from "../../core/value/compare.ts";
 import type { Value } from "../../core/value/value.ts";
+import { onText } from "./collect-sites.ts";
 import { SignFlow } from "./sign-flow.ts";
 
 /** Returns the strings that the formulas mention, in the order of their choices; null if no choice can meet a string. */
@@ -23,6 +24,13 @@ export function orderedStrings(program: Program, formulas: readonly Expr[]): rea
 /** Whether a choice may meet a string that ToString, a data file or an operation on a string literal has made. */
 export const mayOrderComputedStrings = (program: Program, formulas: readonly Expr[]): boolean =>
   mayBeOrdered(program, expressionsOf(program, formulas), (e) => computesString(program, e));
+
+/** Whether a choice may meet a result of one of these expressions. */
+export const mayOrderResultsOf = (
+  program: Program,
+  formulas: readonly Expr[],
+  sources: ReadonlySet<Argument>,
+): boolean => mayBeOrdered(program, expressionsOf(program, formulas), (e) => sources.has(e));
 
 /** Returns all formulas of a program. */
 export const definitionBodies = ({ definitions, assumptions }: Program): readonly Expr[] => [
@@ -47,9 +55,6 @@ function isFreeOfStrings(e: Argument): boolean {
   const { gives } = builtin(e.operator);
   return (gives.kind === "set" ? gives.element : gives).kind === "integer";
 }
-
-/** The operators that take a string as a sequence. */
-export const onText: readonly string[] = ["\\o", "SubSeq", "Tail"];
 
 function computesString(program: Program, e: Argument): boolean {
   if (e.kind !== "builtin") return false;
