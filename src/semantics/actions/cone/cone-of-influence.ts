@@ -1,3 +1,4 @@
+import { mayHave } from "../../../core/ir/effects.ts";
 import type { Expr, Problem } from "../../../core/ir/ir.ts";
 import { Interpreter } from "../../../frontend/value-flow/interpreter.ts";
 import { abandonAfter } from "../../../runtime/index.ts";
@@ -6,6 +7,9 @@ import { Closures } from "./closures.ts";
 import { failureInputs } from "./failure-inputs.ts";
 import { openConjuncts } from "./open-conjuncts.ts";
 import { splitAction } from "./split-action.ts";
+
+/** `Trace` of TLCExt reads all variables without naming them. */
+const readsTrace = mayHave(["behaviour"]);
 
 /**
  * Returns the variables that may influence a guard, a check, a constraint, a fairness condition, or whether an
@@ -17,6 +21,8 @@ import { splitAction } from "./split-action.ts";
  */
 export function coneOfInfluence(problem: Problem, observed: readonly number[] = []): ReadonlySet<number> {
   const all = problem.program.variables.map(({ id }) => id);
+  const { program, next, checks } = problem;
+  if ([next, ...checks.map(({ expr }) => expr)].some((e) => e !== null && readsTrace(program, e))) return new Set(all);
   return abandonAfter(Infinity, () => coneOf(problem, observed)) ?? new Set(all);
 }
 

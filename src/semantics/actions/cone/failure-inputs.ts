@@ -1,9 +1,9 @@
 import type { Expr } from "../../../core/ir/ir.ts";
 import { joinAll } from "../../../frontend/value-flow/flow.ts";
-import type { Closure } from "../../../frontend/value-flow/scope.ts";
+import { type Closure, lookup } from "../../../frontend/value-flow/scope.ts";
 import { type AbstractState, hasDomain, hasFixedDomain } from "./abstract-state.ts";
 import { updatesOf } from "./closures.ts";
-import { isBoolean, isComparable, isInteger, isSet } from "./flow-kinds.ts";
+import { hasOnlyAtoms, isBoolean, isComparable, isInteger, isSet } from "./flow-kinds.ts";
 
 /** Some variables whose values decide whether an evaluation fails; null if it never does. */
 type FailureInputs = ReadonlySet<number> | null;
@@ -69,6 +69,7 @@ export function failureInputs(given: Closure, state: AbstractState): FailureInpu
 function safeOperands(operator: string, operands: readonly Closure[], state: AbstractState): readonly boolean[] | null {
   const isSequence = (operand: Closure): boolean => hasDomain(state.formOf(operand), "sequence");
   const flows = (): ReturnType<AbstractState["flowOf"]>[] => operands.map((operand) => state.flowOf(operand));
+  const areListed = (): boolean => operands.every((operand) => isListed(operand, state));
   const all = (areSafe: boolean): readonly boolean[] => operands.map(() => areSafe);
   switch (operator) {
     case "+":
@@ -92,11 +93,48 @@ function safeOperands(operator: string, operands: readonly Closure[], state: Abs
       return operands.map(isSequence);
     case "=":
     case "#":
-      return all(isComparable(joinAll(flows())));
+      return all(areListed() && isComparable(joinAll(flows())));
     case "\\union":
     case "\\":
-      return all(flows().every(isSet) && isComparable(joinAll(flows())));
+      return all(areListed() && flows().every(isSet) && isComparable(joinAll(flows())));
     default:
       return null;
+  }
+}
+
+/** Whether no part of the value is a lazy set or function. One such as `SUBSET S` or a filter of Nat is evaluated for each
+ *  element of the other operand, which then decides whether that fails. No state holds a lazy value. */
+function isListed(given: Closure, state: AbstractState): boolean {
+  const closure = state.closures.resolve(given);
+  const { expr, scope } = closure;
+  const areListed = (...parts: readonly Expr[]): boolean =>
+    parts.every((part) => isListed({ expr: part, scope }, state));
+  if (hasOnlyAtoms(state.flowOf(closure), () => true)) return true;
+  switch (expr.kind) {
+    case "literal":
+    case "variable":
+      return true;
+    case "prime":
+      return areListed(expr.body);
+    case "select":
+      return areListed(expr.function);
+    case "set":
+    case "tuple":
+      return areListed(...expr.elements);
+    case "record":
+      return areListed(...expr.fields.map(({ value }) => value));
+    case "if":
+      return areListed(expr.then, expr.else);
+    case "local": {
+      const meaning = lookup(expr.id, scope);
+      return meaning?.kind === "bound" && meaning.source !== null && isListed(meaning.source, state);
+    }
+    case "builtin":
+      return (
+        ["\\union", "\\", "Append", "\\o"].includes(expr.operator) &&
+        state.closures.operandsOf(closure).every((operand) => isListed(operand, state))
+      );
+    default:
+      return false;
   }
 }
