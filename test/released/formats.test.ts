@@ -130,7 +130,7 @@ test.each<Row>([
     [
       "f5c379f2",
       `explore Ring.tla --config Ring_Sym.cfg --checkpoint checkpoint${suffix}-symmetry`,
-      { ...complete, stats: { ...stats, resumedStates: 4, generated: 112, distinct: 37 } },
+      { ...complete, ...startsAgain, stats: { generated: 112, distinct: 37 } },
     ],
   ]),
   // this checkpoint lacks the violating state, because SYMMETRY is unsound for the spec

@@ -282,8 +282,10 @@ test.each([
   [3, "four", 126, "W782"],
   [3, "symmetric", 21, "W782"],
   [3, "links", 218, "W782"],
-  [4, "symmetric", 21, "W783"],
-  [4, "links", 218, "W783"],
+  [4, "symmetric", 21, "W782"],
+  [4, "links", 218, "W782"],
+  [6, "symmetric", 21, "W783"],
+  [6, "links", 218, "W783"],
 ])("a stored checkpoint of format %i opens: %s", async (format, name, distinct, code) => {
   const [model, folder] = stored(format, name, name === "links" ? "Links" : "Mail");
   const first = await resume(model, folder, { continue: true, depth: name === "links" ? 4 : 3 });

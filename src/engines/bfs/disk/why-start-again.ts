@@ -122,5 +122,8 @@ export function whyStartAgain(manifest: MigratedManifest, model: Model, problem:
     const build = builds.find((one) => isBefore(one, fixedIn));
     if (build !== undefined && applies(stored)) return `Talus ${build.split("+")[0]} ${text}`;
   }
+  // NOTE(confirmed errors) came with format 6; a search with twins always looked for such errors
+  if (usesSymmetry && manifest.model.salt === undefined && search.usesTwins !== true)
+    return "its SYMMETRY may have hidden an evaluation error";
   return null;
 }

@@ -314,6 +314,16 @@ test("a checkpoint of a compiled search of 0.8.0 under SYMMETRY starts again", a
   );
 });
 
+test("a stored checkpoint of a compiled search resumes", async () => {
+  const checkpointFolder = scratchFolder();
+  fs.cpSync(new URL("../checkpoint-6/compiled", import.meta.url), checkpointFolder, { recursive: true });
+  const model = readModel({ spec: fileURLToPath(new URL("../checkpoint-4/Forms.tla", import.meta.url)) }, diskHost());
+  const answer = await run(model, { checkpointFolder, resume: true });
+  const warnings = answer.warnings.filter(({ code }) => code !== "W783");
+  expect(resultOf({ ...answer, warnings })).toEqual(await uninterrupted(model));
+  expect(answer.stats.resumedStates).toBeGreaterThan(10);
+});
+
 const paths = (): Model =>
   modelOfLines(
     [

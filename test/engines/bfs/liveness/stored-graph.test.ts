@@ -187,16 +187,18 @@ test("the bits of a run that has not translated all formulas are not used", asyn
 });
 
 test.each([
-  ["interpreted", "Jars"],
-  ["compiled", "Jars"],
-  ["second", "second"],
-])("a stored checkpoint with a graph resumes: %s", async (name, config) => {
+  ["interpreted", "Jars", "W783"],
+  ["compiled", "Jars", "W783"],
+  ["second", "second", "W782"], // under SYMMETRY, format 5 starts again
+  ["../checkpoint-6/second", "second", "W783"],
+])("a stored checkpoint with a graph opens: %s", async (name, config, warning) => {
   const fixture = (path: string): string => fileURLToPath(new URL(`../checkpoint-5/${path}`, import.meta.url));
   const model = readModel({ spec: fixture("Jars.tla"), config: fixture(`${config}.cfg`) }, diskHost());
   const folder = scratchFolder();
   fs.cpSync(fixture(name), folder, { recursive: true });
   const answer = await resume(model, folder, { resume: true });
-  const warnings = answer.warnings.filter(({ code }) => code !== "W783");
+  const warnings = answer.warnings.filter(({ code }) => code !== warning);
+  expect(warnings.length).toBe(answer.warnings.length - 1);
   expect(resultOf({ ...answer, warnings })).toEqual(resultOf(await explore(model)));
   expect([headline(answer.verdict), fs.readdirSync(folder)]).toEqual([expect.stringContaining("StaysFull"), []]);
 });
