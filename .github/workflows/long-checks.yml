@@ -33,7 +33,6 @@ jobs:
       - uses: actions/setup-node@v7
         with:
           node-version: 26
-      - uses: mamba-org/setup-micromamba@v3
       - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends wine wine64 redis-server cvc5 z3 berkeley-abc
       - run: gh release download v1.8.0 --repo tlaplus/tlaplus --pattern tla2tools.jar
         env:
