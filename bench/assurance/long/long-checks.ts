@@ -1,6 +1,6 @@
-import { spawnSync } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { findProgram } from "../../../src/base/platform.node.ts";
 import type { Command } from "../../run-process.ts";
 import { tlcJar } from "../../tlc-jar.ts";
 
@@ -41,7 +41,7 @@ export function longChecks(root: string, seed: number, checkouts: Checkouts): re
   return [
     {
       name: "Windows under Wine",
-      needs: wineVersion() >= 10 ? null : "Wine 10",
+      needs: findProgram("wine") === null ? "Wine 10" : null,
       weight: 10,
       command: ["bash", ".ci/wine"],
       failure: /FAILED/,
@@ -102,10 +102,4 @@ function corpus(name: string, checkout: string | undefined, engine?: string): Lo
     failure: /^ *\d+ (wrong|crash) /m,
     repeat: `npm run corpus -- ${args.join(" ")}`,
   };
-}
-
-/** Returns the major version of Wine; NaN if it is not installed. */
-function wineVersion(): number {
-  const { stdout } = spawnSync("wine", ["--version"], { encoding: "utf8" });
-  return Number(/^wine-(\d+)/.exec(stdout ?? "")?.[1]);
 }
