@@ -80,7 +80,6 @@ test.each<[settings: Settings, distinctStates: number]>([
   [{ modelParameterConstants: constants.with(0, "Job;;{j1, j2, j3};1;1") }, 4],
   [{ modelParameterContraint: "Few" }, 7],
   [{ modelParameterActionConstraint: "j1 \\notin done'" }, 4],
-  [{ view: "Cardinality(done)" }, 4],
   [{ view: "done" }, 8],
   [{ modelParameterDefinitions: ["P!With;S:j:;{j};0;0"] }, 4],
   [{ modelParameterDefinitions: ["Cardinality;S:;IF S = Job THEN 9 ELSE 0;0;0"] }, 7],
@@ -99,6 +98,13 @@ test.each<[settings: Settings, distinctStates: number]>([
 ])("states of %j", async (settings, distinct) => {
   const answer = await explore(await modelOf(project(settings), { config }), { workers: 1 });
   expect(answer).toMatchObject({ verdict: { kind: "holds" }, details: { search: { distinct } } });
+});
+
+test("the model's view is completed, unless it is trusted", async () => {
+  const model = await modelOf(project({ view: "Cardinality(done)" }), { config });
+  const counts = [];
+  for (const trustView of [true, false]) counts.push((await explore(model, { workers: 1, trustView })).stats.distinct);
+  expect(counts).toEqual([4, 8]);
 });
 
 test.each(["", "<launchConfiguration>\n<a></b>", '<launchConfiguration type="java"/>'])(

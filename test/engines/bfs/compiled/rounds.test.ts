@@ -259,11 +259,15 @@ test("the helpers end while the process is close to its limit of memory, and the
   const events: string[] = [];
   const start = (): HelperThread => {
     const thread = startKernelThread();
-    return { ...thread, end: () => thread.end().then(() => void events.push("end")) };
+    // compiling would give up at this limit, so it holds only while there are helpers
+    residentLimit(-tuning.memory.overhead);
+    const noteEnd = (): void => {
+      if (events.push("end") === 2) residentLimit(Infinity);
+    };
+    return { ...thread, end: () => thread.end().then(noteEnd) };
   };
   const appends = spyOnAppends();
   const end = vi.spyOn(TaskThreads.prototype, "end").mockImplementation(async () => void events.push("over"));
-  residentLimit(-tuning.memory.overhead);
   onTestFinished(() => {
     end.mockRestore();
     residentLimit(Infinity);
