@@ -47,7 +47,9 @@ const quotes = (cost: string): readonly string[] => [
 ];
 
 test("a CHOOSE over the value of a branch that is not taken removes no state", async () => {
-  expect(reasons(await check(quotes("60 - Len(visits)")))).toContain("Talus did not prove Inv /\\ Quote => NeverFree'");
+  expect(reasons(await check(quotes("60 - Len(visits)")))).toContain(
+    "Talus did not prove Inv /\\ Quote => NeverFree'; the invariant probably lacks a lemma",
+  );
   expect((await check(quotes("60 + Len(visits)"))).proved).toBe(true);
 });
 
