@@ -32,7 +32,8 @@ export function readCertificate(
   const files = { spec: nextToSpec(`${certificate.module}.tla`), config: nextToSpec(`${certificate.module}.cfg`) };
   const texts = { [files.spec]: certificate.text, [files.config]: config };
   const { dialect, stringOrder } = problem.program;
-  const reading = { dialect, rankedStrings: stringOrder?.ranked, reversesComputed: stringOrder?.reversesComputed };
+  const rankedStrings = stringOrder?.ranked ?? []; // without ranks the order is alphabetical, as in the problem
+  const reading = { dialect, rankedStrings, reversesComputed: stringOrder?.reversesComputed };
   const model = readModel({ ...request, ...files, ...reading }, memoryHost(texts, host));
   const { problem: again, constantInit, diagnostics } = pose(model);
   const definition = model.lowered?.find(certificate.invariant) ?? null;
