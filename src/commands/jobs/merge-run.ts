@@ -34,7 +34,7 @@ import {
   refusedReplayIn,
 } from "./join-answers.ts";
 import type { Job } from "./job.ts";
-import { listObligations } from "../task/list-obligations.ts";
+import { listObligations, requestedChecks } from "../task/list-obligations.ts";
 import { admitAnswer } from "./admit-answer.ts";
 import type { Options } from "../api/options.ts";
 import { likelyText } from "../../frontend/model/in-doubt.ts";
@@ -120,7 +120,8 @@ async function mergeOneText(model: Model, read: ReadFile, options: Options): Pro
     const limits = { signal: options.signal, timeoutSeconds: run.budget.deadline.left() ?? undefined };
     const merge = async (): Promise<Checked> => {
       const command = { name: "merge", search, loadEngine: loadStrategy } as const;
-      const answer = await runPlan(plans.mergedAnswer, command, instance, limits);
+      const plan = requestedChecks(instance).properties.length > 0 ? plans.mergedLiveness : plans.mergedAnswer;
+      const answer = await runPlan(plan, command, instance, limits);
       return { ...answer, warnings: await completedWarnings(answer, limits) };
     };
     return { constants, answer: await withValueOrderOf(instance, merge) };

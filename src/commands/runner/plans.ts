@@ -87,5 +87,6 @@ export const plans = {
   testAnswer: [sanityChecks, coverage, disputedValues],
   /** Jobs, on a cluster or in a folder, are about one text. Their merged answer is about one set of constants. */
   jobs: [plusCalTexts, otherReading],
-  mergedAnswer: [witnesses, fairBehaviour, badPrefixes],
+  mergedAnswer: [witnesses],
+  mergedLiveness: [witnesses, fairBehaviour, badPrefixes],
 } as const satisfies Record<string, readonly Stage[]>;
