@@ -96,8 +96,8 @@ test("no layout of a model changes or weakens its verdict", async () => {
       // a model with many nodes tests the strategy that tries smaller constants first
       const chosen = tiny.nodes > 4 ? (["smaller"] as const) : randomStrategies;
       await check(`prove ${chosen ?? ""}`, (m) => prove(m, { ...limits(), strategies: chosen }), tiny.error);
-      // `induct` only checks invariants
-      const inductive = tiny.error === "invariant" ? "invariant" : "none";
+      // `induct` checks neither deadlock nor liveness
+      const inductive = tiny.error === "invariant" || tiny.error === "action property" ? tiny.error : "none";
       await check("induct", (m, candidate) => induct(m, { ...limits(), candidate }), inductive);
     }),
     { numRuns, endOnFailure: TALUS_LAYOUTS !== undefined },
