@@ -4,12 +4,15 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import { explore as search } from "../../../with-verdict.ts";
 import { FingerprintSet } from "../../../../src/engines/bfs/store/fingerprint-set.ts";
 import { silentReporter } from "../../../../src/semantics/verdict/report.ts";
-import { explore } from "../../../commands/portfolio/alone.ts";
+import { explore as exploreModel } from "../../../commands/portfolio/alone.ts";
 import { problemOf } from "../../../fuzz/problem-of.ts";
 import { modelOfLines, nodes } from "../../../soundness/model-of-lines.ts";
 import { localHelpers } from "../local-helpers.ts";
 import { plainOptions } from "../plain-options.ts";
 import { resultOf, scratchFolder } from "../stored-search.ts";
+
+/** Completing these views would list all variables, and leave no representatives to choose. */
+const explore: typeof exploreModel = (spec, options) => exploreModel(spec, { ...options, trustView: true });
 
 const r = String.raw;
 const model = (config: string) =>
