@@ -53,6 +53,8 @@ export function tlcCases(
       options: [
         ...configOption(row, config, directory, spec, scratch),
         ...(engine === "explore" ? [] : ["--length", String(length)]),
+        // these tests give the translator an option, which only the translation in the file reflects
+        ...(row.kind === "pcal" && row.extra_args !== "" ? ["--pluscal", "translation"] : []),
         ...(row.deadlock === "off" ? ["--no-deadlock"] : []),
       ],
       expected,
