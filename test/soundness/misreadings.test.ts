@@ -13,6 +13,8 @@ describe("a theorem as a property", () => {
     "Spec == Init /\\ [][Next]_km\nAlias == Spec\nFair == Spec /\\ WF_km(Next)\nShort == km < 3",
     "THEOREM Safety == Spec => []Short\nTHEOREM Arrives == Spec => <>(km = 2)\nTHEOREM Bare == [](km < 9)",
     "THEOREM Now == km < 9\nNamed == Safety\nBoth == Bare /\\ Safety\nDefined == Spec => []Short",
+    "THEOREM Sum == 1 + 1 = 2\nTHEOREM Wrong == 1 = 2\nSumDef == Sum\nWrongDef == Wrong",
+    "WithSum == [](km < 9) /\\ SumDef\nWithWrong == [](km < 9) /\\ WrongDef",
     "IfFair == Fair => <>(km = 2)",
   ];
   const instance = ["VARIABLE d", "O == INSTANCE O WITH km <- d", "P == INSTANCE O WITH km <- d", "Spec == O!Spec"];
@@ -24,6 +26,8 @@ describe("a theorem as a property", () => {
     ["PROPERTY Safety", "12"],
     ["SPECIFICATION Spec PROPERTY Arrives", "13"],
     ["SPECIFICATION Spec PROPERTY IfFair", "0"],
+    ["SPECIFICATION Spec PROPERTY WithSum", "0"],
+    ["SPECIFICATION Spec PROPERTY WithWrong", "13"],
     ["SPECIFICATION Fair PROPERTY Arrives", "151 E345"],
     ["SPECIFICATION Spec PROPERTY Bare", "151 E345"],
     ["SPECIFICATION Spec PROPERTY Both", "151 E345"],

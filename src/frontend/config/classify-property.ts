@@ -56,8 +56,10 @@ class Classifier implements ClassifiedProperty {
       this.split(conclusion);
       return;
     }
-    const theorem = aliasesOf(this.#program, part).find(({ isTheorem }) => isTheorem);
-    if (theorem !== undefined) {
+    const aliases = aliasesOf(this.#program, part);
+    const theorem = aliases.find(({ isTheorem }) => isTheorem);
+    // as in TLC, a constant definition stands for its value, which no behaviour changes
+    if (theorem !== undefined && (aliases[0].isTheorem || aliases[0].level > 0)) {
       this.diagnostics.push(configDiagnostic("E345", { name: theorem.name }, theorem.span));
       return;
     }
