@@ -24,6 +24,11 @@ export const knownTlcAnswers: Readonly<Record<string, { readonly codes: readonly
     codes: [12, 151],
     why: "the invariant is violated; TLC stops before that, at an ENABLED that it cannot evaluate",
   },
+  NaturalsSemanticsAssumeTest: {
+    codes: [0, 10],
+    why: "it expects an error at a negative divisor, which TLA+ leaves undefined; only talus tlc stops there",
+  },
+  NormalizationAssumeTest: { codes: [0, 10], why: unsorted },
   NormalizationLivenessTest: { codes: [0, 75], why: unsorted },
   NormalizationTLCSetTest: { codes: [0, 75], why: unsorted },
   Github742Test: { codes: [0], why: "the limit of 32 fairness conditions is TLC's own" },
