@@ -16,7 +16,7 @@ runs:
       run: |
         if ! command -v node > /dev/null; then
           echo "found=none" >> "$GITHUB_OUTPUT"
-        elif ! node -e 'process.exit(parseInt(process.versions.node) >= 26 ? 0 : 1)'; then
+        elif ! node -e 'const [major, minor] = process.versions.node.split("."); process.exit(major > 26 || (major == 26 && minor >= 8) ? 0 : 1)'; then
           echo "found=old" >> "$GITHUB_OUTPUT"
         else
           echo "found=current" >> "$GITHUB_OUTPUT"
@@ -33,6 +33,7 @@ runs:
       if: steps.node.outputs.found != 'current'
       with:
         node-version: 26
+        check-latest: true
         package-manager-cache: false
     - name: Restore the PATH
       id: own

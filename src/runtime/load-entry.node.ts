@@ -13,7 +13,8 @@ type Bundle = (require: NodeJS.Require, url: string, saveCode: () => void) => Re
 /** Runs an entry of the bundle, and returns its exports. */
 export function loadEntry(name: string): unknown {
   const { node } = process.versions;
-  if (Number.parseInt(node, 10) < 26) throw new Error(`Node ${node} is too old; install Node 26 or later`);
+  const [major, minor] = node.split(".").map(Number);
+  if (major < 26 || (major === 26 && minor < 8)) throw new Error(`Node ${node} is too old; install Node 26.8 or later`);
   const url = new URL("./talus.bundle", import.meta.url);
   const { script, save } = compileCached(fileURLToPath(url), `${name}-${TALUS_BUNDLE_HASH}`);
   process.once("exit", save);

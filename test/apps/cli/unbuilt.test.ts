@@ -52,7 +52,7 @@ test("the action builds Talus in a job that turns npm's scripts off", () => {
   expect(start(folder).stdout).toBe("built\n");
 });
 
-test.each(["20.19.0", "25.9.0"])("Node %s is too old, and is named as the cause", (version) => {
+test.each(["20.19.0", "25.9.0", "26.7.0"])("Node %s is too old, and is named as the cause", (version) => {
   const folder = temporaryFolder({
     ...packageFiles,
     "dist/main.js": `export { main } from "${pathToFileURL(join(inject("dist"), "main.js"))}";`,
@@ -60,5 +60,8 @@ test.each(["20.19.0", "25.9.0"])("Node %s is too old, and is named as the cause"
   });
   const words = ["--import", "./old.js", "bin/talus.js", "--version"];
   const { status, stderr } = spawnSync(process.execPath, words, { cwd: folder, encoding: "utf8" });
-  expect([status, stderr]).toEqual([20, `talus: cannot start: Node ${version} is too old; install Node 26 or later\n`]);
+  expect([status, stderr]).toEqual([
+    20,
+    `talus: cannot start: Node ${version} is too old; install Node 26.8 or later\n`,
+  ]);
 });

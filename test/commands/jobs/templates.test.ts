@@ -138,6 +138,7 @@ function nodesOfAction(version: number | null) {
 
 test.each([
   [27, { talus: 27, caller: 27, keepsOrder: true }],
+  [26.7, { talus: 26, caller: 26.7, keepsOrder: true }],
   [20, { talus: 26, caller: 20, keepsOrder: true }],
   [null, { talus: 26 }],
 ])("on a runner with Node %s, the action gets a current Node and leaves the caller's", (version, expected) => {
