@@ -31,5 +31,6 @@ export const knownTlcAnswers: Readonly<Record<string, { readonly codes: readonly
   NormalizationAssumeTest: { codes: [0, 10], why: unsorted },
   NormalizationLivenessTest: { codes: [0, 75], why: unsorted },
   NormalizationTLCSetTest: { codes: [0, 75], why: unsorted },
+  Github810Test: { codes: [12, 75], why: "one disjunct of Next violates the invariant, and the other is undefined" },
   Github742Test: { codes: [0], why: "the limit of 32 fairness conditions is TLC's own" },
 };
