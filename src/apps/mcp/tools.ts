@@ -28,7 +28,7 @@ const optionTexts = {
   "no-deadlock": "do not check for deadlock",
   length: "check behaviours of up to this many steps; an error beyond that bound is only a warning",
   "beyond-length": "report an error beyond length as the verdict",
-  safety: "safety properties that the candidate must imply; default: the configured ones",
+  safety: "safety properties that the candidate must imply; default: as configured",
   full: "list every obligation with the lemmas that it needs, and all variables of each state",
   focus: "the broken lemma to advise on",
   "focus-action": "the action that breaks it",
