@@ -29,7 +29,7 @@ export function exploreCases(checkout: string, facts: string): readonly Case[] {
       command: "explore",
       directory: join(checkout, dirname(row.module)),
       spec: basename(row.module),
-      options: ["--config", basename(row.model)],
+      options: ["--config", basename(row.model), "--trust-view"], // a completed VIEW has other counts
       expected: {
         codes: [Number(row.exit_code)],
         depth: isComplete || row.trace_kind !== "finite" ? null : states - 1,
