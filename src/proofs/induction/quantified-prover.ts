@@ -50,7 +50,7 @@ type Attempt = { readonly seconds: number; readonly hasCore: boolean } & (
 
 type Instances = Extract<Attempt, { method: "instances" }>;
 
-/** What one query asks. */
+/** The input of one query. */
 interface Posed {
   readonly proves: Goal["proves"];
   readonly hypothesis: Hypothesis;

@@ -34,7 +34,7 @@ export type Claim =
       /** That search was depth first. */
       readonly isDepthFirst?: true;
       readonly within?: readonly Restriction[];
-      // complete: no state is left beyond the bound; temporal: properties of whole behaviours that hold
+      // complete: no state is left beyond the bound; temporal: the temporal properties that hold
     }
   /** `invariant`: the text of a module, or the name of the inductive invariant; `properties`: what follows from it, by
    *  name; `temporal`: properties of whole behaviours that have proofs of their own; `anySize`: `properties` also hold for
