@@ -37,7 +37,7 @@ const integration = [
   "test/engines/bmc/{cliffs,rich-records,unbounded-data}.test.ts",
   "test/proofs/inference/suggest-lemmas.test.ts",
   "test/core/trace/{pack-trace,itf-readers}.test.ts",
-  "test/engines/{bfs/learned/learned-steps,diagrams/search-diagrams,simulation/several-errors}.test.ts",
+  "test/engines/{diagrams/search-diagrams,simulation/several-errors}.test.ts",
   "test/encodings/first-order/preconditions.test.ts",
   "test/engines/bfs/{checkpoint,compiled/checkpoint,compiled/planted-faults,symmetry,speculation/ordered-commit}.test.ts",
   "test/solver/{solvers,sat/families,term/project}.test.ts",

@@ -7,7 +7,7 @@ import type { Disk } from "../../src/engines/bfs/disk/disk.ts";
 import { pose } from "../../src/frontend/model/index.ts";
 import * as further from "../engines/bfs/compiled/further-forms.ts";
 import { expectSameSearch, flushingQueue, spilling } from "../engines/bfs/compiled/same-search.ts";
-import { actions, checks, failingActions, modelWith, setActions } from "../engines/bfs/learned/forms.ts";
+import { actions, checks, failingActions, modelWith, setActions } from "../engines/bfs/compiled/forms.ts";
 import { isLong } from "../long-checks.ts";
 import { modelOfLines } from "../soundness/model-of-lines.ts";
 import { messageSpecs, modelOf, specsWithChecks } from "./checked-spec-arbitrary.ts";
@@ -95,7 +95,18 @@ test.each(Object.entries(sources))("the compiled search equals the interpreter o
       fc.constantFrom(1024, 1024, 3),
       fc.constantFrom(256, 2, 3),
       fc.constantFrom(false, false, true),
-      async (model, workers, batchStates, [maxInvariant, alone], whole, maxLabels, maxBatches, spills) => {
+      fc.constantFrom(undefined, undefined, 5),
+      async (
+        model,
+        workers,
+        batchStates,
+        [maxInvariant, alone],
+        whole,
+        maxLabels,
+        maxBatches,
+        spills,
+        maxViolations,
+      ) => {
         const { problem, text } = model;
         if (problem === undefined) return;
         const depth = "isWide" in model ? 1 : "isInfinite" in model ? 3 : problem.liveness.length === 0 ? 4 : 12;
@@ -111,7 +122,8 @@ test.each(Object.entries(sources))("the compiled search equals the interpreter o
           // nearly every batch of such a model has a new value
           "compiled.trapDelay": "isInfinite" in model ? 0.05 : 0,
         };
-        const search = (disk?: Disk) => expectSameSearch(problem, { depth, workers, disk }, text, overrides);
+        const search = (disk?: Disk) =>
+          expectSameSearch(problem, { depth, workers, disk, maxViolations }, text, overrides);
         byKernel += await (spills ? spilling((disk) => flushingQueue(() => search(disk))) : search());
       },
     ),

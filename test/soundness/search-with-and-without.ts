@@ -3,12 +3,10 @@ import { expect } from "vitest";
 import type { Problem } from "../../src/core/ir/ir.ts";
 import { makeTuple, printValue, type Value } from "../../src/core/value/index.ts";
 import { explore } from "../with-verdict.ts";
-import type { ExploreResult } from "../../src/engines/bfs/explore-options.ts";
 import { silentReporter } from "../../src/semantics/verdict/report.ts";
 import type { Verdict } from "../../src/semantics/verdict/verdict.ts";
 import { permute, symmetryGroup } from "../../src/engines/shared/symmetry/symmetry.ts";
 import { plainOptions } from "../engines/bfs/plain-options.ts";
-import { told } from "../engines/bfs/told.ts";
 
 export interface SymmetricSearch {
   readonly verdict: Verdict["kind"];
@@ -20,17 +18,12 @@ export interface SymmetricSearch {
 
 /** Searches with and without SYMMETRY, and expects the same verdict and trace length. A complete search that keeps the
  *  symmetry must find one state of each orbit of the reachable states; one that drops it must find them all.
- *
- *  A third search uses learned (cached) steps, and must give the same result, since a cache hit could skip the test of
- *  whether a CHOOSE breaks the symmetry. `message` is shown if an expectation fails. */
+ *  `message` is shown if an expectation fails. */
 export async function searchWithAndWithout(problem: Problem, message?: string): Promise<SymmetricSearch> {
   const states: Value[] = [];
   const onState = (state: readonly Value[]): void => void states.push(makeTuple([...state]));
-  const unlearned = { ...plainOptions, learning: "off" } as const;
-  const plain = await explore({ ...problem, symmetry: null }, { ...unlearned, onState }, silentReporter);
-  const reduced = await explore(problem, unlearned, silentReporter);
-  const learned = await explore(problem, { ...plainOptions, learning: "eager" }, silentReporter);
-  expect(summaryOf(learned), message).toEqual(summaryOf(reduced));
+  const plain = await explore({ ...problem, symmetry: null }, { ...plainOptions, onState }, silentReporter);
+  const reduced = await explore(problem, plainOptions, silentReporter);
   const { verdict, warnings, details } = reduced;
   expect(outcomeOf(verdict), message).toEqual(outcomeOf(plain.verdict));
   // W607 reports that SYMMETRY was dropped, and why
@@ -42,32 +35,26 @@ export async function searchWithAndWithout(problem: Problem, message?: string): 
   return { verdict: verdict.kind, culprit, isReduced: distinct < states.length };
 }
 
-/** Expects that symmetry detection changes neither the outcome nor the warnings, with and without learned steps.
+/** Expects that symmetry detection changes neither the outcome nor the warnings.
  *  Returns the verdict, and the size of the group if one was used. A declared SYMMETRY is ignored. */
 export async function searchWithDetection(given: Problem, message?: string): Promise<string> {
   const problem = { ...given, symmetry: null };
-  const plain = await explore(problem, { ...plainOptions, learning: "off" }, silentReporter);
-  const outcomes = new Set<string>();
-  for (const learning of ["off", "eager"] as const) {
-    const options = { ...plainOptions, learning, detectsSymmetry: "eager" } as const;
-    const { verdict, warnings, details } = await explore(problem, options, silentReporter);
-    const { distinct, depth, detectedPermutations: size = 1 } = details.search;
-    expect([outcomeOf(verdict), warnings], message).toEqual([outcomeOf(plain.verdict), plain.warnings]);
-    if (verdict.kind === "holds") {
-      expect(distinct * size, message).toBeGreaterThanOrEqual(plain.details.search.distinct);
-      expect(depth, message).toBeLessThanOrEqual(plain.details.search.depth);
-    }
-    outcomes.add(size === 1 ? verdict.kind : `${verdict.kind} under ${size}`);
+  const plain = await explore(problem, plainOptions, silentReporter);
+  const options = { ...plainOptions, detectsSymmetry: "eager" } as const;
+  const { verdict, warnings, details } = await explore(problem, options, silentReporter);
+  const { distinct, depth, detectedPermutations: size = 1 } = details.search;
+  expect([outcomeOf(verdict), warnings], message).toEqual([outcomeOf(plain.verdict), plain.warnings]);
+  if (verdict.kind === "holds") {
+    expect(distinct * size, message).toBeGreaterThanOrEqual(plain.details.search.distinct);
+    expect(depth, message).toBeLessThanOrEqual(plain.details.search.depth);
   }
-  return [...outcomes].join(" or ");
+  return size === 1 ? verdict.kind : `${verdict.kind} under ${size}`;
 }
 
 const outcomeOf = (verdict: Verdict): unknown => [
   verdict.kind,
   "trace" in verdict ? verdict.trace.states.length : null,
 ];
-
-const summaryOf = (result: ExploreResult): unknown => [told(result), result.warnings.map(({ code }) => code)];
 
 /** Counts the orbits by brute force: each state is represented by the least text among its permutations. */
 function countOrbits(states: readonly Value[], problem: Problem): number {

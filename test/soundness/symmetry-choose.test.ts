@@ -159,13 +159,13 @@ test.each<[verdict: string, culprit: string, ...Row]>([
   [
     "holds",
     "the CHOOSE in 'Next'",
-    "a learned step that uses a LET evaluated before it",
+    "a step that uses a LET evaluated before it",
     [r`Next == LET p == CHOOSE q \in P : TRUE IN p \in P /\ (Up \/ \E i \in {0} : Set(f[p] + i))`],
   ],
   [
     "holds",
     pick,
-    "a learned step that first has one candidate",
+    "a step that first has one candidate",
     [r`Next == Up \/ (f # Zero /\ Set(f[Pick({p \in P : f[p] > 0})]))`],
   ],
   ["violated", "TLCSet", "a register of an assumption", ["ASSUME TLCSet(1, First)", "Inv == Ahead(TLCGet(1))"]],

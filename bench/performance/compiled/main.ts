@@ -5,7 +5,6 @@ import { geometricMean } from "../../geometric-mean.ts";
 import { median } from "../../median.ts";
 import { runProcess } from "../../run-process.ts";
 import { compareWithCheck } from "./beside-check.ts";
-import { measureLearning } from "./learning.ts";
 import { type Model, modelsOf } from "./models.ts";
 import { comparePeers } from "./peers.ts";
 import { runTlc } from "./run-peer.ts";
@@ -16,8 +15,8 @@ const usage = `usage: node bench/run.js compiled --checkouts DIR [--only REGEX] 
        [--workers N (1)] [--seconds S (60)] [--rounds N (1)] [--memory MB] [--alone] [--tlc CLASSPATH]
   REGEX selects names or sets of bench/performance/compiled/models.tsv. The other side is --compile never, or FILE.
   TLC runs for 30 s with two workers, and is extrapolated to the states that this build has generated.
-  "compiled peers" compares with TLC and Manyan, "compiled check" compares plain check with explore,
-  "compiled set-up" measures the time until a circuit is in use, and "compiled learning" the gain from learned steps.`;
+  "compiled peers" compares with TLC and Manyan, "compiled check" compares plain check with explore, and
+  "compiled set-up" measures the time until a circuit is in use.`;
 
 /** One run. `states` is 0 if another engine than the explicit search has answered. */
 interface Measured {
@@ -65,7 +64,6 @@ export async function main(args: string[], root: string): Promise<number> {
   if (args[0] === "peers") return comparePeers(args.slice(1), root);
   if (args[0] === "check") return compareWithCheck(args.slice(1), root);
   if (args[0] === "set-up") return measureSetUps(args.slice(1), root);
-  if (args[0] === "learning") return measureLearning(args.slice(1), root);
   const text = (given?: string) => ({ type: "string", ...(given === undefined ? {} : { default: given }) }) as const;
   const { values } = parseArgs({
     args,

@@ -1,6 +1,5 @@
 import type { Periodic } from "../shared/states/periodic-check.ts";
-import { type Budget, type ThreadGrant, tuning } from "../../runtime/index.ts";
-import type { LearningOptions } from "./interpreter/learned/learner.ts";
+import type { Budget, ThreadGrant } from "../../runtime/index.ts";
 import type { Profiler } from "../../core/profile/index.ts";
 import type { Value } from "../../core/value/value.ts";
 import type { Verdict } from "../../semantics/verdict/verdict.ts";
@@ -32,8 +31,6 @@ export interface ExploreOptions {
   readonly secondsAlone?: number;
   /** Share every level, from the first on and in small batches. It is slower, and tests the threads on small models. */
   readonly eagerThreads?: boolean;
-  /** For tests of NOTE(learning): evaluate every step, or learn from the start and whether it pays or not. */
-  readonly learning?: "off" | "eager";
   /** When the spec is compiled to a circuit: if that is likely to pay, or from the first state on. Default: never, so that
    *  an oracle trusts only the explicit evaluator. */
   readonly compile?: "auto" | "always" | "never";
@@ -96,12 +93,6 @@ export interface ExploreOptions {
   readonly goesOn?: GoesOn | undefined;
   /** Takes the violations so far, each time that their number has doubled. */
   readonly onViolations?: (report: ExploreResult) => void;
-}
-
-/** Returns how each thread learns its steps; null if it does not. A profile must see every evaluation. */
-export function learningOf({ learning, budget, workers, profiler }: ExploreOptions): LearningOptions | null {
-  const maxBytes = Math.min(tuning.learning.maxBytes, (budget.memoryBytes * tuning.learning.share) / workers);
-  return learning === "off" || profiler !== undefined ? null : { maxBytes, isEager: learning === "eager" };
 }
 
 /** Who wants to know as soon as nothing is wrong within so many steps; the search goes on. Not told with a trusted VIEW, nor where

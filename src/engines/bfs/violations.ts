@@ -1,6 +1,8 @@
 // Support for searches that continue after a violation, as with TLC's `-continue`.
 import type { Verdict } from "../../semantics/verdict/verdict.ts";
+import type { State } from "../shared/states/expander.ts";
 import type { Claim } from "../shared/states/finding.ts";
+import type { StateIdentity } from "../shared/states/state-identity.ts";
 
 /** A violation after which the search continues. */
 export interface Violation {
@@ -29,4 +31,14 @@ export function violationFilter(max: number): (check: number) => boolean {
     checks.add(check);
     return passes;
   };
+}
+
+/** Returns a function that describes the violations of one thread; null for one that is too late to be reported. */
+export function violationCollector(
+  max: number,
+  identity: StateIdentity,
+): (parent: number, check: number, state: State) => Violation | null {
+  const isReported = violationFilter(max);
+  return (parent, check, state) =>
+    isReported(check) ? { parent, claim: { kind: "violated", check }, hash: identity.hashOfState(state) } : null;
 }

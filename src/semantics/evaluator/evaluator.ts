@@ -17,7 +17,6 @@ import { shown } from "./runtime/unlisted.ts";
 import { Machine, type Phase } from "./runtime/machine.ts";
 import type { Registers, Surroundings } from "./runtime/surroundings.ts";
 import { maxSetSize, type Outcome } from "./runtime/lazy.ts";
-import type { ReadObserver } from "./runtime/read-observer.ts";
 import { overflowDiagnostic } from "./runtime/recursions.ts";
 import type { Sampler } from "./runtime/sampler.ts";
 import { positiveBinders } from "../../core/ir/positive-binders.ts";
@@ -33,8 +32,6 @@ export interface EvaluatorOptions extends Partial<Surroundings> {
   readonly profiler?: Profiler;
   /** Values that may be exchanged: Asymmetry is thrown where a result depends on their order. */
   readonly interchange?: Interchange | undefined;
-  /** Takes the reads of each evaluation; see NOTE(reads). Whatever depends on the order of values throws Asymmetry. */
-  readonly reads?: ReadObserver;
   /** Searches find some of the states, in random order. */
   readonly sampler?: Sampler;
   /** Work seconds for enumerating large sets after no witness has fitted. */
@@ -141,9 +138,7 @@ class CompiledEvaluator implements Evaluator {
     this.#machine.interchange = options.interchange ?? null;
     this.#base.findsHiddenErrors = options.interchange?.findsHiddenErrors === true;
     const orders = options.interchange?.comparedOrders ?? null;
-    this.#machine.reads = options.reads ?? null;
-    this.#base.tracksReads = options.reads !== undefined;
-    if (orders !== null && options.reads === undefined) {
+    if (orders !== null) {
       this.#base.guards = new CacheGuards(program);
       this.#machine.orders = new OrderComparison(orders, this.#base.guards, this.#machine);
     }

@@ -23,7 +23,6 @@ export { replay } from "./replay.ts";
 export { witnessesIn } from "./witnesses.ts";
 export { type Choices, StepSampler } from "./runtime/step-sampler.ts";
 export { attempt, demand } from "./runtime/demand.ts";
-export type { ReadObserver } from "./runtime/read-observer.ts";
 export { Sampler } from "./runtime/sampler.ts";
 export { type Interchange, type Twins, type Variants, Asymmetry } from "./runtime/asymmetry.ts";
 export { unsupportedConstruct } from "./unsupported-construct.ts";

@@ -20,17 +20,11 @@ const spec = [
   "====",
 ].join("\n");
 
-test.each([
-  ["", "off"],
-  ["", "eager"],
-  ["VIEW View", "off"],
-  ["VIEW View", "eager"],
-  ["PROPERTY Live", "off"],
-] as const)("each warning of a helper is reported once: '%s', learning %s", async (config, learning) => {
+test.each(["", "VIEW View", "PROPERTY Live"])("each warning of a helper is reported once: '%s'", async (config) => {
   const problem = problemOf(spec, `INIT Init NEXT Next INVARIANT Inv ${config}`);
   const threads = { workers: 3, eagerThreads: true, startHelper: localHelpers(problem) };
-  const alone = await explore(problem, { ...plainOptions, learning }, silentReporter);
-  const shared = await explore(problem, { ...plainOptions, learning, ...threads }, silentReporter);
+  const alone = await explore(problem, plainOptions, silentReporter);
+  const shared = await explore(problem, { ...plainOptions, ...threads }, silentReporter);
   expect(alone.warnings.filter(({ code }) => code === "W501")).toHaveLength(2);
   expect(shared.warnings).toEqual(alone.warnings);
 });

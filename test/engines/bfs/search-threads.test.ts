@@ -1,11 +1,8 @@
 // When a breadth-first search shares its work with helper threads.
-import { expect, onTestFinished, test, vi } from "vitest";
+import { expect, test } from "vitest";
 import { explore } from "../../with-verdict.ts";
-import { Explorer } from "../../../src/engines/bfs/interpreter/explorer.ts";
-import { FlatRate } from "../../../src/engines/bfs/interpreter/flat-rate.ts";
-import { Payoff } from "../../../src/engines/bfs/interpreter/learned/payoff.ts";
 import { silentReporter } from "../../../src/semantics/verdict/report.ts";
-import { Budget, spend, ThreadGrant, tuning, workwatch } from "../../../src/runtime/index.ts";
+import { Budget, ThreadGrant, workwatch } from "../../../src/runtime/index.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 import { localHelpers } from "./local-helpers.ts";
 import { plainOptions } from "./plain-options.ts";
@@ -43,16 +40,6 @@ test.each([
   expect(found).toEqual({ verdict: "holds", distinct: 800, isShared });
 });
 
-test("under a grant, the flat rate is not fixed before learning has warmed up", async () => {
-  const warming = vi.spyOn(Explorer.prototype, "isWarmingUp", "get");
-  const charged = vi.spyOn(FlatRate.prototype, "chargeUpTo");
-  onTestFinished(() => [warming, charged].forEach((spy) => spy.mockRestore()));
-  const options = { grant: new ThreadGrant(), secondsAlone: 0.01 };
-  await search(cycle, "SPECIFICATION Spec", options);
-  expect(warming.mock.results.at(-1)?.value).toBe(false);
-  expect(charged.mock.invocationCallOrder[0]).toBeGreaterThan(warming.mock.invocationCallOrder.at(-1) ?? Infinity);
-});
-
 test("the flat rate follows the work of one thread when later states have fewer successors", async () => {
   const lines = [
     "VARIABLES x, n",
@@ -66,43 +53,4 @@ test("the flat rate follows the work of one thread when later states have fewer 
   };
   const [alone, shared] = [await workOf(1), await workOf(2)];
   expect(Math.abs(Math.log2(shared / alone))).toBeLessThan(1);
-});
-
-test("a helper starts to learn only once that has paid in the coordinator", () => {
-  const team = { learningPays: false, ticksPerState: 0 };
-  const [coordinator, helper] = [true, false].map((leads) => new Payoff(false, false, team, leads));
-  // simulates a state that costs this much work, and returns whether learned steps were used for it
-  const expand = (payoff: Payoff, work: number): boolean => {
-    const isLearned = payoff.begin();
-    spend(work);
-    payoff.end(() => false);
-    return isLearned;
-  };
-  for (const payoff of [coordinator, helper]) expand(payoff, tuning.learning.warmUp);
-  // the helper waits for the coordinator's cheap state, and notices the success at the end of its own next state
-  expect([expand(helper, 1), expand(coordinator, 1), expand(helper, 1), expand(helper, 1)]).toEqual([
-    false,
-    true,
-    false,
-    true,
-  ]);
-});
-
-test.each([false, true])("a helper adopts the coordinator's cost of a state; under SYMMETRY: %s", (startsLate) => {
-  const team = { learningPays: false, ticksPerState: 0 };
-  const [coordinator, helper] = [true, false].map((leads) => new Payoff(false, startsLate, team, leads));
-  // simulates states that cost this much work each, and counts those for which learned steps were used
-  const expand = (payoff: Payoff, states: number, work: number): number =>
-    Array.from({ length: states }).filter(() => {
-      const isLearned = payoff.begin();
-      spend(work);
-      payoff.end(() => false);
-      return isLearned;
-    }).length;
-  expand(coordinator, (startsLate ? tuning.learning.lateWarmUp : tuning.learning.warmUp) / 100_000, 100_000);
-  expect(expand(coordinator, 1, 1)).toBe(1);
-  expect(expand(helper, 64, 1)).toBe(0);
-  // by the helper's own sample, these states would soon use up its credit
-  expect(expand(helper, 200, 80_000)).toBe(200);
-  expect(expand(helper, 200, 400_000)).toBeLessThan(100);
 });

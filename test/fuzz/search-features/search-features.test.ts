@@ -53,7 +53,6 @@ function stateOf([phase, faults, owners]: readonly Value[]): State {
 test("combinations of VIEW, constraints, SYMMETRY, registers and threads agree with a naive search", async () => {
   const verdicts = new Set<string>();
   let parallelRuns = 0;
-  let runs = 0;
   const agrees = async (combination: Combination): Promise<void> => {
     const { files, expected, verdict } = prepare(combination);
     const [text, problem] = [textOf(files), problemOfFiles(files)];
@@ -63,8 +62,7 @@ test("combinations of VIEW, constraints, SYMMETRY, registers and threads agree w
       eagerThreads: true,
       startHelper: localHelpers(problem),
     };
-    // every other run caches steps ("learning"), which must not change the result
-    const report = await explore(problem, { ...options, learning: runs++ % 2 === 0 ? "off" : "eager" }, silentReporter);
+    const report = await explore(problem, options, silentReporter);
     const found = report.verdict;
     const trace = "trace" in found ? found.trace.states.map(({ values }) => stateOf(values)) : null;
     const { generated, distinct, isShared } = report.details.search;
@@ -89,21 +87,17 @@ test("combinations of VIEW, constraints, SYMMETRY, registers and threads agree w
 
 test("under a VIEW, threads change no verdict, trace, count or coverage, also after violations", async () => {
   let parallelRuns = 0;
-  const agrees = async (
-    combination: Combination,
-    isLearned: boolean,
-    maxViolations: number | undefined,
-  ): Promise<void> => {
+  const agrees = async (combination: Combination, maxViolations: number | undefined): Promise<void> => {
     const { files } = prepare(combination);
     const problem = problemOfFiles(files);
-    const options = { ...plainOptions, maxViolations, learning: isLearned ? "eager" : "off" } as const;
+    const options = { ...plainOptions, maxViolations };
     const threads = { workers: combination.workers, eagerThreads: true, startHelper: localHelpers(problem) };
     const report = await explore(problem, { ...options, ...threads }, silentReporter);
     expect(outcomeOf(report), textOf(files)).toEqual(outcomeOf(await explore(problem, options, silentReporter)));
     if (report.details.search.isShared) parallelRuns++;
   };
   const maxViolations = fc.constantFrom(undefined, 2, 100);
-  const property = fc.property(sharedViews, fc.boolean(), maxViolations, agrees);
+  const property = fc.property(sharedViews, maxViolations, agrees);
   await fc.assert(property, { numRuns: isLong ? 5_000 : 80 });
   expect(parallelRuns).toBeGreaterThan(30);
 });

@@ -11,7 +11,7 @@ import type { AtomDecider } from "../liveness/atom-decider.ts";
 import { prefetchCount } from "../store/fingerprint-set.ts";
 import type { QueuedBatch } from "../store/state-batches.ts";
 import type { StateStore } from "../store/state-store.ts";
-import type { Violation } from "../violations.ts";
+import { type Violation, violationCollector } from "../violations.ts";
 import type { Circuit } from "./circuit/build-circuit.ts";
 import { type FeatureHash, fingerprintOf, type Hashes } from "./feature-hash.ts";
 import type { Features, Row } from "./features.ts";
@@ -33,6 +33,8 @@ export interface CommitParts {
   readonly atoms: AtomDecider | null;
   /** Whether a violated check is collected in `violations` and dropped. */
   readonly dropsChecks: boolean;
+  /** See `ExploreOptions`. */
+  readonly maxViolations: number | undefined;
   /** The states of the checkpoint. */
   readonly resumed: number;
   /** Makes room in the table. */
@@ -237,8 +239,16 @@ export class Commit {
     this.#writer.advanceBy(flips);
   }
 
+  #collector(max: number): Visitor["onViolation"] {
+    const collect = violationCollector(max, this.#parts.tools.identity);
+    return (check, state) => {
+      const violation = collect(this.position, check, state);
+      if (violation !== null) this.violations.push(violation);
+    };
+  }
+
   #visitor(): Visitor {
-    const { store, features, hash, edges, room, dropsChecks } = this.#parts;
+    const { store, features, hash, edges, room, dropsChecks, maxViolations } = this.#parts;
     return {
       enter: (state) => {
         const extended = features.view.extendKept(state);
@@ -260,6 +270,7 @@ export class Commit {
         if (this.position < 0) this.#writer.write(low, high, -1);
         else this.#writer.writeRow([...this.#source.row, ...flips], low, high, this.position);
       },
+      onViolation: maxViolations === undefined ? undefined : this.#collector(maxViolations),
       dropsCheck: (check) => {
         if (dropsChecks) this.violations.push({ parent: this.position, claim: { kind: "violated", check } });
         return dropsChecks;

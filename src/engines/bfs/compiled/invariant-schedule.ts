@@ -40,7 +40,8 @@ export class InvariantSchedule {
   readonly tasks: InvariantTasks;
   readonly #parts: ScheduleParts;
   readonly #measured: InterpretedInvariants;
-  readonly #mayPrint: boolean;
+  /** Whether each failure of a check has an effect: it prints, or is counted. */
+  readonly #seesEachFailure: boolean;
   readonly #tables = new Map<Check, Int32Array>();
   readonly #tableOf = remember(() => this.#newTable(), this.#tables);
   #interpreted: readonly Check[] = [];
@@ -68,7 +69,9 @@ export class InvariantSchedule {
       ...{ tools, features, set, limit: turn.limit, tableOf: () => this.#newTable() },
       isNew: (warning) => !isAmong(settings.warnings ?? [], warning),
     });
-    this.#mayPrint = checksOf(problem, "required", "state").some(({ expr }) => mayPrint(problem.program, expr));
+    this.#seesEachFailure =
+      settings.maxViolations !== undefined ||
+      checksOf(problem, "required", "state").some(({ expr }) => mayPrint(problem.program, expr));
     this.tasks = new InvariantTasks(tools, set, settings.budget.memoryBytes, turn.worked);
   }
 
@@ -154,11 +157,11 @@ export class InvariantSchedule {
     return work;
   }
 
-  /** Whether the kernel's result stands: the invariants hold in the candidates, and no output would be lost.
+  /** Whether the kernel's result stands: the invariants hold in the candidates, and no output or violation would be lost.
    *  Precondition: all earlier batches are committed. */
   async allow(expanded: Expanded): Promise<boolean> {
-    // an invariant prints each time that an excluded state is found, but only its first predecessor has trapped
-    if (this.#mayPrint && expanded.hasFailedCheck && expanded.isCut) return false;
+    // an invariant is evaluated each time that an excluded state is found, but only its first predecessor has trapped
+    if (this.#seesEachFailure && expanded.hasFailedCheck && expanded.isCut) return false;
     if (this.areChecked(expanded)) return true;
     const request = this.request();
     if (request === null || !this.areTasks) return this.#measure(expanded);

@@ -16,12 +16,11 @@ const harmless: readonly Effect[] = ["assert", "outside", "property"];
 
 /** Returns why only the interpreter can run this search; nothing if it may be compiled. */
 export function obstaclesToCompiling(given: Problem, settings: BreadthFirstSettings): readonly Obstacle[] {
-  const { checkpoints, maxViolations, onState, onLeftOut, profiler, periodic } = settings;
+  const { checkpoints, onState, onLeftOut, profiler, periodic } = settings;
   const ofSettings: readonly (readonly [applies: boolean, reason: string, remedy?: string])[] = [
     [given.program.variables.length === 0, "the spec has no variables"],
     [settings.depthFirst === true, "the search is depth-first"],
     [checkpoints?.saved?.warnings.some(({ code }) => code === "W630") === true, "an earlier circuit was refuted"],
-    [maxViolations !== undefined, "the search reports every violation", "let it stop at the first"],
     [profiler !== undefined, "the search is profiled"],
     [onState !== undefined || onLeftOut !== undefined, "each state is observed"],
     [periodic !== undefined, "the model has _PERIODIC"],

@@ -1,19 +1,14 @@
 import { Asymmetry } from "../../../semantics/evaluator/index.ts";
 import type { Value } from "../../../core/value/value.ts";
 import type { Counts } from "../../shared/states/counters.ts";
-import { Expander, type KnownVisitor, type State, type Visitor } from "../../shared/states/expander.ts";
+import { Expander, type State, type Visitor } from "../../shared/states/expander.ts";
 import type { ExploreOptions } from "../explore-options.ts";
 import type { Claim, Finding } from "../../shared/states/finding.ts";
 import type { InitialStates } from "../../shared/states/initial-states.ts";
 import type { FingerprintSet } from "../store/fingerprint-set.ts";
 import { ByteWriter } from "../store/byte-writer.ts";
-import { Learner, type LearningOptions } from "./learned/learner.ts";
-import { isLearnable } from "./learned/learning-plan.ts";
-import { RecentStates } from "./learned/recent-states.ts";
-import type { StepCursor } from "./learned/step-cursor.ts";
 import { AtomDecider } from "../liveness/atom-decider.ts";
 import type { AtomPlan } from "../liveness/atom-plan.ts";
-import { invariant } from "../../../base/invariant.ts";
 import { LimitReached } from "../../../runtime/index.ts";
 import { writeLink } from "../store/predecessors.ts";
 import { IntList } from "../../../base/int-list.ts";
@@ -24,7 +19,7 @@ import { BatchReader, BatchWriter, type QueuedBatch } from "../store/state-batch
 import type { StateCodec } from "../store/state-codec.ts";
 import { type Edges, maxGraphIndex } from "../store/state-graph.ts";
 import type { NewStates } from "../store/state-store.ts";
-import { type Violation, violationFilter } from "../violations.ts";
+import { type Violation, violationCollector } from "../violations.ts";
 
 /** What an explorer works with. `room` is called when the set of fingerprints is full, and must make room in it. */
 export interface ExplorerParts {
@@ -43,8 +38,6 @@ export interface ExplorerParts {
   /** Whether a violated check is collected in `violations` and dropped. */
   readonly dropsChecks: boolean;
   readonly eagerThreads: ExploreOptions["eagerThreads"];
-  /** Null: every step is evaluated. */
-  readonly learning: LearningOptions | null;
   /** Null unless a graph is built. */
   readonly atoms: AtomPlan | null;
   readonly onState?: ExploreOptions["onState"];
@@ -53,7 +46,7 @@ export interface ExplorerParts {
 
 /** The part of a breadth-first search that runs in each of its threads: expands the states of batches, and packs those
  *  that are new. */
-export class Explorer implements Visitor, KnownVisitor {
+export class Explorer implements Visitor {
   /** The violations that it has continued after; the caller removes them. */
   readonly violations: Violation[] = [];
   readonly onViolation: Visitor["onViolation"];
@@ -66,14 +59,7 @@ export class Explorer implements Visitor, KnownVisitor {
   readonly #reader = new BatchReader();
   readonly #edges = new IntList();
   readonly #current: Value[];
-  readonly #learner: Learner | null;
   readonly #atoms: AtomDecider | null;
-  /** The successor that is being entered, unless it is that of a learned step. */
-  #entered: State | null = null;
-  /** The steps of the state that is expanded, if they are learned. */
-  #learned: StepCursor | null = null;
-  /** The learned successors that were entered lately, if they must be built for that. */
-  #recent: RecentStates | null = null;
   /** Null unless the round follows NOTE(speculation). */
   #speculation: Speculation | null = null;
   /** The position of the state that is expanded. */
@@ -95,9 +81,6 @@ export class Explorer implements Visitor, KnownVisitor {
     };
     this.#expander = new Expander(tools, this, poll, thread);
     this.#batches = new BatchWriter(parts.codec, parts.eagerThreads);
-    const { learning, codec } = parts;
-    this.#learner =
-      learning !== null && isLearnable(tools.problem) ? new Learner(tools, codec, learning, thread) : null;
     this.#atoms = parts.atoms && new AtomDecider(parts.atoms, this.#edges);
     this.isShared = thread > 0;
     this.#current = tools.problem.program.variables.map(() => false);
@@ -116,11 +99,6 @@ export class Explorer implements Visitor, KnownVisitor {
   /** States found since the batches were taken. */
   get waiting(): number {
     return this.#batches.size;
-  }
-
-  /** Whether the states so far cost more than later ones are likely to, which use learned steps. */
-  get isWarmingUp(): boolean {
-    return this.#learner?.isWarmingUp ?? false;
   }
 
   get counts(): Counts {
@@ -161,7 +139,6 @@ export class Explorer implements Visitor, KnownVisitor {
   }
 
   #discardBatch(): void {
-    this.#recent?.clear(); // candidates may be dropped, and must then be found again
     this.#reader.left = 0;
     this.takeStates();
   }
@@ -196,10 +173,8 @@ export class Explorer implements Visitor, KnownVisitor {
       speculation.poll(this.outputBytes);
       return this.#expandNext(level) === null;
     });
-    if (!isClean) {
-      this.#learned?.undo();
-      this.#discardBatch();
-    } else if (this.left === 0) speculation.finish(this.outputBytes, this.takeStates());
+    if (!isClean) this.#discardBatch();
+    else if (this.left === 0) speculation.finish(this.outputBytes, this.takeStates());
   }
 
   #expandNext(level: number): Finding | null {
@@ -214,7 +189,6 @@ export class Explorer implements Visitor, KnownVisitor {
     edges.push(0);
     try {
       const claim = this.#expand(level);
-      this.#learner?.end(this.#atoms?.spent ?? 0);
       edges.set(before, edges.length - before - 1);
       return this.#finding(claim);
     } catch (thrown) {
@@ -224,53 +198,16 @@ export class Explorer implements Visitor, KnownVisitor {
 
   #expand(level: number): Claim | null {
     const { bytes, at } = this.#reader;
-    this.#learned = this.#learner?.stepsOf(bytes, at) ?? null;
-    if (this.#learned === null) {
-      this.#parts.codec.readState(bytes, at, this.#current);
-      this.#learner?.observe(this.#current);
-    }
-    this.#atoms?.addState(this.#source, this.isShared);
-    if (this.#learned !== null) return this.#expander.expandKnown(this.#learned, this, level);
+    this.#parts.codec.readState(bytes, at, this.#current);
+    this.#atoms?.addState(this.#current, this.isShared);
     return this.#expander.expand(this.#current, level);
   }
 
-  /** The states of a learned step are built only on demand. */
-  readonly #source = (): State => this.#learned?.source() ?? this.#current;
-  readonly #successor = (): State => this.#entered ?? this.#learned?.successor() ?? [];
-
   enter(state: State): boolean {
-    const { identity } = this.#parts.tools;
-    identity.of(state);
-    this.#entered = state;
-    return this.#insert(identity.words);
-  }
-
-  enterKnown(): boolean {
-    const steps = this.#learned;
-    invariant(steps !== null, "known steps are learned");
-    this.#entered = null;
-    if (this.#parts.tools.identity.isPlain) return this.#insert(steps.words);
-    this.#recent ??= new RecentStates();
-    // a graph needs the edge to a duplicate too
-    return (this.#parts.set.isNumbered || this.#recent.add(steps.words)) && this.enter(steps.successor());
-  }
-
-  keepKnown(label: number): void {
-    const steps = this.#learned;
-    invariant(steps !== null, "known steps are learned");
-    steps.codec.write(this.#batches.open(this.#numberOf(label)), this.#parts.set.isNumbered); // a graph keeps all states
-    this.#batches.close();
-    writeLink(this.#links, this.#last[1], this.#last[2], this.#parent);
-    this.#parts.onState?.(steps.successor(), this.#steps);
-  }
-
-  leaveOutKnown(): void {
-    if (this.#learned !== null) this.#parts.onLeftOut?.(this.#learned.successor());
-  }
-
-  #insert(words: Int32Array): boolean {
     const { set, thread, tools, firstNumber = 0 } = this.#parts;
-    const { facts } = tools;
+    const { facts, identity } = tools;
+    identity.of(state);
+    const { words } = identity;
     this.#last[1] = words[0];
     this.#last[2] = words[1];
     if (this.#speculation !== null) return this.#speculation.isCandidate(words[0], words[1]);
@@ -279,7 +216,7 @@ export class Explorer implements Visitor, KnownVisitor {
     const number = set.insert(words[0], words[1], fresh);
     if (this.#parent >= 0 && set.isNumbered) {
       this.#edges.push(number);
-      this.#atoms?.addStep(this.#successor);
+      this.#atoms?.addStep(state);
     }
     if (set.isFull) this.#parts.room();
     if (number !== fresh) return false;
@@ -331,11 +268,10 @@ export class Explorer implements Visitor, KnownVisitor {
   }
 
   #collector(max: number): Visitor["onViolation"] {
-    const isReported = violationFilter(max);
+    const collect = violationCollector(max, this.#parts.tools.identity);
     return (check, state) => {
-      if (this.#speculation !== null || !isReported(check)) return;
-      const hash = this.#parts.tools.identity.hashOfState(state);
-      this.violations.push({ parent: this.#parent, claim: { kind: "violated", check }, hash });
+      const violation = this.#speculation === null ? collect(this.#parent, check, state) : null;
+      if (violation !== null) this.violations.push(violation);
     };
   }
 

@@ -26,7 +26,7 @@ import type { SpeculativeRound } from "../threads/speculation/speculation.ts";
 import { type QueuedBatch, smallBatch } from "../store/state-batches.ts";
 import type { Edges } from "../store/state-graph.ts";
 import type { StateStore } from "../store/state-store.ts";
-import { type BreadthFirstSettings, learningOf } from "../explore-options.ts";
+import type { BreadthFirstSettings } from "../explore-options.ts";
 
 /** A level is worth sharing with other threads if it has this many states, or takes this many work seconds. */
 const minSharedLevel = 1_000;
@@ -62,8 +62,8 @@ export class SearchThreads implements Expansion {
   #activeHelpers: number | null = null;
   /** The first batch that the round leaves to the next one, if it has ended between two batches. */
   #firstLeft = Infinity;
-  /** The work seconds and the totals when learning had warmed up; null until then. */
-  #warm: (Totals & { readonly work: number }) | null = null;
+  /** The work seconds that have not gone into expanding states, and the totals before the first was expanded. */
+  #baseline: Totals & { readonly work: number };
   /** The work per state just before sharing began. */
   #rateAlone: number | null = null;
   /** How often the budget was found spent in the middle of a state. */
@@ -84,6 +84,7 @@ export class SearchThreads implements Expansion {
     this.#settings = settings;
     this.#hooks = hooks;
     this.#resumed = totalsOf(settings.checkpoints?.saved);
+    this.#baseline = { work: 0, ...this.#resumed };
     this.explorer = new Explorer({
       tools,
       set: store.set,
@@ -96,7 +97,6 @@ export class SearchThreads implements Expansion {
       maxViolations: settings.maxViolations,
       dropsChecks: settings.goesOn !== undefined,
       eagerThreads: settings.eagerThreads,
-      learning: learningOf(settings),
       atoms,
       onState: settings.onState,
       onLeftOut: settings.onLeftOut,
@@ -155,20 +155,15 @@ export class SearchThreads implements Expansion {
       else this.#store.add(this.explorer.takeStates());
       this.#initialStates = this.#store.queued;
       this.#initialWork = this.#worked();
-      this.#recordEndOfWarmUp();
+      this.#baseline = { work: this.#initialWork, expanded: 0, generated: this.#shared.generated };
     }
-  }
-
-  #recordEndOfWarmUp(): void {
-    const { expanded, generated } = this.#shared;
-    if (!this.explorer.isWarmingUp) this.#warm = { work: this.#worked(), expanded, generated };
   }
 
   /** Runs work between two levels, such as a search for cycles, and keeps it out of the sample for the flat rate. */
   async betweenLevels<T>(work: () => Promise<T>): Promise<T> {
     const worked = workwatch();
     const result = await work();
-    this.#warm &&= { ...this.#warm, work: this.#warm.work + worked() };
+    this.#baseline = { ...this.#baseline, work: this.#baseline.work + worked() };
     return result;
   }
 
@@ -295,7 +290,6 @@ export class SearchThreads implements Expansion {
         if (shared.isRoundOver || isExitRequested(this.tools.evaluator)) break;
         const finding = explorer.next(steps + 1);
         if (finding !== null) return [finding];
-        if (this.#warm === null) this.#recordEndOfWarmUp();
         if (explorer.violations.length > 0) this.#hooks.violations(explorer.violations.splice(0));
         if (this.#settings.budget.due) await this.#pause();
       }
@@ -361,11 +355,11 @@ export class SearchThreads implements Expansion {
 
   /**
    * Whether to start helpers now. Under a grant, the flat rate determines the search's share of a portfolio, so it must
-   * be measured on expanded states alone, and after learning has warmed up.
+   * be measured on expanded states alone.
    */
   get #isSharingDue(): boolean {
     const [{ startHelper, grant, eagerThreads }, workers] = [this.#settings, this.#maxThreads];
-    const sample = this.#worked() - (grant === undefined ? 0 : (this.#warm?.work ?? Infinity));
+    const sample = this.#worked() - (grant === undefined ? 0 : this.#baseline.work);
     return startHelper !== undefined && workers > 1 && (eagerThreads === true || sample >= this.#secondsAlone);
   }
 
@@ -386,7 +380,7 @@ export class SearchThreads implements Expansion {
       const start = isAmidFirstLevel
         ? { work: this.#initialWork, expanded: 0, generated: this.#initialStates }
         : { work: 0, ...this.#resumed };
-      const from = grant === undefined ? start : (this.#warm ?? start);
+      const from = grant === undefined ? start : this.#baseline;
       this.#rateAlone = this.secondsPerState;
       this.rate = new FlatRate((this.#worked() - from.work) / (grant === undefined ? workers : 1), from, this.#shared);
       this.#unmute = muteWork();
@@ -418,7 +412,6 @@ export class SearchThreads implements Expansion {
         maxViolations,
         dropsChecks: this.#settings.goesOn !== undefined,
         eagerThreads,
-        learning: learningOf(this.#settings),
         evaluationSeconds: evaluationSecondsLeft(),
       };
       const storage = { maxOutputBytes, maxDictionarySize, recordsDataFiles: checkpoints !== undefined };

@@ -11,7 +11,7 @@ import { type AtomPlan, type Group, group } from "./atom-plan.ts";
  *  may never need the atom. */
 export class AtomDecider {
   /** The work of the evaluations for the last state and its steps. */
-  spent = 0;
+  #spent = 0;
   readonly #plan: AtomPlan;
   readonly #evaluator: Evaluator;
   readonly #edges: IntList;
@@ -35,9 +35,9 @@ export class AtomDecider {
     this.#optionalAtoms = plan.families[group.optional].flatMap(({ atoms }) => atoms).length;
   }
 
-  /** Appends the bits of a state that is about to be expanded. `source` is called only if it is needed; its result must
-   *  stay the same until the last step. `isShared`: several threads are at work. */
-  addState(source: () => State, isShared: boolean): void {
+  /** Appends the bits of a state that is about to be expanded. It must stay the same until its last step.
+   *  `isShared`: several threads are at work. */
+  addState(source: State, isShared: boolean): void {
     const lastExpansion = this.#beginState();
     this.#decide(group.required, source, tuning.bfs.atoms.maxTicks);
     if (isShared) this.#decideOptional(source, lastExpansion);
@@ -45,35 +45,34 @@ export class AtomDecider {
 
   /** Like `addState`, but it decides only the optional atoms, and no step follows. */
   addPredicates(source: State): void {
-    this.#decideOptional(() => source, this.#beginState());
+    this.#decideOptional(source, this.#beginState());
   }
 
   /** Returns the work since the state before, without that of its atoms. */
   #beginState(): number {
     const now = ticksSpent();
-    const lastExpansion = Math.max(0, now - this.#stateStart - this.spent);
+    const lastExpansion = Math.max(0, now - this.#stateStart - this.#spent);
     this.#stateStart = now;
     this.#sourceAt = this.#append(this.#plan.stateWords);
-    this.#enabled.length = this.spent = 0;
+    this.#enabled.length = this.#spent = 0;
     return lastExpansion;
   }
 
-  #decideOptional(source: () => State, lastExpansion: number): void {
+  #decideOptional(source: State, lastExpansion: number): void {
     const { maxTicks, optional } = tuning.bfs.atoms;
     const earned = optional.ticksPerAtom * this.#optionalAtoms + optional.perExpansion * lastExpansion;
     const credit = Math.min(maxTicks, this.#credit + earned);
-    const before = this.spent;
+    const before = this.#spent;
     this.#decide(group.optional, source, credit);
-    this.#credit = credit - (this.spent - before);
+    this.#credit = credit - (this.#spent - before);
   }
 
   /** Appends the bits of a step from that state. */
-  addStep(successor: () => State): void {
+  addStep(next: State): void {
     const { bits, formulas, stepWords } = this.#plan;
     const at = this.#append(stepWords);
     const enabled = this.#enabled;
     if (enabled.length === 0) return;
-    const next = successor();
     this.#attempt(group.required, tuning.bfs.atoms.maxTicks, () => {
       spend(enabled.length * ticks.state);
       for (const atom of enabled) {
@@ -83,10 +82,10 @@ export class AtomDecider {
     });
   }
 
-  #decide(which: Exclude<Group, typeof group.actions>, source: () => State, maxTicks: number): void {
+  #decide(which: Exclude<Group, typeof group.actions>, source: State, maxTicks: number): void {
     const { bits, families, steps } = this.#plan;
     if (this.#hasFailed[which] || families[which].length === 0) return;
-    this.#source = source();
+    this.#source = source;
     this.#attempt(which, maxTicks, () => {
       for (const { atoms, trueOnes } of families[which])
         for (const position of this.#elementsOf(trueOnes)) {
@@ -108,7 +107,7 @@ export class AtomDecider {
       if (!(error instanceof EvaluationError)) throw error;
       this.#giveUp(which);
     }
-    this.spent += ticksSpent() - before;
+    this.#spent += ticksSpent() - before;
   }
 
   #elementsOf(trueOnes: Expr): State {

@@ -7,8 +7,7 @@ import {
   recordOfSorted,
   setOfSorted,
 } from "../../../core/value/construct.ts";
-import { domainList, rangeList } from "../../../core/value/apply.ts";
-import { equalValues } from "../../../core/value/compare.ts";
+import { rangeList } from "../../../core/value/apply.ts";
 import type { FunctionValue, RecordValue, TupleValue, Value } from "../../../core/value/value.ts";
 import { ByteReader, ByteWriter } from "./byte-writer.ts";
 import { Dictionary } from "./dictionary.ts";
@@ -88,7 +87,7 @@ export class StateCodec {
   writeState(values: readonly Value[], writer: ByteWriter): void {
     for (let i = 0; i < values.length; i++) {
       const value = values[i];
-      if (value === this.#recent[i] && value !== false) this.writeReference(this.#recentReferences[i], writer);
+      if (value === this.#recent[i] && value !== false) this.#writeReference(this.#recentReferences[i], writer);
       else this.#write(value, writer);
     }
   }
@@ -99,19 +98,16 @@ export class StateCodec {
     reader.bytes = bytes;
     reader.at = at;
     for (let i = 0; i < values.length; i++) {
-      const reference = this.readReference(reader);
-      values[i] = reference < 0 ? this.#read(reader) : this.lookUp(reference);
+      const reference = this.#readReference(reader);
+      values[i] = reference < 0 ? this.#read(reader) : this.#lookUp(reference);
       this.#recent[i] = reference < 0 ? false : values[i];
       this.#recentReferences[i] = reference;
     }
     return reader.at;
   }
 
-  /** Writes one value, and returns its reference; -1 if it has none. */
-  writeValue(value: Value, writer: ByteWriter): number {
-    const start = writer.at;
+  writeValue(value: Value, writer: ByteWriter): void {
     this.#write(value, writer);
-    return this.readReference(new ByteReader(writer.bytes, start));
   }
 
   readValue(reader: ByteReader): Value {
@@ -119,28 +115,15 @@ export class StateCodec {
   }
 
   /** Reads a reference. Returns -1, and reads nothing, if the next value is written out. */
-  readReference(reader: ByteReader): number {
+  #readReference(reader: ByteReader): number {
     const first = reader.bytes[reader.at];
     if ((first < 64 || first >= 128) && first !== tag.reference) return -1;
     reader.at++;
     return first === tag.reference ? reader.word() : ((first & 63) << 8) | reader.byte();
   }
 
-  /** Begins a set, which its elements must follow in ascending order. */
-  writeSetHeader(size: number, writer: ByteWriter): void {
-    writer.byte(tag.set);
-    writer.count(size);
-  }
-
-  /** Reads the size of a set that is written out. Returns -1, and reads nothing, for any other value. */
-  readSetHeader(reader: ByteReader): number {
-    if (reader.bytes[reader.at] !== tag.set) return -1;
-    reader.at++;
-    return reader.count();
-  }
-
   /** Writes the domain of a function, which its values must follow. */
-  writeHeader(value: Mapping, writer: ByteWriter): void {
+  #writeHeader(value: Mapping, writer: ByteWriter): void {
     if (value.kind === "tuple") {
       writer.byte(tag.tuple);
       return writer.count(value.elements.length);
@@ -155,25 +138,6 @@ export class StateCodec {
     else writer.count(keys);
   }
 
-  /** Reads the domain of a function that is written out, if it is that of `like`; otherwise it reads nothing. */
-  readHeader(like: Mapping, reader: ByteReader): boolean {
-    const start = reader.at;
-    if (reader.bytes[start] !== tag[like.kind]) return false;
-    reader.at++;
-    const count = reader.count();
-    const isSame = like.kind === "tuple" ? count === like.elements.length : this.#hasKeys(count, domainList(like));
-    if (!isSame) reader.at = start;
-    return isSame;
-  }
-
-  #hasKeys(reference: number, keys: readonly Value[]): boolean {
-    const list = this.#keyList(reference);
-    if (list === keys) return true;
-    if (list.length !== keys.length) return false;
-    for (let i = 0; i < keys.length; i++) if (!equalValues(list[i], keys[i])) return false;
-    return true;
-  }
-
   #write(value: Value, writer: ByteWriter): void {
     switch (typeof value) {
       case "boolean":
@@ -185,9 +149,9 @@ export class StateCodec {
         return this.#writeInteger(value, writer);
       default: {
         const known = this.#dictionary.referenceTo(value);
-        if (known >= 0) return this.writeReference(known, writer);
+        if (known >= 0) return this.#writeReference(known, writer);
         if (!this.#dictionary.admits(value)) return this.#writeWhole(value, writer);
-        return this.writeReference(this.#enter(value), writer);
+        return this.#writeReference(this.#enter(value), writer);
       }
     }
   }
@@ -201,7 +165,7 @@ export class StateCodec {
     writer.text(value.toString());
   }
 
-  writeReference(reference: number, writer: ByteWriter): void {
+  #writeReference(reference: number, writer: ByteWriter): void {
     if (reference < shortReferences) {
       writer.byte(64 | (reference >> 8));
       return writer.byte(reference & 255);
@@ -239,7 +203,7 @@ export class StateCodec {
         writer.byte(tag.set);
         return this.#writeList(value.elements, writer);
       default:
-        this.writeHeader(value, writer);
+        this.#writeHeader(value, writer);
         return this.#writeAll(rangeList(value), writer);
     }
   }
@@ -271,7 +235,7 @@ export class StateCodec {
   #read(reader: ByteReader): Value {
     const first = reader.byte();
     if (first < 64) return first;
-    if (first < 128) return this.lookUp(((first & 63) << 8) | reader.byte());
+    if (first < 128) return this.#lookUp(((first & 63) << 8) | reader.byte());
     switch (first) {
       case tag.false:
         return false;
@@ -282,7 +246,7 @@ export class StateCodec {
       case tag.integer:
         return makeInteger(BigInt(reader.text()));
       case tag.reference:
-        return this.lookUp(reader.word());
+        return this.#lookUp(reader.word());
       case tag.set:
         return setOfSorted(this.#readList(reader));
       case tag.tuple:
@@ -319,12 +283,12 @@ export class StateCodec {
   }
 
   #keyList(reference: number): readonly Value[] {
-    const tuple = this.lookUp(reference);
+    const tuple = this.#lookUp(reference);
     invariant(typeof tuple === "object" && tuple.kind === "tuple", "a list of keys is kept as a tuple");
     return tuple.elements;
   }
 
-  lookUp(reference: number): Value {
+  #lookUp(reference: number): Value {
     const thread = reference % this.#threads;
     const entry = (reference - thread) / this.#threads;
     return this.#known[thread][entry] ?? this.#learnEntry(thread, entry, reference);

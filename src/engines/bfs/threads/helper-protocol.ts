@@ -1,4 +1,3 @@
-import type { LearningOptions } from "../interpreter/learned/learner.ts";
 import type { Diagnostic } from "../../../core/diagnostic/diagnostic.ts";
 import type { Aspect } from "../../shared/states/aspect.ts";
 import type { Fingerprints } from "../../shared/states/state-identity.ts";
@@ -37,7 +36,6 @@ export interface HelperStart {
   /** See `StateStore`. */
   readonly maxOutputBytes: number;
   readonly maxDictionarySize: number;
-  readonly learning: LearningOptions | null;
   /** See `withEvaluationLimit`. */
   readonly evaluationSeconds: number | null;
   readonly recordsDataFiles: boolean;

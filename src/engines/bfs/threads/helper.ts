@@ -78,7 +78,6 @@ class Helper {
       maxViolations,
       dropsChecks: start.dropsChecks,
       eagerThreads: start.eagerThreads,
-      learning: start.learning,
       atoms: start.wantsGraph ? planAtoms(problem, seed) : null,
       set: this.#set,
       codec: this.#codec,

@@ -38,30 +38,6 @@ export interface Visitor {
   way(): readonly State[];
 }
 
-/** A cursor over the steps from a state that are known without evaluating Next. All methods but `next` refer to the
- *  current step. */
-export interface KnownSteps {
-  /** Moves to the following step, and returns its label; -1 after the last. */
-  next(): number;
-  /** The number of intermediate states of action compositions so far. */
-  readonly between: number;
-  source(): State;
-  successor(): State;
-  /** Whether the step satisfies the constraints; null if that is not known. */
-  isWithinConstraints(): boolean | null;
-  /** True if all action properties are known to hold. */
-  satisfiesProperties(): boolean;
-  /** True if all invariants are known to hold. */
-  satisfiesInvariants(): boolean;
-}
-
-/** Like `Visitor`, for the successor of the current known step. */
-export interface KnownVisitor {
-  enterKnown(): boolean;
-  keepKnown(label: number): void;
-  leaveOutKnown(): void;
-}
-
 /** Thrown through the evaluator to end a search with an error. */
 class ErrorFound {
   readonly claim: Claim;
@@ -149,43 +125,6 @@ export class Expander {
     const distinct = this.tally.distinct;
     const error = this.#search(level, () => evaluator.visitSuccessors(next, state, this.#dropping(this.#successor)));
     return this.#finishExpansion(error, before, distinct, evaluator.between - between);
-  }
-
-  /** Like `expand`, for known steps. A step that is not known to pass a check is evaluated as in `expand`, so the
-   *  errors are the same. */
-  expandKnown(steps: KnownSteps, visitor: KnownVisitor, level: number): Claim | null {
-    spend(ticks.knownStep);
-    const before = this.tally.generated;
-    const distinct = this.tally.distinct;
-    const error = this.#search(level, () => {
-      for (let label = steps.next(); label >= 0; label = steps.next()) this.#knownStep(steps, visitor, label);
-    });
-    return this.#finishExpansion(error, before, distinct, steps.between);
-  }
-
-  /** The counterpart of `#successor` for a known step. It builds the successor only if something must be evaluated. */
-  #knownStep(steps: KnownSteps, visitor: KnownVisitor, label: number): void {
-    const isKept = steps.isWithinConstraints();
-    if (isKept === null || !steps.satisfiesProperties()) {
-      this.#state = steps.source();
-      return this.#successor(steps.successor(), label);
-    }
-    const { facts } = this.#tools;
-    spend(ticks.knownStep);
-    this.#countStep(label);
-    facts.level = this.#level + 1;
-    this.tally.cut ||= !isKept;
-    if (!isKept) visitor.leaveOutKnown();
-    let isNew: boolean;
-    try {
-      isNew = isKept && visitor.enterKnown();
-    } catch (error) {
-      throw asViewError(error);
-    }
-    if (isNew) this.#countNew(label);
-    if ((isNew || !isKept) && !steps.satisfiesInvariants()) this.#checkInvariants(steps.successor());
-    facts.level = this.#level;
-    if (isNew) visitor.keepKnown(label);
   }
 
   /** Finishes the expansion of a state: updates the statistics and detects a deadlock. The counts are from before the
@@ -302,10 +241,6 @@ export class Expander {
   #count(state: State, label: number): void {
     spend(ticks.state + state.length * ticks.variable);
     if (this.#needsBehaviour) this.#checked = state.slice();
-    this.#countStep(label);
-  }
-
-  #countStep(label: number): void {
     this.tally.generated++;
     if ((this.tally.generated & 1023) === 0) this.#poll();
     this.tally.taken[label] = (this.tally.taken[label] ?? 0) + 1;

@@ -18,7 +18,7 @@ export interface SearchTools {
   /** Creates another evaluator with the same facts and output, but its own registers. */
   readonly evaluatorFor: (
     program: Program,
-    options: Pick<EvaluatorOptions, "sampler" | "onTest" | "reads" | "warn">,
+    options: Pick<EvaluatorOptions, "sampler" | "onTest" | "warn">,
   ) => Evaluator;
   /** Computes the fingerprint of a state, under VIEW and SYMMETRY. */
   readonly identity: StateIdentity;
@@ -121,8 +121,7 @@ export function searchTools(problem: Problem, settings: ToolSettings): SearchToo
       },
       writesFiles: () => muteDepth === 0 && settings.print !== undefined,
       ...options,
-      // an evaluation with `reads` is repeated if it warns
-      warn: options.reads === undefined ? (options.warn ?? settings.warn) : undefined,
+      warn: options.warn ?? settings.warn,
       interchange: interchangeOf(symmetry, compares, isWary, swaps),
       statistic,
     });

@@ -9,9 +9,7 @@ const word = {
   parked: 4,
   epoch: 5,
   active: 6,
-  learningPays: 7,
-  abandoned: 8,
-  ticksPerState: 9,
+  abandoned: 7,
 } as const;
 
 /** Greater than the index of any batch. */
@@ -129,24 +127,6 @@ export class SharedSearch {
 
   get stopped(): boolean {
     return Atomics.load(this.#control, word.stop) !== 0;
-  }
-
-  /** Whether learned steps save work in the coordinator. */
-  get learningPays(): boolean {
-    return Atomics.load(this.#control, word.learningPays) !== 0;
-  }
-
-  set learningPays(pays: boolean) {
-    Atomics.store(this.#control, word.learningPays, Number(pays));
-  }
-
-  /** The work per state that learned steps must stay below, as the coordinator has measured it. */
-  get ticksPerState(): number {
-    return Atomics.load(this.#control, word.ticksPerState);
-  }
-
-  set ticksPerState(ticks: number) {
-    Atomics.store(this.#control, word.ticksPerState, Math.min(ticks, 2 ** 31 - 1));
   }
 
   /** Whether the set of fingerprints is full, so that helpers have to wait. */

@@ -1,13 +1,12 @@
 import type { Evaluator } from "../../../semantics/evaluator/index.ts";
 import type { NamedExpr } from "../../../core/ir/ir.ts";
-import { fingerprint, StateHasher } from "../../../core/value/hash.ts";
+import { StateHasher } from "../../../core/value/hash.ts";
 import type { Value } from "../../../core/value/value.ts";
 import { tuning } from "../../../runtime/index.ts";
 import { SortedHash, sortableOrbits } from "../symmetry/sorted-hash.ts";
 import { SymmetricHash } from "../symmetry/symmetric-hash.ts";
 import type { Permutation } from "../symmetry/symmetry.ts";
 import { SeededValues } from "./seeded-values.ts";
-import { type Shape, viewShape } from "./view-shape.ts";
 
 /** The fingerprint functions of a search. The first two differ only under SYMMETRY: they are `SymmetricHash` and
  *  `SortedHash`. "features" is that of the compiled search, whose subclass computes it. */
@@ -21,12 +20,6 @@ export class StateIdentity {
   readonly fingerprints: Fingerprints;
   /** Selects one of many independent hash functions. The default, 0, is the fastest. */
   readonly seed: number;
-  /** The variables that determine the fingerprint: those of a VIEW that only lists variables, or else all. */
-  readonly shape: readonly Shape[];
-  /** Whether a fingerprint is the hash of that tuple, as in NOTE(hash). */
-  readonly isPlain: boolean;
-  /** The VIEW, if `shape` comes from it. */
-  readonly #listingView: NamedExpr | null;
   readonly #hasher = new StateHasher();
   readonly #evaluator: Evaluator;
   readonly #view: NamedExpr | null;
@@ -48,10 +41,6 @@ export class StateIdentity {
     this.fingerprints = saved ?? (orbits === null ? "enumerated sum" : "sorted sum");
     this.#evaluator = evaluator;
     this.#view = view;
-    const listed = view && viewShape(evaluator.program, view.expr);
-    this.#listingView = listed === null ? null : view;
-    this.shape = listed === null ? evaluator.program.variables.map(({ id }) => id) : [listed];
-    this.isPlain = view === this.#listingView && symmetry.length === 0 && seed === 0;
     const group = [new Map(), ...symmetry];
     if (symmetry.length === 0) this.#symmetry = null;
     else this.#symmetry = orbits === null ? new SymmetricHash(group) : new SortedHash(orbits);
@@ -59,19 +48,10 @@ export class StateIdentity {
 
   /** Computes `words`. */
   of(values: readonly Value[]): void {
-    const viewed = this.#through(this.#view, values);
+    const viewed = this.#view === null ? values : [this.#evaluator.state(this.#view.expr, values)];
     const seen = this.#seeded === null ? viewed : viewed.map(this.#seeded.of);
     if (this.#symmetry === null) this.#hasher.fingerprint(seen, this.words);
     else this.#symmetry.fingerprint(seen, this.words);
-  }
-
-  /** Writes the hash of the tuple that `shape` describes. */
-  hashOfShape(values: readonly Value[], into: Int32Array): void {
-    fingerprint(this.#through(this.#listingView, values), into, 0);
-  }
-
-  #through(view: NamedExpr | null, values: readonly Value[]): readonly Value[] {
-    return view === null ? values : [this.#evaluator.state(view.expr, values)];
   }
 
   /** Returns 53 bits of the fingerprint of a state, without VIEW and SYMMETRY. */

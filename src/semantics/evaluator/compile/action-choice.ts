@@ -8,7 +8,6 @@ import type { Block } from "./block.ts";
 import { within } from "./context.ts";
 import { bindVariable, compileBounds, loopOver, openLoop } from "./loops.ts";
 import { narrowBounds } from "./narrow-bounds.ts";
-import { readSelected } from "./track-sets.ts";
 import { assignmentTo } from "../../../core/ir/positive-binders.ts";
 
 type Quantifier = Extract<Expr, { kind: "forall" | "exists" }>;
@@ -43,7 +42,6 @@ export function openChoice(
 /** Opens the loops of an action's \E, and returns the context of their body. */
 export function openChoices({ bindings, body }: Quantifier, context: ActionContext): ActionContext {
   const bounds = narrowBounds(compileBounds(bindings, context, "\\E", !isSampled(context)), body, context);
-  if (bounds.length === 1) readSelected(bounds[0], body, context);
   // TLC's order: the first variable changes fastest
   return bounds.reduceRight<ActionContext>(
     (outer, bound) => {

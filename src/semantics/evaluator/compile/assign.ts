@@ -6,7 +6,6 @@ import { letContext } from "./apply.ts";
 import { inlineArguments, namedBy } from "./arguments.ts";
 import { compile } from "./expr.ts";
 import { openChoice } from "./action-choice.ts";
-import { claimCarried, readVariable } from "./track-reads.ts";
 
 /** The variable that `e` gives a value to when it stands on the left of `=` or `\in`: x' in an action, x in Init. Null
  *  for all else. */
@@ -51,32 +50,20 @@ export function assign(variable: VariableId, piece: Piece, at: Expr, context: Ac
   const site = unit.base.site(at.span);
   const slot = `N[${variable}]`;
   const assigned = isAssigned(context, variable);
-  if (assigned === true) {
-    readVariable(variable, 1, context);
+  if (assigned === true)
     return next.generate({ ...context, block: block.braced(`if (eq(${slot}, ${piece.code}, ${site}))`) });
-  }
   const value = forced(context, piece, at.span).code;
   const after = withAssigned(context, variable);
-  const isCarried = context.target === "next" && claimCarried(piece, variable);
   if (assigned === false) {
     block.line(`${slot} = ${value};`);
-    if (isCarried) block.line(`R.reads.carried[${variable}] = 1;`);
     next.generate({ ...after, block: block.child() });
-    if (isCarried) block.line(`R.reads.carried[${variable}] = 0;`);
     block.line(`${slot} = undefined;`);
     return;
   }
   const own = unit.base.fresh("o");
   block.line(`const ${own} = ${slot} === undefined;`);
   block.line(`if (${own}) ${slot} = ${value};`);
-  if (isCarried) block.line(`if (${own}) R.reads.carried[${variable}] = 1;`);
-  if (unit.base.tracksReads) {
-    const compared = { ...context, block: block.braced(`if (!${own})`) };
-    readVariable(variable, 1, compared);
-    if (isCarried) readVariable(variable, 0, compared);
-  }
   next.generate({ ...after, block: block.braced(`if (${own} || eq(${slot}, ${value}, ${site}))`) });
-  if (isCarried) block.line(`if (${own}) R.reads.carried[${variable}] = 0;`);
   block.line(`if (${own}) ${slot} = undefined;`);
 }
 
@@ -104,13 +91,9 @@ export function keepAll(
 ): void {
   const { block, unit } = context;
   const list = unit.constantName(unit.base.object(variables));
-  const forEach = (value: string, isCarried: number): void => {
-    const carry = unit.base.tracksReads ? ` R.reads.carried[kept] = ${isCarried};` : "";
-    block.line(`for (const kept of ${list}) { N[kept] = ${value};${carry} }`);
-  };
-  forEach("S[kept]", 1);
+  block.line(`for (const kept of ${list}) N[kept] = S[kept];`);
   next({ ...withAssigned(context, ...variables), block: block.child() });
-  forEach("undefined", 0);
+  block.line(`for (const kept of ${list}) N[kept] = undefined;`);
 }
 
 /** `variable \in set`: one path for each element; membership where it has a value already. `wrap` makes a set of the
@@ -139,7 +122,6 @@ export function assignFrom(
   };
   const assigned = isAssigned(context, variable);
   if (assigned === false) return choose(context);
-  readVariable(variable, 1, context);
   const test = `member(${slot}, ${elements}, ${site})`;
   if (assigned === true) return next.generate({ ...context, block: block.braced(`if (${test})`) });
   const rest = unit.base.fresh("k");

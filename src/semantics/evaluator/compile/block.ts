@@ -15,10 +15,6 @@ export class Block {
     this.#parts.push(text);
   }
 
-  clear(): void {
-    this.#parts.length = 0;
-  }
-
   /** A place in the middle of this block. */
   child(): Block {
     const block = new Block();

@@ -12,9 +12,7 @@ import { usesRegister } from "./inputs.ts";
 import { compileBounds, loopOver } from "./loops.ts";
 import { compileMember } from "./member.ts";
 import { typeOfBuiltin } from "./static-type.ts";
-import { readDomain } from "./track-reads.ts";
 import { forMembership, lazyFunctions } from "../../../core/ir/lazy-functions.ts";
-import { readChanged, readExcess } from "./track-sets.ts";
 import { skipsUndefined } from "./undefined-values.ts";
 import { compileJunction } from "./logic.ts";
 
@@ -31,13 +29,13 @@ const operators: { readonly [N in BuiltinName]: keyof typeof helpers | Compile }
   "<=>": compileEquivalence,
   "\\in": (e, context) => compileMember(operand(e, 0), forMembership(operand(e, 1)), e, context),
   "\\notin": (e, context) => negated(compileMember(operand(e, 0), forMembership(operand(e, 1)), e, context)),
-  "\\subseteq": compileSubset,
-  "\\union": compileChange,
+  "\\subseteq": "subset",
+  "\\union": "union",
   "\\intersect": "intersect",
-  "\\": compileChange,
+  "\\": "difference",
   SUBSET: "powerSet",
   UNION: compileBigUnion,
-  DOMAIN: compileDomain,
+  DOMAIN: "domain",
   BOOLEAN: "booleanSet",
   STRING: ({ suffix, operator }) => ({
     code: suffix === undefined ? "strings" : `typedStrings(${JSON.stringify(suffix)})`,
@@ -166,27 +164,6 @@ const negated = ({ code }: Piece): Piece => ({ code: `!${code}`, type: "bool" })
 function comparison(helper: "less" | "atMost", e: Builtin, a: Expr, b: Expr, context: CompileContext): Piece {
   const codes = [a, b].map((x) => compile(x, context).code);
   return call(context, helper, [...codes, JSON.stringify(e.operator)], e.span, "bool");
-}
-
-function compileDomain(e: Builtin, context: CompileContext): Piece {
-  const f = compile(operand(e, 0), context);
-  readDomain(f, context);
-  return call(context, "domain", [f.code], e.span, typeOfBuiltin(e.operator));
-}
-
-function compileSubset(e: Builtin, context: CompileContext): Piece {
-  const [left, right] = [0, 1].map((i) => compile(operand(e, i), context));
-  readExcess(left, (other) => `subset(${other}, ${right.code}, ${context.unit.base.site(e.span)})`, context);
-  return call(context, "subset", [left.code, right.code], e.span, typeOfBuiltin(e.operator));
-}
-
-/** A union or a difference. */
-function compileChange(e: Builtin, context: CompileContext): Piece {
-  const [left, right] = [0, 1].map((i) => compile(operand(e, i), context));
-  const isUnion = e.operator === "\\union";
-  const origin = readChanged(left, right, context) ?? (isUnion ? readChanged(right, left, context) : undefined);
-  const helper = isUnion ? "union" : "difference";
-  return { ...call(context, helper, [left.code, right.code], e.span, typeOfBuiltin(e.operator)), origin };
 }
 
 function compileImplication(e: Builtin, context: CompileContext): Piece {

@@ -1,7 +1,6 @@
 import type { Span } from "../../../base/span.ts";
 import type { Argument, Expr, LocalDefinition, LocalId, VariableId } from "../../../core/ir/ir.ts";
 import type { Block } from "./block.ts";
-import type { Origin } from "./track-reads.ts";
 import type { FunctionCode, Mode, Unit } from "./unit.ts";
 
 /** What is known of an outcome while code is generated; "set" is a listed set, "value" is not a lazy set or function,
@@ -13,8 +12,6 @@ export type PieceType = "bool" | "int" | "string" | "set" | "value" | "any";
 export interface Piece {
   readonly code: string;
   readonly type: PieceType;
-  /** Only for the piece's first consumer. */
-  readonly origin?: Origin | undefined;
 }
 
 /** How generated code gets at a parameter or LET definition: a value, a thunk that remembers, a value or a thunk, a

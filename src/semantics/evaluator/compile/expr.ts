@@ -12,7 +12,6 @@ import { compileExcept, compileFunction, compileRecord, compileRecordSet, compil
 import { compilePrecomputed, isPrecomputed } from "./precomputed.ts";
 import { callProbe } from "./probes.ts";
 import { compileFilter, compileMap } from "./sets.ts";
-import { readVariable } from "./track-reads.ts";
 import type { Unit } from "./unit.ts";
 import { compileMemoized, isMemoizable } from "./memoize.ts";
 
@@ -110,10 +109,9 @@ function compileNow(e: Expr, context: CompileContext): Piece {
     case "literal":
       return literalPiece(e.value, context.unit);
     case "variable": {
-      const origin = readVariable(e.variable, context.mode, context);
-      if (context.mode === 0) return { ...currentValue(e.variable, context, e.span), origin };
+      if (context.mode === 0) return currentValue(e.variable, context, e.span);
       const code = `N[${e.variable}] ?? R.unassigned(${e.variable}, ${context.unit.base.site(e.span)})`;
-      return { ...keep(context, code, "value"), origin };
+      return keep(context, code, "value");
     }
     case "replaced": {
       if (context.mode === 0) return compile(e.current, context);

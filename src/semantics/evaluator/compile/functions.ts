@@ -19,7 +19,6 @@ import { usesRegister } from "./inputs.ts";
 import { reboundByEnabled } from "./rebound-by-enabled.ts";
 import { bindVariable, compileBounds } from "./loops.ts";
 import { anchored } from "./elsewhere.ts";
-import { readElement, readReplaced, wholeOrigin } from "./track-reads.ts";
 
 type FunctionExpr = Extract<Expr, { kind: "function" }>;
 
@@ -157,13 +156,11 @@ export function compileSelect(e: Extract<Expr, { kind: "select" }>, context: Com
     const { unit } = context;
     const cache = unit.constantName(unit.base.object({ fields: null, index: 0 }));
     const name = JSON.stringify(e.argument.value);
-    const origin = readElement(f, name, context);
     const code = `${f.code}.fields === ${cache}.fields ? ${f.code}.values[${cache}.index] : field(${f.code}, ${name}, ${cache}, ${unit.base.site(e.span)})`;
-    return { ...keep(context, code, "value"), origin };
+    return keep(context, code, "value");
   }
   const key = compile(e.argument, context).code;
-  const origin = readElement(f, key, context);
-  const select = (): Piece => ({ ...call(context, "select", [f.code, key], e.span, "value"), origin });
+  const select = (): Piece => call(context, "select", [f.code, key], e.span, "value");
   if (e.function.kind !== "local") return select();
   const entry = context.environment.get(e.function.id);
   const isRecursive = entry?.kind === "parameter" && entry.isSelf === true;
@@ -227,16 +224,14 @@ export function compileExcept(e: Extract<Expr, { kind: "except" }>, context: Com
   const result = base.fresh("t");
   const start = forced(context, compile(e.base, context), e.base.span);
   context.block.line(`let ${result} = ${start.code};`);
-  let origin = wholeOrigin(start);
   for (const part of e.updates) {
     const keys = part.path.map(
       (key) => forced(context, compile(key, context), (part.path.length === 1 ? part : key).span).code,
     );
-    origin = readReplaced(origin, keys, context);
     if (keys.length === 1) updateOne(result, part, keys[0], context);
     else updatePath(result, part, keys, context);
   }
-  return { code: result, type: "value", origin };
+  return { code: result, type: "value" };
 }
 
 type Update = Extract<Expr, { kind: "except" }>["updates"][number];

@@ -4,9 +4,7 @@ import { call, type CompileContext, type Piece, type PieceType, within } from ".
 import { compile, condition, fail } from "./expr.ts";
 import { compileWatchedChoose } from "./choice.ts";
 import { bindVariable, compileBounds, loopOver } from "./loops.ts";
-import { eitherOrigin } from "./track-reads.ts";
 import { narrowBounds } from "./narrow-bounds.ts";
-import { readSelected } from "./track-sets.ts";
 import { operandsIn, skipsUndefined } from "./undefined-values.ts";
 
 /** Conjunctions and disjunctions, from left to right, as far as needed. */
@@ -47,7 +45,7 @@ export function compileIf(e: Extract<Expr, { kind: "if" }>, context: CompileCont
   context.block.line("}");
   const b = compile(e.else, { ...context, block: no });
   no.line(`${result} = ${b.code};`);
-  return { code: result, type: joinTypes(a.type, b.type), origin: eitherOrigin(a, b) };
+  return { code: result, type: joinTypes(a.type, b.type) };
 }
 
 export function joinTypes(a: PieceType, b: PieceType): PieceType {
@@ -85,7 +83,6 @@ export function compileQuantifier(e: Extract<Expr, { kind: "forall" | "exists" }
   const label = context.unit.base.fresh("L");
   const selects = isForall ? premiseOf(e.body) : e.body;
   const bounds = narrowBounds(compileBounds(e.bindings, context, operator), selects, context);
-  if (bounds.length === 1 && selects !== null) readSelected(bounds[0], selects, context);
   context.block.line(`let ${result} = ${isForall};`);
   const outer = context.block.braced(`${label}:`);
   let inner: CompileContext = { ...context, block: outer };
@@ -117,7 +114,6 @@ export function compileChoose(e: Extract<Expr, { kind: "choose" }>, context: Com
   const result = context.unit.base.fresh("t");
   const label = context.unit.base.fresh("L");
   const [bound] = compileBounds([{ variable: e.variable, set: e.set }], context, "CHOOSE", false);
-  readSelected(bound, e.body, context);
   context.block.line(`let ${result};`);
   const outer = context.block.braced(`${label}:`);
   const set =

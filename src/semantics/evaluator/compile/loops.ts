@@ -3,7 +3,6 @@ import type { Binding, BoundVariable, Expr } from "../../../core/ir/ir.ts";
 import type { Block } from "./block.ts";
 import { bind, call, type CompileContext, type Entry, keep, type PieceType, valueEntry, within } from "./context.ts";
 import { compile } from "./expr.ts";
-import type { Origin } from "./track-reads.ts";
 import type { LocalId } from "../../../core/ir/ir.ts";
 import type { Chooser } from "../../../core/ir/positive-binders.ts";
 
@@ -16,7 +15,6 @@ export interface Bound {
   /** The set is a value, never lazy. */
   readonly listed: boolean;
   readonly span: Span;
-  readonly origin?: Origin | undefined;
   /** The binding is one of `{e : x \in S}`. */
   readonly isImage?: true;
 }
@@ -57,7 +55,7 @@ function compileBound(
   const piece = compile(e, context);
   if (piece.type === "set") return { variable, set: piece.code, interval: null, listed: true, span: e.span };
   const set = call(context, "set", [piece.code, JSON.stringify(operator)], e.span, "any");
-  return { variable, set: set.code, interval: null, listed: false, span: e.span, origin: piece.origin };
+  return { variable, set: set.code, interval: null, listed: false, span: e.span };
 }
 
 type Searching = boolean | "infinite";

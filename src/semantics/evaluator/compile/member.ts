@@ -1,7 +1,6 @@
 import type { Expr } from "../../../core/ir/ir.ts";
 import { call, type CompileContext, forced, keep, type Piece } from "./context.ts";
 import { compile } from "./expr.ts";
-import { readExcess, readMember } from "./track-sets.ts";
 
 /** `element \in set`. Unions, intersections, differences, set literals and intervals are not built for it. */
 export function compileMember(element: Expr, set: Expr, at: Expr, context: CompileContext): Piece {
@@ -52,9 +51,6 @@ function memberOf(value: Piece, set: Expr, at: Expr, context: CompileContext): P
 
 function ask(value: Piece, set: Expr, at: Expr, context: CompileContext): Piece {
   const container = compile(set, context);
-  if (set.kind === "builtin" && set.operator === "SUBSET")
-    readExcess(value, (other) => `member(${other}, ${container.code}, ${context.unit.base.site(at.span)})`, context);
-  else readMember(value, container, context);
   return call(context, "member", [value.code, container.code], at.span, "bool");
 }
 

@@ -15,7 +15,6 @@ const costly: ReadonlySet<Expr["kind"]> = new Set(["forall", "exists", "choose",
  *  profiler or observer may need to see the evaluation. */
 export function isMemoizable(e: Expr, { unit, frame }: CompileContext): boolean {
   const { analysis, base } = unit;
-  if (base.tracksReads) return false; // a hit would hide the reads
   if (
     !costly.has(e.kind) ||
     unit.traced ||

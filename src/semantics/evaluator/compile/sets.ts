@@ -4,12 +4,10 @@ import { asBoolean, compile } from "./expr.ts";
 import { closureOver } from "./logic.ts";
 import { compileBounds, loopOver } from "./loops.ts";
 import { anchored } from "./elsewhere.ts";
-import { readSelected } from "./track-sets.ts";
 
 /** {x \in S : p}: for a listed set the elements that satisfy p; for a lazy one, see `filteredSet`. */
 export function compileFilter(e: Extract<Expr, { kind: "filter" }>, context: CompileContext): Piece {
   const [bound] = compileBounds([e.binding], context, "a set constructor", false);
-  readSelected(bound, e.body, context);
   const setName = bound.set;
   const test = closureOver({ variable: e.binding.variable, body: e.body }, context, (piece, inner) =>
     asBoolean(piece, inner, "the predicate of a set filter", e.body),

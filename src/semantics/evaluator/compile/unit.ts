@@ -43,8 +43,6 @@ export class CodeBase {
   testObserver: number | null = null;
   probes: Probes | null = null;
   memoTable: MemoTable | null = null;
-  /** Whether the code reports its reads; see NOTE(reads). */
-  tracksReads = false;
   /** Whether quantifiers narrow wide intervals; see `narrow-bounds.ts`. */
   narrowsIntervals = false;
   /** Whether the code follows NOTE(hidden-errors). */

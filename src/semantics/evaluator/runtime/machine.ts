@@ -20,7 +20,6 @@ import { force } from "./force.ts";
 import type { Outcome } from "./lazy.ts";
 import { randomElement, randomSetOfSubsets, randomSubset } from "./random-choice.ts";
 import { randomFrom } from "./random.ts";
-import type { ReadObserver } from "./read-observer.ts";
 import type { Sampler } from "./sampler.ts";
 import type { Registers, Surroundings } from "./surroundings.ts";
 import { evaluated, requireListed } from "./unlisted.ts";
@@ -83,8 +82,6 @@ export class Machine {
   orders: OrderComparison | null = null;
   /** Resolves the choices of actions, where the code was generated for that. */
   sampler: Sampler | null = null;
-  /** Takes the reads, where the code was generated to report them. */
-  reads: ReadObserver | null = null;
   /** States between two actions of a composition that a search has found, which TLC counts. */
   between = 0;
   /** Calls of TLCSet and of the operators that write files. */
@@ -139,7 +136,6 @@ export class Machine {
 
   /** Evaluates in the next state, as far as it has been built. */
   inNext<T>(run: () => T): T {
-    this.reads?.discard(); // its reads are reported as those of the current state
     const here = this.current.slice();
     this.#primes++;
     try {
@@ -356,7 +352,6 @@ export class Machine {
   warnExcept(f: Value, path: readonly Value[], site: Site): void {
     if (!isFunction(f))
       throw new Failure(site, (span) => evaluationDiagnostic("E529", { operator: "EXCEPT", value: show(f) }, span));
-    this.reads?.discard();
     if (this.interchange?.findsHiddenErrors === true) this.refuse("the EXCEPT", site); // the warning may be spurious
     if (this.#warned.has(site)) return;
     this.#warned.add(site);

@@ -53,7 +53,7 @@ async function search(problem: Problem, options: Partial<ExploreOptions> = {}, o
   const worked = workwatch();
   const obstacles: Obstacle[] = [];
   const onObstacles = (found: readonly Obstacle[]) => void obstacles.push(...found);
-  const all = { ...plainOptions, compile: "auto", learning: "off", onObstacles, ...options } as const;
+  const all = { ...plainOptions, compile: "auto", onObstacles, ...options } as const;
   const result = await withTuning(overrides, () => explore(problem, all, reporter));
   return { result, progress, notes, obstacles, work: worked(), byKernel: result.stats.compiledStates };
 }
@@ -251,8 +251,8 @@ test.each([
   [
     String.raw`I == RandomElement({n}) = 0 /\ TLCGet("distinct") > 0`,
     "INVARIANT I",
-    { maxViolations: 2 },
-    ["the search reports every violation", "RandomElement is random", 'TLCGet("distinct") reads'],
+    { onState: () => {} },
+    ["each state is observed", "RandomElement is random", 'TLCGet("distinct") reads'],
   ],
 ])("%s %s %j is left to the interpreter", async (definitions, config, options, reasons) => {
   const { obstacles, byKernel } = await search(counters(definitions, config), {

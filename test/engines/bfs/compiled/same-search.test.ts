@@ -25,6 +25,27 @@ test.each(Object.entries(models).filter(([, { config }]) => config.includes("INV
   },
 );
 
+const violated = String.raw`Next == Usual \/ (x = 1 /\ x' = 3 /\ y' = 2 /\ s' = {})
+I == x + y # 0 /\ x + y < 5
+A == [][x' # 2 \/ y # 1]_x
+Few == x + y < 5
+Late == y' < 2`;
+
+test.each([
+  ["", {}],
+  ["SYMMETRY Sym", {}],
+  // several states of a batch lead to one violating state, which is counted for each
+  ["CONSTRAINT Few", {}],
+  ["ACTION_CONSTRAINT Late", {}],
+  ["CONSTRAINT Few", inTasks],
+])("a search that continues finds the same violations: %s %j", async (config, overrides) => {
+  const { spec, config: whole } = model(violated, `INVARIANT I PROPERTY A ${config}`);
+  for (const options of [{ maxViolations: 3 }, { maxViolations: 1000, workers: 3 }]) {
+    const sampled = { "compiled.batchStates": 8, ...overrides, "compiled.crossCheck.oneIn": 1_000_000 };
+    expect(await expectSameSearch(problemOf(spec, whole), options, config, sampled)).toBeGreaterThan(0);
+  }
+});
+
 /** The cross-check evaluates the invariants too, and would report a warning that the search has lost. */
 const rarelyCrossChecks = {
   ...interpretsInvariants,

@@ -21,9 +21,9 @@ export const thorough: Overrides = {
 
 /** Returns all that a user can see of a result. */
 export function visible({ findings, covered, warnings, details: { search, untaken } }: ExploreResult): object {
-  const { generated, distinct, queue, depth, degrees, actions } = search;
+  const { generated, distinct, queue, depth, degrees, actions, violations } = search;
   const counted = actions.filter(({ taken }) => taken > 0);
-  return { findings, covered, warnings, untaken, generated, distinct, queue, depth, degrees, counted };
+  return { findings, covered, warnings, untaken, generated, distinct, queue, depth, degrees, counted, violations };
 }
 
 /** Returns the result of the compiled search, forced from the first state. With several workers, helpers get all batches. */

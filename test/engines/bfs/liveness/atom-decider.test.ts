@@ -80,11 +80,11 @@ test.each<[fairness: string, property: string, verdict: string, config?: string]
   [`${each} WF_vars(Drop(p))`, "van = {1} ~> (van = {} \\/ 1 \\div (2 - Cardinality(van)) = 0)", "holds"],
 ])("with the fairness %s, the property %s is %s", async (fairness, property, kind, config) => {
   const problem = problemWith(fairness, property, config);
-  const [alone, learned] = [await search(problem), await search(problem, { learning: "eager" })];
+  const alone = await search(problem);
   const [stacked, shared] = [await search(problem, { depthFirst: true }), await search(problem, threadsFor(problem))];
   vi.spyOn(BitRows.prototype, "has").mockReturnValue(false); // no state is decided
   const evaluated = await search(problem);
-  expect([alone, learned]).toEqual([evaluated, evaluated]);
+  expect(alone).toEqual(evaluated);
   expect([evaluated.kind, stacked.kind, shared.kind]).toEqual([kind, kind, kind]);
 });
 
@@ -117,7 +117,7 @@ test.each([
 ])("whether a thread keeps deciding a predicate of %i iterations is %s", (count, isDecided) => {
   const edges = new IntList();
   const decider = new AtomDecider(planAtoms(problemWith("TRUE", `lamp = 9 ~> ${slowly(count)}`), 1), edges);
-  for (let lamp = 0; lamp < 100; lamp++) decider.addState(() => [makeSet([]), lamp], true);
+  for (let lamp = 0; lamp < 100; lamp++) decider.addState([makeSet([]), lamp], true);
   expect([0, 99].map((state) => (edges.at(state) & (1 << group.optional)) !== 0)).toEqual([true, isDecided]);
 });
 

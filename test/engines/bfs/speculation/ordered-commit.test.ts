@@ -79,7 +79,7 @@ test("threads spill, and resume from checkpoints within levels, with the results
   expect(resultOf(resumed)).toEqual(resultOf(await explore(spec, { continue: true, workers: 1 })));
 });
 
-test("a violation in a dropped candidate is not reported, and leaves the learned steps intact", async () => {
+test("a violation in a dropped candidate is not reported", async () => {
   const lines = [
     "---- MODULE Spec ----",
     "EXTENDS Integers",
@@ -93,7 +93,7 @@ test("a violation in a dropped candidate is not reported, and leaves the learned
     "====",
   ];
   const problem = problemOf(lines.join("\n"), "INIT Init NEXT Next VIEW View INVARIANT Good");
-  const options = { ...plainOptions, ...threads, learning: "eager", startHelper: localHelpers(problem) } as const;
+  const options = { ...plainOptions, ...threads, startHelper: localHelpers(problem) };
   const { verdict, details } = await search(problem, options, silentReporter);
   expect([verdict.kind, details.search]).toMatchObject(["holds", { generated: 2572, distinct: 500, isShared: true }]);
 });

@@ -1,6 +1,5 @@
-// The material for the tests of learned steps, the search's cache of successors: actions and checks, and a model that
-// combines them. Its variables are a function `f`, a function of records `r`, a set `s`, a sequence `q` and a number
-// `n`.
+// Actions and checks for the fuzzer of the compiled search, and a model that combines them. Its variables are a function
+// `f`, a function of records `r`, a set `s`, a sequence `q` and a number `n`.
 import type { Problem } from "../../../../src/core/ir/ir.ts";
 import { problemOf } from "../../../fuzz/problem-of.ts";
 
@@ -10,7 +9,7 @@ const others = (...names: string[]): string =>
 /** Completes an action that assigns only this variable. */
 const only = (name: string, action: string): string => `${action} /\\ ${others(name)}`;
 
-/** Actions of a process `p` that read and write the state in all the ways that learning must tell apart. */
+/** Actions of a process `p` that read and write the state in many ways. */
 export const actions: Readonly<Record<string, string>> = {
   "an element": only("f", "f' = [f EXCEPT ![p] = (@ + 1) % 3]"),
   "an overwritten element": only("f", "f' = [f EXCEPT ![p] = 0]"),
