@@ -48,30 +48,25 @@ test("the parts run the benchmarks whose commands the page shows", () => {
 });
 
 test("a run continues after a failure, lists its omissions, and keeps the checkouts", async () => {
-  const names = [
+  const tables = [
     "bugs/deep/models",
     "performance/compiled/models",
-    "compatibility/survey/models",
     "performance/speed/apalache-lines",
-    "proofs/consensus/models",
-    "proofs/consensus/held-out",
-  ];
-  const tables = [
-    ...names,
-    "compatibility/conformance/models",
     "performance/policy/models",
-    "performance/edits/histories",
-    "analyses/unfinished/models",
+    "proofs/consensus/held-out",
+    "compatibility/conformance/models",
   ].map((name) => `bench/${name}.tsv`);
   const copy = temporaryFolder({
     ...Object.fromEntries(tables.map((path) => [path, read(path)])),
-    "bench/run.js": 'console.log(require("node:fs").readFileSync(process.argv.at(-1) + "/result", "utf8"));',
-    "will62794+endive/other": "",
-    "cmu-soda+recomp-verify/result": "all proved",
+    "bench/run.js": `const [benchmark] = process.argv.slice(2);
+      const checkouts = process.argv[process.argv.indexOf("--checkouts") + 1];
+      console.log(require("node:fs").readFileSync(checkouts + "/tlaplus+Examples/" + benchmark, "utf8"));`,
+    "will62794+scimitar/other": "",
+    "tlaplus+Examples/liveness": "all decided",
   });
   const log = vi.spyOn(console, "log").mockImplementation(() => undefined);
   onTestFinished(() => log.mockRestore());
-  expect(await main(["--checkouts", copy, "--only", "endive|recomp|3sf"], copy)).toBe(1);
-  expect(log.mock.calls.join("\n")).toMatch(/all proved.*Skipped\s+- 3sf: needs freespek.*Failed\s+- endive$/s);
-  expect(existsSync(join(copy, "cmu-soda+recomp-verify/result"))).toBe(true);
+  expect(await main(["--checkouts", copy, "--only", "paxos|temporal|unseen"], copy)).toBe(1);
+  expect(log.mock.calls.join("\n")).toMatch(/all decided.*Skipped\s+- unseen: needs Cohexa.*Failed\s+- paxos$/s);
+  expect(existsSync(join(copy, "tlaplus+Examples/liveness"))).toBe(true);
 });
