@@ -70,9 +70,8 @@ function appendMeasures(entries: Entry[], { forecast, diagram, depth }: StepProg
   if (at < 1.05 * (entries.findLast(isMeasure)?.[0] ?? 0) + 0.01) return;
   if (diagram !== undefined) entries.push([work, kinds.indexOf("diagram"), short(diagram.states), diagram.nodes]);
   if (forecast === undefined) return;
-  const { trend = "growing", seconds = 1e15, threads = 1, isProvisional = false } = forecast ?? {};
-  const more = [short(seconds), depth, Number(isProvisional)];
-  entries.push([work, kinds.indexOf("forecast"), growths.indexOf(trend), threads, ...more]);
+  const { trend = "growing", seconds = 1e15, threads = 1 } = forecast ?? {};
+  entries.push([work, kinds.indexOf("forecast"), growths.indexOf(trend), threads, short(seconds), depth]);
 }
 
 function numbersOf(event: StrategyEvent): readonly [number, number, number, ...number[]] | null {
@@ -107,10 +106,9 @@ function nameOf(result: Result): (typeof results)[number] {
 }
 
 /** Returns the forecast of an entry, if it is one. */
-function forecastOf([, kind, growth, used, seconds, , provisional]: Entry, threads: number): Forecast | undefined {
+function forecastOf([, kind, growth, used, seconds]: Entry, threads: number): Forecast | undefined {
   if (kinds[kind] !== "forecast") return undefined;
-  const forecast = { states: 0, trend: growths[growth], seconds, threads: used > 1 ? threads : 1 };
-  return provisional === 1 ? { ...forecast, isProvisional: true } : forecast;
+  return { states: 0, trend: growths[growth], seconds, threads: used > 1 ? threads : 1 };
 }
 
 /** Returns an event with the same meaning for the policy. A search that used several threads can use all `threads`. */

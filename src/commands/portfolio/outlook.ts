@@ -1,6 +1,6 @@
 // How each strategy judges its own prospects, since only it knows its levels, frames or nodes. An outlook must follow
 // from counted work alone, never from timing.
-import type { StepProgress } from "../../semantics/verdict/report.ts";
+import type { StepProgress, Trend } from "../../semantics/verdict/report.ts";
 import { asksForAll, defaultLength, type Options } from "../task/options.ts";
 import type { Outlook } from "../task/strategy-events.ts";
 import { tuning } from "../../runtime/index.ts";
@@ -14,35 +14,33 @@ export type OutlookEstimator = (
   options?: Options,
 ) => Outlook | undefined;
 
-/** The explicit search goes by its forecast. While its levels grow, a finite model looks like an infinite one. */
-export const outlookOfSearch: OutlookEstimator = ({ forecast, depth }, spent) => {
+/** The explicit search is finishing if the growth of its levels has slowed or ended, and its forecast is in reach. Until
+ *  then a finite model looks like an infinite one, so the search keeps its weight. */
+export const outlookOfSearch: OutlookEstimator = ({ forecast, depth }) => {
   if (forecast === undefined) return undefined;
-  const { patience, provisional, forecast: limits } = tuning.policy;
   const { seconds = Infinity, threads = 1, trend = "growing" } = forecast ?? {};
-  // levels that have long kept their size, or long grown, belong to a counter, which is usually unbounded
-  if (trend === "growing" && depth > tuning.forecast.steadyLevels) return { trend: "stalled", threads };
-  const isInReach = seconds <= limits.inReach;
-  const until = isInReach ? patience[trend === "converging" ? "converging" : "search"] : undefined;
-  const isSoon = trend !== "growing" && isInReach && seconds <= limits.soon * Math.max(1, spent);
-  if (isSoon) return { trend: "finishing", until, threads };
-  // A guard may yet cut off steeply growing levels. The others decide most of their models in the first seconds.
-  const promising = { trend: "promising", openUntil: limits.evenStart, threads } as const;
-  const isProvisional = forecast?.isProvisional === true && spent < provisional.work;
-  if (!isInReach && isProvisional && seconds <= provisional.reach * limits.inReach)
-    return { ...promising, until: provisional.until };
-  if (isInReach || spent < limits.trusted) return { ...promising, until };
-  return { trend: isProvisional ? "open" : "stalled", threads };
+  const isInReach = seconds <= tuning.policy.searchInReach;
+  const until = isInReach ? patienceFor(trend, depth) : undefined;
+  return { trend: isInReach && trend !== "growing" ? "finishing" : "open", until, threads };
 };
+
+/** Returns the second up to which an undecided run waits for an explicit search in reach. */
+function patienceFor(trend: Trend, depth: number): number | undefined {
+  const { converging, search } = tuning.policy.patience;
+  if (trend === "converging") return converging;
+  // levels that have long kept their size, or long grown, belong to a counter, which is usually unbounded
+  return trend === "growing" && depth > tuning.forecast.steadyLevels ? undefined : search;
+}
 
 /** The bounded search is promising if it is about to cover the default bound: the run then has an answer, and the search
  *  frees its share. With a given length, its weight is high anyway. */
 export const outlookOfBounded: OutlookEstimator = ({ depth, done }, spent, _, options = {}) => {
-  const { inReach, soon, exponent, minDepth } = tuning.policy.bounded;
+  const { inReach, soon, exponent, minDepth, evenStart } = tuning.policy.bounded;
   const isAmidCheapStep = done !== true && spent <= inReach;
   if (!asksForAll(options) || depth < minDepth || isAmidCheapStep) return undefined;
   const total = spent * Math.max(1, defaultLength / depth) ** exponent;
   if (total > inReach) return { trend: "open" };
-  return { trend: total - spent <= soon ? "finishing" : "promising", openUntil: tuning.policy.forecast.evenStart };
+  return { trend: total - spent <= soon ? "finishing" : "promising", openUntil: evenStart };
 };
 
 /** Guided search makes progress while it finds new kinds of states. */

@@ -1,26 +1,11 @@
 import { expect, test } from "vitest";
 import { type Attempt, afterEvent, newAttempt } from "../../../src/commands/portfolio/attempt.ts";
 import { bestOf } from "../../../src/commands/portfolio/best-of.ts";
-import { outlookOfSearch } from "../../../src/commands/portfolio/outlook.ts";
 import { rejection } from "../../../src/commands/portfolio/strategy.ts";
 import { noSpan } from "../../../src/base/span.ts";
 import { configDiagnostic } from "../../../src/frontend/config/catalogue.ts";
 import { evidenceFor } from "../../earned.ts";
 import { bounded } from "../../tables/verdicts.ts";
-
-// Columns: the forecast's seconds, whether it is provisional, the work so far, and the outlook.
-test.each([
-  [2000, true, 3, { trend: "promising", until: 25 }],
-  [2000, undefined, 3, { trend: "stalled" }],
-  [1e6, true, 3, { trend: "open" }],
-  [2000, true, 30, { trend: "stalled" }],
-  [100, true, 3, { trend: "promising", until: 90 }],
-] as const)("a search with %d s left, provisional: %s, after %d s", (seconds, isProvisional, spent, outlook) => {
-  const forecast = { states: 1e9, seconds, trend: "growing", threads: 2, isProvisional } as const;
-  expect(outlookOfSearch({ depth: 5, seconds: 0, terms: 0, forecast }, spent, { trend: "open" })).toMatchObject(
-    outlook,
-  );
-});
 
 test("a bounded success mentions an error that the explicit search has seen, but could not trace", () => {
   const answer = evidenceFor(bounded(10));

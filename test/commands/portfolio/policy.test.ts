@@ -57,16 +57,19 @@ test.each<[string, readonly Runner[], number, readonly number[]]>([
   expect([...decide(runners, seconds, 2).weights.values()]).toEqual(weights);
 });
 
-test.each<[Trend, number, number, string]>([
-  ["converging", 5, 0.1, "finishing"],
-  ["slowing", 200, 5, "promising"],
-  ["slowing", 200, 50, "finishing"],
-  ["growing", 5, 0.1, "promising"],
-  ["growing", 1e6, 1, "promising"],
-  ["growing", 1e6, 20, "stalled"],
-])("levels that are %s with %d work seconds left, after %d: %s", (trend, seconds, spent, expected) => {
-  const progress = { depth: 5, seconds: 0, terms: 0, forecast: { states: 1, seconds, trend, threads: 2 } };
-  expect(outlookOfSearch(progress, spent, { trend: "open" })?.trend).toBe(expected);
+test.each<[Trend, seconds: number, depth: number, outlook: string, until: number | undefined]>([
+  ["converging", 600, 5, "finishing", 1200],
+  ["converging", 5, 300, "finishing", 1200],
+  ["converging", 601, 5, "open", undefined],
+  ["slowing", 600, 5, "finishing", 90],
+  ["slowing", 601, 5, "open", undefined],
+  ["growing", 5, 5, "open", 90],
+  ["growing", 5, 300, "open", undefined],
+  ["growing", 1e6, 5, "open", undefined],
+])("levels that are %s with %d work seconds left, at depth %d: %s", (trend, seconds, depth, expected, until) => {
+  const progress = { depth, seconds: 0, terms: 0, forecast: { states: 1, seconds, trend, threads: 2 } };
+  for (const spent of [0.1, 50])
+    expect(outlookOfSearch(progress, spent, { trend: "open" })).toEqual({ trend: expected, until, threads: 2 });
 });
 
 test.each<[string, number, boolean, number, number | undefined, string | undefined]>([

@@ -52,7 +52,7 @@ async function simulate(
     };
     const task = { name, threads: 0, work };
     const progress = { depth: 0, seconds: 0, terms: 0, forecast: { states: 1, ...forecast } };
-    const outlook = outlookOfSearch(progress, forecast.seconds > 1e6 ? 20 : 0, { trend: "open" });
+    const outlook = outlookOfSearch(progress, 0, { trend: "open" });
     if (name === "explore" && outlook !== undefined) listener.emit({ kind: "outlook", outlook }, 0);
     if (ending.some((one) => one === name)) {
       listener.emit(
@@ -102,9 +102,10 @@ test.each([
   expect(maxBusy).toBe(workers);
 });
 
-test("15 of 16 threads search, even if the explicit search has no end in sight", async () => {
+test("an explicit search with no end in sight gets the threads that the others cannot use", async () => {
   const { explicit, maxBusy } = await simulate(16, { seconds: 1000, trend: "growing", threads: 16 });
-  expect(Math.round(explicit) + threadsOf("walks", large, 16)).toBe(15);
+  // the walks hold four threads, and each of the other four engines one
+  expect(Math.round(explicit)).toBe(8);
   expect(maxBusy).toBe(16);
 });
 
@@ -146,9 +147,10 @@ test("the bounded search holds one thread, and so does a proof without a smaller
   expect([threadsOf("bounded", large, 64), threadsOf("proof", small, 64)]).toEqual([1, 1]);
 });
 
-test("a hopeless explicit search yields, until the others end", async () => {
+test("an explicit search with no end in sight keeps its first share, until the others end", async () => {
   const forecast = { seconds: 1e9, trend: "growing", threads: 2 } as const;
-  expect((await simulate(2, forecast)).explicit).toBeLessThan(0.3);
+  // its weight is 3 of 11.65
+  expect((await simulate(2, forecast)).explicit).toBeCloseTo(0.51, 1);
   expect((await simulate(2, forecast, ["bounded", "walks", "proof", "chained", "diagrams"])).explicit).toBeGreaterThan(
     1.9,
   );
