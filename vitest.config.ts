@@ -90,8 +90,8 @@ export default defineConfig(({ mode }) => ({
   test: {
     ...(modes[mode] ?? { include: all }),
     ...(mode in modes ? { reporters: ["default", fileTimes(`out/test-times-${mode}.tsv`)] } : {}),
-    // a test that asks for eight workers gets them on any machine
-    env: { TALUS_FAIL_ON_CONTRADICTION: "1", TALUS_MAX_THREADS: "64" },
+    // a test that asks for eight workers gets them on any machine, and no test sees the results of another's `induct`
+    env: { TALUS_FAIL_ON_CONTRADICTION: "1", TALUS_MAX_THREADS: "64", TALUS_NO_RESULT_CACHE: "1" },
     globalSetup: "test/build-talus.ts",
     setupFiles: ["test/random-seed.ts", "test/model-order.ts", "test/clean-up.ts", "test/provers-alone.ts"],
     sequence: { sequencer: SlowFirst },

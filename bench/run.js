@@ -10,6 +10,8 @@ const root = fileURLToPath(new URL("..", import.meta.url));
 
 // An engine that misses what another finds fails the benchmark.
 process.env.TALUS_FAIL_ON_CONTRADICTION = "1";
+// Each run of `induct` does all its work.
+process.env.TALUS_NO_RESULT_CACHE = "1";
 
 const width = Math.max(...Object.keys(benchmarks).map((name) => name.length));
 const usage = [

@@ -16,6 +16,8 @@ interface RunHooks {
   readonly onInput?: (path: string, stamp: string) => void;
   /** Lets `induct` reuse the results and the child process of earlier runs. Other commands ignore it. */
   readonly session?: InductionSession | undefined;
+  /** Likewise, without the child process. */
+  readonly results?: ResultStore | undefined;
   /** Keeps the hints of `check` and `simulate`, for each spec and configuration. Other commands ignore it. */
   readonly hints?: ResultStore | undefined;
   /** Keeps the child process for the next run. */
@@ -31,16 +33,17 @@ export async function runSupervised(
   order: RunOrder,
   reporter: Reporter,
   signals: Signals,
-  { onDraft, onWarnings, onInput, session: givenSession, hints, warm }: RunHooks = {},
+  { onDraft, onWarnings, onInput, session: givenSession, results: givenResults, hints, warm }: RunHooks = {},
 ): Promise<Outcome> {
   let known: KnownSoFar = { depth: -1, terms: 0, states: null, solver: null, profile: null };
   const { options, request } = order.settings;
   const session = order.command === "induct" ? givenSession : undefined;
+  const results = session?.results ?? givenResults;
   const hintsKey = JSON.stringify([request.spec, request.config]);
   const keepsHints = hints !== undefined && (order.command === "check" || order.command === "simulate");
   const input: RunOrder = {
     ...order,
-    ...(session && { kept: session.results.entries }),
+    ...(results && { kept: results.entries }),
     ...(keepsHints && { hints: hints.entries.get(hintsKey) ?? "" }),
   };
   const ending = await supervise<RunMessage, Outcome>("run-worker", input, {
@@ -54,7 +57,7 @@ export async function runSupervised(
       if (message.kind === "note") return reporter.note(message.text);
       if (message.kind === "warnings") return onWarnings?.(message.text);
       if (message.kind === "input") return onInput?.(message.path, message.stamp);
-      if (message.kind === "keep") return session?.results.add(message.key, message.text);
+      if (message.kind === "keep") return results?.add(message.key, message.text);
       if (message.kind === "hints") return hints?.add(hintsKey, message.text);
       if (message.kind === "compiling") reporter.note(`compiling ${order.settings.request.spec} with Quint`);
       if (message.kind === "step") reporter.step(message.progress);
