@@ -70,6 +70,12 @@ const rules: readonly Rule[] = [
     ignores: ["hints"],
     reason: "with --sweep or --cluster",
   },
+  {
+    commands: ["induct"],
+    when: ({ options }) => options.advice === "none",
+    ignores: ["generalize"],
+    reason: "with --advice none",
+  },
   { commands: ["explain"], when: ({ json }) => json, ignores: ["markdown"], reason: "with --json" },
   {
     commands: ["mutate"],

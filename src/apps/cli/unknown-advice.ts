@@ -25,6 +25,12 @@ export function unknownAdvice(answer: Checked, verdict: Unknown, options: Option
   if (unsupported !== null) return unsupported;
   if (details.induction?.obligations.some(({ refusal }) => refusal !== undefined))
     return "To get a proof: rewrite that expression, or bound the types, as in Len(s) <= 3";
+  const { only, unsupported: properties, obligations = [] } = details.induction ?? {};
+  if (obligations.every((o) => o.answer === "holds")) {
+    if (only !== undefined) return "To check the whole candidate: omit --only";
+    if (properties !== undefined)
+      return `To check ${properties[0]}: use talus prove. To leave it out: name the others with --safety`;
+  }
   const moreTime = `To run longer: ${repeatedWith(words, "timeout", longerTimeout(answer))}`;
   if (verdict.reason === "timeout") return moreTime;
   if (verdict.reason === "memory") return memoryAdvice;

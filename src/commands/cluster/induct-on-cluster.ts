@@ -24,7 +24,8 @@ export async function inductOnCluster(model: Model, options: InductOptions, url:
 }
 
 async function inductOneText(model: Model, options: InductOptions, url: string): Promise<Checked> {
-  if (needsThisMachine(options)) return withLocalWarning(await induct(model, options), url, localOnlyReason);
+  if (needsThisMachine(options) || options.only === true)
+    return withLocalWarning(await induct(model, options), url, localOnlyReason);
   const deadline = deadlineIn(options.timeoutSeconds ?? null);
   const bundle = bundleOf(model, [], options);
   const joining = joinOrReason(url, bundle, (text) => options.onNote?.(text));

@@ -34,6 +34,8 @@ export interface AdviceInputs {
   /** Tells the obligations among which the user wants a failure; null without such a choice. */
   readonly isInFocus: ((o: Obligation) => boolean) | null;
   readonly guard: AdviceGuard;
+  /** Runs with the same key compare their rows. */
+  readonly rowsKey: string;
 }
 
 /** The fields of an `Induction` that grow after its verdict. */
@@ -53,10 +55,10 @@ export async function explainFailure(
   decision: Decision,
   publish: (findings: Findings) => void,
 ): Promise<Findings> {
-  const { model, task, cache, tester, guard, isInFocus } = inputs;
+  const { task, cache, tester, guard, isInFocus } = inputs;
   const { problem, safety } = task;
   const rowsNow = (): ReturnType<typeof lemmaRows> =>
-    withChanges(lemmaRows(decision.obligations), decision.obligations, model.request.spec, cache, inputs.budget);
+    withChanges(lemmaRows(decision.obligations), decision.obligations, inputs.rowsKey, cache, inputs.budget);
   const minimize = (isWanted: (o: Obligation) => boolean): Promise<unknown> =>
     guard.run("minimization", () => decision.minimize(isWanted));
   const decidePostponed = (isWanted?: (o: Obligation) => boolean): Promise<unknown> =>

@@ -1,9 +1,10 @@
-// The user's choice of the failure that `induct` shows and advises on. It has no effect on the verdict.
+// The user's choice of the failure that `induct` shows and advises on. It has no effect on the verdict, unless
+// `selectObligations` restricts the run to it.
 import { noSpan } from "../../base/span.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import type { Program } from "../../core/ir/ir.ts";
 import type { Model } from "../../frontend/model/index.ts";
-import { evaluable, type Obligation, statusOf } from "../../proofs/induction/obligation.ts";
+import { evaluable, type Obligation, type Question, statusOf } from "../../proofs/induction/obligation.ts";
 import { asOperand } from "../../semantics/problem/as-operand.ts";
 import type { Induction } from "../answer/index.ts";
 import { runDiagnostic } from "../task/catalogue.ts";
@@ -18,25 +19,22 @@ type Spec = { readonly program: Program } & Pick<Model, "lowered">;
 /** W767 names so many lemmas or actions. */
 const maxChoices = 8;
 
-const actionOf = ({ kind, action }: Obligation): string | undefined =>
+export const actionOf = ({ kind, action }: Question): string | undefined =>
   kind === "initiation" ? "Init" : (action ?? undefined);
 
 /** Returns the name that the rows show: `Next` for "Next can be evaluated". */
-const lemmaOf = ({ conjunct: { name } }: Obligation): string =>
+export const lemmaOf = ({ conjunct: { name } }: Question): string =>
   name.endsWith(evaluable("")) ? name.slice(0, -evaluable("").length) : name;
 
 const withoutSpaces = (text: string): string => text.replaceAll(/\s+/g, "");
 
 /** Returns a test for the obligations in the focus; null without one. A definition stands for all its conjuncts. */
-export function inFocus(
-  { program, lowered }: Spec,
-  { focus, focusAction }: Focus,
-): ((o: Obligation) => boolean) | null {
+export function inFocus({ program, lowered }: Spec, { focus, focusAction }: Focus): ((o: Question) => boolean) | null {
   if (focus === undefined && focusAction === undefined) return null;
   // an overridden name stands for its replacement
   const partsOf = (name: string): readonly string[] => conjunctNames(program, lowered?.find(name)?.name ?? name) ?? [];
   const names = focus === undefined ? [] : [focus, ...partsOf(focus)].map(withoutSpaces);
-  const isOfLemma = (o: Obligation): boolean => {
+  const isOfLemma = (o: Question): boolean => {
     const own = withoutSpaces(lemmaOf(o));
     return focus === undefined || names.includes(own) || own.startsWith(`${withoutSpaces(asOperand(focus))}.`);
   };

@@ -28,9 +28,9 @@ export class InductionProgress {
   #latest: StepProgress = { depth: 0, seconds: 0, terms: 0 };
 
   /** `revised` turns the obligations into those that an answer lists. */
-  constructor(task: InductionTask, length: number, reporter: Reporter, revised: Revision) {
+  constructor(questions: readonly Question[], reporter: Reporter, revised: Revision) {
     const unreached = { ...undecided, reason: notReached };
-    this.#all = questionsOf(task, length).map((question) => answered(question, unreached));
+    this.#all = questions.map((question) => answered(question, unreached));
     this.#revised = revised;
     const step = (progress: StepProgress): void => {
       this.#latest = progress;
@@ -45,6 +45,11 @@ export class InductionProgress {
     const listed = this.#revised(this.#all);
     this.#showCount(listed);
     return listed;
+  }
+
+  /** Shows what the run is working on, until the next report. */
+  show(phase: string): void {
+    this.reporter.step({ depth: 0, terms: this.#latest.terms, seconds: this.#elapsed(), phase });
   }
 
   #showCount(listed: readonly Obligation[]): void {
@@ -79,7 +84,8 @@ export class InductionProgress {
 
 type Revision = (obligations: readonly Obligation[]) => readonly Obligation[];
 
-function questionsOf(task: InductionTask, length: number): Question[] {
+/** Lists the obligations from the text of the spec, without those that only an encoding calls for. */
+export function questionsOf(task: InductionTask, length: number): Question[] {
   const { problem, candidate, safety, properties } = task;
   const { program, next } = problem;
   const conjuncts = splitConjuncts(program, candidate);

@@ -9,12 +9,12 @@ interface EarlierRow extends Pick<LemmaRow, "name" | "broken"> {
   readonly digest: string | null;
 }
 
-/** Marks the rows that the edits since the last run on this spec have repaired or broken, and keeps the rows for the
+/** Marks the rows that the edits since the last run with this key have repaired or broken, and keeps the rows for the
  *  next run unless the budget is spent. A lemma is recognized by its formula, or else by its name. */
 export function withChanges(
   rows: readonly LemmaRow[],
   obligations: readonly Obligation[],
-  spec: string,
+  key: string,
   cache: ResultCache,
   budget: Budget,
 ): readonly LemmaRow[] {
@@ -24,7 +24,7 @@ export function withChanges(
     const isFormula = conjunct !== undefined && !name.endsWith(" can be evaluated");
     return { name, broken, digest: isFormula ? cache.digestOf(conjunct.expr) : null };
   });
-  const entry = cache.lastingEntry<readonly EarlierRow[]>(["rows", spec]);
+  const entry = cache.lastingEntry<readonly EarlierRow[]>(["rows", key]);
   const earlier = entry.get();
   if (budget.spent() === null) entry.set(current);
   if (earlier === undefined) return rows;

@@ -1,7 +1,7 @@
 import type { Model } from "../../frontend/model/index.ts";
 import { withNeighbouringSizes } from "../../proofs/sizes/neighbouring-sizes.ts";
 import { notTried } from "../../proofs/sizes/obstacles.ts";
-import { type ProvedSizes, provedSizes } from "../../proofs/sizes/proved-sizes.ts";
+import { type ProvedSizes, provedSizes, type SizeOptions } from "../../proofs/sizes/proved-sizes.ts";
 import type { ProofRun } from "../../proofs/task.ts";
 import type { Induction } from "../answer/index.ts";
 import type { InductionTask } from "./pose-induction.ts";
@@ -13,16 +13,17 @@ export async function otherSizes(
   task: InductionTask,
   induction: Induction,
   run: ProofRun,
+  { only, generalized }: Pick<SizeOptions, "only" | "generalized">,
 ): Promise<ProvedSizes | undefined> {
   const { problem, candidate } = task;
   if (lowered === null) return undefined;
   const reason = whyNotTried(task, induction);
   if (reason !== null) return { anySize: notTried(reason), possible: [], isOpen: false };
-  const sizes = await provedSizes(lowered, problem, candidate, run, {
-    proved: induction.obligations,
-    examinesGoals: true,
-  });
-  return { ...sizes, anySize: await withNeighbouringSizes(sizes.anySize, { lowered, problem, candidate, run }) };
+  // the cross-check needs a candidate that holds in the reachable states
+  const crossCheck = run.crossCheck && only === undefined;
+  const options = { proved: induction.obligations, examinesGoals: true, only, generalized };
+  const sizes = await provedSizes(lowered, problem, candidate, { ...run, crossCheck }, options);
+  return { ...sizes, anySize: await withNeighbouringSizes(sizes.anySize, { lowered, problem, candidate, run, only }) };
 }
 
 function whyNotTried({ constantInit, isEquivalent }: InductionTask, induction: Induction): string | null {

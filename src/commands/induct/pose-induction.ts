@@ -20,7 +20,8 @@ import type { Narrowing } from "../../proofs/induction/type-sets.ts";
 import { throughNames } from "../../core/ir/through-names.ts";
 import { disputesIn, disputeWarnings, isDisputeWarning } from "../../frontend/value-flow/index.ts";
 import { withClaims } from "./with-claims.ts";
-import { safetyProperties } from "./safety-properties.ts";
+import { safetyProperties, withChosenBranches } from "./safety-properties.ts";
+import { safetyAmong } from "../../semantics/temporal/may-hide-bad-prefix.ts";
 
 /** The names or expressions that the user has given. */
 export interface InductionRequest {
@@ -50,6 +51,8 @@ export interface InductionTask {
   readonly safety: readonly NamedExpr[];
   /** The other parts of the safety properties; see `safetyProperties`. */
   readonly properties: readonly Check[];
+  /** The names of the safety properties that have a part without obligations, such as `[](P => []Q)`. */
+  readonly unsupported: readonly string[];
   readonly view: NamedExpr | null;
 }
 
@@ -78,7 +81,7 @@ function taskOf(
   options: InductionRequest,
 ): { readonly task: InductionTask | null; readonly diagnostics: readonly Diagnostic[] } {
   const more = [options.candidate, options.types ?? [], options.safety ?? [], options.view ?? []].flat();
-  const { problem, constantInit, diagnostics: found } = pose(model, {}, more);
+  const { problem, constantInit, diagnostics: found } = withBranches(pose(model, {}, more));
   const { lowered } = model;
   if (lowered === null || problem === null) return { task: null, diagnostics: found };
   if (problem.init === null || problem.next === null)
@@ -88,7 +91,8 @@ function taskOf(
   const candidates = named(options.candidate);
   const isTemporal = (name: string): boolean => lowered.find(name)?.level === 3;
   const predicates = options.safety?.filter((name) => !isTemporal(name)) ?? [];
-  const safety = options.safety === undefined ? null : named(predicates, options.safety.filter(isTemporal));
+  const safety =
+    options.safety === undefined ? null : withBranches(named(predicates, options.safety.filter(isTemporal)));
   const view = resolve(lowered, "view", options.view ?? null);
   const all = [
     ...found,
@@ -120,6 +124,7 @@ function taskOf(
   // the list of obligations and the search for conjectures read the properties from the problem
   const isNew = ({ name }: NamedExpr): boolean => !problem.checks.some((check) => check.name === name);
   const checks = [...problem.checks, ...properties.filter(isNew)];
+  const unsupported = [...new Set(safetyAmong(safety?.problem ?? problem).map(({ name }) => name))];
   const liveness = [...problem.liveness, ...(safety?.problem?.liveness.filter(isNew) ?? [])];
   const isSame = program === problem.program && safety === null;
   const task = {
@@ -130,11 +135,17 @@ function taskOf(
     constantInit,
     safety: goals,
     properties,
+    unsupported,
     view: view.expr ?? problem.view,
   };
   const disputes = disputeWarnings(disputesIn(withClaims(task.problem, task)));
   return { task, diagnostics: [...diagnostics.filter((one) => !isDisputeWarning(one)), ...disputes] };
 }
+
+const withBranches = <T extends { readonly problem: Problem | null }>(posed: T): T => ({
+  ...posed,
+  problem: posed.problem && withChosenBranches(posed.problem),
+});
 
 /** Adds a definition with these conjuncts, so that their obligations are named `Types.1`, and not by their text. */
 function defineTypes(

@@ -30,11 +30,15 @@ export function trustLines(program: string | null): readonly string[] {
 export function sizesLines(proof: Extract<Verdict, { kind: "proved" }>, answer: Checked): readonly string[] {
   const subject =
     isOnlySafety(answer) && temporalOf(proof).length === 0 ? "This also holds" : "The invariants also hold";
-  const claim = proof.anySize === undefined ? null : claimText(proof.anySize);
+  return [...claimLines(subject, proof.anySize, answer), ...(proof.restsOn === undefined ? [] : [firstOrderLine])];
+}
+
+/** Returns the claim for other sizes, which continues `subject`, and the obstacles to a wider one. */
+export function claimLines(subject: string, anySize: AnySize | undefined, answer: Checked): readonly string[] {
+  const claim = anySize === undefined ? null : claimText(anySize);
   return [
     ...(claim === null ? [] : [`${subject} for ${claim}.`]),
-    ...(proof.anySize?.obstacles ?? []).map((obstacle) => obstacleLine(obstacle, answer)),
-    ...(proof.restsOn === undefined ? [] : [firstOrderLine]),
+    ...(anySize?.obstacles ?? []).map((obstacle) => obstacleLine(obstacle, answer)),
   ];
 }
 

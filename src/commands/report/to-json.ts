@@ -95,6 +95,7 @@ function checkedFields(answer: Checked): Partial<Report> {
     reason: details.exported === undefined && details.horn === undefined ? reasonOf(verdict) : null,
     invariant: proof?.invariant ?? null,
     ...(proof?.anySize && sizeFields(proof.anySize, answer)),
+    ...onlyField(answer),
     ...(proof?.byStateGraph === undefined ? {} : { byStateGraph: proof.byStateGraph }),
     ...("byDiagram" in verdict ? { byDiagram: verdict.byDiagram } : {}),
     ...(proof?.restsOn === undefined ? {} : { restsOn: proof.restsOn }),
@@ -434,6 +435,13 @@ const withPlaceJson = (
   ...rest,
   ...(span && { place: describePlace(span, sources) }),
 });
+
+/** Returns the result of `induct --only`. Its claim for other sizes is not at the top, where it would be that of a proof. */
+function onlyField(answer: Checked): object {
+  const { only, obligations = [] } = answer.details.induction ?? {};
+  const holds = obligations.every((obligation) => obligation.answer === "holds");
+  return only === undefined ? {} : { only: { holds, ...(only.anySize && sizeFields(only.anySize, answer)) } };
+}
 
 /** Returns the claim for other sizes. `anySize` is present only if it starts at one element. */
 function sizeFields({ sets, quorums, claim, integers, obstacles = [] }: AnySize, { model }: Checked): object {

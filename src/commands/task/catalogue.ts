@@ -117,6 +117,11 @@ export const runCatalogue = {
       `'${p.name}' is not a state predicate, which ${p.option} of talus induct needs`,
     hint: "`talus check` and `talus prove` take an action with --inv",
   },
+  E731: {
+    text: (p: { option: string; fault: string; choices: string }) =>
+      `${p.option} ${p.fault}${p.choices === "" ? "" : `; choose from ${p.choices}`}`,
+    hint: "talus induct --full lists the obligations, and a proof says which constants can have other sizes",
+  },
   W762: {
     kind: "housekeeping",
     text: (p: { name: string }) => `the initial condition of ${p.name} is not checked, as in TLC's simulation mode`,

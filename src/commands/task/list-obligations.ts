@@ -10,6 +10,8 @@ export interface InductionGoals {
   readonly safety: readonly string[];
   /** The properties whose initial conditions and actions it has to imply. */
   readonly properties?: readonly string[] | undefined;
+  /** The safety properties that it cannot check. They stay required. */
+  readonly unsupported?: readonly string[] | undefined;
   /** The invariants that are conjuncts of the candidate. */
   readonly parts?: readonly string[];
   /** Assumptions that could not be decided. */
@@ -83,6 +85,7 @@ export function forInduction(modelObligations: readonly Obligation[], goals: Ind
   const own = [required("inductive", goals.candidate), ...goals.safety.map((name) => required("invariant", name))];
   const others = modelObligations.map((obligation) => {
     if (obligation.kind === "property" && goals.properties?.includes(obligation.name) === true) return obligation;
+    if (obligation.kind === "temporal" && goals.unsupported?.includes(obligation.name) === true) return obligation;
     if (obligation.kind === "invariant" && goals.parts?.includes(obligation.name) === true)
       return notRequired(obligation, "part of the candidate, which was not proved to be an invariant");
     if (obligation.kind !== "assumption") return notRequired(obligation, "not part of the induction");

@@ -158,6 +158,11 @@ export interface PlainOptions extends Omit<StorageOptions, "onCheckpoint"> {
   /** The lemma, and the action, whose failure `induct` shows and advises on. Default: the first failure. */
   readonly focus?: string | undefined;
   readonly focusAction?: string | undefined;
+  /** `induct` decides only the obligations in the focus, and retries them until `timeoutSeconds`. The verdict is then
+   *  never "proved". Default false. */
+  readonly only?: boolean;
+  /** The constants for whose other sizes `induct` tries to extend its proof. Default: all. */
+  readonly generalize?: readonly string[];
   /** How much optional work follows the verdict of `induct` or `prove`. "none" gives no conjectures, supports or other
    *  sizes, and "basic" omits the searches that may take many seconds. Default: "full". */
   readonly advice?: "none" | "basic" | "full";

@@ -1,7 +1,7 @@
 import type { Span } from "../../base/span.ts";
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import type { Check, Definition, Expr, NamedExpr, Program } from "../../core/ir/ir.ts";
-import { reference } from "../../core/ir/build.ts";
+import { call, junction, literal, reference } from "../../core/ir/build.ts";
 import { levelOf } from "../lower/levels.ts";
 import { aliasesOf } from "./aliases.ts";
 import { configDiagnostic } from "./catalogue.ts";
@@ -32,6 +32,39 @@ export function classifyProperty(
   return { classified: classifier, diagnostics: classifier.diagnostics };
 }
 
+/** Like `classifyProperty`, and also splits the branches that constants choose, as in `IF N > 1 THEN [][A]_x ELSE []P`.
+ *  TLC does not, so the searches check such a property as a temporal one. */
+export function classifyBranches(program: Program, { name, expr }: NamedExpr): ReturnType<typeof classifyProperty> {
+  const classifier = new Classifier(program, name, null, true);
+  classifier.split({ expr, frames: [] });
+  return { classified: classifier, diagnostics: classifier.diagnostics };
+}
+
+/** Returns parts whose conjunction is an IF, a CASE, an implication or a disjunction, if constants choose its branch. */
+function branchesOf(program: Program, { expr, frames }: Part): readonly Part[] | null {
+  const isConstant = (e: Expr): boolean => levelOf(program, close({ expr: e, frames })) === 0;
+  const unless = (conditions: readonly Expr[], branch: Expr): Part => ({
+    expr: branch,
+    frames: [...frames, { kind: "unless", condition: junction("or", conditions) }],
+  });
+  const firstOf = (arms: readonly { guard: Expr; value: Expr }[], other: Expr): readonly Part[] | null => {
+    const guards = arms.map(({ guard }) => guard);
+    if (!guards.every(isConstant)) return null;
+    const chosen = arms.map(({ guard, value }, i) => unless([...guards.slice(0, i), call("~", guard)], value));
+    return [...chosen, unless(guards, other)];
+  };
+  if (expr.kind === "if") return firstOf([{ guard: expr.condition, value: expr.then }], expr.else);
+  if (expr.kind === "case") return firstOf(expr.arms, expr.other ?? { ...literal(false), span: expr.span });
+  if (expr.kind === "or") {
+    const others = expr.items.filter((item) => !isConstant(item));
+    return others.length === 1 ? [unless(expr.items.filter(isConstant), others[0])] : null;
+  }
+  if (expr.kind !== "builtin" || expr.operator !== "=>") return null;
+  const [premise, conclusion] = expr.arguments;
+  if (premise.kind === "lambda" || conclusion.kind === "lambda" || !isConstant(premise)) return null;
+  return [unless([call("~", premise)], conclusion)];
+}
+
 class Classifier implements ClassifiedProperty {
   readonly checks: Check[] = [];
   readonly liveness: NamedExpr[] = [];
@@ -41,8 +74,10 @@ class Classifier implements ClassifiedProperty {
   readonly #specification: readonly Definition[];
   readonly #program: Program;
   readonly #name: string;
+  readonly #splitsBranches: boolean;
 
-  constructor(program: Program, name: string, specification: Definition | null) {
+  constructor(program: Program, name: string, specification: Definition | null, splitsBranches = false) {
+    this.#splitsBranches = splitsBranches;
     this.#specification =
       specification === null ? [] : aliasesOf(program, { expr: reference(specification), frames: [] });
     this.#program = program;
@@ -133,6 +168,9 @@ class Classifier implements ClassifiedProperty {
       if (constant) visit({ expr: expr.body, frames: [...frames, { kind: "forall", bindings: expr.bindings }] });
       return constant;
     }
+    const branches = this.#splitsBranches ? branchesOf(this.#program, part) : null;
+    for (const branch of branches ?? []) visit(branch);
+    if (branches !== null) return true;
     const inner = unfold(this.#program, part);
     if (inner !== null) visit(inner);
     return inner !== null;

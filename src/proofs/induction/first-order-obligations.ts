@@ -16,7 +16,7 @@ import { splitConjuncts } from "../../semantics/problem/split-conjuncts.ts";
 import { assignmentsAndTests, assumedBy, untypedVariables } from "./candidate-states.ts";
 import type { InductOptions } from "./check-inductive.ts";
 import { withGreatestWitness } from "./greatest-witness.ts";
-import { nextIsEvaluable, noDeadlock, type Question } from "./obligation.ts";
+import { nextIsEvaluable, noDeadlock, type Question, type Selection } from "./obligation.ts";
 import { frameOf } from "./frames.ts";
 import { checkOf, isProperty } from "./is-property.ts";
 
@@ -99,10 +99,10 @@ export function firstOrderObligations(
  *  step, and an ACTION_CONSTRAINT only has to be evaluable. */
 export function firstOrderGroups(
   problem: Problem,
-  options: Pick<InductOptions, "candidate" | "safety" | "properties" | "complete" | "triesAll">,
+  options: Pick<InductOptions, "candidate" | "safety" | "properties" | "complete" | "triesAll" | "only">,
 ): readonly ObligationGroup[] {
   const { program, next } = problem;
-  const { candidate, safety, properties = [], complete } = options;
+  const { candidate, safety, properties = [], complete, only } = options;
   invariant(next !== null, "there is a next-state relation");
   const constraints = checksOf(problem, "restriction", "state");
   const within = constraints.map((c) => asTest(c.expr));
@@ -120,20 +120,25 @@ export function firstOrderGroups(
   const actions = properties.filter(({ about }) => about === "step");
   const successor = [{ ...candidate, name: noDeadlock, expr: { kind: "enabled", body: next, span } } as const];
   const stateClaims = [...safety.map((p) => splitConjuncts(program, p)), ...evaluable(constraints, []).map((c) => [c])];
+  const selected = (kind: Question["kind"], claims: readonly NamedExpr[]): readonly (readonly NamedExpr[])[] => {
+    const own = claims.filter((conjunct) => only?.has({ kind, conjunct, action: null, steps: 0 }) ?? true);
+    return own.length === 0 ? [] : [own];
+  };
+  const initial = [...conjuncts, ...properties.filter(({ about }) => about !== "step")];
   return [
-    stateGroup(
-      "initiation",
-      [...conjuncts, ...properties.filter(({ about }) => about !== "step")],
-      (queries, _, claim) => queries.holdsAtFirst(claim),
+    ...selected("initiation", initial).map((claims) =>
+      stateGroup("initiation", claims, (queries, _, claim) => queries.holdsAtFirst(claim)),
     ),
     ...(complete && problem.checkDeadlock
       ? [stateGroup("deadlock", successor, (queries, assumed) => queries.hasSuccessor(premisesOf(assumed, within)))]
       : []),
-    ...stateClaims.map((claims) =>
-      stateGroup("steps", claims, (queries, assumed, claim) => queries.follows(premisesOf(assumed), claim)),
-    ),
-    ...splitNext(program, next, options.triesAll === true ? innerActions(program, next) : undefined).map((action) =>
-      actionGroup(program, action, { conjuncts, actions, stepChecks }, within),
+    ...stateClaims
+      .flatMap((claims) => selected("safety", claims))
+      .map((claims) =>
+        stateGroup("steps", claims, (queries, assumed, claim) => queries.follows(premisesOf(assumed), claim)),
+      ),
+    ...splitNext(program, next, options.triesAll === true ? innerActions(program, next) : undefined).flatMap(
+      (action) => actionGroup(program, action, { conjuncts, actions, stepChecks }, within, only) ?? [],
     ),
   ];
 }
@@ -167,13 +172,14 @@ export function stateGroup(
 }
 
 /** Returns the goals for one action: it can be evaluated, preserves each conjunct, and satisfies the `actions` of the
- *  properties and each step check. */
+ *  properties and each step check. Null if `only` has none of them. */
 function actionGroup(
   program: Program,
   action: NamedExpr,
   { conjuncts, actions, stepChecks }: Record<"conjuncts" | "actions" | "stepChecks", readonly NamedExpr[]>,
   within: readonly Expr[],
-): ObligationGroup {
+  only: Selection | undefined,
+): ObligationGroup | null {
   const claims: readonly Claimed[] = [
     ...conjuncts.map((c) => ({ ...c, primed: true, frame: frameOf(program, c.expr) })),
     ...actions.map((c) => ({ ...c, primed: false })),
@@ -191,10 +197,11 @@ function actionGroup(
     const forPart = (part: Expr): Goal => goalFor({ ...claim, expr: part, frame: frameOf(program, part) });
     return { question, claim: expr, action, proves: proves([claim], false), ...(primed && { forPart }) };
   };
-  const goals = claims.map(goalFor);
+  const selected = claims.filter((claim) => only?.has(goalFor(claim).question) ?? true);
   const question = { kind: "safety", conjunct: { ...action, name: nextIsEvaluable }, action: null, steps: 0 } as const;
   const evaluated = { question, claim: null, action, proves: proves([], true) };
-  return { section: "steps", evaluable: evaluated, goals, together: proves(claims, true) };
+  if (selected.length === 0 && only?.has(question) === false) return null;
+  return { section: "steps", evaluable: evaluated, goals: selected.map(goalFor), together: proves(selected, true) };
 }
 
 /** Returns the conjuncts of the candidate that can be encoded. A dry run without a solver tests each of them. */

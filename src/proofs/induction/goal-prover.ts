@@ -51,6 +51,7 @@ export class GoalProver {
   readonly #cx: GoalContext;
   readonly #prover: QuantifiedProver;
   readonly #outcomes = new Map<Goal, Outcome>();
+  #rounds = 0;
   readonly #proofs = new Map<Goal, readonly GoalProof[]>();
 
   constructor(context: GoalContext) {
@@ -88,10 +89,12 @@ export class GoalProver {
   async round(name: Round, onProgress: () => void): Promise<void> {
     const { groups, pool, options } = this.#cx;
     const isDue = every(tuning.integerProofs.progress);
+    const attempt = ++this.#rounds;
     const tryAll = (goals: readonly Goal[]): Promise<void> =>
       pool.each(
         goals.filter((goal) => !this.#isProved(goal) && options.budget.spent() === null),
         async (goal, solver) => {
+          options.onGoal?.(goal.question, attempt);
           const outcome = await this.#prove(goal, [name], solver);
           this.#outcomes.set(goal, outcome);
           if (outcome.support !== undefined) options.cache?.record([{ ...subjectOf(goal), support: outcome.support }]);

@@ -15,8 +15,11 @@ import { splitClaim } from "./split-claim.ts";
 
 export type GoalSolver = Pick<QuantifiedSolver, "refutes" | "unsatCore" | "instantiate">;
 
-/** A later round retries a goal that is still open, with more work and new seeds. */
-export type Round = "short" | "usual" | "long";
+/** A later round retries a goal that is still open, with more work and new seeds. A number is one of the `restarts`. */
+export type Round = "short" | "usual" | "long" | number;
+
+/** The rounds after "long", for a user who waits for a few goals. Each has twice the work of the one before. */
+export const restarts: readonly Round[] = [1, 2, 3, 4, 5, 6, 7, 8];
 
 /** A goal, with what its proof may assume. */
 export interface GoalTask {
@@ -71,6 +74,11 @@ function attemptsOf(round: Round, hasCore: boolean): readonly Attempt[] {
   const { shortQuery, shortInstanceQuery, usualInstanceQuery, longQuery } = tuning.integerProofs;
   const instances = (seed: number, seconds: number): Attempt => ({ method: "instances", seed, seconds, hasCore });
   if (round === "short") return [instances(0, shortInstanceQuery), { method: "z3", seconds: shortQuery, hasCore }];
+  if (typeof round === "number")
+    return [
+      instances(3 + round, longQuery * 2 ** round),
+      { method: "z3", seconds: longQuery * 2 ** (round - 1), hasCore: false },
+    ];
   if (round === "long") return [instances(2, longQuery), instances(3, longQuery)];
   return [instances(1, usualInstanceQuery), { method: "z3", seconds: tuning.z3.quantifiedQuery, hasCore: false }];
 }
@@ -107,7 +115,10 @@ export class QuantifiedProver {
       const proof = await this.together({ proves: goal.proves, hypothesis: likely, open }, solver);
       if (proof !== null) return [proof];
     }
-    for (const attempt of rounds.flatMap((round) => attemptsOf(round, task.findsSupport))) {
+    // more work is wasted on a goal that probably lacks a lemma
+    const isWorthIt = (round: Round): boolean =>
+      !restarts.includes(round) || !isSaturated(this.#partsOf(goal).whole, open);
+    for (const attempt of rounds.filter(isWorthIt).flatMap((round) => attemptsOf(round, task.findsSupport))) {
       if (attempt.method === "instances") {
         const proofs = await this.#byInstances(task, attempt, solver);
         if (proofs !== null) return proofs;

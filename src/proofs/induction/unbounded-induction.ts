@@ -5,14 +5,25 @@ import type { Problem } from "../../core/ir/ir.ts";
 import { createEvaluator } from "../../semantics/evaluator/index.ts";
 import { NotLifted } from "../../../encodings/first-order/lifted.ts";
 import { mentionsWideSet } from "../../../encodings/first-order/unenumerated.ts";
-import { type Budget, tuning, workwatch } from "../../runtime/index.ts";
+import { type Budget, timeoutSignal, tuning, workwatch } from "../../runtime/index.ts";
 import { QuantifiedPool } from "../../solver/index.ts";
 import { assumedBy, untypedVariables } from "./candidate-states.ts";
 import type { InductOptions, Part, Parts } from "./check-inductive.ts";
 import { firstOrderObligations, type ObligationGroup } from "./first-order-obligations.ts";
 import { GoalProver } from "./goal-prover.ts";
 import { joinProofs, needsSteps, withFailures } from "./join-proofs.ts";
-import { isOpen, isSettled, isSpent, keyOf, noDeadlock, type Obligation } from "./obligation.ts";
+import {
+  isOpen,
+  isPrerequisite,
+  isSettled,
+  isSpent,
+  keyOf,
+  noDeadlock,
+  type Obligation,
+  type Question,
+  type Selection,
+} from "./obligation.ts";
+import { restarts } from "./quantified-prover.ts";
 import type { SmallSearch } from "./small-search.ts";
 
 /** Decides the obligations up to a size. See `InductOptions` for `refuted` and `skipped`. */
@@ -66,9 +77,12 @@ export async function decideUnbounded(
     obligations: search.obligations().map((o) => (isOpen(o) ? { ...o, reason } : o)),
   });
   if (budget.spent() !== null) return unproved(budget.spent());
-  const pool = new QuantifiedPool(budget.signal, options.workers ?? 1, options.secondsAlone ?? 0);
+  // the pool watches only a signal, and a query of a restart may take minutes
+  const { signal } = options.only?.persists ? budget.child({ signal: timeoutSignal(budget.deadline.left()) }) : budget;
+  const pool = new QuantifiedPool(signal, options.workers ?? 1, options.secondsAlone ?? 0);
   try {
-    const proof = firstOrderObligations(problem, options, evaluator);
+    const only = options.only && selectedGoals(options.only, search.parts, length);
+    const proof = firstOrderObligations(problem, { ...options, only }, evaluator);
     const groups = proof.groups.filter(({ section }) => isNeeded(section, search.parts, length));
     const prover = new GoalProver({ problem, options, evaluator, pool, proof, groups });
     const obligations = await proveOrRefute(prover, search, options);
@@ -83,34 +97,52 @@ export async function decideUnbounded(
   }
 }
 
+/** Returns the first-order goals on which the selected obligations depend; see `joinProofs`. */
+function selectedGoals(only: Selection, parts: Parts, length: number): Selection {
+  const listed = parts.flatMap((part) => part.obligations);
+  const keys = new Set(listed.map(keyOf));
+  const isComplete = parts.every((part) => !part.isTruncated && part.result !== null);
+  // the methods may name an action differently
+  const mayBeAlias = (goal: Question): boolean =>
+    isComplete && !keys.has(keyOf(goal)) && listed.some((o) => isOpen(o) && o.conjunct.name === goal.conjunct.name);
+  const has = (goal: Question): boolean =>
+    goal.kind === "initiation"
+      ? only.has(goal) && !needsSteps(parts, length)
+      : only.has(goal) || isPrerequisite(goal, only) || (goal.action !== null && mayBeAlias(goal));
+  return { ...only, has };
+}
+
 /** Alternates between the first-order proof and the search for larger counterexamples, and merges their results. */
 async function proveOrRefute(
   prover: GoalProver,
   search: SizeSearch,
-  { length, onDecided, triesAll }: InductOptions,
+  { length, onDecided, triesAll, only, isSizeChosen }: InductOptions,
 ): Promise<readonly Obligation[]> {
   const refusal = triesAll === true ? await prover.refusal() : null;
   const joined = (): readonly Obligation[] => {
     const all = search.withFailures(joinProofs(search.parts, prover.results(), length));
     return refusal === null ? all : all.map((o) => (isOpen(o) ? { ...o, refusal } : o));
   };
+  const onProgress = (): void => onDecided?.(joined());
   if (triesAll === true) {
-    const onProgress = (): void => onDecided?.(joined());
     await prover.round("short", onProgress);
     const { earlySearch, earlyConflicts } = tuning.integerProofs;
     const isUndecided = (): boolean => !prover.isComplete() && !search.isRefuted();
     if (isUndecided()) await search.withSmallIntegers(earlySearch, earlyConflicts, provedSteps(joined()));
     if (isUndecided()) await search.enlarge(earlySearch, provedSteps(joined()));
-    if (search.isRefuted()) return joined();
     // after a refusal, only a counterexample can decide the induction
+    if (search.isRefuted() || (refusal !== null && isSizeChosen !== true)) return joined();
     for (const round of refusal === null ? (["usual", "long"] as const) : []) await prover.round(round, onProgress);
   } else if (!(await prover.untilFailure())) {
     await search.enlarge();
     return joined();
   }
   const { steps = [] } = prover.results();
-  if (steps.length === 0 || steps.some((o) => o.answer !== "holds"))
-    await search.enlarge(Infinity, provedSteps(joined()));
+  const mayFail =
+    only === undefined ? steps.length === 0 || steps.some((o) => o.answer !== "holds") : joined().some(isOpen);
+  if (mayFail) await search.enlarge(Infinity, provedSteps(joined()));
+  if (only?.persists === true && refusal === null && !search.isRefuted())
+    for (const round of restarts) await prover.round(round, onProgress);
   if (!search.isRefuted() && triesAll === true) await prover.sketchFirst();
   return joined();
 }

@@ -17,8 +17,14 @@ import {
   type ObligationGroup,
   stateGroup,
 } from "../induction/first-order-obligations.ts";
-import { evaluable, keyOf, noDeadlock, type Obligation } from "../induction/obligation.ts";
-import { type GoalProof, type GoalSolver, type GoalTask, QuantifiedProver } from "../induction/quantified-prover.ts";
+import { evaluable, keyOf, noDeadlock, type Obligation, type Selection } from "../induction/obligation.ts";
+import {
+  type GoalProof,
+  type GoalSolver,
+  type GoalTask,
+  QuantifiedProver,
+  restarts,
+} from "../induction/quantified-prover.ts";
 import { splitClaim } from "../induction/split-claim.ts";
 
 /** How hard a goal is tried. */
@@ -44,9 +50,11 @@ export class SizeObligations {
   readonly #solver: GoalSolver;
   readonly #prover: QuantifiedProver;
   readonly #isOver: () => boolean;
+  readonly #persists: boolean;
   readonly #supports: ReadonlyMap<string, readonly string[] | undefined>;
 
-  /** The supports of the obligations that are `proved` for the configured constants are tried first. */
+  /** The supports of the obligations that are `proved` for the configured constants are tried first. With `only`, the
+   *  goals are not a proof of the invariant. */
   constructor(
     problem: Problem,
     candidate: NamedExpr,
@@ -54,7 +62,9 @@ export class SizeObligations {
     solver: GoalSolver,
     isOver: () => boolean = () => false,
     proved: readonly Obligation[] = [],
+    only?: Selection,
   ) {
+    this.#persists = only?.persists ?? false;
     this.#problem = withoutConstraints(problem);
     this.#evaluator = evaluator;
     this.#solver = solver;
@@ -62,10 +72,12 @@ export class SizeObligations {
     this.#isOver = isOver;
     this.#supports = new Map(proved.map((o) => [keyOf(o), o.support]));
     const safety = checksOf(this.#problem, "required", "state").filter(({ expr }) => expr !== candidate.expr);
-    const initial = checksOf(problem, "required", "initial state");
+    const initial = checksOf(problem, "required", "initial state").filter(
+      (conjunct) => only?.has({ kind: "initiation", conjunct, action: null, steps: 0 }) ?? true,
+    );
     this.groups = [
       ...initial.map((claim) => stateGroup("initiation", [claim], (queries) => queries.holdsAtFirst(claim))),
-      ...firstOrderGroups(this.#problem, { candidate, safety, complete: true, triesAll: proved.length > 0 }),
+      ...firstOrderGroups(this.#problem, { candidate, safety, complete: true, triesAll: proved.length > 0, only }),
     ];
     this.hypothesis = hypothesisOf(problem, candidate);
   }
@@ -89,7 +101,9 @@ export class SizeObligations {
   /** Whether the goal is proved. */
   async proves(goal: Goal, open: readonly OpenConstant[], effort: Effort): Promise<boolean> {
     const task = this.#taskFor(goal, open);
-    const proofs = await this.#prover.prove(task, effort === "usual" ? ["short", "usual"] : ["long"], this.#solver);
+    let proofs = await this.#prover.prove(task, effort === "usual" ? ["short", "usual"] : ["long"], this.#solver);
+    for (const round of effort === "long" && this.#persists ? restarts : [])
+      if (proofs === "unknown" && !this.#isOver()) proofs = await this.#prover.prove(task, [round], this.#solver);
     if (typeof proofs !== "string") this.#record(proofs);
     return typeof proofs !== "string";
   }

@@ -15,7 +15,7 @@ import { type AnySize, isCounterexample, type SizeObstacle } from "../../semanti
 import { checkInductive } from "../induction/check-inductive.ts";
 import { decideAssumptions } from "../induction/decide-assumptions.ts";
 import type { Goal } from "../induction/first-order-obligations.ts";
-import { noDeadlock, type Obligation, statusOf } from "../induction/obligation.ts";
+import { leftToOthers, noDeadlock, type Obligation, type Selection, statusOf } from "../induction/obligation.ts";
 import type { ProofRun } from "../task.ts";
 import { formulasOf, groupedObstacles } from "./obstacles.ts";
 import { assumptionProblem } from "./size-assumptions.ts";
@@ -27,6 +27,8 @@ export interface SizeSearchTask {
   readonly problem: Problem;
   readonly candidate: NamedExpr;
   readonly run: Pick<ProofRun, "budget"> & Partial<Pick<ProofRun, "reporter" | "advice">>;
+  /** Set if only these obligations are known to hold. */
+  readonly only?: Selection | undefined;
 }
 
 /** The search at other sizes of one constant. */
@@ -61,7 +63,7 @@ export async function withNeighbouringSizes(anySize: AnySize, task: SizeSearchTa
 /** Changes one constant at a time to sizes at which the ASSUMEs hold, and looks for a counterexample to induction. With
  *  a `goal`, it leaves out the other actions. Returns a result for each constant. */
 export async function searchSizes(
-  { lowered, problem, candidate, run }: SizeSearchTask,
+  { lowered, problem, candidate, run, only }: SizeSearchTask,
   constants: readonly OpenConstant[],
   goal: Goal | null,
 ): Promise<readonly SizeResult[]> {
@@ -74,6 +76,7 @@ export async function searchSizes(
   const budget = run.budget.child({ timeShare: 1 / 2, workSeconds });
   const elapsed = stopwatch();
   const narrowed = goal === null ? problem : problemOf(goal, problem);
+  const selection = only && goal ? selectionOf(goal) : only;
   const search = async (constant: OpenConstant): Promise<SizeResult> => {
     const searched: number[] = [];
     for (const change of isEvaluable ? changes[goal === null ? "whole" : "goal"] : []) {
@@ -83,11 +86,11 @@ export async function searchSizes(
       const { wrong, unchecked } = await decideAssumptions({ ...assumed, program: resize(assumed.program) }, share);
       if (wrong !== null || unchecked.length > 0) continue;
       run.reporter?.step({ depth: 0, terms: 0, seconds: elapsed(), phase: `another size of ${constant.name}` });
-      const obligations = await obligationsOf({ ...narrowed, program: resize(program) }, candidate, share);
+      const obligations = await obligationsOf({ ...narrowed, program: resize(program) }, candidate, share, selection);
       const size = change + (constant.kind === "integer" ? constant.value : constant.elements.length);
       const failed = obligations.find(({ answer }) => answer === "fails");
       if (failed !== undefined) return { refutation: refutationOf(failed, constant, size), searched };
-      if (obligations.every((o) => statusOf(o) !== "undecided")) searched.push(size);
+      if (obligations.every((o) => statusOf(o) !== "undecided" || o.reason === leftToOthers)) searched.push(size);
     }
     return { refutation: null, searched: searched.toSorted((a, b) => a - b) };
   };
@@ -109,6 +112,15 @@ function problemOf({ question, action }: Goal, problem: Problem): Problem {
   return { ...problem, next: action?.expr ?? literal(false), checkDeadlock: false };
 }
 
+/** Selects the obligations of the goal in its `problemOf`, whose actions may have other names. */
+function selectionOf({ question }: Goal): Selection {
+  const hasInitiation = question.kind === "initiation";
+  return {
+    has: ({ kind, conjunct }) => conjunct.name === question.conjunct.name && (kind === "initiation") === hasInitiation,
+    ...{ hasInitiation, hasOthers: !hasInitiation, persists: false },
+  };
+}
+
 function refutationOf(failed: Obligation, constant: OpenConstant, size: number): Failure {
   const [verdict] = failed.counterexamples.filter(isCounterexample);
   const { variables = [], states = [] } = verdict?.trace ?? {};
@@ -120,7 +132,12 @@ function refutationOf(failed: Obligation, constant: OpenConstant, size: number):
 }
 
 /** Returns the first obligation that fails, or else all. */
-async function obligationsOf(problem: Problem, candidate: NamedExpr, budget: Budget): Promise<readonly Obligation[]> {
+async function obligationsOf(
+  problem: Problem,
+  candidate: NamedExpr,
+  budget: Budget,
+  only: Selection | undefined,
+): Promise<readonly Obligation[]> {
   const safety = checksOf(problem, "required", "state");
   const search = {
     length: 1,
@@ -137,7 +154,7 @@ async function obligationsOf(problem: Problem, candidate: NamedExpr, budget: Bud
     if (first !== undefined) refuted.abort();
   };
   const limits = { budget: budget.child({ signal: refuted.signal }), onDecided };
-  const options = { ...search, ...limits, candidate, safety, complete: true, perAction: true, triesAll: true };
+  const options = { ...search, ...limits, only, candidate, safety, complete: true, perAction: true, triesAll: true };
   const { obligations } = await checkInductive(problem, options, silentReporter);
   return first === undefined ? obligations : [first];
 }

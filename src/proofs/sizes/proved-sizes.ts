@@ -14,7 +14,7 @@ import type { Lowered } from "../../frontend/lower/lowered.ts";
 import { type QuantifiedSolver, quantifiedSolver } from "../../solver/index.ts";
 import { type Budget, stopwatch, timeoutSignal, tuning } from "../../runtime/index.ts";
 import { printValue } from "../../core/value/index.ts";
-import type { Obligation } from "../induction/obligation.ts";
+import type { Obligation, Selection } from "../induction/obligation.ts";
 import type { GoalSolver } from "../induction/quantified-prover.ts";
 import type { ProofRun } from "../task.ts";
 import { claimOf } from "./claim-of.ts";
@@ -52,6 +52,10 @@ export interface SizeOptions {
   readonly provesNothing?: boolean;
   /** Integers, and sets of them, keep their values. */
   readonly isOnlySets?: boolean;
+  /** The names of the constants that may change. Default: all. */
+  readonly generalized?: readonly string[] | undefined;
+  /** The result is then about these obligations, and not about the invariant. */
+  readonly only?: Selection | undefined;
 }
 
 type SizeRun = Pick<ProofRun, "budget" | "crossCheck"> & Partial<Pick<ProofRun, "reporter" | "advice">>;
@@ -65,7 +69,7 @@ export async function provedSizes(
   run: SizeRun,
   options: SizeOptions = {},
 ): Promise<ProvedSizes> {
-  const { posed = problem.program, types = candidate, named = [], proved } = options;
+  const { posed = problem.program, types = candidate, named = [], proved, generalized, only } = options;
   const { program, next } = problem;
   const { basic, attempt } = tuning.sizes;
   const isBasic = run.advice === "basic";
@@ -82,20 +86,21 @@ export async function provedSizes(
     ...freeSets(program),
     ...(options.isOnlySets ? [] : integerSizes(program, formulasOf(problem, candidate))),
   ];
-  const candidates = all.filter((c) => sameIn(posed, c) !== undefined);
+  const candidates = all.filter((c) => sameIn(posed, c) !== undefined && (generalized?.includes(c.name) ?? true));
   const proof = new SizeProof(candidates, isOver);
   // an unchecked assumption may name a string of a set, or use a copy of it or the Toolbox's name for its value
   proof.close((c) => sameIn(assumed.program, c)?.name !== c.name, reusedByAssumption);
   const solver = solverOnDemand(budget.signal, query);
   const obligationsOf = (invariant: NamedExpr): SizeObligations =>
-    new SizeObligations(problem, invariant, createEvaluator(program), solver, isOver, proved);
+    new SizeObligations(problem, invariant, createEvaluator(program), solver, isOver, proved, only);
   const sizesWith = (anySize: AnySize, possible: readonly OpenConstant[]): ProvedSizes => {
     const failures = [...proof.failures].map(([c, failure]) => ({
       ...failure,
       constants: [sameIn(posed, c)?.name ?? c.name],
     }));
     const tried = candidates.flatMap((c) => sameIn(posed, c)?.name ?? []);
-    const obstacles: readonly SizeObstacle[] = [...failures, ...tiedConstants({ ...problem, program: posed }, tried)];
+    const tied = generalized === undefined ? tiedConstants({ ...problem, program: posed }, tried) : [];
+    const obstacles: readonly SizeObstacle[] = [...failures, ...tied];
     return {
       anySize: {
         ...anySize,
@@ -116,11 +121,11 @@ export async function provedSizes(
     proof.close((c) => c.kind === "set" && c.elements.some((v) => named.includes(printValue(v))), namesElements);
     if (types !== candidate) await proof.encode(obligations);
     const showProgress = progressOf(run);
-    const onProgress = (done: number, total: number): void => {
-      showProgress(done, total);
-      if (ofIntegers.spent() !== null && !isOver()) proof.close((c) => c.kind !== "set", spent);
+    const onProgress = (done: number, total: number, goal?: string): void => {
+      showProgress(done, total, goal);
+      if (goal === undefined && ofIntegers.spent() !== null && !isOver()) proof.close((c) => c.kind !== "set", spent);
     };
-    const examine = examineGoal({ lowered, problem, candidate, run }, obligations, () => proof.open);
+    const examine = examineGoal({ lowered, problem, candidate, run, only }, obligations, () => proof.open);
     await proof.proveObligations(problem, obligations, onProgress, options.examinesGoals ? examine : undefined);
     // a set that the spec merely defines is not worth a claim of its own
     const isFailed = proof.open.length === 0 && proof.failures.size > 0;
@@ -174,10 +179,12 @@ export function sameIn(program: Program, c: OpenConstant): OpenConstant | undefi
   return integerConstants(program).find((other) => other.name === c.name && valueText(other) === valueText(c));
 }
 
-function progressOf({ reporter }: SizeRun): (done: number, total: number) => void {
+function progressOf({ reporter }: SizeRun): (done: number, total: number, goal?: string) => void {
   const elapsed = stopwatch();
-  return (done, total) =>
-    reporter?.step({ depth: 0, terms: 0, seconds: elapsed(), phase: `other sizes, part ${done + 1} of ${total}` });
+  return (done, total, goal) => {
+    const phase = [`other sizes, part ${done + 1} of ${total}`, goal ?? []].flat().join(" · ");
+    reporter?.step({ depth: 0, terms: 0, seconds: elapsed(), phase });
+  };
 }
 
 /** Returns the budget of an attempt at other sizes: so many work seconds, or more under a long time limit, unless

@@ -92,11 +92,11 @@ export class SizeProof {
     }
   }
 
-  /** Proves the obligations, and calls `onProgress` before each group of them. */
+  /** Proves the obligations, and calls `onProgress` before each group of them, and each goal that is tried alone. */
   async proveObligations(
     problem: Problem,
     obligations: SizeObligations,
-    onProgress: (done: number, total: number) => void,
+    onProgress: (done: number, total: number, goal?: string) => void,
     examine?: Examine,
   ): Promise<void> {
     const { groups } = obligations;
@@ -107,6 +107,7 @@ export class SizeProof {
       const goals = goalsOf(group);
       if (goals.length > 1 && (await obligations.provesAll(group, this.open).catch(asFailure)) === true) continue;
       for (const goal of goals) {
+        onProgress(i, groups.length, statementOf(goal));
         const reason = `Talus did not prove that ${statementOf(goal)}${isRestricted ? " (no constraint is assumed)" : ""}`;
         const failure = { kind: "open", reason } as const;
         const holds: SizeGoal["holds"] = (open, effort) => obligations.proves(goal, open, effort);

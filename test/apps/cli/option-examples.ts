@@ -128,6 +128,8 @@ export const examples: Readonly<Record<string, string>> = {
   "--safety": "Few",
   "--focus": "Few | --inv Few",
   "--focus-action": "Nothing",
+  "--only": "| --focus Type",
+  "--generalize": "Nothing",
   "--advice": "none",
   "prove --advice": "none | @/Lock.tla",
   "--cinit": "Choose | --config @/Open.cfg",

@@ -1,6 +1,6 @@
 // `induct` proves the initial condition and the action of each safety property from the candidate.
 import { expect, test } from "vitest";
-import type { Checked } from "../../../src/commands/answer/index.ts";
+import { type Checked, exitCodeOf } from "../../../src/commands/answer/index.ts";
 import { problemOfTrace } from "../../../src/commands/api/problem-of-trace.ts";
 import { toText } from "../../../src/commands/report/index.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
@@ -31,6 +31,14 @@ Ends == <>(stored = 1)
 Late == stored = 1 /\ [][stored' >= stored]_stored
 Still == [][staged' >= staged]_staged /\ [][stored < 2]_stored
 NoFlush == stored' = stored
+Grow(n) == [][stored' >= stored + n]_stored
+Chosen(n) == IF n > 0 THEN Grow(0) ELSE Grow(2)
+Then == Chosen(1)
+Else == LET n == 0 IN Chosen(n)
+Each == \A n \in 0..2 : CASE n = 1 -> Refines [] n > 0 -> [](stored <= staged) [] OTHER -> (n > 5 => Late)
+NoArm == CASE 1 > 2 -> Grow(0)
+Mixed == 1 > 2 \/ (Grow(0) /\ Ends)
+Nested == [](stored = 1 => [](stored > 0))
 TypeOK == stored \in ${numbers} /\ staged \in ${numbers}
 Inv == TypeOK /\ staged \in {stored, stored + 1}`;
 
@@ -57,6 +65,12 @@ test.each([
   ["PROPERTY Refines", { candidate: ["TypeOK"] }, [r`Inv /\ Flush => Refines`], ["property unchecked"]],
   ["PROPERTY Late", {}, ["Init => Late"], ["property violated"]],
   ["PROPERTY Still", {}, [r`Inv /\ Flush => Still`], ["property violated"]],
+  ["PROPERTY Then", {}, [], ["property proved"]],
+  ["PROPERTY Else", {}, [r`Inv /\ Flush => Else`], ["property violated"]],
+  ["PROPERTY Each", {}, [], ["invariant proved", "property proved"]],
+  ["PROPERTY NoArm", {}, ["Init => NoArm"], ["property violated"]],
+  ["PROPERTY Mixed", {}, [], ["property proved", "temporal unchecked"]],
+  ["PROPERTY Ends", {}, [], ["temporal unchecked"]],
   ["ACTION_CONSTRAINT NoFlush PROPERTY Still", {}, [r`Inv /\ Flush => Still`], ["property unchecked"]],
 ])("%s with %j fails %j", async (config, options, failures, statuses) => {
   const answer = await inductionOf(staged("0..4"), config, options);
@@ -71,6 +85,13 @@ test("--safety replaces the configured properties, and refuses one without a saf
   expect(statusesOf(answer, "Still")).toEqual(["property unchecked"]);
   expect(toText(answer, { color: false, width: 120 })).toContain("and implies the safety part of Live");
   expect(JSON.stringify((await inductionOf(staged("0..4"), "", { safety: ["Ends"] })).verdict)).toContain("E730");
+});
+
+test("a safety property without obligations rules out a success, unless --safety leaves it out", async () => {
+  const answer = await inductionOf(staged("0..4"), "PROPERTIES Nested Refines");
+  expect([exitCodeOf(answer), statusesOf(answer, "Refines")]).toEqual([20, ["property proved"]]);
+  expect(toText(answer, { color: false, width: 120 })).toContain("the safety property Nested was not checked");
+  expect(exitCodeOf(await inductionOf(staged("0..4"), "PROPERTY Nested", { safety: ["Then"] }))).toBe(0);
 });
 
 test("a broken refinement has a counterexample that replays, and a conjecture that repairs it", async () => {
@@ -93,7 +114,8 @@ Next == \E n \in Node : log' = Append(log, 1) /\ joined' = joined \union {n}
 Inv == log \in Seq(Nat) /\ joined \subseteq Node
 Grows == [][Len(log') > Len(log) /\ joined \subseteq joined']_<<log, joined>>
 Short == [][Len(log) < 8]_log
-Few == [][Cardinality(joined') < 4]_joined`;
+Few == [][Cardinality(joined') < 4]_joined
+Branch == IF Cardinality(Node) < 4 THEN Grows ELSE [][FALSE]_log`;
 
 test("a property is proved for unbounded data, and claimed only for the sizes at which it holds", async () => {
   const textOf = async (name: string): Promise<string> =>
@@ -102,6 +124,7 @@ test("a property is proved for unbounded data, and claimed only for the sizes at
       width: 120,
     });
   expect(await textOf("Grows")).toMatch(/implies Grows.*any number of elements in Node/s);
+  expect(await textOf("Branch")).toMatch(/implies Branch.*No claim for other sizes of Node: with 4 elements/s);
   expect(await textOf("Short")).not.toContain("implies Short");
   expect(await textOf("Few")).toMatch(/^(?!.*any number of elements in Node).*implies Few/s);
 });

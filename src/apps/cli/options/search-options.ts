@@ -149,6 +149,19 @@ export const searchOptions = {
     commands: ["induct"],
     read: (value) => ({ options: { focusAction: value.text || undefined } }),
   },
+  only: {
+    value: null,
+    text: "check only the obligations of --focus and --focus-action, retrying until --timeout; never a proof",
+    commands: ["induct"],
+    read: () => ({ options: { only: true } }),
+  },
+  generalize: {
+    value: "NAME,...",
+    text: "the constants for whose other sizes the proof is tried (default: all)",
+    repeatable: true,
+    commands: ["induct"],
+    read: (value) => ({ options: { generalize: value.list() } }),
+  },
   advice: {
     value: "LEVEL",
     text: "work after the verdict: no conjectures, supports or other sizes; only the short searches; or all",

@@ -24,7 +24,9 @@ export function conjectureLines({ suggestions, obligations, first }: Induction, 
   const target = obligations[first?.target ?? -1];
   if (suggestions === undefined || target === undefined) return [];
   const { sampledStates, lemmas, isCutShort, isUnranked, isForSmallStates } = suggestions;
-  if (lemmas.length === 0) return ["", "The search for conjectures ran out of work before it found one."];
+  if (lemmas.length === 0 && isCutShort) return ["", "The search for conjectures ran out of work before it found one."];
+  // a false lemma explains the failure
+  if (lemmas.length === 0) return first?.refuted.length === 0 ? ["", "No conjecture was found."] : [];
   const claim = `${claimOf(target)}${isForSmallStates === true ? " in small states" : ""}`;
   const together = lemmas.filter(({ suffices }) => suffices === "together").length;
   const comments = lemmas.map(({ suffices, excludes }) => {

@@ -8,8 +8,8 @@ const maxFacts = 30;
 
 /** Shows what is known of the goals without a proof: a counterexample at another size, or a model that no instance of a
  *  lemma excludes. */
-export function openGoalLines({ verdict }: Checked, { obligations, candidate }: Induction): readonly string[] {
-  const obstacles = verdict.kind === "proved" ? (verdict.anySize?.obstacles ?? []) : [];
+export function openGoalLines({ verdict }: Checked, { obligations, candidate, only }: Induction): readonly string[] {
+  const obstacles = (verdict.kind === "proved" ? verdict.anySize : only?.anySize)?.obstacles ?? [];
   const sketches = obligations.flatMap((o) =>
     o.answer === "unknown" ? sketchLines(describe(o, shortName(candidate)), o.sketch) : [],
   );

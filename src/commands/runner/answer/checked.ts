@@ -79,10 +79,17 @@ function obligationsOf({ command, model, details }: Unconcluded, problem: Proble
   // `prove --inv` has removed the temporal properties from its problem
   const listed = listObligations(command, model, command === "prove" ? (pose(model).problem ?? problem) : problem);
   if (details.induction === undefined) return listed;
-  const { candidate, safety, properties, uncheckedAssumptions: unchecked } = details.induction;
+  const { candidate, safety, properties, unsupported, uncheckedAssumptions: unchecked } = details.induction;
   const parts = [...details.induction.parts, ...invariantsWithin(problem, candidate)];
   const invariants = safety.map(({ name }) => name);
-  return forInduction(listed, { candidate: candidate.name, parts, safety: invariants, properties, unchecked });
+  return forInduction(listed, {
+    candidate: candidate.name,
+    parts,
+    safety: invariants,
+    properties,
+    unsupported,
+    unchecked,
+  });
 }
 
 /** For a liveness violation, explains why the spec and its fairness allow the behaviour. */
