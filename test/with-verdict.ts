@@ -4,12 +4,13 @@ import { checkBounded as checkProblem } from "../src/engines/bmc/check-bounded.t
 import { simulate as simulateProblem } from "../src/engines/simulation/simulate.ts";
 import { type Conclusion, verdictsOf } from "../src/semantics/verdict/conclude.ts";
 import type { Evidence } from "../src/semantics/verdict/evidence.ts";
+import { factWarnings } from "../src/commands/task/fact-warnings.ts";
 
 export type WithVerdict<E = Evidence> = E & Conclusion;
 
 export function withVerdict<E extends Evidence<unknown>>(evidence: E): WithVerdict<E> {
   const [verdict, ...others] = verdictsOf(evidence);
-  return { ...evidence, verdict, others };
+  return { ...evidence, warnings: [...factWarnings(evidence), ...evidence.warnings], verdict, others };
 }
 
 const concluding =

@@ -100,12 +100,12 @@ test.each([
   expect(answers.map(prefixWarnings)).toEqual(answers.map(() => [code]));
 });
 
-test("a search for bad prefixes that runs out of work says so", async () => {
+test("a complete search for bad prefixes replaces a bounded one that runs out of work", async () => {
   const spec = alarm("[](done => []done)");
   const wide = spec["Inner.tla"].replace("Tick == ", "Tick == (\\A i, j \\in 1..90 : i + j + t > 0) /\\ ");
   const least = ["stages.sideQuery", "goals.min.engine", "goals.share"];
   const tight = Object.fromEntries(least.map((name) => [name, 0.005]));
   const model = await modelOf({ ...spec, "Inner.tla": wide });
   const answer = await withTuning(tight, () => explore(model, { workers, depth: 9 }));
-  expect(prefixWarnings(answer)).toEqual([0, expect.stringContaining("a limited search has not decided")]);
+  expect(prefixWarnings(answer)).toEqual([0]);
 });

@@ -1,6 +1,5 @@
 // A success needs an empty list of omissions, on every route to exit code 0.
 import { expect, test } from "vitest";
-import { noSpan } from "../../src/base/span.ts";
 import { conclude, noErrorIn, verdictsOf } from "../../src/semantics/verdict/conclude.ts";
 import { notChecked, type Omission } from "../../src/semantics/verdict/omission.ts";
 import type { Claim, Verdict } from "../../src/semantics/verdict/verdict.ts";
@@ -9,6 +8,7 @@ import { earned, evidenceFor } from "../earned.ts";
 import { type Evidence, evidenceOf, withOmissions } from "../../src/semantics/verdict/evidence.ts";
 import type { Coverage } from "../../src/semantics/verdict/coverage.ts";
 import { type WithVerdict, withVerdict } from "../with-verdict.ts";
+import { falseAt } from "../tables/verdicts.ts";
 
 const bounded: Claim = { kind: "holds", depth: 5, complete: false };
 const complete: Claim = { kind: "holds", depth: 5, complete: true };
@@ -16,11 +16,6 @@ const proved: Claim = { kind: "proved", invariant: "Inv", properties: ["Inv"] };
 const deadlock: Verdict = { kind: "deadlock", trace: { variables: [], states: [{ values: [], action: null }] } };
 const timeout: Verdict = { kind: "unknown", depth: 3, reason: "timeout", detail: "" };
 const walks: Verdict = { kind: "unknown", depth: -1, reason: "incomplete", cause: "walks", detail: "" };
-const falseAt = (code: string): Verdict => ({
-  kind: "assumption",
-  name: "P",
-  diagnostic: { code, severity: "error", message: "", span: noSpan },
-});
 
 const values: Omission = { reason: "values", detail: "few values" };
 const undecided: Omission = { reason: "undecided", detail: "no answer", depth: 2 };

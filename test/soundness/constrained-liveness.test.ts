@@ -2,12 +2,14 @@
 // a property passes only if a fair behaviour stays within it.
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { type Checked, exitCodeOf, headline } from "../../src/commands/answer/index.ts";
 import type { Model } from "../../src/frontend/model/index.ts";
 import { check, explore, prove, toJson } from "../../src/index.ts";
 import { module, talus } from "../apps/cli/talus.ts";
 import { modelOfLines } from "./model-of-lines.ts";
+import { explore as explicitSearch } from "../../src/commands/portfolio/strategies/explore.ts";
+import { unanswered } from "../../src/semantics/verdict/evidence.ts";
 
 const latch = (expiry: number): readonly string[] => [
   "VARIABLES clock, committed",
@@ -85,6 +87,36 @@ test.each([
   ];
   const { verdict } = await explore(modelOfLines(lines, config(checks)), { workers: 1, ...options });
   expect(headline(verdict)).toContain("is violated after 14 steps, whatever follows.");
+});
+
+// The counter wraps at 7, so the graph is 7 steps deep, and the shortest violation has 25.
+const laps = [
+  "VARIABLES clock, n",
+  "Tick == clock' = clock + 1 /\\ UNCHANGED n",
+  "Turn == n' = (n + 1) % 7 /\\ UNCHANGED clock",
+  "Spec == clock = 0 /\\ n = 0 /\\ [][Tick \\/ Turn]_<<clock, n>> /\\ WF_clock(clock > 0 /\\ Tick) /\\ WF_n(Turn)",
+  "Small == clock < 2",
+  "Lap(F) == [](clock = 1 /\\ n = 6 => [](n = 5 => [](n = 4 => F)))",
+  "Long == Lap([](n # 3) /\\ <>(n = 0))",
+  "Steps == Lap([][n' # 3]_n /\\ <>(n = 0))",
+  "Safe == Lap([](n < 7) /\\ <>(n = 0))",
+];
+
+test.each(commands)("%s finds a bad prefix beside a liveness part at any length", async (_, run) => {
+  const exitCode = async (property: string): Promise<number> =>
+    exitCodeOf(await run(modelOfLines(laps, config(property))));
+  expect([await exitCode("Long"), await exitCode("Steps"), await exitCode("Safe")]).toEqual([13, 13, 0]);
+});
+
+test("a search for bad prefixes that gives up does not pass", async () => {
+  const { run } = explicitSearch;
+  const spy = vi.spyOn(explicitSearch, "run").mockImplementation(async (task) => {
+    const isForPrefixes = task.model.problem?.fairness.length === 0;
+    return isForPrefixes ? unanswered("memory", "") : run(task);
+  });
+  onTestFinished(() => spy.mockRestore());
+  const answer = await explore(modelOfLines(laps, config("Safe")), { workers: 1 });
+  expect([exitCodeOf(answer), headline(answer.verdict)]).toEqual([20, expect.stringContaining("--length K")]);
 });
 
 test.each(commands)("%s needs a behaviour with the fairness that a property assumes", async (_, run) => {

@@ -1,6 +1,5 @@
 // If the explicit evaluator refutes an encoding in any stage or strategy, no success of a symbolic engine stands.
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { noSpan } from "../../src/base/span.ts";
 import { type EngineName, exitCodeOf } from "../../src/commands/answer/index.ts";
 import { strategies } from "../../src/commands/portfolio/strategies.ts";
 import { advisory } from "../../src/commands/runner/advisory.ts";
@@ -12,7 +11,6 @@ import { pose } from "../../src/frontend/model/index.ts";
 import { afterEvent, newAttempt } from "../../src/commands/portfolio/attempt.ts";
 import { mergeAttempts } from "../../src/commands/runner/answer/merge-attempts.ts";
 import { begin } from "../../src/commands/task/run.ts";
-import { engineDiagnostic } from "../../src/semantics/verdict/catalogue.ts";
 import { confirm } from "../../src/semantics/verdict/confirm.ts";
 import { filesOfAnswer } from "../../src/commands/jobs/job-files.ts";
 import { unanswered } from "../../src/semantics/verdict/evidence.ts";
@@ -39,7 +37,7 @@ function crash(): never {
   throw new TypeError("broken");
 }
 
-const discarded = engineDiagnostic("W630", { problem: "it disagrees" }, noSpan);
+const discarded = { kind: "refuted circuit", message: "it disagrees" } as const;
 
 const failing = (fail: () => never, name = "goals"): Stage =>
   advisory(name, () => ({ advise: () => null, after: () => async () => fail() }));
@@ -80,7 +78,7 @@ test("a discarded compiled search withdraws what it has reported, but not the in
   const exitCodeOfSearch = async (compile: "always" | "never") => {
     const search: Search = async (model, options) => {
       const answer = await runRow(strategies.explore, model, { ...options, compile });
-      return { ...answer, warnings: [discarded] };
+      return { ...answer, facts: [discarded] };
     };
     return exitCodeOf(await runPlan([idle], { name: "check", search }, modelOf("Typed"), { workers: 1 }));
   };
@@ -106,10 +104,10 @@ test("a discarded compiled search withdraws the success of a symbolic strategy",
   const partial = await runRow(strategies.explore, model, { workers: 1, depth: 1 });
   const attempts = [
     afterEvent(newAttempt("proof"), { kind: "answer", answer: proof }, 0),
-    afterEvent(newAttempt("explore"), { kind: "answer", answer: { ...partial, warnings: [discarded] } }, 0),
+    afterEvent(newAttempt("explore"), { kind: "answer", answer: { ...partial, facts: [discarded] } }, 0),
   ];
   const answer = mergeAttempts(model, pose(model), attempts, begin({}));
-  expect([exitCodeOf(answer), answer.warnings]).toEqual([20, expect.arrayContaining([discarded])]);
+  expect([exitCodeOf(answer), answer.warnings.map(({ code }) => code)]).toEqual([20, expect.arrayContaining(["W630"])]);
 });
 
 test.each([

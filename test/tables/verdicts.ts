@@ -36,5 +36,10 @@ export const failure = (...xs: readonly number[]) =>
   ({ ...assertion(...xs), kind: "evaluation-error", in: "next", property: null }) as const;
 
 /** E534 is a false ASSUME, E535 a false POSTCONDITION, and E538 an unmet _POSSIBLE. */
-export const falseAt = (code: string): Verdict => ({ kind: "assumption", name: "P", diagnostic: diagnosticOf(code) });
+export const falseAt = (code: "E534" | "E535" | "E538"): Verdict => ({
+  kind: "assumption",
+  ...(code !== "E534" && { of: code === "E535" ? "postcondition" : "possible" }),
+  name: "P",
+  diagnostic: diagnosticOf(code),
+});
 export const rejection: Verdict = { kind: "error", diagnostics: [diagnosticOf("E600")] };

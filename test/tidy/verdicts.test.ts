@@ -32,6 +32,23 @@ test("nothing replaces the verdict of an answer", () => {
   ]);
 });
 
+test("only a migration reads a fact from the code of its diagnostic", () => {
+  const compared = /(?<!Diagnostic\()"(?:W60[1267]|W617|W630|W71[27]|E53[58])"(?!,\n)|\bW60[26]:/;
+  expect(filesWith(compared, /^(?!.*catalogue\.ts$)/).toSorted()).toEqual([
+    "commands/jobs/migrate-answer.ts",
+    "commands/task/fact-warnings.ts", // makes the warnings
+    "engines/bfs/compiled/obstacles-to-compiling.ts", // reads a checkpoint
+    "semantics/verdict/facts-behind.ts",
+  ]);
+});
+
+test("no verdict, exit code or recorded result depends on whether there is a certain warning", () => {
+  const asks = /\b(?:warnings|diagnostics)\??\.(?:some|every|find)\([^\n]*"[WN]\d{3}"/;
+  const deciding = /^src\/(?:semantics|proofs|commands\/(?:answer|induct|portfolio|runner|stages|suite))\//;
+  // this one chooses the module of a configuration
+  expect(filesWith(asks, deciding)).toEqual(["commands/suite/infer-module.ts"]);
+});
+
 test("only engines, provers and migrations make coverage", () => {
   const elsewhere = /^(?!src\/(?:engines|proofs|commands\/induct|semantics\/verdict))/;
   expect(filesWith(/import \{[^}]*\bcover\b[^}]*\} from "[^"]*verdict\/coverage/, elsewhere).toSorted()).toEqual([

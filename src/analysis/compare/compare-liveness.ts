@@ -61,7 +61,7 @@ export async function compareLiveness(problem: Problem, settings: LivenessSettin
     const { seed, length } = options;
     const depth = finite ? null : length;
     const exploreOptions = { budget: share(timeShares.engineRun), depth, workers: 1, seed, now: () => 0 };
-    return runEngine(() => engines.liveness(restrictTo(problem, properties), exploreOptions, () => {}), properties);
+    return runEngine(() => engines.liveness(restrictTo(problem, properties), exploreOptions), properties);
   });
   const judge = (result: Opinions): Promise<readonly Point[]> => counterexamplePoints(problem, result, settings);
   const points = [...(await judge(bounded)), ...(await judge(explicit))];

@@ -16,6 +16,7 @@ import { forbidsSearch } from "./exit-to-goal.ts";
 import { missedGoal } from "./starvation.ts";
 import { whole } from "./sub-actions.ts";
 import { type Loop, loopOf, type Remedy, remediesOf, remedyOf } from "./unfair-actions.ts";
+import { lackIn } from "../../semantics/verdict/fact.ts";
 
 /** The result of trying further fairness conditions. `within`: the constraints that have cut the search. */
 export type FairnessTrial =
@@ -107,14 +108,11 @@ async function checkWith(
 ): Promise<{ readonly lasso: Trace } | { readonly within: readonly Restriction[] } | null> {
   if (budget.spent() !== null) return null;
   const fairness = [...problem.fairness, ...remedies.map(({ formula }) => formula)];
-  let isVacuous = false;
-  const evidence = await checkLiveness({ ...problem, fairness }, searchOptions(budget), () => {
-    isVacuous = true;
-  });
+  const evidence = await checkLiveness({ ...problem, fairness }, searchOptions(budget));
   const [finding] = evidence.findings;
   if (finding?.kind === "violated") return { lasso: finding.trace };
   const within = completeWithin(evidence);
-  return within === null || isVacuous ? null : { within };
+  return within === null || lackIn(evidence) !== null ? null : { within };
 }
 
 /** Drops the conditions that later ones have made redundant, as far as the budget allows. */

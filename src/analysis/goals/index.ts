@@ -7,5 +7,5 @@ export { GoalTable } from "./goal-table.ts";
 export { type Premise, premisesOf } from "./premises.ts";
 export { type GoalSearch, searchGoals } from "./search-goals.ts";
 export { switchedOff } from "./switched-off.ts";
-export { emptinessWarnings } from "./emptiness-warnings.ts";
+export { lackOfStates } from "./lack-of-states.ts";
 export { hidingConstraints } from "./hiding-constraints.ts";

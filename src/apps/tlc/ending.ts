@@ -116,28 +116,23 @@ function unknownMessage(verdict: Unknown, { verdict: first, others, model }: Che
   return error(messageCodes.general, `${text}\n  at ${location}`, [span]);
 }
 
-/** The verdict `assumption` covers all checks that have no trace. Its diagnostic says which one failed. */
+/** The verdict `assumption` covers all checks that have no trace. */
 function assumptionMessage(verdict: Extract<Verdict, { kind: "assumption" }>, answer: Checked): TlcMessage {
-  const { diagnostic, name } = verdict;
+  const { diagnostic, name, of } = verdict;
   const assumption = answer.problem?.program.assumptions.find((item) => item.name === name);
-  const definitions = diagnostic.code === "E535" ? answer.problem?.program.definitions : undefined;
+  const definitions = of === "postcondition" ? answer.problem?.program.definitions : undefined;
   const postcondition = definitions?.find((item) => item.name === name);
   const location = actionPlace(postcondition?.body ?? assumption?.expr ?? diagnostic, answer.model.sources);
   const spans = spansOf(diagnostic);
-  switch (diagnostic.code) {
-    case "E534":
-      return error(messageCodes.assumptionFalse, `Assumption ${location} is false.`, spans);
-    case "E535":
-      return error(messageCodes.postconditionFalse, `Postcondition ${name} at ${location} is false.`, spans);
-    case "E538": {
-      const text = `The _POSSIBLE predicate ${name} at ${location} was never witnessed.\n${headline(verdict)}`;
-      return error(messageCodes.possibleUnwitnessed, text, spans);
-    }
-    default: {
-      const text = `Evaluating assumption ${location} failed.\n${withCodeFrame(diagnostic, answer)}`;
-      return error(messageCodes.assumptionEvaluationError, text, spans);
-    }
+  if (of === "postcondition")
+    return error(messageCodes.postconditionFalse, `Postcondition ${name} at ${location} is false.`, spans);
+  if (of === "possible") {
+    const text = `The _POSSIBLE predicate ${name} at ${location} was never witnessed.\n${headline(verdict)}`;
+    return error(messageCodes.possibleUnwitnessed, text, spans);
   }
+  if (diagnostic.code === "E534") return error(messageCodes.assumptionFalse, `Assumption ${location} is false.`, spans);
+  const text = `Evaluating assumption ${location} failed.\n${withCodeFrame(diagnostic, answer)}`;
+  return error(messageCodes.assumptionEvaluationError, text, spans);
 }
 
 /** Renders a diagnostic with its code frame, to follow "Error: " or "Warning: ". */

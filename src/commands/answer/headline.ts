@@ -147,16 +147,10 @@ function assumption(verdict: Extract<Verdict, { kind: "assumption" }>, brief: bo
   const name = /^assumption \d+$/.test(verdict.name)
     ? verdict.name.replace("a", "A")
     : `The assumption ${verdict.name}`; // without a name: by its number
-  switch (verdict.diagnostic.code) {
-    case "E534":
-      return `${name} is false.`;
-    case "E535":
-      return `The postcondition ${verdict.name} is false.`;
-    case "E538":
-      return `${verdict.name} is not possible${brief ? "." : `: ${verdict.diagnostic.message}.`}`;
-    default:
-      return `${name} cannot be evaluated${brief ? "." : `: ${verdict.diagnostic.message}.`}`;
-  }
+  const reason = brief ? "." : `: ${verdict.diagnostic.message}.`;
+  if (verdict.of === "postcondition") return `The postcondition ${verdict.name} is false.`;
+  if (verdict.of === "possible") return `${verdict.name} is not possible${reason}`;
+  return verdict.diagnostic.code === "E534" ? `${name} is false.` : `${name} cannot be evaluated${reason}`;
 }
 
 function violation(verdict: Extract<Verdict, { kind: "violated" }>, wording: Wording): string {

@@ -10,6 +10,7 @@ import { type Omission, omitsBehaviours } from "../../semantics/verdict/omission
 import { restrictionsOf, restrictionText } from "../../semantics/verdict/restriction.ts";
 import type { Restriction } from "../../semantics/verdict/verdict.ts";
 import type { Checked } from "./answer.ts";
+import { type Lack, lackIn, type WithFacts } from "../../semantics/verdict/fact.ts";
 
 /** The limits of what a search of one problem can show. */
 export interface QueryScope {
@@ -24,29 +25,19 @@ export interface QueryScope {
   /** The names of the assumptions that the translation has left out. */
   readonly uncheckedAssumptions: readonly string[];
   /** A known lack of states or fair behaviours, which makes some claims vacuous. */
-  readonly lacks: Lack | null;
+  readonly lacks: Lack["of"] | null;
 }
 
-const lackByCode = {
-  W601: "initial state",
-  W602: "initial state within the constraints",
-  W606: "fair behaviour",
-} as const;
-
-export type Lack = (typeof lackByCode)[keyof typeof lackByCode];
-
 /** A problem with its model, and with what a search of it has reported so far. Every `Checked` is one. */
-export interface Searched {
+export interface Searched extends WithFacts {
   readonly model: Pick<Model, "quint">;
   readonly problem: Problem | null;
   readonly omissions?: readonly Omission[];
-  readonly warnings?: readonly Diagnostic[];
 }
 
 /** Returns the scope of a query. */
-export function scopeOf({ model, problem, omissions = [], warnings = [] }: Searched): QueryScope {
+export function scopeOf({ model, problem, omissions = [], facts }: Searched): QueryScope {
   const restrictions = problem === null ? [] : restrictionsOf(problem, true);
-  const lack = Object.entries(lackByCode).find(([code]) => warnings.some((warning) => warning.code === code));
   return {
     // the jobs for all first steps together cover the problem
     constraints: restrictions.filter((one) => one.kind !== "VIEW" && !isFirstStepsRestriction(one)),
@@ -54,7 +45,7 @@ export function scopeOf({ model, problem, omissions = [], warnings = [] }: Searc
     omissions: [...new Set([...(model.quint?.omissions ?? []), ...omissions])],
     hiddenInput: problem && hiddenInput(problem),
     uncheckedAssumptions: model.quint?.uncheckedAssumptions ?? [],
-    lacks: lack?.[1] ?? null,
+    lacks: lackIn({ facts }),
   };
 }
 

@@ -10,7 +10,7 @@ import {
   pointsOf,
   realEngines,
 } from "../../analysis/compare/index.ts";
-import { emptinessWarnings } from "../../analysis/goals/index.ts";
+import { lackOfStates } from "../../analysis/goals/index.ts";
 import { type QueryScope, scopedPoints, scopeOf } from "../answer/scope.ts";
 import { nothingToCheck } from "../../frontend/config/nothing-to-check.ts";
 import type { Problem } from "../../core/ir/ir.ts";
@@ -21,6 +21,7 @@ import { begin, type Run } from "../task/run.ts";
 import { refused } from "../runner/answer/refused.ts";
 import type { OptionsOf } from "./options.ts";
 import { beyondSafety } from "../task/skip-checks.ts";
+import { warningOf } from "../task/fact-warnings.ts";
 
 export type CompareOptions = OptionsOf<"length" | "solver" | "encoding" | "seed" | "workers" | "tlc" | "onRows">;
 
@@ -73,8 +74,8 @@ export async function compare(
   onPoints(pointsOf(comparison));
   const ofTlc = await tlcPart(model, problem, { length, tlc }, comparison, run);
   const unsupportedChecks = beyondSafety({ ...problem, liveness: [] });
-  const emptiness = (comparison.enumeration?.states.length === 0 && emptinessWarnings(problem)) || [];
-  const scope = scopeOf({ model, problem, warnings: emptiness });
+  const emptiness = (comparison.enumeration?.states.length === 0 && lackOfStates(problem)) || [];
+  const scope = scopeOf({ model, problem, facts: emptiness });
   // The rows of the comparison table.
   const points = [
     ...scopedPoints(scope, pointsOf(comparison, ofTlc)),
@@ -99,7 +100,7 @@ export async function compare(
     lost,
     within: scope.constraints,
     notes: ofTlc.notes,
-    warnings: [...diagnostics, ...vacuous, ...emptiness],
+    warnings: [...diagnostics, ...vacuous, ...emptiness.map(warningOf)],
     stats: run.measured(comparison.stats),
   };
 }

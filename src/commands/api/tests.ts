@@ -7,13 +7,14 @@ import { runDiagnostic } from "../task/catalogue.ts";
 import { begin } from "../task/run.ts";
 import { refused } from "../runner/answer/refused.ts";
 import { poseWitnesses } from "../stages/goals/pose-witnesses.ts";
-import { emptinessWarnings } from "../../analysis/goals/index.ts";
+import { lackOfStates } from "../../analysis/goals/index.ts";
 import { checkAssumptions } from "../../semantics/verdict/check-assumptions.ts";
 import { mapFindings } from "../../semantics/verdict/evidence.ts";
 import { isExact, scopeOf } from "../answer/scope.ts";
 import { falseInstanceAssumptions } from "../runner/answer/caveats.ts";
 import { answerOf } from "../runner/answer/answer-of.ts";
 import type { OptionsOf } from "./options.ts";
+import { warningOf } from "../task/fact-warnings.ts";
 
 export type TestsOptions = OptionsOf<"goal" | "depth" | "states" | "totalSteps" | "witnesses" | "seed"> & {
   /** With the goal "all": the maximum number of behaviours. */
@@ -62,11 +63,11 @@ async function generate(
     );
     const stats = run.measured({ distinct: report.states });
     const uncalled = goals.flatMap(({ warning }) => warning ?? []);
-    const emptiness = (report.states === 0 && emptinessWarnings(problem)) || [];
+    const emptiness = (report.states === 0 && lackOfStates(problem)) || [];
     const ofInstances = model.lowered === null ? [] : falseInstanceAssumptions(model.lowered);
-    const warnings = [...diagnostics, ...ofInstances, ...uncalled, ...emptiness];
+    const warnings = [...diagnostics, ...ofInstances, ...uncalled, ...emptiness.map(warningOf)];
     const isCutShort = report.cut !== null && (report.lacksRequired || report.cut === "interrupted");
-    const scope = scopeOf({ model, problem, warnings });
+    const scope = scopeOf({ model, problem, facts: emptiness });
     // If the search may have missed steps, an uncovered goal is not known to be unreachable. `sampled` says why.
     const undecided = report.isUndecided ? "a condition that cannot be evaluated on its own" : null;
     const sampled = report.missing.length === 0 ? null : (scope.hiddenInput ?? undecided);

@@ -7,7 +7,9 @@ import { plainJson } from "./job.ts";
 import { isError, type Verdict } from "../../semantics/verdict/verdict.ts";
 import { type Conclusion, verdictsOf } from "../../semantics/verdict/conclude.ts";
 import { type Evidence, evidenceOf } from "../../semantics/verdict/evidence.ts";
-import { migrateFindings } from "./migrate-answer.ts";
+import { migrateFindings, migrateVerdict } from "./migrate-answer.ts";
+import { type Fact, factsIn } from "../../semantics/verdict/fact.ts";
+import { factsBehind } from "../../semantics/verdict/facts-behind.ts";
 
 /** The evidence of a job. If an earlier release has stored it, it has `legacy` verdicts in place of coverage. */
 export type StoredEvidence = Evidence<Details> & { readonly legacy?: readonly Verdict[] };
@@ -16,8 +18,8 @@ export type StoredEvidence = Evidence<Details> & { readonly legacy?: readonly Ve
 export function storedPart(answer: Checked): Evidence<Details> {
   const { covered, findings, omissions, refuted, obligations, depth, engine, solver, warnings, stats, details } =
     answer;
-  const asked = obligations && distinctIds(obligations);
-  return { covered, findings, omissions, refuted, asked, depth, engine, solver, warnings, stats, details };
+  const [asked, facts] = [obligations && distinctIds(obligations), factsIn(answer)];
+  return { covered, findings, omissions, facts, refuted, asked, depth, engine, solver, warnings, stats, details };
 }
 
 /** Serializes evidence as JSON, in the form of an answer with verdicts. They hold the errors, so only the `limits` among
@@ -26,11 +28,14 @@ export function answerToText(evidence: Evidence<Details>): string {
   const { findings, ...rest } = evidence;
   const [verdict, ...others] = verdictsOf(evidence);
   const limits = findings.filter(({ kind }) => kind === "unknown");
-  return plainJson({ kind: "checked", command: "check", ...rest, verdict, others, limits }, (_, value) => {
-    if (typeof value === "bigint") return { $integer: String(value) };
-    if (value instanceof Map) return { $map: [...value] };
-    return value;
-  });
+  return plainJson(
+    { kind: "checked", command: "check", ...rest, facts: factsIn(rest), verdict, others, limits },
+    (_, value) => {
+      if (typeof value === "bigint") return { $integer: String(value) };
+      if (value instanceof Map) return { $map: [...value] };
+      return value;
+    },
+  );
 }
 
 /** For each kind of verdict, the fields that merging reads, each with the result of `typeof`. */
@@ -64,6 +69,17 @@ const isListOf = (value: unknown, test: (item: unknown) => boolean): boolean =>
 const isNamed = (value: unknown): boolean =>
   isObject(value) && typeof value["kind"] === "string" && typeof value["name"] === "string";
 
+const isFact = (value: unknown): boolean =>
+  isObject(value) && typeof value["kind"] === "string" && Object.hasOwn(factKinds, value["kind"]);
+
+const factKinds: Readonly<Record<Fact["kind"], true>> = {
+  lack: true,
+  "bad prefix": true,
+  crash: true,
+  "refuted encoding": true,
+  "refuted circuit": true,
+};
+
 function isCoverage(value: unknown): boolean {
   if (!isObject(value) || !isObject(value["basis"])) return false;
   const { obligations, extent, depth, within, basis } = value;
@@ -80,6 +96,7 @@ function isAnswer(stored: Readonly<Record<string, unknown>>): boolean {
   const { kind, verdict, others, omissions = [], warnings, stats, covered, limits, refuted = [], asked = [] } = stored;
   if (kind !== "checked" || !isVerdict(verdict) || !isListOf(others, isVerdict)) return false;
   if (!isListOf(omissions, isOmission) || !Array.isArray(warnings) || !isObject(stats)) return false;
+  if (!isListOf(stored["facts"] ?? [], isFact)) return false;
   if (covered === undefined) return true;
   const hasNames = isListOf(refuted, isNamed) && isListOf(asked, isNamed);
   return hasNames && isListOf(covered, isCoverage) && isListOf(limits, isVerdict);
@@ -102,8 +119,8 @@ export function answerIn(text: string): StoredEvidence | null {
     // the fields that merging reads were validated
     const { verdict, others, limits = [], covered, omissions, refuted, asked, ...rest } = parsed as unknown as Stored;
     const { depth, engine, solver, warnings, stats, details } = rest;
-    const common = { depth, engine, solver, warnings, stats, details };
-    const verdicts = [verdict, ...others];
+    const common = { facts: rest.facts ?? factsBehind(warnings), depth, engine, solver, warnings, stats, details };
+    const verdicts = [verdict, ...others].map(migrateVerdict);
     if (covered === undefined)
       return revived({ ...common, ...migrateFindings(verdicts, omissions), covered: [], legacy: verdicts });
     const { findings } = evidenceOf([...verdicts.filter(isError), ...limits]);

@@ -6,7 +6,7 @@ import { type Finding, type Unknown, unknownVerdict } from "../../semantics/verd
 import { isFirstStepsRestriction } from "../../frontend/model/first-steps.ts";
 import { compareResults, hasViolation } from "../portfolio/rank.ts";
 import type { Job } from "./job.ts";
-import { modelWarningCodes } from "../portfolio/index.ts";
+import { isTautology } from "../portfolio/index.ts";
 import { coveredByAll } from "../../semantics/verdict/covered-by-all.ts";
 import { unknownIn, verdictOf } from "../../semantics/verdict/conclude.ts";
 import { isRefusedReplay } from "../../semantics/verdict/confirm.ts";
@@ -44,7 +44,7 @@ export function joinAnswers(parts: readonly Answered[]): Evidence<Details> {
   }));
   const findings = answers.flatMap((answer) => answer.findings.map(asLimit)).slice(0, 1);
   const verdict = verdictOf({ ...firstAnswer, ...joined, covered, findings });
-  const warnings = answers.flatMap((answer) => answer.warnings.filter(({ code }) => modelWarningCodes.has(code)));
+  const warnings = answers.flatMap((answer) => answer.warnings.filter(isTautology));
   const beyond = answers.flatMap(({ details }) => details.beyond ?? []).at(0);
   return {
     ...firstAnswer,

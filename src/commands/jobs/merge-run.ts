@@ -34,7 +34,7 @@ import {
   refusedReplayIn,
 } from "./join-answers.ts";
 import type { Job } from "./job.ts";
-import { listObligations, requestedChecks } from "../task/list-obligations.ts";
+import { listObligations } from "../task/list-obligations.ts";
 import { admitAnswer } from "./admit-answer.ts";
 import type { Options } from "../api/options.ts";
 import { likelyText } from "../../frontend/model/in-doubt.ts";
@@ -44,12 +44,13 @@ import { infinityAsLimit } from "../../semantics/verdict/limit-verdict.ts";
 import { asSample } from "../../engines/shared/states/as-sample.ts";
 import { migrateCoverage } from "./migrate-answer.ts";
 import { answerOf } from "../runner/answer/answer-of.ts";
-import { bugWarning } from "../task/bug-warning.ts";
+import { bugFact } from "../task/bug-fact.ts";
 import { completedWarnings } from "../runner/completed-warnings.ts";
 import { plans } from "../runner/plans.ts";
 import { readingName } from "../stages/other-reading.ts";
 import { runPlan } from "../runner/run-plan.ts";
 import type { Search } from "../runner/stage.ts";
+import { withFacts } from "../../semantics/verdict/fact.ts";
 
 /** Reads the model of a job folder from its bundle. The model has the diagnostic E750 if that fails. */
 export function modelOfRun(read: ReadFile): Model {
@@ -110,18 +111,17 @@ async function mergeOneText(model: Model, read: ReadFile, options: Options): Pro
     const bugs = manifest.jobs.flatMap(({ job: { engine }, combination: own }, i) => {
       const message = own === combination ? refusedReplayIn(answers[i] ?? missingAnswer) : null;
       if (message === null) return [];
-      return [bugWarning(engine, message, engine === "induction" || mayEncode(strategies[engine]))];
+      return [bugFact(engine, message, engine === "induction" || mayEncode(strategies[engine]))];
     });
     // jobs only count the states of a _POSSIBLE, which a VIEW may hide
     const search: Search = async () => {
       const joined = await mergeJobs(instance, roots, run);
-      return bugs.length === 0 ? joined : answerOf({ ...joined, warnings: [...joined.warnings, ...bugs] });
+      return bugs.length === 0 ? joined : answerOf(withFacts(joined, bugs));
     };
     const limits = { signal: options.signal, timeoutSeconds: run.budget.deadline.left() ?? undefined };
     const merge = async (): Promise<Checked> => {
       const command = { name: "merge", search, loadEngine: loadStrategy } as const;
-      const plan = requestedChecks(instance).properties.length > 0 ? plans.mergedLiveness : plans.mergedAnswer;
-      const answer = await runPlan(plan, command, instance, limits);
+      const answer = await runPlan(plans.merged, command, instance, limits);
       return { ...answer, warnings: await completedWarnings(answer, limits) };
     };
     return { constants, answer: await withValueOrderOf(instance, merge) };

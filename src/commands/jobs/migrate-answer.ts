@@ -6,6 +6,15 @@ import { cover, type Coverage, onlyAssumptions, type Reach } from "../../semanti
 import { type Evidence, evidenceOf, isPastAssumptions } from "../../semantics/verdict/evidence.ts";
 import { distinctIds, evaluation, type ObligationId } from "../../semantics/verdict/obligation.ts";
 
+/** Earlier releases told a false POSTCONDITION or _POSSIBLE from a false ASSUME only by the code of its diagnostic. */
+export function migrateVerdict(verdict: Verdict): Verdict {
+  if (verdict.kind !== "assumption") return verdict;
+  const { code } = verdict.diagnostic;
+  return code === "E535" || code === "E538"
+    ? { ...verdict, of: code === "E535" ? "postcondition" : "possible" }
+    : verdict;
+}
+
 /** Returns the findings and omissions behind stored verdicts. `listed` is absent if the release listed no omissions. */
 export function migrateFindings(
   verdicts: readonly Verdict[],

@@ -12,13 +12,13 @@ import { completed, depthOf, isShortest, ranked, refusalIn, violationsIn } from 
 import { isEngine } from "./strategies.ts";
 import type { Result } from "../task/strategy-events.ts";
 import { isBoundedSearch, isExplicitSearch, isSampler } from "./roles.ts";
+import type { Diagnostic } from "../../core/diagnostic/index.ts";
 
 /** Why a run ended while strategies were still running: the time limit, Ctrl-C, or its work budget. */
 type Cut = "timeout" | "interrupted" | "budget";
 
-/** Warnings about the model itself, which hold whichever engine gives the answer: no initial state, no state within the
- *  constraints, a property that is always true, no fair behaviour, a bad prefix without a fair continuation. */
-export const modelWarningCodes: ReadonlySet<string> = new Set(["W601", "W602", "W605", "W606", "W617"]);
+/** Whether the warning is about a property that is always true. It holds whichever engine gives the answer. */
+export const isTautology = ({ code }: Diagnostic): boolean => code === "W605";
 
 /** Returns the evidence of the strongest engine, with a summary of each in `details.engines`.
  *  Precondition: all engines checked the same model, which has these obligations. */
@@ -53,7 +53,7 @@ export function bestOf(given: readonly Attempt[], cut: Cut, obligations?: readon
     ...own,
     warnings: [
       ...warnings.filter(({ code }) => code !== "W603" && code !== "W608"),
-      ...attempts.flatMap(({ answer }) => answer?.warnings.filter(({ code }) => modelWarningCodes.has(code)) ?? []),
+      ...attempts.flatMap(({ answer }) => answer?.warnings.filter(isTautology) ?? []),
       ...untakenFindings(untaken ?? []),
       ...(complete === undefined && own.omissions.length === 0 ? attempts.flatMap(lostStatesOf) : []),
       ...(isUnconfirmed ? [engineDiagnostic("W631", undefined, noSpan)] : []),
@@ -111,5 +111,10 @@ function summaryOf(engine: EngineName, attempt: Attempt, cut: Cut): EngineSummar
   };
   const states = generated > 0 ? { generated, distinct, ...method } : null;
   const verdict = ownVerdict(attempt) ?? null;
-  return { engine, verdict, depth, seconds, states, walks: walks?.walks ?? null, failure: failure?.failure ?? null };
+  const counts = {
+    states,
+    ...(search?.usesSymmetry === true && { usesSymmetry: true as const }),
+    walks: walks?.walks ?? null,
+  };
+  return { engine, verdict, depth, seconds, ...counts, failure: failure?.failure ?? null };
 }

@@ -10,20 +10,20 @@ import { failedCheck, isCounterexample, isSuccess, temporalOf } from "../../sema
 import { type Attempt, droppedBy, isRefuted, ownVerdict } from "./attempt.ts";
 import { boundFor, reach, skipsStates, violatesLiveness } from "./rank.ts";
 import { mayEncode } from "./roles.ts";
-import { bugWarning } from "../task/bug-warning.ts";
+import { bugFact } from "../task/bug-fact.ts";
 import { runDiagnostic } from "../task/catalogue.ts";
+import type { Fact } from "../../semantics/verdict/fact.ts";
 
-/** Returns a `bugWarning` for each strategy that crashed, and the `contradictions`.
+/** Returns a `bugFact` for each strategy that crashed.
  *  If the cross-check has refuted a result, code that all strategies share may be wrong. Then this throws
  *  `InternalError`, unless the verdict has a replayed counterexample. */
-export function bugWarnings(attempts: readonly Attempt[], verdict: Verdict): readonly Diagnostic[] {
+export function bugFacts(attempts: readonly Attempt[], verdict: Verdict): readonly Fact[] {
   const refutation = attempts.find((attempt) => attempt.failure?.failure === "bug" && isRefuted(attempt))?.failure;
   if (refutation !== undefined && !isCounterexample(verdict)) throw new InternalError(refutation.message);
-  const crashes = attempts.flatMap((attempt) => {
+  return attempts.flatMap((attempt) => {
     const { engine, failure } = attempt;
-    return failure?.failure === "bug" ? [bugWarning(engine, failure.message, mayEncode(attempt))] : [];
+    return failure?.failure === "bug" ? [bugFact(engine, failure.message, mayEncode(attempt))] : [];
   });
-  return [...crashes, ...contradictions(attempts)];
 }
 
 /** Returns W715 for each strategy that has cleared the depth of a counterexample, which is a bug in Talus. Tests and

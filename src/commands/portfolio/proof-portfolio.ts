@@ -10,7 +10,7 @@ import { Pipeline } from "../../proofs/provers/pipeline.ts";
 import { tuning } from "../../runtime/index.ts";
 import { type Attempt, hasResult } from "./attempt.ts";
 import { executorOf, type Request } from "./executors.ts";
-import { bugWarnings } from "./failures.ts";
+import { bugFacts, contradictions } from "./failures.ts";
 import { ranked } from "./join-attempts.ts";
 import type { PlainOptions } from "../task/options.ts";
 import { Portfolio, type Reaction } from "./portfolio.ts";
@@ -21,6 +21,7 @@ import type { Subject, Task } from "./strategy.ts";
 import type { Result } from "../task/strategy-events.ts";
 import { knowsOfError, vetoProofs } from "./veto-proofs.ts";
 import { isSampler } from "./roles.ts";
+import { factsIn } from "../../semantics/verdict/fact.ts";
 
 /** Returns the request for a prover in this thread. */
 export function proverRequest(name: keyof typeof tuning.prove.strategies, options: PlainOptions = {}): Request {
@@ -136,7 +137,8 @@ function bestProof(attempts: readonly Attempt[], reason: "interrupted" | "timeou
     ...mapFindings(result, blamed),
     engine: result.engine ?? "ic3",
     solver: result.solver ?? "talus-sat",
-    warnings: [...result.warnings, ...bugWarnings(attempts, verdictOf(result))],
+    facts: factsIn(result, { facts: bugFacts(attempts, verdictOf(result)) }),
+    warnings: [...result.warnings, ...contradictions(attempts)],
     stats: { solverSeconds: 0, terms: 0, ...result.stats },
   };
 }

@@ -7,10 +7,11 @@ import type { Pipeline } from "../../proofs/provers/pipeline.ts";
 import type { ProofResult } from "../../proofs/task.ts";
 import { tuning } from "../../runtime/index.ts";
 import { isOutOfMemory } from "../../runtime/is-out-of-memory.ts";
-import { bugWarning } from "../task/bug-warning.ts";
+import { bugFact } from "../task/bug-fact.ts";
 import type { Request } from "./executors.ts";
 import { runProofPortfolio } from "./proof-portfolio.ts";
 import type { Subject } from "./strategy.ts";
+import { factsIn, withFacts } from "../../semantics/verdict/fact.ts";
 
 /**
  * If the proof has a long certificate, gives the prover of lemmas a bounded turn, and returns its proof if that is
@@ -42,12 +43,13 @@ export async function shorterProof(
     if (isOutOfMemory(error) || isStackOverflow(error)) return report;
     // after a refutation by the cross-check, code that the proof rests on may be wrong
     if (!(error instanceof Error) || isDisagreement(error.message)) throw error;
-    return { ...report, warnings: [...report.warnings, bugWarning("lemmas", error.message, true)] };
+    return withFacts(report, [bugFact("lemmas", error.message, true)]);
   }
   // a replayed counterexample contradicts the proof, and must not be lost
   if (found.findings.some(isCounterexample)) return found;
   if ((lengthOf(found) ?? Infinity) >= length) return report;
-  return { ...found, warnings: report.warnings, details: { ...found.details, untaken: report.details.untaken } };
+  const details = { ...found.details, untaken: report.details.untaken };
+  return { ...found, facts: factsIn(report, found), warnings: report.warnings, details };
 }
 
 /** Returns the characters of the certificate; null unless the report is a proof. */

@@ -5,6 +5,7 @@ import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import { bugReport, orBugReport } from "../task/or-bug-report.ts";
 import type { Options } from "../task/options.ts";
 import type { Command, Part, Query, Stage, Work } from "./stage.ts";
+import { type Fact, factsIn, type NoState } from "../../semantics/verdict/fact.ts";
 
 /** The details on which no verdict and no exit code depends. */
 type AdviceDetail =
@@ -14,6 +15,8 @@ type AdviceDetail =
 export interface Advice {
   readonly details?: Pick<Details, AdviceDetail> & { readonly [K in Exclude<keyof Details, AdviceDetail>]?: never };
   readonly warnings?: readonly Diagnostic[];
+  /** No verdict depends on a lack of states. */
+  readonly facts?: readonly NoState[];
   /** The codes of the answer's warnings that `warnings` renew. */
   readonly renews?: readonly ("W603" | "W366")[];
 }
@@ -32,13 +35,11 @@ export interface AdvisoryPart extends Pick<Part, "before" | "during" | "after" |
 /** Returns the part that a stage plays in advising on a query; null if it has none. */
 export type Advisor = (query: Query, command: Command) => AdvisoryPart | null;
 
-/** Returns the stage of an advisor. An exception in any of its functions becomes a warning (W712) with this name. */
+/** Returns the stage of an advisor. An exception in any of its functions becomes a fact with this name. */
 export function advisory(name: string, advisor: Advisor): Stage {
   return (query, command) => {
-    const crashes = new Map<string, Diagnostic>();
-    const record = (reports: readonly Diagnostic[]): void => {
-      for (const report of reports) crashes.set(report.message, report);
-    };
+    const crashes: Fact[] = [];
+    const record = (reports: readonly Fact[]): void => void crashes.push(...reports);
     const guarded = <T>(call: () => T): T | null => {
       try {
         return call();
@@ -51,15 +52,16 @@ export function advisory(name: string, advisor: Advisor): Stage {
       work == null ? undefined : async (turn) => record(await orBugReport(() => work(turn), name));
     const part = guarded(() => advisor(query, command));
     const join = (main: Checked): Checked => {
-      const { details, warnings = [], renews = [] } = guarded(() => part?.advise(main)) ?? {};
+      const { details, facts, warnings = [], renews = [] } = guarded(() => part?.advise(main)) ?? {};
       const kept = main.warnings.filter(({ code }) => !renews.some((renewed) => renewed === code));
       return {
         ...main,
         details: { ...main.details, ...details },
-        warnings: [...kept, ...warnings, ...crashes.values()],
+        facts: factsIn(main, { facts }, { facts: crashes }),
+        warnings: [...kept, ...warnings],
       };
     };
-    if (part === null) return crashes.size === 0 ? null : { join };
+    if (part === null) return crashes.length === 0 ? null : { join };
     return {
       mainQuery: { ...query, options: { ...query.options, ...part.hints } },
       before: guardedWork(part.before),

@@ -87,6 +87,5 @@ export const plans = {
   testAnswer: [sanityChecks, coverage, disputedValues],
   /** Jobs, on a cluster or in a folder, are about one text. Their merged answer is about one set of constants. */
   jobs: [plusCalTexts, otherReading],
-  mergedAnswer: [witnesses],
-  mergedLiveness: [witnesses, fairBehaviour, badPrefixes],
+  merged: [witnesses, fairBehaviour, badPrefixes],
 } as const satisfies Record<string, readonly Stage[]>;

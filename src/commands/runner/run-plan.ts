@@ -1,5 +1,4 @@
 import { type Checked, headline } from "../answer/index.ts";
-import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import { failedCheck } from "../../semantics/verdict/verdict.ts";
 import type { Model } from "../../frontend/model/index.ts";
 import { errorsOf } from "../portfolio/further-errors.ts";
@@ -8,7 +7,6 @@ import type { Options } from "../task/options.ts";
 import { begin } from "../task/run.ts";
 import { answerOf } from "./answer/answer-of.ts";
 import { refused } from "./answer/refused.ts";
-import { isRefutation } from "./answer/without-refuted.ts";
 import type { Command, Part, Query, Stage, Turn, Work } from "./stage.ts";
 import {
   limitsBefore,
@@ -19,6 +17,7 @@ import {
   type TimeLimits,
   timeOptions,
 } from "./time-limits.ts";
+import { type Fact, factsIn, isRefutation, withFacts } from "../../semantics/verdict/fact.ts";
 
 /** Runs a command through its stages, within the limits of the options, and returns the concluded answer. Partial
  *  results pass through the same stages, so they claim no more than a final answer would. */
@@ -45,13 +44,10 @@ async function runStages(plan: readonly Stage[], command: Command, query: Query,
 async function runPart(part: Part, query: Query, limits: TimeLimits, askLater: Answerer): Promise<Checked> {
   const { options } = query;
   /** A refuted encoding concerns the whole answer, whichever query has met it, and whatever the stage keeps of that. */
-  const refutations: Diagnostic[] = [];
+  const refutations: Fact[] = [];
   const concluded = (main: Checked): Checked => {
-    const joined = part.join(main);
-    const missing = [...main.warnings.filter(isRefutation), ...refutations].filter(
-      (one) => !joined.warnings.includes(one),
-    );
-    return answerOf({ ...joined, warnings: [...joined.warnings, ...missing] }, options.besideOthers);
+    const joined = withFacts(part.join(main), [...factsIn(main).filter(isRefutation), ...refutations]);
+    return joined === main ? main : answerOf(joined, options.besideOthers);
   };
   let latest: Checked | undefined;
   /** Returns a listener for partial results of the main query, which passes them on after the join. */
@@ -75,7 +71,7 @@ async function runPart(part: Part, query: Query, limits: TimeLimits, askLater: A
     const elapsed = stopwatch();
     const ask: Turn["ask"] = async (own, onPartial) => {
       const answer = await askLater(withListener(own, onPartial, report), itsLimits);
-      refutations.push(...answer.warnings.filter(isRefutation));
+      refutations.push(...factsIn(answer).filter(isRefutation));
       return answer;
     };
     report();

@@ -1,6 +1,6 @@
 // A few steps may violate a temporal property whatever follows, while a constraint cuts off all their fair
 // continuations. A search for fair cycles then finds nothing, so this stage looks for such prefixes after its answer.
-// In a machine closed spec they are counterexamples, and otherwise advice (W617).
+// In a machine closed spec they are counterexamples, and otherwise only facts.
 import type { Checked } from "../answer/index.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
@@ -13,7 +13,7 @@ import { confirmPrefixOf } from "../../semantics/lasso/index.ts";
 import { isMachineClosed } from "../../semantics/temporal/is-machine-closed.ts";
 import { decides, strongest } from "../../semantics/verdict/coverage.ts";
 import { errorIn, withOmissions } from "../../semantics/verdict/evidence.ts";
-import type { Verdict } from "../../semantics/verdict/verdict.ts";
+import { isComplete, type Verdict } from "../../semantics/verdict/verdict.ts";
 import { withCheckErrors } from "../portfolio/further-errors.ts";
 import type { Strategy } from "../portfolio/strategy.ts";
 import type { Stage, Turn } from "../runner/stage.ts";
@@ -22,10 +22,12 @@ import type { Result } from "../task/strategy-events.ts";
 import { premiseDiagnostic } from "./goals/catalogue.ts";
 import { workFor } from "./goals/decide-goals.ts";
 import { sideQuery } from "./side-query.ts";
+import { type Fact, factsIn, withFacts } from "../../semantics/verdict/fact.ts";
+import { conclusionOf } from "../../semantics/temporal/conclusion-of.ts";
 
 export const badPrefixes: Stage = ({ model: { request }, options }) => {
   if (options.besideOthers === true || request.mutation !== undefined) return null;
-  const found: Found = { errors: [], warnings: [], pending: [] };
+  const found: Found = { errors: [], facts: [], warnings: [], pending: [] };
   return {
     after: (main) => {
       const { problem } = main;
@@ -34,16 +36,14 @@ export const badPrefixes: Stage = ({ model: { request }, options }) => {
       if (problem === null || unsearched.length === 0 || hasEnded) return null;
       const checks = checksOf(problem, "restriction");
       const temporal = { ...problem, checks, liveness: unsearched, checkDeadlock: false, postcondition: null };
-      return async (turn) => {
-        await search(temporal, main, options, turn, found);
-        if (turn.budget.spent() === null || found.errors.length > 0) found.pending = [];
-      };
+      return (turn) => search(temporal, main, options, turn, found);
     },
     join: (main) => {
-      const { pending: checks, warnings } = found;
-      const detail = `the run ended before the search for finite violations of ${checks.join(", ")}`;
+      const { pending: checks, facts, warnings } = found;
+      if ([checks, facts, warnings, found.errors].every(({ length }) => length === 0)) return main;
+      const detail = `the search for finite violations of ${checks.join(", ")} has not finished; with \`talus check --length K\`, it stops after K steps`;
       const omissions = checks.length === 0 ? [] : [{ reason: "undecided", detail, checks } as const];
-      const warned = { ...withOmissions(main, omissions), warnings: [...main.warnings, ...warnings] };
+      const warned = { ...withOmissions(withFacts(main, facts), omissions), warnings: [...main.warnings, ...warnings] };
       if (main.problem === null || found.errors.length === 0) return warned;
       const joined = withCheckErrors(warned, found.errors, main.problem);
       return { ...joined, details: { ...joined.details, hasKeptGoing: main.details.hasKeptGoing } };
@@ -54,62 +54,99 @@ export const badPrefixes: Stage = ({ model: { request }, options }) => {
 /** The results so far. */
 interface Found {
   readonly errors: Result[];
+  readonly facts: Fact[];
   readonly warnings: Diagnostic[];
-  /** The properties that a bad prefix would violate, until the searches have had their work. */
+  /** The properties that a bad prefix would violate, until a search has found one or excluded all. */
   pending: readonly string[];
 }
 
-/** The bounded search finds the short prefixes. After a complete answer, the explicit search looks for longer ones. */
+/** The bounded search finds the short prefixes. After a complete answer, a complete search looks for the others. */
 async function search(problem: Problem, main: Checked, options: Options, turn: Turn, found: Found): Promise<void> {
-  const { mayHideBadPrefix, safetyAmong } = await import("../../semantics/temporal/may-hide-bad-prefix.ts");
+  const { mayHideBadPrefix } = await import("../../semantics/temporal/may-hide-bad-prefix.ts");
   let open = mayHideBadPrefix(problem);
   const evaluator = createEvaluator(problem.program);
-  found.pending = [
-    ...new Set(open.filter(({ expr }) => isMachineClosed(problem, evaluator, expr)).map(({ name }) => name)),
-  ];
+  const closed = open.filter(({ expr }) => isMachineClosed(problem, evaluator, expr));
+  found.pending = [...new Set(closed.map(({ name }) => name))];
   if (found.pending.length > 0) turn.report();
-  // only the bounded search finds the prefixes of a property that also has a liveness part
-  const hasMixed = found.pending.length > 0 && safetyAmong({ ...problem, liveness: open }).length < open.length;
-  const reach = hasMixed && open.some(({ name }) => isProved(name, main)) ? 2 * main.depth : 0;
-  const { stutters, seed, length = main.bound ?? Math.max(defaultLength, reach) } = options;
-  const ask = (own: Problem, engine: Strategy, settings: Options): Promise<Checked> => {
-    const share = turn.budget.child({ workSeconds: Math.max(tuning.stages.sideQuery, workFor(main, false).engine) });
-    const model = { ...main.model, problem: own };
+  const settle = (isSettled: (name: string) => boolean): void => {
+    found.pending = found.pending.filter((name) => !isSettled(name));
+  };
+  const { stutters, seed, length = main.bound ?? defaultLength } = options;
+  const ask: Ask = (own, engine, workSeconds, settings) => {
+    const [model, share] = [{ ...main.model, problem: own }, turn.budget.child({ workSeconds })];
     return turn.ask(sideQuery(model, options, engine, share, { ...settings, seed, crossCheck: false }));
   };
-  /** Records a counterexample, and returns whether to look for those of the other properties. */
+  /** Records a counterexample, and returns whether there is one. */
   const record = (answer: Checked, verdict: Verdict | null): boolean => {
     if (verdict?.kind !== "violated") return false;
     const depth = verdict.trace.states.length - 1;
     const details = { isShortest: answer.engine === "bmc" };
     found.errors.push({ ...answer, findings: [verdict], refuted: undefined, covered: [], depth, details });
-    open = main.details.hasKeptGoing === true ? open.filter(({ name }) => name !== verdict.property) : [];
+    const isDone = (name: string): boolean => main.details.hasKeptGoing !== true || name === verdict.property;
+    open = open.filter(({ name }) => !isDone(name));
+    settle(isDone);
     return true;
   };
   while (open.length > 0) {
     const { bounded } = await import("../portfolio/strategies/bounded.ts");
-    const answer = await ask({ ...problem, liveness: open }, bounded, { length, stutters });
+    const workSeconds = Math.max(tuning.stages.sideQuery, workFor(main, false).engine);
+    const answer = await ask({ ...problem, liveness: open }, bounded, workSeconds, { length, stutters });
     if (record(answer, answer.verdict)) continue;
-    const names = open.filter((property) => lacksPrefixSearch(property, answer, true)).map(({ name }) => name);
-    found.warnings.push(...answer.warnings.filter(({ code }) => code === "W617"));
+    const cutShort = open.filter((property) => lacksPrefixSearch(property, answer, true));
+    const needsAll = (name: string): boolean => main.bound === undefined && isProved(name, main);
+    settle((name) => !cutShort.some((one) => one.name === name) && (!needsAll(name) || isProved(name, answer)));
+    found.facts.push(...factsIn(answer).filter(({ kind }) => kind === "bad prefix"));
+    const names = cutShort.filter((property) => !closed.includes(property)).map(({ name }) => name);
     if (names.length > 0) found.warnings.push(premiseDiagnostic("N619", { names, length }, open[0].span));
     break;
   }
-  // these queries lack the checks, whose writes to registers may change the behaviours
-  const whole = main.problem ?? problem;
-  if (main.bound !== undefined || checksOf(whole, "required").some(({ expr }) => mayInfluenceSearch(whole, expr)))
-    return;
   for (;;) {
-    // Without fairness, a behaviour may stop anywhere, so a safety property has a lasso exactly if it has a bad prefix.
-    const liveness = safetyAmong({ ...problem, liveness: open }).filter(({ name }) => isProved(name, main));
-    if (liveness.length === 0) return;
-    const { explore } = await import("../portfolio/strategies/explore.ts");
-    const answer = await ask({ ...problem, liveness, fairness: [], view: null, symmetry: null }, explore, {});
-    const { verdict } = answer;
-    if (verdict.kind !== "violated") return;
-    const conjuncts = liveness.filter(({ name }) => name === verdict.property);
-    if (!record(answer, confirmPrefixOf(problem, conjuncts, verdict.trace))) return;
+    const conjuncts = closed.filter(({ name }) => found.pending.includes(name) && isProved(name, main));
+    if (conjuncts.length === 0) return;
+    const { answer, prefix } = await searchAll({ ...problem, liveness: conjuncts }, main, ask);
+    if (!record(answer, prefix)) return settle((name) => isProved(name, answer));
   }
+}
+
+/** Answers a query with one engine, within so many work seconds if they are given. */
+type Ask = (problem: Problem, engine: Strategy, workSeconds: number | undefined, options?: Options) => Promise<Checked>;
+
+/** Looks for a bad prefix of any length. Without fairness, a behaviour may stop anywhere, so the safety part of a property
+ *  has a lasso exactly if the property has a bad prefix. */
+async function searchAll(
+  problem: Problem,
+  main: Checked,
+  ask: Ask,
+): Promise<{ answer: Checked; prefix: Verdict | null }> {
+  const { program } = problem;
+  const { safetyPart } = await import("../../semantics/temporal/safety-part.ts");
+  const conclusions = problem.liveness.map((one) => ({
+    ...one,
+    expr: conclusionOf(program, one.expr)?.expr ?? one.expr,
+  }));
+  const liveness = conclusions.map((one) => ({ ...one, expr: safetyPart(program, one.expr) }));
+  // a check's writes to registers may change the behaviours
+  const whole = main.problem ?? problem;
+  const writing = checksOf(whole, "required").filter(({ expr }) => mayInfluenceSearch(whole, expr));
+  const query = {
+    ...problem,
+    checks: [...problem.checks, ...writing],
+    liveness,
+    fairness: [],
+    view: null,
+    symmetry: null,
+  };
+  const { explore } = await import("../portfolio/strategies/explore.ts");
+  // if the explicit search has been through these states once, it needs no limit
+  const workSeconds = main.engine === "explicit" ? undefined : workFor(main, true).engine;
+  const { diagrams } = await import("../portfolio/strategies/diagrams.ts");
+  const symbolic = workSeconds === undefined ? null : await ask(query, diagrams, workSeconds);
+  const isDecided = symbolic !== null && (isComplete(symbolic.verdict) || symbolic.verdict.kind === "violated");
+  const answer = isDecided ? symbolic : await ask(query, explore, workSeconds);
+  const { verdict } = answer;
+  if (verdict.kind !== "violated") return { answer, prefix: null };
+  const violated = conclusions.filter(({ name }) => name === verdict.property);
+  return { answer, prefix: confirmPrefixOf(problem, violated, verdict.trace) };
 }
 
 const resultOf = (name: string, { obligations }: Checked): string | undefined =>
@@ -127,6 +164,6 @@ function isProved(name: string, answer: Checked): boolean {
  *  only a property in which the answer has found no error needs that. */
 function lacksPrefixSearch({ name, span }: NamedExpr, answer: Checked, isAsked = false): boolean {
   const holds = resultOf(name, answer) === "holds" || isProved(name, answer);
-  const isShown = answer.warnings.some((one) => one.code === "W617" && placeOf(one.span) === placeOf(span));
+  const isShown = factsIn(answer).some((one) => one.kind === "bad prefix" && placeOf(one.span) === placeOf(span));
   return !isShown && (holds ? answer.engine !== "bmc" : isAsked);
 }

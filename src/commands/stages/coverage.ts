@@ -1,9 +1,8 @@
 // After a run, says what it has exercised. The goals cannot change how the checks are searched: every reduction stays on,
 // and an error in a premise is not an error of the run. Those that the run has not decided get a search of their own.
-import { emptinessWarnings, GoalTable } from "../../analysis/goals/index.ts";
+import { lackOfStates, GoalTable } from "../../analysis/goals/index.ts";
 import type { Checked } from "../answer/index.ts";
 import { isEmpty, isExact, type QueryScope, scopeOf } from "../answer/scope.ts";
-import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import { errorIn, isAboutSearch, isPastAssumptions } from "../../semantics/verdict/evidence.ts";
 import { isError, isSuccess } from "../../semantics/verdict/verdict.ts";
 import { tuning } from "../../runtime/index.ts";
@@ -14,6 +13,7 @@ import { seeksGoals } from "./goals/seeks-goals.ts";
 import { WatchedGoals } from "./goals/watched-goals.ts";
 import { type Advice, advisory } from "../runner/advisory.ts";
 import type { Query, Work } from "../runner/stage.ts";
+import type { NoState } from "../../semantics/verdict/fact.ts";
 
 /** Decides the premises of the properties, and the actions that the main query has left open. */
 export const coverage = advisory("goals", (query, { name, loadEngine }) => {
@@ -27,11 +27,11 @@ export const coverage = advisory("goals", (query, { name, loadEngine }) => {
     if (problem?.next == null || options.signal?.aborted === true || !isWorthGoals(answer, listsAll)) return null;
     const scope = scopeOfGoals(query, answer);
     if (isEmpty(scope)) return null; // the run has said so, which is more urgent
-    const reportsEmpty = (warnings: readonly Diagnostic[]): boolean => {
-      if (warnings.length > 0) advice = { warnings, renews: ["W603"] };
-      return warnings.length > 0;
+    const reportsEmpty = (facts: readonly NoState[]): boolean => {
+      if (facts.length > 0) advice = { facts, renews: ["W603"] };
+      return facts.length > 0;
     };
-    const emptiness = emptinessWarnings(problem);
+    const emptiness = lackOfStates(problem);
     if (reportsEmpty(emptiness ?? [])) return null;
     const mayBeEmpty = emptiness === null && scope.constraints.length > 0;
     const depth = coveredDepth(answer);

@@ -18,6 +18,7 @@ import type { Stage, Turn } from "../runner/stage.ts";
 import { defaultLength, type Options } from "../task/options.ts";
 import { workFor } from "./goals/decide-goals.ts";
 import { sideQuery } from "./side-query.ts";
+import { cutOffIn, withFacts } from "../../semantics/verdict/fact.ts";
 
 export const fairBehaviour: Stage = ({ model: { request }, options }) => {
   if (options.besideOthers === true || request.mutation !== undefined) return null;
@@ -45,11 +46,10 @@ export const fairBehaviour: Stage = ({ model: { request }, options }) => {
       const [vacuous, checks] = [having(false), having(undefined)].map((all) => [
         ...new Set(all.map(({ name }) => name)),
       ]);
-      const marked = having(false).map(({ coverage }): Coverage => ({ ...coverage, isVacuous: true }));
-      const warnings = [...main.warnings, ...(vacuous.length === 0 ? [] : [nothingFair(problem, vacuous)])];
+      const facts = vacuous.length === 0 ? [] : [nothingFair(problem, vacuous)];
       const detail = `no fair behaviour within ${restrictionText(constraintsOf(problem))} was found, so ${checks.join(", ")} may hold vacuously`;
       const omissions = checks.length === 0 ? [] : [{ reason: "undecided", detail, checks } as const];
-      return withOmissions({ ...main, covered: [...main.covered, ...marked], warnings }, omissions);
+      return withOmissions(withFacts(main, facts), omissions);
     },
   };
 };
@@ -59,11 +59,10 @@ interface Doubt {
   readonly index: number;
   readonly name: string;
   readonly premises: readonly Expr[];
-  readonly coverage: Coverage;
 }
 
 /** Returns the conjuncts that hold within constraints, and for which no engine has looked for a fair behaviour. */
-function inDoubt({ problem, covered }: Checked): readonly Doubt[] {
+function inDoubt({ problem, covered, facts }: Checked): readonly Doubt[] {
   if (problem === null || constraintsOf(problem).length === 0) return [];
   const hasFinished = ({ extent, isExhausted }: Coverage): boolean => extent === "all" || isExhausted === true;
   const isSearched = covered.some(
@@ -72,11 +71,11 @@ function inDoubt({ problem, covered }: Checked): readonly Doubt[] {
   return problem.liveness.flatMap(({ name, expr }, index) => {
     const id = { kind: "temporal", name } as const;
     const coverage = strongest(covered, id);
-    if (coverage === undefined || !hasFinished(coverage) || !decides(coverage, id) || coverage.isVacuous) return [];
+    if (coverage === undefined || !hasFinished(coverage) || !decides(coverage, id)) return [];
     const { premises = [] } = conclusionOf(problem.program, expr) ?? {};
     const isCut = coverage.within.some(({ kind }) => kind !== "VIEW");
     const isOpen = premises.length > 0 || (!isSearched && problem.fairness.length > 0);
-    return isCut && isOpen ? [{ index, name, premises, coverage: { ...coverage, obligations: [id] } }] : [];
+    return isCut && isOpen && !cutOffIn({ facts }).includes(name) ? [{ index, name, premises }] : [];
   });
 }
 

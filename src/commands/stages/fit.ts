@@ -1,7 +1,6 @@
 import { type FitInstance, instanceText, sizesText } from "../answer/fit.ts";
 import type { Checked } from "../answer/index.ts";
 import { noSpan } from "../../base/span.ts";
-import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import { isComplete, isCounterexample, isError, isSuccess, unknownVerdict } from "../../semantics/verdict/verdict.ts";
 import { subjectOf } from "../portfolio/further-errors.ts";
 import { isEndedBySpec } from "../portfolio/rank.ts";
@@ -11,6 +10,7 @@ import type { Unconcluded } from "../runner/answer/answer-of.ts";
 import type { Stage, Turn } from "../runner/stage.ts";
 import { orBugReport } from "../task/or-bug-report.ts";
 import { mapFindings } from "../../semantics/verdict/evidence.ts";
+import { type Fact, withFacts } from "../../semantics/verdict/fact.ts";
 
 /** With the option `fit`, looks for the largest instance that finishes, unless the model itself soon does. Nothing of
  *  an instance joins the evidence, except a trace that replays on the configured model. */
@@ -26,7 +26,7 @@ export const fit: Stage = (query) => {
   let diagnosis: Checked["details"]["diagnosis"];
   const diagnosed = (answer: Checked): Checked =>
     diagnosis === undefined ? answer : { ...answer, details: { ...answer.details, diagnosis } };
-  let crashes: readonly Diagnostic[] = [];
+  let crashes: readonly Fact[] = [];
   const tryInstances = async (main: Checked, turn: Turn): Promise<void> => {
     const { diagnoseSize } = await import("../../analysis/growth/index.ts");
     const { growInstances } = await import("./fit/grow-instances.ts");
@@ -64,7 +64,7 @@ export const fit: Stage = (query) => {
       if (isDecided(main)) return main;
       const warned = decided !== null && isError(decided.verdict) ? [] : [...failed.values()];
       const answer = decided ?? undecided(diagnosed(deeper ?? main));
-      return withInstances({ ...answer, warnings: [...answer.warnings, ...crashes] }, instances, warned);
+      return withInstances(withFacts(answer, crashes), instances, warned);
     },
   };
 };

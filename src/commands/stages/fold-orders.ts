@@ -14,6 +14,7 @@ import { hasErrors } from "../../core/diagnostic/index.ts";
 import { tuning } from "../../runtime/index.ts";
 import { auxiliaryQuery } from "../runner/auxiliary-query.ts";
 import type { Query, Stage, Work } from "../runner/stage.ts";
+import { factsIn } from "../../semantics/verdict/fact.ts";
 
 type Files = Readonly<Record<string, string>>;
 
@@ -68,7 +69,7 @@ export const foldOrders: Stage = ({ model, options }) => {
 function combined(sorted: Checked, all: Checked): Unconcluded {
   if (errorsOf(sorted).length > 0) {
     const model = { ...sorted.model, quint: all.model.quint };
-    return { ...sorted, model, covered: all.covered, omissions: all.omissions };
+    return { ...sorted, model, covered: all.covered, omissions: all.omissions, facts: factsIn(sorted, all) };
   }
   const warnings = [
     ...all.warnings.filter(({ code }) => code !== "W731"),

@@ -1,11 +1,11 @@
 import type { Checked } from "../answer/index.ts";
-import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import { errorIn } from "../../semantics/verdict/evidence.ts";
 import { failedChecks, errorsOf, withCheckErrors, withFurtherErrors } from "../portfolio/further-errors.ts";
 import type { Options } from "../task/options.ts";
 import type { Unconcluded } from "../runner/answer/answer-of.ts";
 import { orBugReport } from "../task/or-bug-report.ts";
 import type { EarlyAnswer, Stage, Turn } from "../runner/stage.ts";
+import { type Fact, withFacts } from "../../semantics/verdict/fact.ts";
 
 /** Follows the hints before any engine starts. They can only add replayed counterexamples, and cover nothing. */
 export const hintsFirst: Stage = (query, { name }) => {
@@ -15,7 +15,7 @@ export const hintsFirst: Stage = (query, { name }) => {
   // a profile is about the ordinary search
   if (options.profile === true) return null;
   let early: EarlyAnswer | undefined;
-  let crashes: readonly Diagnostic[] = [];
+  let crashes: readonly Fact[] = [];
   const search = async ({ budget }: Turn): Promise<void> => {
     const { answerByHints } = await import("./hints/answer-by-hints.ts");
     early = await answerByHints(name, query, hints, budget);
@@ -27,7 +27,7 @@ export const hintsFirst: Stage = (query, { name }) => {
     early: () => early,
     join: (main) => {
       const joined = early === undefined ? main : withHit(main, early.answer, options);
-      return { ...joined, warnings: [...joined.warnings, ...crashes] };
+      return withFacts(joined, crashes);
     },
     statistic: "hintSeconds",
   };

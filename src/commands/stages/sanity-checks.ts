@@ -19,7 +19,7 @@ export const sanityChecks = advisory("sanity checks", (query) => {
   const after = (answer: Checked): Work | null => {
     const { problem, model, obligations = [] } = answer;
     if (problem?.next == null || errorIn(answer) !== undefined || options.signal?.aborted === true) return null;
-    // W601, W602 and W606 say more
+    // a lack of behaviours says more
     const { lacks } = scopeOf(answer);
     const restsOnFairness =
       lacks === null && obligations.some((one) => one.kind === "temporal" && "within" in one.result);

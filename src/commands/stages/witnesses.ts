@@ -18,6 +18,7 @@ import { witnessDisputes } from "./goals/witness-disputes.ts";
 import { countedStatus, withWitnesses } from "./goals/witness-evidence.ts";
 import type { Command, Part, Query, Stage, Turn } from "../runner/stage.ts";
 import { inSortedOrder } from "./fold-orders.ts";
+import { type Fact, withFacts } from "../../semantics/verdict/fact.ts";
 
 /** Decides whether some behaviour reaches each witness. After an error of the main query, that takes `keepGoing`. */
 export const witnesses: Stage = (query, command) => {
@@ -53,6 +54,7 @@ function partFor(posed: PosedWitnesses, { model, options }: Query, { name, loadE
   const areAllCounted = isCounting && goals.every(({ source }) => source === "_POSSIBLE");
   const disputes = disputeWarnings(witnessDisputes(posed));
   const warnings: Diagnostic[] = [];
+  const crashes: Fact[] = [];
   let searched: Checked | undefined;
   let hasFinished = false;
 
@@ -74,7 +76,7 @@ function partFor(posed: PosedWitnesses, { model, options }: Query, { name, loadE
     const unconstrained = missed.map((goal) => goal.unconstrained);
     warnings.push(...(await hidingConstraints(problem, unconstrained, turn.budget)));
   };
-  const guarded = async (work: () => Promise<void>): Promise<void> => void warnings.push(...(await orBugReport(work)));
+  const guarded = async (work: () => Promise<void>): Promise<void> => void crashes.push(...(await orBugReport(work)));
   const join = (main: Checked): Unconcluded => {
     // the diagnostic of a witness may quote its expression
     const sources = new Map([...(searched?.model.sources ?? []), ...scope.sources, ...main.model.sources]);
@@ -84,7 +86,7 @@ function partFor(posed: PosedWitnesses, { model, options }: Query, { name, loadE
     const results = hasFailedAtStart(main) ? new GoalTable(problem, goals) : table;
     const warned = new Set(main.warnings.filter(isDisputeWarning).map(({ span }) => placeOf(span)));
     const all = [...main.warnings, ...disputes.filter(({ span }) => !warned.has(placeOf(span))), ...warnings];
-    return withWitnesses({ ...answer, warnings: all }, { goals, table: results, searched });
+    return withWitnesses(withFacts({ ...answer, warnings: all }, crashes), { goals, table: results, searched });
   };
   // an undecided main query would use up a time limit, so the witnesses then get a turn before it
   const goesFirst = options.timeoutSeconds != null && !areAllCounted;

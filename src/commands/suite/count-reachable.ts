@@ -1,11 +1,11 @@
 import { abandonAfter, Budget, LimitReached } from "../../runtime/index.ts";
-import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import { explore } from "../../engines/bfs/explore.ts";
 import { silentReporter } from "../../semantics/verdict/report.ts";
 import { mayDraw } from "../../core/ir/effects.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import type { Reachable } from "./found.ts";
+import type { WithFacts } from "../../semantics/verdict/fact.ts";
 
 /** The count stops at whichever of these limits it reaches first. */
 const maxStates = 10_000;
@@ -13,14 +13,12 @@ const maxWorkSeconds = 2;
 
 /** Measures the size of a model for `talus test`: counts its first reachable states breadth-first, ignoring invariants,
  *  VIEW and SYMMETRY. The limits are counts, not times, so the result is the same on every machine. A spec with random
- *  choices is not counted. `warnings` are those of the search, such as W606. */
-export async function countReachable(
-  problem: Problem,
-): Promise<Reachable & { readonly warnings: readonly Diagnostic[] }> {
+ *  choices is not counted. The `facts` are those of the search. */
+export async function countReachable(problem: Problem): Promise<Reachable & WithFacts> {
   const { program, init, next } = problem;
   const checks = checksOf(problem, "restriction");
   const evaluated = [init, next, ...checks.map(({ expr }) => expr)];
-  if (evaluated.some((e) => e === null || mayDraw(program, e))) return { within: [], complete: false, warnings: [] };
+  if (evaluated.some((e) => e === null || mayDraw(program, e))) return { within: [], complete: false };
   const ignored = { view: null, symmetry: null, postcondition: null, checkDeadlock: false };
   const within: number[] = []; // the number of distinct states within 0, 1, 2... steps
   let states = 0;
@@ -35,6 +33,6 @@ export async function countReachable(
       silentReporter,
     ),
   );
-  if (result?.findings.length === 0) return { within, complete: true, warnings: result.warnings };
-  return { within: within.slice(0, -1), complete: false, warnings: [] }; // the last level may be incomplete
+  if (result?.findings.length === 0) return { within, complete: true, facts: result.facts };
+  return { within: within.slice(0, -1), complete: false }; // the last level may be incomplete
 }

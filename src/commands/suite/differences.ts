@@ -3,7 +3,7 @@
 import { ownValue } from "../../base/own-value.ts";
 import { plural, formatCount } from "../../base/format-count.ts";
 import type { Expectation } from "./expectation.ts";
-import { type Found, type Place, vacuities } from "./found.ts";
+import { type Found, type Place, vacuityText } from "./found.ts";
 import { isComparable } from "./is-comparable.ts";
 import { comparePremises } from "./recorded-premises.ts";
 
@@ -81,7 +81,8 @@ export function statesWithin({ states, reachable }: Found, steps: number | "all"
 /** Returns the reasons for holding vacuously that the entry does not accept. `"states": 0` accepts a model without
  *  states. */
 export function newlyVacuous({ vacuous = [], states }: Expectation, found: Found): readonly string[] {
-  const accepted = states === 0 ? [...vacuous, vacuities.W601, vacuities.W602] : vacuous;
+  const noStates = [vacuityText("initial state"), vacuityText("initial state within the constraints")];
+  const accepted = states === 0 ? [...vacuous, ...noStates] : vacuous;
   return (found.vacuous ?? []).filter((reason) => !accepted.includes(reason));
 }
 

@@ -1,16 +1,18 @@
 import { type Checked, headline, leadSentence } from "../answer/index.ts";
 import { toJson, toText } from "../report/index.ts";
 import type { Span } from "../../base/span.ts";
-import { type Diagnostic, positionOf, renderDiagnostics } from "../../core/diagnostic/index.ts";
+import { positionOf, renderDiagnostics } from "../../core/diagnostic/index.ts";
 import { labelActions } from "../../semantics/actions/index.ts";
 import { boundLines, checkedLines, uncheckedLines } from "./checked-lines.ts";
 import { valueFlowCatalogue } from "../../frontend/value-flow/catalogue.ts";
 import { countReachable } from "./count-reachable.ts";
-import { type Found, foundVerdicts, isLimit, type Place, vacuities } from "./found.ts";
+import { type Found, foundVerdicts, isLimit, type Place, vacuityText } from "./found.ts";
 import { quintCatalogue } from "../../frontend/quint/catalogue.ts";
 import { keyedPremises } from "./recorded-premises.ts";
 import { failedCheck, isComplete, isCounterexample, isError, type Unknown } from "../../semantics/verdict/verdict.ts";
 import { unknownIn } from "../../semantics/verdict/conclude.ts";
+import { factsIn, lackIn, type WithFacts } from "../../semantics/verdict/fact.ts";
+import { isEmpty, scopeOf } from "../answer/scope.ts";
 
 /** Reduces the answer for one model of `talus test` to a `Found`, which is cached and compared with the expectation. */
 export function foundOf(answer: Checked): Found {
@@ -53,7 +55,7 @@ export function foundOf(answer: Checked): Found {
     ...(isHolding || verdictName === "unknown" || undecided.length > 0
       ? {}
       : { unchecked: uncheckedLines(lines, answer.obligations ?? [], report.property) }),
-    vacuous: vacuitiesIn(answer.warnings),
+    vacuous: vacuitiesIn(answer),
     ...(isHolding && answer.acceptsVacuity === true && { isCutOff: true }),
     impossibleTests: answer.warnings.filter(({ code }) => code in valueFlowCatalogue || code === "W612"),
     plusCalWarnings: answer.warnings.filter(({ code }) => plusCalCodes.has(code)),
@@ -95,19 +97,17 @@ function reachedWitnesses({ obligations = [] }: Checked): Pick<Found, "reached">
 }
 
 /** Adds the model's size to `foundOf(answer)`, if no error has ended the run and the engine did not count the states. */
-export async function withSize(found: Found, { model, problem, warnings }: Checked): Promise<Found> {
+export async function withSize(found: Found, { model, problem, facts }: Checked): Promise<Found> {
   const hasKeptGoing = found.verdict === "violated" && found.failing !== undefined;
   if (problem === null || found.states !== null || !(found.verdict === "holds" || found.isCut || hasKeptGoing))
     return found;
-  const { warnings: more, ...reachable } = await countReachable(problem);
-  return { ...found, reachable, bounds: boundLines(model, problem), vacuous: vacuitiesIn([...warnings, ...more]) };
+  const { facts: more, ...reachable } = await countReachable(problem);
+  return { ...found, reachable, bounds: boundLines(model, problem), vacuous: vacuitiesIn({ facts }, { facts: more }) };
 }
 
-/** Returns only the first reason for vacuity: a model without states has no fair behaviour either. */
-function vacuitiesIn(warnings: readonly Diagnostic[]): readonly string[] {
-  return Object.entries(vacuities)
-    .flatMap(([code, reason]) => (warnings.some((d) => d.code === code) ? [reason] : []))
-    .slice(0, 1);
+function vacuitiesIn(...sources: readonly WithFacts[]): readonly string[] {
+  const lack = lackIn({ facts: factsIn(...sources) });
+  return lack === null ? [] : [vacuityText(lack)];
 }
 
 function failingChecks({ findings, details, obligations = [] }: Checked): readonly string[] {
@@ -139,13 +139,14 @@ interface ActionUse {
 
 /** Returns the labels of Next, and whether each was taken; null if that is not known. The explicit search counts all
  *  labels, including those of the unnamed disjuncts beside actions. */
-function actionsOf({ problem, warnings, details: { search, untaken } }: Checked): readonly ActionUse[] | null {
+function actionsOf(answer: Checked): readonly ActionUse[] | null {
+  const { problem } = answer;
+  const { search, untaken } = answer.details;
   if (problem === null || problem.next === null) return null;
   const { program, next } = problem;
   const isUntaken = (name: string): boolean => untaken?.some((action) => action.name === name) === true;
   const named = labelActions(program, next).map(({ name, span }) => ({ name, span, isTaken: !isUntaken(name) }));
-  const hasNoStates = warnings.some(({ code }) => code === "W601" || code === "W602");
-  if (hasNoStates) return named.map((action) => ({ ...action, isTaken: false }));
+  if (isEmpty(scopeOf(answer))) return named.map((action) => ({ ...action, isTaken: false }));
   if (search === undefined) return untaken === undefined ? null : named;
   const initial = new Set(initialLabels(problem));
   const counted = search.actions.filter(({ name }) => !initial.has(name));

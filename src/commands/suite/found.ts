@@ -1,5 +1,6 @@
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import type { PremiseResults } from "./recorded-premises.ts";
+import type { Lack } from "../../semantics/verdict/fact.ts";
 
 /** The result of running one model. It is plain data, since it is sent between processes and cached. */
 export interface Found {
@@ -64,12 +65,8 @@ export interface Reachable {
   readonly complete: boolean;
 }
 
-/** The entries of `Found.vacuous`, by the code of the warning. They are stored in `talus.json`. */
-export const vacuities = {
-  W601: "no initial state",
-  W602: "no initial state within the constraints",
-  W606: "no fair behaviour",
-} as const;
+/** Returns the entry of `Found.vacuous` for a lack of behaviours. It is stored in `talus.json`. */
+export const vacuityText = (lack: Lack["of"]): string => `no ${lack}`;
 
 /** The line of `checked` for the deadlock check. */
 export const deadlockLine = "CHECK_DEADLOCK TRUE";

@@ -1,9 +1,9 @@
-import type { Diagnostic } from "../../core/diagnostic/index.ts";
-import { bugWarning } from "./bug-warning.ts";
+import { bugFact } from "./bug-fact.ts";
+import type { Fact } from "../../semantics/verdict/fact.ts";
 
 /** Runs a search for goals or advice, or along hints, which must not cost the main answer. A value that outgrows
- *  the runtime only ends the search. A bug becomes a `bugWarning`, except in tests. */
-export async function orBugReport(search: () => Promise<void>, engine = "goals"): Promise<readonly Diagnostic[]> {
+ *  the runtime only ends the search. A bug becomes a `bugFact`, except in tests. */
+export async function orBugReport(search: () => Promise<void>, engine = "goals"): Promise<readonly Fact[]> {
   try {
     await search();
     return [];
@@ -12,9 +12,9 @@ export async function orBugReport(search: () => Promise<void>, engine = "goals")
   }
 }
 
-/** Returns the warnings for an exception of such a search, or throws it again. */
-export function bugReport(error: unknown, engine: string): readonly Diagnostic[] {
+/** Returns the facts for an exception of such a search, or throws it again. */
+export function bugReport(error: unknown, engine: string): readonly Fact[] {
   if (error instanceof RangeError) return [];
   if (!(error instanceof Error) || globalThis.process?.env.TALUS_FAIL_ON_CONTRADICTION !== undefined) throw error;
-  return [bugWarning(engine, error.message, engine !== "hints")];
+  return [bugFact(engine, error.message, engine !== "hints")];
 }

@@ -61,6 +61,8 @@ import { evaluation } from "../../semantics/verdict/obligation.ts";
 import { withCompletedView } from "./with-completed-view.ts";
 import { trustedView } from "../../semantics/verdict/restriction.ts";
 import { asSample } from "../shared/states/as-sample.ts";
+import { factsIn, isRefutation, withFacts } from "../../semantics/verdict/fact.ts";
+import { factsBehind } from "../../semantics/verdict/facts-behind.ts";
 
 /** Checks every reachable state, in breadth-first order, as TLC does: so the first violation that is found is a
  *  shortest one. It finishes only when no state is left, or none within `depth`. Properties of whole behaviours are
@@ -202,13 +204,13 @@ async function searchStates(
     };
     const settings = { ...options, aspect, wantsGraph, warnings, onViolation, checkpoints: checkpoints?.first };
     const searched = wantsGraph
-      ? await searchBehaviours(tools, settings, reporter, warn)
+      ? await searchBehaviours(tools, settings, reporter)
       : await searchSafety(tools, settings, reporter, warnings);
     const { search, sample } = searched;
     let { ended } = searched;
     if (search.isDone && problem.liveness.length > 0) {
       const second = checkpoints?.second((disk) => search.writeCheckpoint(disk));
-      if (!isWhole) ended = await searchWholeStates(problem, search, { ...options, checkpoints: second }, warn);
+      if (!isWhole) ended = await searchWholeStates(problem, search, { ...options, checkpoints: second });
       ended = openBeyondDepth(ended);
     }
     const result = finalReport({ ...search.tools, facts: withTotals(tools, search) }, search, ended, warnings);
@@ -316,6 +318,7 @@ function finalReport(
   const result = report(findings, warnings, search.statistics(), seen?.untaken);
   return {
     ...result,
+    facts: factsIn(result, ended, seen),
     stats: { ...result.stats, ...(search.audit.states > 0 && { auditedStates: search.audit.states }) },
     covered: [
       ...searched,
@@ -355,7 +358,8 @@ function reportOfBound(problem: Problem, search: BreadthFirstSearch, warnings: r
   const seen = vacuityOf(problem, reach, search.statistics());
   const witnessed = idsOf("possible", checksOf(problem, "possible"));
   const covered = [cover([...safetyOf(problem), ...witnessed], reach)];
-  return { ...report([], [...warnings, ...seen.findings], search.statistics(), seen.untaken), covered, depth: steps };
+  const result = report([], [...warnings, ...seen.findings], search.statistics(), seen.untaken);
+  return { ...result, facts: factsIn(result, seen), covered, depth: steps };
 }
 
 /** Runs a search that keeps all states and steps, and judges properties of whole behaviours along the way and at the
@@ -364,7 +368,6 @@ async function searchBehaviours(
   tools: SearchTools,
   settings: BreadthFirstSettings,
   reporter: Reporter,
-  warn: (warning: Diagnostic) => void,
   most = Infinity,
 ): Promise<Searched> {
   // each search of a race looks for cycles at the same sizes of its graph, so the winner does not change the answer
@@ -386,7 +389,7 @@ async function searchBehaviours(
   });
   const liveness = livenessOf(search);
   if (verdict === null) {
-    const ended = await search.onGraph(() => liveness.finish(search.reach, search.isCut, warn));
+    const ended = await search.onGraph(() => liveness.finish(search.reach, search.isCut));
     const failure = ended.findings.some(isLimit) ? search.saveComplete() : null;
     return { search, sample, ended: failure === null ? ended : evidenceOf([failure]) };
   }
@@ -405,11 +408,10 @@ async function searchWholeStates(
   problem: Problem,
   reduced: BreadthFirstSearch,
   options: ExploreOptions,
-  warn: (warning: Diagnostic) => void,
 ): Promise<Evidence> {
   const { distinct } = reduced.statistics();
   const most = problem.view === null ? Infinity : Math.max(fewStates, statesOfOneView * distinct);
-  const whole = await checkLiveness(problem, options, warn, most);
+  const whole = await checkLiveness(problem, options, most);
   const { depth, within } = reduced.reach;
   const temporal = narrowed(whole.covered, ({ kind }) => kind === "temporal");
   return {
@@ -421,12 +423,7 @@ async function searchWholeStates(
 /** Judges properties of whole behaviours, and nothing else, by all states within the constraints, whatever VIEW and
  *  SYMMETRY say. The coverage is of all states if they are known, and else of the behaviours that repeat themselves
  *  within its depth. Gives up where there are more than `most` states. */
-export async function checkLiveness(
-  problem: Problem,
-  options: ExploreOptions,
-  warn: (warning: Diagnostic) => void,
-  most = Infinity,
-): Promise<Evidence> {
+export async function checkLiveness(problem: Problem, options: ExploreOptions, most = Infinity): Promise<Evidence> {
   const { workers, seed, now } = withSafeWorkers(problem, options);
   const aspect = "behaviours";
   // the warnings of Next are another search's to report, but a circuit traps until they have been raised
@@ -454,8 +451,8 @@ export async function checkLiveness(
     wantsGraph: true,
     warnings,
   } as const;
-  const { search, ended } = await searchBehaviours(tools, settings, silentReporter, warn, most);
-  warnings.filter(({ code }) => code === "W630").forEach(warn);
+  const { search, ended: found } = await searchBehaviours(tools, settings, silentReporter, most);
+  const ended = withFacts(found, factsBehind(warnings).filter(isRefutation));
   if (ended.findings.length > 0) return ended;
   return { ...ended, covered: [cover([evaluation], search.reach), ...ended.covered] };
 }

@@ -6,5 +6,6 @@ export function openBeyondDepth(ended: Evidence): Evidence {
   if (bounded === undefined) return ended;
   const names = bounded.obligations.map(({ name }) => name).join(", ");
   const detail = `${names}: no counterexample among the behaviours within the depth bound; others were not checked`;
-  return evidenceOf([{ kind: "unknown", depth: bounded.depth, reason: "incomplete", cause: "bound", detail }]);
+  const open = evidenceOf([{ kind: "unknown", depth: bounded.depth, reason: "incomplete", cause: "bound", detail }]);
+  return { ...open, facts: ended.facts };
 }

@@ -4,6 +4,8 @@ import type { Untaken } from "../../semantics/verdict/untaken.ts";
 import type { Verdict } from "../../semantics/verdict/verdict.ts";
 import type { SearchStatistics } from "../shared/states/counters.ts";
 import type { ExploreResult } from "./explore-options.ts";
+import { isRefutation } from "../../semantics/verdict/fact.ts";
+import { factsBehind } from "../../semantics/verdict/facts-behind.ts";
 
 /** The state-space statistics of a search that found no state. */
 export const nothing: SearchStatistics = {
@@ -36,6 +38,7 @@ export function report(
 ): ExploreResult {
   return {
     ...evidenceOf(findings),
+    facts: factsBehind(warnings).filter(isRefutation), // a checkpoint stores a refuted circuit as its warning
     warnings,
     details: { untaken, search },
     depth: Math.max(0, search.depth - 1),

@@ -13,6 +13,7 @@ import { constraintsOf } from "../../semantics/verdict/restriction.ts";
 import { completeView, missingFromView } from "../shared/states/complete-view.ts";
 import type { ExploreOptions, ExploreResult } from "./explore-options.ts";
 import { warnerOf } from "./warner-of.ts";
+import { factsIn } from "../../semantics/verdict/fact.ts";
 
 type Search = (problem: Problem, options: ExploreOptions, reporter: Reporter) => Promise<ExploreResult>;
 
@@ -149,17 +150,19 @@ async function afterDeclared(task: Task, counted: ExploreResult): Promise<Explor
   if (completed instanceof TooManyStates) return withLostStates(task, counted, completed);
   const warnings = [...counted.warnings];
   completed.warnings.forEach(warnerOf(warnings));
+  const facts = factsIn(counted, completed);
   if (errorIn(completed) !== undefined) {
     const why = engineDiagnostic("W632", { view: view.name, variables: namesOf(task) }, view.span);
-    return { ...completed, warnings: [...warnings, why] };
+    return { ...completed, facts, warnings: [...warnings, why] };
   }
-  if (completed.details.isDone !== true) return { ...completed, warnings };
+  if (completed.details.isDone !== true) return { ...completed, facts, warnings };
   const others = narrowed(counted.covered, (id) => !isSafety(id)).map((coverage) => ({
     ...coverage,
     within: coverage.within.filter(({ kind }) => kind !== "VIEW"),
   }));
   return {
     ...counted,
+    facts,
     warnings,
     findings: [...counted.findings, ...completed.findings],
     covered: [...completed.covered, ...others],

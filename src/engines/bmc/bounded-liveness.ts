@@ -31,6 +31,7 @@ import { boundedReplay, unconfirmedWarning, unlessSpurious } from "./bounded-rep
 import type { CheckOptions } from "../../semantics/verdict/report.ts";
 import { confirmSteps } from "../../semantics/verdict/confirm.ts";
 import { type Omission, undecidedChecks } from "../../semantics/verdict/omission.ts";
+import type { Fact } from "../../semantics/verdict/fact.ts";
 
 /** What a bounded search lends: the states so far, when the last one may be part of a behaviour that does not end, a
  *  solver, and a way back. */
@@ -125,19 +126,17 @@ export class BoundedLiveness {
     return null;
   }
 
-  /** Returns the warnings for bad prefixes that no counterexample has followed, and for unconfirmed counterexamples. */
+  /** Returns the warnings for unconfirmed counterexamples. */
   warnings(): readonly Diagnostic[] {
-    return [...this.#prefixes.warnings(this.#violated), ...this.#unconfirmed];
+    return this.#unconfirmed;
   }
 
-  /** Whether no lasso within the constraints has been fair so far. */
-  get lacksFairLasso(): boolean {
-    return this.#fairness !== null && this.names.length > 0;
-  }
-
-  /** What is worth saying when no behaviour within the constraints is left to look at. */
-  findings(): readonly Diagnostic[] {
-    return this.lacksFairLasso ? [nothingFair(this.#problem, this.names)] : [];
+  /** Returns the bad prefixes that no counterexample has followed. If the search `isComplete`, it also says whether no
+   *  lasso within the constraints has been fair. */
+  facts(isComplete: boolean): readonly Fact[] {
+    const lacksFairLasso = isComplete && this.#fairness !== null && this.names.length > 0;
+    const lack = lacksFairLasso ? [nothingFair(this.#problem, this.names)] : [];
+    return [...this.#prefixes.facts(this.#violated), ...lack];
   }
 
   /** Throws `Unsupported` if a behaviour exceeds one of the limits, which the next search then raises. Returns the

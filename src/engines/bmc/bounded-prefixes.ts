@@ -1,10 +1,9 @@
-import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
 import type { Trace } from "../../core/trace/trace.ts";
 import { createEvaluator } from "../../semantics/evaluator/index.ts";
 import { isMachineClosed } from "../../semantics/temporal/is-machine-closed.ts";
-import { engineDiagnostic } from "../../semantics/verdict/catalogue.ts";
 import { statesText } from "../../semantics/verdict/confirm.ts";
+import type { Fact } from "../../semantics/verdict/fact.ts";
 
 interface BadPrefix {
   readonly property: NamedExpr;
@@ -13,7 +12,7 @@ interface BadPrefix {
   readonly isOfConclusion: boolean;
 }
 
-/** The bad prefixes of one bounded search (see `bad-prefix.ts`): whether they are counterexamples, and the warnings for
+/** The bad prefixes of one bounded search (see `bad-prefix.ts`): whether they are counterexamples, and the facts about
  *  those that are not. */
 export class BoundedPrefixes {
   readonly #problem: Problem;
@@ -38,17 +37,16 @@ export class BoundedPrefixes {
     return false;
   }
 
-  /** Returns W617 for each kept prefix, unless its property is among the `violated` ones. */
-  warnings(violated: readonly string[]): readonly Diagnostic[] {
+  /** Returns the kept prefixes, unless their property is among the `violated` ones. */
+  facts(violated: readonly string[]): readonly Fact[] {
     return [...this.#shown.values()]
       .filter(({ property }) => !violated.includes(property.name))
-      .map(({ property: { name, span }, trace, isOfConclusion }) => {
-        const facts = {
-          name: isOfConclusion ? `the conclusion of ${name}` : name,
-          steps: trace.states.length - 1,
-          states: statesText(trace),
-        };
-        return engineDiagnostic("W617", facts, span);
-      });
+      .map(({ property: { name, span }, trace, isOfConclusion }) => ({
+        kind: "bad prefix",
+        name: isOfConclusion ? `the conclusion of ${name}` : name,
+        steps: trace.states.length - 1,
+        states: statesText(trace),
+        span,
+      }));
   }
 }

@@ -52,5 +52,12 @@ export async function pastUndefined(
     if (findsNoError(free)) return warned(free, "W610");
   }
   const reasons = verdictsOf(found).filter((one) => !hasEnded(one));
-  return { ...found, findings: evidenceOf([skipped, ...reasons]).findings, covered: [], warnings: [], details: {} };
+  return {
+    ...found,
+    findings: evidenceOf([skipped, ...reasons]).findings,
+    covered: [],
+    facts: [],
+    warnings: [],
+    details: {},
+  };
 }

@@ -69,7 +69,13 @@ export class PossibleSearch {
   verdicts(depth: number, complete: boolean): readonly Verdict[] {
     return [...this.#open].map((property): Verdict => {
       const { name, span, about: what } = property;
-      if (complete) return { kind: "assumption", name, diagnostic: evaluationDiagnostic("E538", { name, what }, span) };
+      if (complete)
+        return {
+          kind: "assumption",
+          of: "possible",
+          name,
+          diagnostic: evaluationDiagnostic("E538", { name, what }, span),
+        };
       const detail = `no ${what} within ${depth} ${depth === 1 ? "step" : "steps"} makes ${name} true, as _POSSIBLE requires`;
       return { ...unknownVerdict(detail, depth), cause: "bound", span };
     });

@@ -5,11 +5,12 @@ import type { Problem } from "../../core/ir/ir.ts";
 import { cover, idsOf, type Reach, safetyOf, untilStopped } from "../../semantics/verdict/coverage.ts";
 import type { UndefinedValue } from "../../semantics/verdict/error-verdict.ts";
 import { type Evidence, evidenceOf, withOmissions } from "../../semantics/verdict/evidence.ts";
-import type { Omission } from "../../semantics/verdict/omission.ts";
+import { type Omission, omitsBehaviours } from "../../semantics/verdict/omission.ts";
 import { unknownVerdict, type Verdict } from "../../semantics/verdict/verdict.ts";
 import type { Answer } from "../../solver/solver.ts";
 import type { BoundedLiveness } from "./bounded-liveness.ts";
 import type { OpenChecks } from "./open-checks.ts";
+import type { Fact } from "../../semantics/verdict/fact.ts";
 
 /** Thrown to leave the loop of a search. Its `SearchResult` says why. */
 export class SearchOver extends Error {}
@@ -19,6 +20,7 @@ export class SearchResult {
   /** The errors and limits that the search has met. */
   readonly verdicts: Verdict[] = [];
   readonly warnings: Diagnostic[] = [];
+  readonly facts: Fact[] = [];
   readonly open: OpenChecks;
   /** Steps that were searched completely. */
   depth = -1;
@@ -73,12 +75,14 @@ export class SearchResult {
   /** Returns the search's findings, coverage and omissions. Precondition: it has ended, or found an error. */
   evidence(): Evidence {
     const [problem, reach, missed] = [this.#problem, this.reach, this.missed()];
-    if (reach === null) return withOmissions(evidenceOf(this.verdicts, untilStopped(problem, this.verdicts)), missed);
+    const isComplete = reach?.extent === "all" && !missed.some(omitsBehaviours);
+    const facts = [...(this.#liveness?.facts(isComplete) ?? []), ...this.facts];
+    if (reach === null)
+      return withOmissions({ ...evidenceOf(this.verdicts, untilStopped(problem, this.verdicts)), facts }, missed);
     const temporal = (this.#liveness?.names ?? []).map((name) => ({ kind: "temporal", name }) as const);
     const witnessed = this.verdicts.length === 0 ? idsOf("possible", checksOf(problem, "possible")) : [];
     const covered = cover([...safetyOf(problem), ...temporal, ...witnessed], reach);
-    const isVacuous = reach.extent === "all" && this.#liveness?.lacksFairLasso === true;
-    const finished = evidenceOf(this.verdicts, [{ ...covered, isSymbolic: true, ...(isVacuous && { isVacuous }) }]);
+    const finished = { ...evidenceOf(this.verdicts, [{ ...covered, isSymbolic: true }]), facts };
     return withOmissions(finished, missed.length > 0 ? missed : (this.#liveness?.omissions(reach.depth) ?? []));
   }
 }

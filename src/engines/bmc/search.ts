@@ -262,11 +262,8 @@ export class Search {
     if (result.missed().length > 0) return;
     if (complete) this.goals?.exhausted(depth);
     result.verdicts.push(...this.#possible.verdicts(Math.max(0, depth), complete));
-    result.warnings.push(
-      ...trueOfAll(this.#problem),
-      ...(complete ? (this.#liveness?.findings() ?? []) : []),
-      ...(this.#vacuity?.findings(depth, complete) ?? []),
-    );
+    result.facts.push(...(this.#vacuity?.facts() ?? []));
+    result.warnings.push(...trueOfAll(this.#problem), ...(this.#vacuity?.findings(depth, complete) ?? []));
   }
 
   #targetsOfExpansion(problem: Problem, step: Step, allowed: Term): readonly Target[] {

@@ -9,6 +9,7 @@ import { FALSE, type Term, TRUE } from "../../solver/term/term-table.ts";
 import { engineDiagnostic } from "../../semantics/verdict/catalogue.ts";
 import { holdsByShape } from "./holds-by-shape.ts";
 import { noStates } from "../../semantics/verdict/no-states.ts";
+import type { NoState } from "../../semantics/verdict/fact.ts";
 
 /** Asks the solver of the search, under what it has asserted so far, for at most so many work seconds. */
 export type Ask = (assumptions: readonly Term[], workSeconds: number) => Promise<Answer>;
@@ -52,12 +53,18 @@ export class Vacuity {
     return this.#expanded === "some";
   }
 
-  /** What is worth saying after a search of `depth` steps that found nothing. */
-  findings(depth: number, complete: boolean): readonly Diagnostic[] {
+  /** Returns the lack of states that the search has met, if any. */
+  facts(): readonly NoState[] {
     const { init, next } = this.#problem;
     if (init === null || next === null) return [];
     if (this.#initial === "none") return [noStates(this.#problem, "initial")];
-    if (this.#expanded === "none") return [noStates(this.#problem, "expanded")];
+    return this.#expanded === "none" ? [noStates(this.#problem, "expanded")] : [];
+  }
+
+  /** What is worth saying after a search of `depth` steps that found nothing. */
+  findings(depth: number, complete: boolean): readonly Diagnostic[] {
+    const { init, next } = this.#problem;
+    if (init === null || next === null || this.facts().length > 0) return [];
     // Where a variable has one value only, as in a spec without choices, what folds says nothing.
     const idle = checksOf(this.#problem, "required", "state").filter(
       ({ name, expr }) =>

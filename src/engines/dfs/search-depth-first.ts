@@ -48,6 +48,7 @@ export async function searchDepthFirst(
       ...(verdict === "finished"
         ? evidenceOf([], [cover(safetyOf(problem), reach)])
         : stoppedBy(verdict, tools, reach.within)),
+      facts: vacuity?.facts,
       warnings: vacuity?.findings ?? [],
       details: { untaken: vacuity?.untaken },
       stats: { solverSeconds: 0, terms: 0, distinct: counts.distinct },

@@ -100,9 +100,9 @@ export async function simulate(
       if (verdict === "no initial state") {
         if (errors.length > 0) break;
         const isEmpty = coverage().generated === 0;
-        warnings.push(noStates(problem, isEmpty ? "initial" : "expanded"));
         return {
           ...report([]),
+          facts: [noStates(problem, isEmpty ? "initial" : "expanded")],
           covered: [cover(safetyOf(problem), { ...allStates(problem), depth: isEmpty ? -1 : 0 })],
         };
       }

@@ -1,4 +1,3 @@
-import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { checkLiveness } from "../../engines/bfs/explore.ts";
 import { minimizeVerdict } from "../../engines/simulation/minimize-verdict.ts";
@@ -10,11 +9,11 @@ import { asksForQueue } from "../../engines/shared/states/facts.ts";
 import { hiddenInput } from "../../engines/shared/states/hidden-input.ts";
 import type { ProofRun } from "../task.ts";
 import { type Counterexample, isCounterexample } from "../../semantics/verdict/verdict.ts";
-import { type Coverage, narrowed } from "../../semantics/verdict/coverage.ts";
+import { narrowed } from "../../semantics/verdict/coverage.ts";
 
 /** "holds": all temporal properties hold on the complete graph. "violated": a replayed lasso violates `property`. */
 export type GraphResult =
-  | { readonly kind: "holds"; readonly covered: readonly Coverage[]; readonly warnings: readonly Diagnostic[] }
+  | ({ readonly kind: "holds" } & Pick<Evidence, "covered" | "facts" | "warnings">)
   | { readonly kind: "violated"; readonly property: string; readonly verdict: Counterexample };
 
 /**
@@ -27,10 +26,12 @@ export async function livenessByGraph(problem: Problem, seed: number, run: Proof
   try {
     const enumerated = await byEnumeration(problem, seed, run);
     const isTooLarge = enumerated.findings.some((one) => one.kind === "unknown" && one.reason !== "incomplete");
-    const { findings, omissions, covered, warnings } = isTooLarge ? await byDiagram(problem, seed, run) : enumerated;
+    const { findings, omissions, covered, facts, warnings } = isTooLarge
+      ? await byDiagram(problem, seed, run)
+      : enumerated;
     const verdict = findings.at(0);
     if (verdict === undefined && omissions.length === 0)
-      return { kind: "holds", covered: narrowed(covered, ({ kind }) => kind === "temporal"), warnings };
+      return { kind: "holds", covered: narrowed(covered, ({ kind }) => kind === "temporal"), facts, warnings };
     if (verdict?.kind !== "violated") return null;
     const shorter = await minimizeVerdict(problem, verdict, run.budget.child(), { mode: "bfs", seed });
     return { kind: "violated", property: verdict.property, verdict: isCounterexample(shorter) ? shorter : verdict };
@@ -43,9 +44,7 @@ export async function livenessByGraph(problem: Problem, seed: number, run: Proof
 async function byEnumeration(problem: Problem, seed: number, run: ProofRun): Promise<Evidence> {
   const { seconds, bytes } = tuning.prove.stateGraph;
   const budget = run.budget.child({ timeShare: 1 / 2, workSeconds: seconds, memoryBytes: bytes });
-  const options = { budget, depth: null, workers: 1, seed, now: run.now };
-  const warnings: Diagnostic[] = [];
-  return { ...(await checkLiveness(problem, options, (warning) => void warnings.push(warning))), warnings };
+  return checkLiveness(problem, { budget, depth: null, workers: 1, seed, now: run.now });
 }
 
 async function byDiagram(problem: Problem, seed: number, run: ProofRun): Promise<Evidence> {

@@ -13,6 +13,7 @@ import { allStates, cover, idsOf, strongest } from "../../semantics/verdict/cove
 import { withOmissions } from "../../semantics/verdict/evidence.ts";
 import { evaluation } from "../../semantics/verdict/obligation.ts";
 import { constraintsOf } from "../../semantics/verdict/restriction.ts";
+import { factsIn } from "../../semantics/verdict/fact.ts";
 
 /** A report that includes the temporal properties, and their certificates. */
 export interface WithBehaviours {
@@ -82,6 +83,7 @@ export async function afterCompleteSearch(report: ProofResult, task: BehavioursT
   return {
     ...report,
     covered: [...report.covered, ...graph.covered],
+    facts: factsIn(report, graph),
     warnings: [...report.warnings, ...graph.warnings],
   };
 }
@@ -121,7 +123,8 @@ function withTemporal(
   const covered = [...report.covered, ...certified];
   if (graph === null) return withOmissions({ ...report, covered }, omissionsOf(uncertified));
   const onGraph = graph.covered.map((coverage) => ({ ...coverage, within: constraintsOf(problem) }));
-  return { ...report, covered: [...covered, ...onGraph], warnings: [...report.warnings, ...graph.warnings] };
+  const warnings = [...report.warnings, ...graph.warnings];
+  return { ...report, covered: [...covered, ...onGraph], facts: factsIn(report, graph), warnings };
 }
 
 /** The result for a property that the run did not finish. */

@@ -75,7 +75,7 @@ class IntegerProof {
     const detail = reason === "incomplete" ? this.#failureReason : "the proof was not finished";
     const findings = [unknownVerdict(detail, 0, reason)];
     const covered = untilStopped(this.#module.problem, findings); // `settledAtFirst` has checked the initial states
-    return { ...report, findings, covered, engine: "spacer", depth: 0, warnings: [] };
+    return { ...report, findings, covered, engine: "spacer", depth: 0, facts: [], warnings: [] };
   }
 
   /** Returns a proof or a counterexample, or null. A shallow bounded search follows the first stage of templates. */

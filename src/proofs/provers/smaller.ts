@@ -106,7 +106,13 @@ function transferred(
 ): ProofResult {
   const { certificate } = report.details;
   invariant(certificate !== undefined, "a proof has a certificate");
-  return { ...report, covered: [certifiedSafety(problem, certificate, sizes)], warnings: [], details: { certificate } };
+  return {
+    ...report,
+    covered: [certifiedSafety(problem, certificate, sizes)],
+    facts: [],
+    warnings: [],
+    details: { certificate },
+  };
 }
 
 /** Returns a copy of `model` in which constants have the smaller `values`, such as two nodes for five. A problem alone

@@ -27,6 +27,7 @@ import {
   type Verdict,
   unknownVerdict,
 } from "./verdict.ts";
+import { cutOffIn, factsIn, isCutOff } from "./fact.ts";
 
 /** Everything that a run was asked. */
 export interface Question {
@@ -79,15 +80,16 @@ export function conclude<E extends Evidence<unknown>>(question: Question, earlie
 }
 
 /** Returns the omission of the temporal properties that no behaviour within the constraints could have violated. */
-function vacuityIn({ covered }: Evidence<unknown>): readonly Omission[] {
-  const vacuous = obligationsIn(covered).filter((id) => id.kind === "temporal" && strongest(covered, id)?.isVacuous);
-  const constraints = scopeOf(covered.filter(({ isVacuous }) => isVacuous)).within.filter(
-    ({ kind }) => kind !== "VIEW",
+function vacuityIn(evidence: Evidence<unknown>): readonly Omission[] {
+  const names = cutOffIn(evidence);
+  const vacuous = obligationsIn(evidence.covered).filter(
+    ({ kind, name }) => kind === "temporal" && names.includes(name),
   );
+  const within = factsIn(evidence).find(isCutOff)?.within;
   return notChecked(vacuous.map(({ name }) => name)).map((omission) => ({
     ...omission,
     reason: "vacuous",
-    detail: `no fair behaviour stays within ${restrictionText(constraints)}, so ${omission.detail}`,
+    detail: `no fair behaviour stays within ${within}, so ${omission.detail}`,
   }));
 }
 
@@ -100,8 +102,8 @@ export const verdictsOf: (evidence: Evidence<unknown>) => readonly Verdict[] = r
   const errors = findings.filter(isError);
   const limits = findings.filter((finding) => finding.kind === "unknown");
   const success = successOf(covered, findings.length + omissions.length > 0);
-  // an unmet _POSSIBLE (E538) is not an error of a behaviour
-  const isClear = errors.every((error) => error.kind === "assumption" && error.diagnostic.code === "E538");
+  // an unmet _POSSIBLE is not an error of a behaviour
+  const isClear = errors.every((error) => error.kind === "assumption" && error.of === "possible");
   const partial = isClear && success !== null ? [success] : [];
   if (errors.length > 0) return [...errors, ...limits, ...partial];
   const missed = omissions.filter(omitsBehaviours);

@@ -14,8 +14,6 @@ export interface Coverage extends Reach {
   readonly sampled?: string;
   /** That sample has expanded every state that it found, so none of them is a deadlock. */
   readonly isExhausted?: true;
-  /** The constraints cut off every fair behaviour, so no temporal property could have been violated. */
-  readonly isVacuous?: true;
   /** The engine has omitted behaviours, so this decides only assumptions. */
   readonly hasGaps?: true;
   /** It comes from the depth-first turn of `check`. */
@@ -141,8 +139,7 @@ export function strongest(covered: readonly Coverage[], id: ObligationId): Cover
   const [deepest] = ranked;
   const finished = ranked.find(({ extent }) => extent !== "stopped");
   if (finished === undefined || !isAboutBehaviours(id)) return deepest;
-  const isVacuous = id.kind === "temporal" && all.some((coverage) => coverage.isVacuous);
-  return { ...finished, depth: deepest.depth, ...scopeOf([finished, deepest]), ...(isVacuous && { isVacuous }) };
+  return { ...finished, depth: deepest.depth, ...scopeOf([finished, deepest]) };
 }
 
 /** Returns the restrictions and the hidden input of a claim that rests on all of these. */

@@ -2,12 +2,15 @@
 import { type Basis, type Coverage, obligationsIn, reachOf, scopeOf, strongest } from "./coverage.ts";
 import { type Evidence, refutedIn } from "./evidence.ts";
 import { isSame, type ObligationId } from "./obligation.ts";
+import { factsIn } from "./fact.ts";
 
 /**
- * Returns each obligation's weakest coverage among the parts that were asked for it, with the violations and omissions
- * of all. Precondition: those parts together have all behaviours. A part without an answer must be listed too.
+ * Returns each obligation's weakest coverage among the parts that were asked for it, with the violations, omissions
+ * and facts of all. Precondition: those parts together have all behaviours. A part without an answer must be listed too.
  */
-export function coveredByAll(parts: readonly Evidence<unknown>[]): Pick<Evidence, "covered" | "refuted" | "omissions"> {
+export function coveredByAll(
+  parts: readonly Evidence<unknown>[],
+): Pick<Evidence, "covered" | "refuted" | "omissions" | "facts"> {
   const weakest = (id: ObligationId): readonly Coverage[] => {
     const responsible = parts.filter(
       ({ asked }) => id.kind === "evaluation" || (asked ?? [id]).some((one) => isSame(one, id)),
@@ -19,6 +22,7 @@ export function coveredByAll(parts: readonly Evidence<unknown>[]): Pick<Evidence
     covered: obligationsIn(parts.flatMap(({ covered }) => covered)).flatMap(weakest),
     refuted: parts.flatMap(refutedIn),
     omissions: parts.flatMap(({ omissions }) => omissions),
+    facts: factsIn(...parts),
   };
 }
 
@@ -33,7 +37,6 @@ function meet(each: readonly Coverage[]): Omit<Coverage, "obligations"> {
     basis: isComplete ? jointBasis(each.map(({ basis }) => basis)) : { kind: "search" },
     ...scopeOf(each),
     ...(!isComplete && each.every((one) => one.extent === "all" || one.isExhausted) ? { isExhausted: true } : {}),
-    ...(each.some(({ isVacuous }) => isVacuous) ? { isVacuous: true } : {}),
     ...(each.some(({ hasGaps }) => hasGaps) ? { hasGaps: true } : {}),
     ...(each.some(({ isDepthFirst }) => isDepthFirst) ? { isDepthFirst: true } : {}),
   };

@@ -5,6 +5,7 @@ import { evaluation, isAboutBehaviours, isSafety, type ObligationId, type Obliga
 import { type Omission, omitsBehaviours } from "./omission.ts";
 import type { Untaken } from "./untaken.ts";
 import { type Finding, isSuccess, type Verdict, unknownVerdict, type Unknown } from "./verdict.ts";
+import type { Fact } from "./fact.ts";
 
 /** The result of an engine, a strategy or a job, partial or final. It has no verdict; `conclude` derives that. It is
  *  plain data, which crosses threads. `D`: the details, whose types belong to higher layers. */
@@ -15,6 +16,8 @@ export interface Evidence<D = EngineDetails> {
   readonly findings: readonly Finding[];
   /** Everything that the run left out on its own. Add to it with `withOmissions`. */
   readonly omissions: readonly Omission[];
+  /** Everything else on which the answer may depend. Add to it with `withFacts`. */
+  readonly facts?: readonly Fact[] | undefined;
   /** The violated obligations, if they are not just those that the findings name. */
   readonly refuted?: readonly ObligationId[] | undefined;
   /** The obligations that a part of a run is responsible for; absent: all. */
@@ -24,6 +27,7 @@ export interface Evidence<D = EngineDetails> {
   /** The engine, such as "bmc", and the solver that answered, such as "z3-wasm"; null if none has run. */
   readonly engine: string | null;
   readonly solver: string | null;
+  /** Only for the user. An answer also has those of its facts. */
   readonly warnings: readonly Diagnostic[];
   /** Seconds, sizes and counts, by name: `solverSeconds`, `terms`, `distinct`, ... */
   readonly stats: Readonly<Record<string, number>>;
@@ -94,12 +98,8 @@ export function withGaps<E extends Evidence<unknown>>(evidence: E, further: read
   return withOmissions({ ...evidence, covered }, further);
 }
 
-/** The finding "assumption" also stands for a false POSTCONDITION or _POSSIBLE; its code tells them apart. */
-const kindByCode: Readonly<Partial<Record<string, ObligationKind>>> = { E535: "postcondition", E538: "possible" };
-
 /** Whether the finding is an error of the search as a whole, so that it needs all behaviours. */
-export const isAboutSearch = (finding: Finding): boolean =>
-  finding.kind === "assumption" && finding.diagnostic.code in kindByCode;
+export const isAboutSearch = (finding: Finding): boolean => finding.kind === "assumption" && finding.of !== undefined;
 
 const violatedKinds: Readonly<Record<Extract<Finding, { kind: "violated" }>["of"], ObligationKind>> = {
   invariant: "invariant",
@@ -115,7 +115,7 @@ export function refutedIn({ findings, refuted }: Evidence<unknown>): readonly Ob
     if (finding.kind === "violated") return [{ kind: violatedKinds[finding.of], name: finding.property }];
     if (finding.kind === "deadlock") return [{ kind: "deadlock", name: "no deadlock" }];
     if (finding.kind !== "assumption") return [];
-    return [{ kind: kindByCode[finding.diagnostic.code] ?? "assumption", name: finding.name }];
+    return [{ kind: finding.of ?? "assumption", name: finding.name }];
   };
   return refuted ?? findings.flatMap(named);
 }

@@ -69,7 +69,13 @@ export type Finding =
       readonly queue?: number;
     }
   | { readonly kind: "deadlock"; readonly trace: Trace }
-  | { readonly kind: "assumption"; readonly name: string; readonly diagnostic: Diagnostic }
+  /** A check without a trace has failed: an ASSUME, unless `of` names a POSTCONDITION or a witness. */
+  | {
+      readonly kind: "assumption";
+      readonly of?: "postcondition" | "possible";
+      readonly name: string;
+      readonly diagnostic: Diagnostic;
+    }
   /** `check`: the invariant or property that has evaluated the Assert, if one has. */
   | { readonly kind: "assert"; readonly diagnostic: Diagnostic; readonly trace: Trace; readonly check?: string }
   | {

@@ -59,5 +59,5 @@ async function violationOf(narrowed: Problem, options: CheckOptions, reporter: R
   const verdict = verdictOf(result);
   if (verdict.kind !== "violated") return null;
   const details = verdict.trace.states.length > 1 ? { isShortest: false } : {};
-  return { ...result, findings: [verdict], covered: [], depth: -1, warnings: [], details };
+  return { ...result, findings: [verdict], covered: [], depth: -1, facts: [], warnings: [], details };
 }

@@ -72,8 +72,8 @@ const wordings: Readonly<Record<EngineName, Wording>> = {
 };
 
 /** Names the entries of the configuration by which the explicit search has counted several states as one. */
-function reductionsText({ problem, warnings }: Checked, namesView = true): string {
-  const symmetry = warnings.some(({ code }) => code === "W607") ? null : problem?.symmetry;
+function reductionsText({ problem, details }: Checked, namesView = true): string {
+  const symmetry = details.engines?.some(({ usesSymmetry }) => usesSymmetry) === true ? problem?.symmetry : null;
   const reductions = [
     symmetry && `SYMMETRY ${symmetry.name}`,
     namesView ? problem?.view && `VIEW ${problem.view.name}` : null,

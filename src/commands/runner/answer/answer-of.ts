@@ -13,6 +13,8 @@ import type { Result } from "../../task/strategy-events.ts";
 import { errorsOf } from "../../portfolio/further-errors.ts";
 import { failedCheck, isError } from "../../../semantics/verdict/verdict.ts";
 import { withoutRefuted } from "./without-refuted.ts";
+import { cutOffIn, factsIn, isCutOff } from "../../../semantics/verdict/fact.ts";
+import { factWarnings } from "../../task/fact-warnings.ts";
 
 /** The evidence about a model, with the obligations that it is to meet. Every `Checked` is one. */
 export type Unconcluded = Omit<Checked, "verdict" | "others">;
@@ -20,7 +22,7 @@ export type Unconcluded = Omit<Checked, "verdict" | "others">;
 /** Returns the answer for this evidence; every command's verdict comes from here. It ignores an earlier verdict, and
  *  the earlier results of the obligations. `isPartial`: other engines work on the same problem. */
 export function answerOf(evidence: Unconcluded, isPartial = false): Checked {
-  const given = withoutRefuted(evidence);
+  const given = withoutRefuted({ ...evidence, warnings: [...evidence.warnings, ...factWarnings(evidence)] });
   const { model, problem, obligations: listed, bound, acceptsVacuity } = given;
   const { omissions: untranslated, uncheckedAssumptions } = scopeOf({ model: listed ? model : {}, problem });
   const unseen = isPartial ? [] : uncheckedAssumptions;
@@ -38,7 +40,7 @@ export function answerOf(evidence: Unconcluded, isPartial = false): Checked {
 
 /** Returns the answer in which a lack of fair behaviours within the constraints leaves no check open. */
 export const acceptingVacuity = (answer: Checked): Checked =>
-  answer.covered.some(({ isVacuous }) => isVacuous) ? answerOf({ ...answer, acceptsVacuity: true }) : answer;
+  cutOffIn(answer).length > 0 ? answerOf({ ...answer, acceptsVacuity: true }) : answer;
 
 /** Returns the evidence for several models that must all pass. `worst` is one of them, and gives it its findings
  *  and details; each obligation has the weakest coverage of any. */
@@ -47,7 +49,9 @@ export function evidenceForAll(worst: Checked, all: readonly Checked[]): Unconcl
   const covered = joined.covered.map((one) => withSharedBasis(worst, all, one));
   const obligations = distinctObligations(all.flatMap((answer) => answer.obligations ?? []));
   const details = { ...worst.details, ...(all.some(hasGivenUp) && { needsAllStates: true as const }) };
-  return { ...worst, ...joined, covered, obligations, details };
+  // the other facts are about one of the models, whose own conclusion has drawn on them
+  const facts = factsIn(worst, { facts: factsIn(joined).filter(isCutOff) });
+  return { ...worst, ...joined, covered, facts, obligations, details };
 }
 
 /** Gives a complete verdict its form. It shows the certificate of one model, but claims other sizes only if every
@@ -79,8 +83,7 @@ function whyUnchecked({ kind, name }: Obligation, evidence: Result): string {
   const failures = hasKeptGoing === true ? errorsOf(evidence) : [];
   const own = failures.find((error) => failedCheck(error) === name);
   if (own !== undefined) return "diagnostic" in own ? "it cannot be evaluated" : "another part of it is violated";
-  if (kind === "temporal" && strongest(evidence.covered, { kind, name })?.isVacuous === true)
-    return "the constraints leave no fair behaviour";
+  if (kind === "temporal" && cutOffIn(evidence).includes(name)) return "the constraints leave no fair behaviour";
   const omitted =
     hasKeptGoing && evidence.omissions.find((one) => one.reason === "undecided" && one.checks?.includes(name));
   if (omitted) return omitted.detail;

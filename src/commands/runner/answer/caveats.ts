@@ -14,6 +14,7 @@ import type { Lowered } from "../../../frontend/lower/lowered.ts";
 import type { Model } from "../../../frontend/model/index.ts";
 import { abandonAfter, ticksPerSecond, tuning } from "../../../runtime/index.ts";
 import { runDiagnostic } from "../../task/catalogue.ts";
+import { lackIn } from "../../../semantics/verdict/fact.ts";
 
 /** Warns of false assumptions of instances, and of a search without an error whose model checks nothing. */
 export function caveats(command: CommandName, model: Model, problem: Problem, verdict: Verdict): readonly Diagnostic[] {
@@ -55,11 +56,10 @@ export const isEnumerating = (engine: string | null): boolean =>
  *  first-order proof. A model without states has its own warning. */
 export function crossCheckWarnings(evidence: Evidence<unknown>, problem: Problem): readonly Diagnostic[] {
   const verdict = verdictOf(evidence);
-  const { engine, warnings } = evidence;
   const { crossCheckedStates, crossCheckedActions } = evidence.stats;
-  const isEmpty = (verdict.kind === "holds" && verdict.depth < 0) || warnings.some(({ code }) => code === "W601");
+  const isEmpty = (verdict.kind === "holds" && verdict.depth < 0) || lackIn(evidence) === "initial state";
   const hasStates = problem.init !== null && !isEmpty;
-  if (!isSuccess(verdict) || !hasStates || isEnumerating(engine)) return [];
+  if (!isSuccess(verdict) || !hasStates || isEnumerating(evidence.engine)) return [];
   if (crossCheckedStates > 0)
     return crossCheckedActions === 0 ? [runDiagnostic("W716", { isOff: false, isFirstOrder: true }, noSpan)] : [];
   return [runDiagnostic("W716", { isOff: crossCheckedStates === undefined }, noSpan)];

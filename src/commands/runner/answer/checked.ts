@@ -21,6 +21,7 @@ import { withQuintAdvice, withQuintErrors } from "./quint-wording.ts";
 import { verdictOf } from "../../../semantics/verdict/conclude.ts";
 import { assumptionsOf, onlyAssumptions } from "../../../semantics/verdict/coverage.ts";
 import { answerOf, type Unconcluded } from "./answer-of.ts";
+import { factWarnings } from "../../task/fact-warnings.ts";
 
 /** Builds the answer of a command from an engine's evidence, and from the model and its `diagnostics`. Only `untaken`
  *  is copied from the engine's details; the command passes all others in `details`. `bound` is the length that the user
@@ -38,13 +39,14 @@ export function checked(
     checkErrors,
   }: { readonly bound?: number | undefined; readonly checkErrors?: readonly Result[] | undefined } = {},
 ): Checked {
-  const { covered, findings, omissions, refuted, depth, engine, solver, warnings, stats } = evidence;
+  const { covered, findings, omissions, facts, refuted, depth, engine, solver, stats } = evidence;
+  const warnings = [...factWarnings(evidence), ...evidence.warnings];
   const { untaken } = evidence.details;
   const errors = [...findings, ...(checkErrors ?? []).flatMap(errorsOf)];
   const hasStarted = errors.some(isPastAssumptions) || (details.walks?.generated ?? 0) > 0;
   const known: Unconcluded = {
     kind: "checked",
-    ...{ command, model, problem, findings, omissions, refuted, depth, engine, solver },
+    ...{ command, model, problem, findings, omissions, facts, refuted, depth, engine, solver },
     covered: hasStarted && command !== "induct" ? [...covered, onlyAssumptions(assumptionsOf(problem))] : covered,
     warnings: [...diagnostics, ...caveats(command, model, problem, verdictOf(evidence)), ...warnings],
     stats: run.measured(stats),

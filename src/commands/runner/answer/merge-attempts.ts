@@ -5,13 +5,13 @@ import type { Run } from "../../task/run.ts";
 import { checked } from "./checked.ts";
 import { needingAllStates } from "./needing-all-states.ts";
 import { refused } from "./refused.ts";
-import { isRefutation } from "./without-refuted.ts";
 import {
   afterEvent,
   type Attempt,
   bestOf,
-  bugWarnings,
+  bugFacts,
   checkErrorsIn,
+  contradictions,
   hasResult,
   isExplicitSearch,
   joinedCoverage,
@@ -20,12 +20,14 @@ import { hiddenInput } from "../../../engines/shared/states/hidden-input.ts";
 import type { Problem } from "../../../core/ir/ir.ts";
 import { listObligations } from "../../task/list-obligations.ts";
 import { verdictOf } from "../../../semantics/verdict/conclude.ts";
-import { evidenceOf } from "../../../semantics/verdict/evidence.ts";
+import { evidenceOf, refutedIn } from "../../../semantics/verdict/evidence.ts";
 import { abandonAfter, tuning } from "../../../runtime/index.ts";
 import { symmetryError } from "../../../engines/shared/symmetry/symmetry.ts";
 import { withoutNamed } from "../../../core/ir/checks-of.ts";
 import { failedChecks } from "../../portfolio/further-errors.ts";
 import type { Options } from "../../task/options.ts";
+import { type Fact, factsIn } from "../../../semantics/verdict/fact.ts";
+import type { ObligationId } from "../../../semantics/verdict/obligation.ts";
 
 /** The features that `check` supports when it runs all engines. */
 export const checkAbilities: Abilities = {
@@ -55,9 +57,13 @@ export function mergeAttempts(
   const covered = joinedCoverage(best, attempts, withoutNamed(problem, failed));
   // W340 reports an unused replacement, but an engine that ignores --view cannot tell that it is unused
   const own = best.warnings.filter(({ code }) => code !== "W340");
-  const refutations = attempts.flatMap(({ answer }) => answer?.warnings.filter(isRefutation) ?? []);
-  const bugs = bugWarnings(attempts, verdictOf({ ...best, covered }));
-  const evidence = { ...best, covered, warnings: [...own, ...refutations, ...bugs] };
+  const bugs = bugFacts(attempts, verdictOf({ ...best, covered }));
+  const facts = factsIn(
+    best,
+    { facts: lentFacts(attempts, [best, ...checkErrors].flatMap(refutedIn)) },
+    { facts: bugs },
+  );
+  const evidence = { ...best, covered, facts, warnings: [...own, ...contradictions(attempts)] };
   const whole = { ...run, isPartial: false, profile: () => undefined };
   const question = { bound, checkErrors: keepGoing === true ? checkErrors : undefined };
   const concluded = checked("check", model, problem, evidence, posed.diagnostics, whole, best.details, question);
@@ -65,6 +71,14 @@ export function mergeAttempts(
   const answer = needsAllStates === true ? needingAllStates(concluded, coveredByAny) : concluded;
   // all engines read the same model, so they repeat each other
   return { ...answer, warnings: [...new Map(answer.warnings.map((one) => [JSON.stringify(one), one])).values()] };
+}
+
+/** Returns the facts of all attempts. A violation says more than those about its property, which depend on timing. */
+function lentFacts(attempts: readonly Attempt[], violated: readonly ObligationId[]): readonly Fact[] {
+  const isOpen = (name: string): boolean => !violated.some((id) => id.kind === "temporal" && id.name === name);
+  return factsIn(...attempts.map(({ answer }) => answer)).filter((fact) =>
+    fact.kind === "bad prefix" ? violated.length === 0 : !("names" in fact) || fact.names.some(isOpen),
+  );
 }
 
 /** The explicit search begins by evaluating SYMMETRY, which most engines ignore. If one of them has answered before the

@@ -1,18 +1,16 @@
 // If the explicit evaluator refutes an exact encoding, the symbolic evaluator has a bug that this spec exposes. Every
 // engine that uses it may then have missed an error, even one whose own cross-check has passed.
-import type { Diagnostic } from "../../../core/diagnostic/index.ts";
 import type { Coverage } from "../../../semantics/verdict/coverage.ts";
 import { verdictOf } from "../../../semantics/verdict/conclude.ts";
 import { errorIn, type Evidence, isAboutSearch, withdrawn } from "../../../semantics/verdict/evidence.ts";
 import { isSuccess } from "../../../semantics/verdict/verdict.ts";
+import { factsIn, isRefutation } from "../../../semantics/verdict/fact.ts";
+import { warningOf } from "../../task/fact-warnings.ts";
 
-/** Whether the warning says that an encoding was refuted, or a circuit that was compiled from one. */
-export const isRefutation = ({ code }: Diagnostic): boolean => code === "W717" || code === "W630";
-
-/** Returns the evidence without the coverage that rests on the symbolic evaluator, if one of its warnings is a
+/** Returns the evidence without the coverage that rests on the symbolic evaluator, if one of its facts is a
  *  refutation. Replayed counterexamples stand, and so does the coverage of the explicit evaluator. */
 export function withoutRefuted<E extends Evidence<unknown>>(evidence: E): E {
-  const refutation = evidence.warnings.find(isRefutation);
+  const refutation = factsIn(evidence).find(isRefutation);
   if (refutation === undefined) return evidence;
   const covered = evidence.covered.filter((one) => isExplicit(one, evidence));
   if (covered.length === evidence.covered.length) return evidence;
@@ -21,7 +19,7 @@ export function withoutRefuted<E extends Evidence<unknown>>(evidence: E): E {
   if (error === undefined ? isSuccess(verdictOf(rest)) : !isAboutSearch(error)) return rest;
   return withdrawn(
     evidence,
-    `the explicit evaluator has refuted the symbolic encoding of this spec (${refutation.code})`,
+    `the explicit evaluator has refuted the symbolic encoding of this spec (${warningOf(refutation).code})`,
   );
 }
 

@@ -1,7 +1,6 @@
 // Decides goals after a run, in this thread, and with a work budget in proportion to that run.
 import { type GoalTable, problemOfGoals, searchGoals } from "../../../analysis/goals/index.ts";
 import type { Checked, EngineName } from "../../answer/index.ts";
-import type { Diagnostic } from "../../../core/diagnostic/index.ts";
 import { strongest } from "../../../semantics/verdict/coverage.ts";
 import { proofIn } from "../../../semantics/verdict/evidence.ts";
 import { evaluation } from "../../../semantics/verdict/obligation.ts";
@@ -12,6 +11,7 @@ import { inlineOptions } from "../../task/run.ts";
 import { runAlone } from "../../runner/run-alone.ts";
 import type { Command, Query, Search, Turn } from "../../runner/stage.ts";
 import { sideQuery } from "../side-query.ts";
+import { factsIn, type NoState } from "../../../semantics/verdict/fact.ts";
 
 /** The goals of a finished run. `model` poses the problem of the table. */
 export interface GoalTask extends Omit<Query, "search">, Pick<Command, "loadEngine"> {
@@ -73,17 +73,17 @@ export async function askAnsweringEngine(task: GoalTask, { budget, ask, report }
   await askForGoals(table, goals, { options, search }, ask);
 }
 
-/** Returns W601 or W602 if the bounded search shows that no initial state is within the constraints. The engines that
+/** Returns the fact that no initial state is within the constraints, if the bounded search shows it. The engines that
  *  compute an invariant do not test that. */
-export async function askForEmptiness(task: GoalTask, { budget, ask }: Turn): Promise<readonly Diagnostic[]> {
+export async function askForEmptiness(task: GoalTask, { budget, ask }: Turn): Promise<readonly NoState[]> {
   const { model, table, answer, loadEngine } = task;
   const isProof = strongest(answer.covered, evaluation)?.basis.kind !== "search" && coveredDepth(answer) === Infinity;
   if (!isProof || loadEngine === undefined || budget.spent() !== null) return [];
   const share = budget.child({ workSeconds: workFor(answer, task.isThorough).engine });
   const own = { length: 1, findVacuous: true, crossCheck: false };
   const behaviours = { ...model, problem: problemOfGoals(table.problem, []) };
-  const { warnings } = await ask(sideQuery(behaviours, task.options, await loadEngine("bounded"), share, own));
-  return warnings.filter(({ code }) => code === "W601" || code === "W602");
+  const found = await ask(sideQuery(behaviours, task.options, await loadEngine("bounded"), share, own));
+  return factsIn(found).filter((fact) => fact.kind === "lack" && fact.of !== "fair behaviour");
 }
 
 /** Returns the engine that is the most likely to answer another query about the same behaviours. */

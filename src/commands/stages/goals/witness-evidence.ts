@@ -90,7 +90,7 @@ function findingOf(goal: WitnessGoal, witness: Witness, { table, searched }: Wit
   if (witness.status !== "not reached") {
     const diagnostic = evaluationDiagnostic("E538", { name, what, isAction: source === "action" }, span);
     const located = source === "_POSSIBLE" ? diagnostic : { ...diagnostic, span: noSpan, hint: undefined };
-    return { kind: "assumption", name, diagnostic: located };
+    return { kind: "assumption", of: "possible", name, diagnostic: located };
   }
   const limit = unknownIn(searched);
   const reason =

@@ -1,5 +1,4 @@
 import { IntList } from "../../../base/int-list.ts";
-import type { Diagnostic } from "../../../core/diagnostic/diagnostic.ts";
 import { createAfterAssumptions, EvaluationError, type Levelled } from "../../../semantics/evaluator/index.ts";
 import type { NamedExpr, Problem } from "../../../core/ir/ir.ts";
 import type { ActionLabel, Trace, TraceState } from "../../../core/trace/trace.ts";
@@ -135,8 +134,8 @@ export class LivenessSearch {
 
   /** Checks the graph when it grows no more. Unless the search has reached all states, those that were not expanded
    *  only stutter, and the coverage is of the lassos within its depth. `isCut`: a constraint has kept a state or a step
-   *  out. `warn` is called if no behaviour is fair. */
-  async finish(reach: Reach, isCut: boolean, warn: (warning: Diagnostic) => void): Promise<Evidence> {
+   *  out. */
+  async finish(reach: Reach, isCut: boolean): Promise<Evidence> {
     const { extent, depth } = reach;
     this.#graph.close();
     try {
@@ -145,8 +144,7 @@ export class LivenessSearch {
       const mayBeUnfair = isCut || (this.#problem.fairness.length > 0 && this.#graph.size > 0);
       const covered = cover(idsOf("temporal", this.#problem.liveness), reach);
       if (extent !== "all" || !mayBeUnfair || (await this.#hasFairBehaviour())) return evidenceOf([], [covered]);
-      warn(nothingFair(this.#problem, this.names, isCut));
-      return evidenceOf([], [isCut ? { ...covered, isVacuous: true } : covered]);
+      return { ...evidenceOf([], [covered]), facts: [nothingFair(this.#problem, this.names, isCut)] };
     } catch (error) {
       if (error instanceof LimitReached) return evidenceOf([this.found ?? error.verdict(depth)]);
       throw error;

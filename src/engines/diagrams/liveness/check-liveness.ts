@@ -1,6 +1,6 @@
 import type { Problem } from "../../../core/ir/ir.ts";
 import { trueOfAll } from "../../../semantics/temporal/true-of-all.ts";
-import { allStates, cover, type Coverage, idsOf } from "../../../semantics/verdict/coverage.ts";
+import { allStates, cover, idsOf } from "../../../semantics/verdict/coverage.ts";
 import { nothingFair } from "../../../semantics/verdict/no-states.ts";
 import { type Evidence, evidenceOf, withOmissions } from "../../../semantics/verdict/evidence.ts";
 import { type Omission, undecidedChecks } from "../../../semantics/verdict/omission.ts";
@@ -9,6 +9,7 @@ import type { Budget } from "../../../runtime/index.ts";
 import { limitOf, resume } from "../pace.ts";
 import type { LivenessSearch } from "./liveness-search.ts";
 import type { Pausable } from "./workspace.ts";
+import { withFacts } from "../../../semantics/verdict/fact.ts";
 
 export interface LivenessRun {
   readonly budget: Budget;
@@ -51,15 +52,12 @@ export async function checkLiveness(
     await finish("validating", search.crossCheck());
     const covered = cover(ids, allStates(problem), { kind: "diagram" });
     const warnings = [...safety.warnings, ...trueOfAll(problem)];
-    const holding = (own: Coverage): Evidence =>
-      withOmissions({ ...safety, covered: [...safety.covered, own], warnings }, omissions);
+    const holding = withOmissions({ ...safety, covered: [...safety.covered, covered], warnings }, omissions);
     // under a constraint, the answer needs a fair behaviour
-    if (covered.within.length === 0) proved = holding(covered);
+    if (covered.within.length === 0) proved = holding;
     const vacuity = await finish("looking for a fair behaviour", search.vacuity());
-    if (vacuity === null) return holding(covered);
     const names = ids.map(({ name }) => name);
-    warnings.push(nothingFair(problem, names, vacuity.isCut));
-    return holding(vacuity.isCut ? { ...covered, isVacuous: true } : covered);
+    return withFacts(holding, vacuity === null ? [] : [nothingFair(problem, names, vacuity.isCut)]);
   } catch (error) {
     const limit = limitOf(error, run.outer);
     return proved ?? withOmissions(safety, [...omissions, leftOpen(open(), limit)]);

@@ -90,6 +90,7 @@ function postcondition({ problem, evaluator, facts, reach }: Finished, wanted: N
   }
   return {
     kind: "assumption",
+    of: "postcondition",
     name: wanted.name,
     diagnostic: evaluationDiagnostic("E535", { name: wanted.name }, wanted.span),
   };
@@ -101,7 +102,7 @@ function impossible({ problem, facts, possible, reach }: Finished): readonly Ver
     .filter((_, i) => (possible[i] ?? 0) === 0)
     .map(({ name, span, about: what }) =>
       reach.extent === "all"
-        ? { kind: "assumption", name, diagnostic: evaluationDiagnostic("E538", { name, what }, span) }
+        ? { kind: "assumption", of: "possible", name, diagnostic: evaluationDiagnostic("E538", { name, what }, span) }
         : {
             kind: "unknown",
             depth,

@@ -20,8 +20,7 @@ export function asSample<E extends Evidence>(problem: Problem, evidence: E, isDe
     sampled,
   });
   const doubted = (finding: Finding): Finding => {
-    // E538 says that nothing satisfies a _POSSIBLE predicate
-    if (finding.kind !== "assumption" || finding.diagnostic.code !== "E538") return finding;
+    if (finding.kind !== "assumption" || finding.of !== "possible") return finding;
     const detail = `no visited state or step makes ${finding.name} true, but the spec depends on ${sampled}`;
     return { kind: "unknown", depth: -1, reason: "incomplete", detail };
   };

@@ -6,19 +6,25 @@ import { type Untaken, untakenActions, untakenFindings } from "../../../semantic
 import type { ActionCount, SearchStatistics } from "./counters.ts";
 import { trustedView } from "../../../semantics/verdict/restriction.ts";
 import type { Reach } from "../../../semantics/verdict/coverage.ts";
+import type { WithFacts } from "../../../semantics/verdict/fact.ts";
+
+interface Vacuity extends WithFacts {
+  /** The warnings about `untaken`. */
+  readonly findings: readonly Diagnostic[];
+  readonly untaken?: readonly Untaken[];
+}
 
 /**
- * Returns vacuity warnings for a search that found no error, based on its counts. With a trusted VIEW, untaken actions are not
+ * Returns the signs of vacuity in a search that found no error, based on its counts. With a trusted VIEW, untaken actions are not
  * reported, because the merged states might have taken them.
  */
 export function vacuityOf(
   problem: Problem,
   { depth, extent }: Reach,
   { generated, distinct, actions }: Pick<SearchStatistics, "generated" | "distinct" | "actions">,
-): { readonly findings: readonly Diagnostic[]; readonly untaken: readonly Untaken[] | undefined } {
-  if (distinct === 0)
-    return { findings: [noStates(problem, generated === 0 ? "initial" : "expanded")], untaken: undefined };
-  if (trustedView(problem) !== null) return { findings: [], untaken: undefined };
+): Vacuity {
+  if (distinct === 0) return { findings: [], facts: [noStates(problem, generated === 0 ? "initial" : "expanded")] };
+  if (trustedView(problem) !== null) return { findings: [] };
   const untaken = untakenBy(problem, actions, extent === "all" ? null : depth);
   return { findings: untakenFindings(untaken), untaken };
 }

@@ -1,4 +1,3 @@
-import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { EvaluationError } from "../../semantics/evaluator/index.ts";
 import { noStates } from "../../semantics/verdict/no-states.ts";
@@ -6,14 +5,15 @@ import { abandonAfter, tuning } from "../../runtime/index.ts";
 import { hiddenInput } from "../../engines/shared/states/hidden-input.ts";
 import { traverseGraph } from "../../engines/shared/states/traverse-graph.ts";
 import { problemOfGoals } from "./goal.ts";
+import type { NoState } from "../../semantics/verdict/fact.ts";
 
-/** Returns W601 or W602 if no initial state is within the constraints; null if a short enumeration of Init cannot
- *  tell. */
-export function emptinessWarnings(problem: Problem): readonly Diagnostic[] | null {
+/** Returns the fact that no initial state is within the constraints, if so; null if a short enumeration of Init
+ *  cannot tell. */
+export function lackOfStates(problem: Problem): readonly NoState[] | null {
   if (problem.init === null || problem.next === null) return [];
   // another evaluation may draw other initial states
   if (hiddenInput({ ...problemOfGoals(problem, []), next: null }, true) !== null) return [];
-  const enumerate = (): readonly Diagnostic[] => {
+  const enumerate = (): readonly NoState[] => {
     const [initial] = traverseGraph(problem, (_, error) => {
       throw error;
     });
