@@ -3,7 +3,7 @@ import { remember } from "../../base/remember.ts";
 import type { Sources } from "../../core/diagnostic/index.ts";
 import type { Expr, Problem, Program } from "../../core/ir/ir.ts";
 import type { Trace } from "../../core/trace/index.ts";
-import { abandonAfter, spend, tuning } from "../../runtime/index.ts";
+import { abandonAfter, spend, ticks, tuning } from "../../runtime/index.ts";
 import { createLevelled } from "../../semantics/evaluator/index.ts";
 import { type Atom, isBadPrefix, type Lasso, prefixEvaluator } from "../../semantics/lasso/index.ts";
 import { conclusionOf } from "../../semantics/temporal/conclusion-of.ts";
@@ -90,7 +90,7 @@ function neededFacts(program: Program, states: Lasso["states"], formula: Expr): 
   truthOfFormula();
   isNoting = false;
   const forget = (facts: readonly Fact[]): void => {
-    spend(states.length ** 2); // a nested `[]` looks at all later states from each one
+    spend(facts.length * ticks.element);
     for (const fact of facts) known.delete(fact);
     if (truthOfFormula() === false) return;
     for (const fact of facts) known.add(fact);

@@ -14,8 +14,7 @@ export function lassoGoal({ problem, evaluator }: SearchTools, conjuncts: readon
   const claim: Wrong = { kind: "violated", check: { ...conjuncts[0], expr, about: "state", role: "required" } };
   const evaluate = lassoEvaluator(problem.program, evaluator, () => undefined);
   const satisfies: typeof evaluate = (lasso, formula) => {
-    // the counted work is quadratic in the length of the lasso
-    spend(lasso.states.length * (ticks.lassoState + lasso.states.length * ticks.element));
+    spend(lasso.states.length * ticks.lassoState);
     return evaluate(lasso, formula);
   };
   const isFair = (lasso: Lasso): boolean => problem.fairness.every((condition) => satisfies(lasso, condition));

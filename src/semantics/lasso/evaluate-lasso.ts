@@ -1,6 +1,7 @@
 import { remember } from "../../base/remember.ts";
 import type { Span } from "../../base/span.ts";
 import { boundTo, close, type Frame, type Part, unfold } from "../../frontend/config/part.ts";
+import { spend, ticks } from "../../runtime/index.ts";
 import { EvaluationError, evaluationDiagnostic, type Evaluator, witnessesIn } from "../evaluator/index.ts";
 import { Instances } from "../temporal/instances.ts";
 import { readsPosition } from "../temporal/reads-position.ts";
@@ -202,9 +203,14 @@ class LassoSemantics {
   }
 
   #remembered(truth: TruthAt): TruthAt {
+    return remember(truth, this.#table());
+  }
+
+  /** Returns a table of truths by place, which `load` clears. */
+  #table(): Map<number, Truth> {
     const known = new Map<number, Truth>();
     this.#known.push(known);
-    return remember(truth, known);
+    return known;
   }
 
   #meaning(part: Part): TruthAt {
@@ -264,18 +270,39 @@ class LassoSemantics {
   }
 
   #always(body: TruthAt): TruthAt {
-    return (place) => junction(false, this.#from(place), body);
+    return this.#fromHereOn(false, body);
   }
 
   #eventually(body: TruthAt): TruthAt {
-    return (place) => junction(true, this.#from(place), body);
+    return this.#fromHereOn(true, body);
   }
 
-  /** The places that are this one or later. */
-  #from(place: number): readonly number[] {
+  /** The `junction` of `body` at a place and all later ones, in their order. It stops at a place whose result is known,
+   *  since the same evaluations would follow. So all places together take linear time. */
+  #fromHereOn(deciding: boolean, body: TruthAt): TruthAt {
+    const known = this.#table();
+    return (place) => {
+      const { states, loop } = this.#lasso;
+      const count = states.length - Math.min(place, loop);
+      const passed: number[] = [];
+      let at = place;
+      for (; passed.length < count && !known.has(at) && body(at) !== deciding; at = this.#after(at)) passed.push(at);
+      spend((passed.length + 1) * ticks.memo);
+      let truth = known.get(at);
+      // a walk that has passed all later places has gone once round the loop
+      if (passed.length === count) truth = junction(deciding, passed.slice(loop - states.length), body);
+      else if (truth === undefined) truth = deciding;
+      for (const earlier of passed.reverse()) {
+        if (truth !== deciding && body(earlier) === null) truth = null;
+        known.set(earlier, truth);
+      }
+      return truth;
+    };
+  }
+
+  #after(place: number): number {
     const { states, loop } = this.#lasso;
-    const rest = Array.from({ length: states.length - place }, (_, i) => place + i);
-    return [...rest, ...Array.from({ length: Math.max(0, place - loop) }, (_, i) => loop + i)];
+    return place + 1 < states.length ? place + 1 : loop;
   }
 
   #ofState(expr: Expr): TruthAt {
@@ -302,8 +329,8 @@ class LassoSemantics {
 
   /** The state at this place and the one after it; null if either is unknown. */
   #stepAt(place: number): Lasso["states"] | null {
-    const { states, loop } = this.#lasso;
-    const [values, next] = [states[place], states[place + 1 < states.length ? place + 1 : loop]];
+    const { states } = this.#lasso;
+    const [values, next] = [states[place], states[this.#after(place)]];
     return values === null || next === null ? null : [values, next];
   }
 

@@ -64,7 +64,7 @@ test("the facts of a lasso may lie in the second round of its loop", async () =>
 });
 
 test("the facts are left out if they take too long to find", async () => {
-  const model = modelWith("[](n = 3 => [](n # 4))", "(n + 1) % 120");
+  const model = modelWith("[](n = 3 => [](n # 4))", "(n + 1) % 1200");
   const answer = await withTuning({ "budgets.starvation": 0.001 }, () =>
     check(model, { engines: ["explore"], explain: true, workers: 1 }),
   );
