@@ -1,3 +1,4 @@
+import { abbreviate } from "../../base/abbreviate.ts";
 import type { Refusal } from "../../analysis/trace-validation/index.ts";
 import { actionText, placeText, shorten } from "../../core/trace/index.ts";
 import { actionsOf, isList, isObject, type Json, type LogLine, textOf } from "../../core/log/index.ts";
@@ -25,7 +26,7 @@ function quotedNumberHint({ line, reason }: Refusal): string {
 
 const isQuotedNumber = (json: Json): boolean => typeof json === "string" && /^-?\d+$/.test(json);
 
-const argumentText = (json: Json): string => (isQuotedNumber(json) ? JSON.stringify(json) : textOf(json));
+const argumentText = (json: Json): string => abbreviate(isQuotedNumber(json) ? JSON.stringify(json) : textOf(json));
 
 function reasonText({ line, reason }: Refusal): string {
   const step = stepText(line);
@@ -37,11 +38,12 @@ function reasonText({ line, reason }: Refusal): string {
     case "values": {
       const [first] = reason.misfits;
       if (first === undefined) return `${step} produces different values`;
-      const place = placeText(first.name, first.path);
-      const actual = first.value === null ? `there is no ${place}` : `${place} is ${shorten(first.value, width)}`;
+      const place = abbreviate(placeText(first.name, first.path));
+      const actual =
+        first.value === null ? `there is no ${place}` : `${place} is ${abbreviate(shorten(first.value, width))}`;
       const others = reason.misfits.length === 1 ? "" : `, and ${reason.misfits.length - 1} more differ`;
-      const when = reason.action === null ? "in the initial state" : `after ${actionText(reason.action)}`;
-      return `${when} ${actual}; the log says ${first.said}${others}`;
+      const when = reason.action === null ? "in the initial state" : `after ${abbreviate(actionText(reason.action))}`;
+      return `${when} ${actual}; the log says ${abbreviate(first.said)}${others}`;
     }
     case "arguments": {
       const { possible } = reason;

@@ -1,3 +1,4 @@
+import { abbreviate } from "../../base/abbreviate.ts";
 import type { Span } from "../../base/span.ts";
 
 export type Severity = "error" | "warning" | "note";
@@ -63,7 +64,7 @@ export function diagnosticsOf<C extends Catalogue>(catalogue: C) {
     return {
       code,
       severity: severityOf(code),
-      message: text(parameters),
+      message: text(abbreviated(parameters)),
       ...(entry.hint === undefined ? {} : { hint: entry.hint }),
       ...(repair === null ? {} : { repair: { kind: "replace", text: repair } as const }),
       ...(entry.limit === undefined ? {} : { limit: entry.limit }),
@@ -71,6 +72,16 @@ export function diagnosticsOf<C extends Catalogue>(catalogue: C) {
       ...(related === undefined ? {} : { related }),
     };
   };
+}
+
+/** A parameter of more characters, such as a huge value, would bury its message. */
+const maxParameterLength = 10_000;
+
+function abbreviated(parameters: unknown): unknown {
+  const isHuge = (value: unknown): value is string => typeof value === "string" && value.length > maxParameterLength;
+  const entries = Object.entries(parameters ?? {});
+  if (!entries.some(([, value]) => isHuge(value))) return parameters;
+  return Object.fromEntries(entries.map(([name, value]) => [name, isHuge(value) ? abbreviate(value, 400) : value]));
 }
 
 export function hasErrors(diagnostics: readonly Diagnostic[]): boolean {

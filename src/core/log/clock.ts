@@ -1,4 +1,5 @@
 // Parses and compares the clocks that order the lines of several logs.
+import { integerWithinLimit } from "../value/input-limits.ts";
 import { isList, isObject, type Json, numberText } from "./json.ts";
 
 /** An exact logical or physical time. A scalar clock is a vector with one component; a missing component is 0. */
@@ -59,7 +60,8 @@ function fixedPoint(json: Json): bigint | null {
   const text = typeof json === "string" ? json : (numberText(json) ?? "");
   const [, whole, fraction = "", exponent = "0"] = /^(-?\d+)(?:\.(\d+))?(?:e([+-]?\d{1,3}))?$/i.exec(text) ?? [];
   const shift = decimals + Number(exponent) - fraction.length;
-  return whole === undefined || shift < 0 ? null : BigInt(whole + fraction) * 10n ** BigInt(shift);
+  const digits = whole === undefined || shift < 0 ? null : integerWithinLimit(whole + fraction);
+  return digits === null ? null : digits * 10n ** BigInt(shift);
 }
 
 /**

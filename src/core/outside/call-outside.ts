@@ -1,4 +1,5 @@
 import { makeInteger, makeRecord, modelValue } from "../value/construct.ts";
+import { integerWithinLimit, largeInteger } from "../value/input-limits.ts";
 import type { Value } from "../value/value.ts";
 import { withhold } from "../value/withheld.ts";
 import { InternalError } from "../../base/invariant.ts";
@@ -72,5 +73,7 @@ export function callOutside(name: string, args: readonly Value[], outside: Outsi
 
 function integerOf(text: string): Value {
   if (!/^[+-]?[0-9]+$/.test(text)) throw new Refusal(`"${text}" cannot be parsed as an integer`);
-  return makeInteger(BigInt(text));
+  const value = integerWithinLimit(text);
+  if (value === null) throw new Refusal(`${largeInteger} is too large`);
+  return makeInteger(value);
 }

@@ -1,4 +1,5 @@
 import { makeInteger, makeRecord, makeTuple } from "../value/construct.ts";
+import { integerWithinLimit, isTooLong, largeInteger, longString } from "../value/input-limits.ts";
 import type { Value } from "../value/value.ts";
 import { Refusal } from "./outside.ts";
 
@@ -19,7 +20,8 @@ function integerOf(source: string): bigint {
   if (!Number.isFinite(Number(source)) && /e/i.test(source)) throw new Refusal("a number is too large");
   const [mantissa, exponent = "0"] = source.split(/e/i);
   const [whole, fraction = ""] = mantissa.split(".");
-  const digits = BigInt(whole + fraction);
+  const digits = integerWithinLimit(whole + fraction);
+  if (digits === null) throw new Refusal(`${largeInteger} is too large`);
   const shift = Number(exponent) - fraction.length;
   if (digits === 0n || shift >= 0) return digits && digits * 10n ** BigInt(shift);
   const divisor = 10n ** BigInt(Math.min(-shift, mantissa.length));
@@ -41,12 +43,17 @@ function atLine(line: string, number: number): Value {
   }
 }
 
+function stringOf(text: string): string {
+  if (isTooLong(text)) throw new Refusal(`${longString} is too large`);
+  return text;
+}
+
 function valueOf(json: unknown, field?: string): Value {
   switch (typeof json) {
     case "boolean":
       return json;
     case "string":
-      return json;
+      return stringOf(json);
     case "bigint":
       return makeInteger(json);
     case "object":
@@ -54,7 +61,7 @@ function valueOf(json: unknown, field?: string): Value {
         throw new Refusal(`null${field === undefined ? "" : ` in the field "${field}"`} has no TLA+ equivalent`);
       return Array.isArray(json)
         ? makeTuple(json.map((element) => valueOf(element, field)))
-        : makeRecord(Object.entries(json).map(([key, value]) => [key, valueOf(value, key)] as const));
+        : makeRecord(Object.entries(json).map(([key, value]) => [stringOf(key), valueOf(value, key)] as const));
     default:
       throw new Refusal(`a ${typeof json} has no TLA+ equivalent`);
   }

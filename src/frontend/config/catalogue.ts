@@ -229,6 +229,7 @@ export const catalogue = {
       `nothing was checked: ${p.name} has no variables, no behaviour spec and no assumptions`,
     hint: "define Init and Next, or write ASSUME before a formula to check",
   },
+  E346: { text: (p: { what: string }) => `${p.what} is too large` },
   E350: { text: (p: { reason: string }) => `cannot read this Toolbox model: ${p.reason}` },
   W350: {
     kind: "housekeeping",

@@ -3,6 +3,7 @@ import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import { stringValue } from "../syntax/string-value.ts";
 import type { Name } from "../syntax/tree.ts";
 import { makeInteger, makeRecord, makeSet, makeTuple, modelValue } from "../../core/value/construct.ts";
+import { integerWithinLimit, isTooLong, largeInteger, longString } from "../../core/value/input-limits.ts";
 import type { Value } from "../../core/value/value.ts";
 import { configDiagnostic } from "./catalogue.ts";
 import type { ConstantAssignment, ConstantReplacement } from "./config.ts";
@@ -139,9 +140,12 @@ function parseValue(reader: TokenReader, after: string, depth = 0): Value | null
   }
   if (token.kind === "number" || (token.text === "-" && reader.peek(1).kind === "number")) return parseNumbers(reader);
   switch (token.kind) {
-    case "string":
-      reader.next();
-      return stringValue(token.text);
+    case "string": {
+      const text = stringValue(reader.next().text);
+      if (!isTooLong(text)) return text;
+      reader.report(configDiagnostic("E346", { what: longString }, token.span));
+      return null;
+    }
     case "word":
       reader.next();
       return token.text === "TRUE" ? true : token.text === "FALSE" ? false : modelValue(token.text);
@@ -174,6 +178,7 @@ const longestRange = 100_000n;
 function parseNumbers(reader: TokenReader): Value | null {
   const from = reader.peek().span;
   const low = parseInteger(reader);
+  if (low === null) return null;
   if (reader.accept("..") === null) return makeInteger(low);
   const found = reader.peek();
   if (found.kind !== "number" && (found.text !== "-" || reader.peek(1).kind !== "number")) {
@@ -181,6 +186,7 @@ function parseNumbers(reader: TokenReader): Value | null {
     return null;
   }
   const high = parseInteger(reader);
+  if (high === null) return null;
   const span = joinSpans(from, reader.peek(-1).span);
   const size = high < low ? 0n : high - low + 1n;
   if (size > longestRange) {
@@ -191,12 +197,13 @@ function parseNumbers(reader: TokenReader): Value | null {
   return makeSet(Array.from({ length: Number(size) }, (_, i) => makeInteger(low + BigInt(i))));
 }
 
-/** A number, with its sign. */
-function parseInteger(reader: TokenReader): bigint {
+/** A number, with its sign; null if it is too large. */
+function parseInteger(reader: TokenReader): bigint | null {
   const sign = reader.accept("-");
   const digits = reader.next();
   const value = integerOf(digits.text);
-  if (sign === null) return value;
+  if (value === null) reader.report(configDiagnostic("E346", { what: largeInteger }, digits.span));
+  if (value === null || sign === null) return value;
   reader.report(configDiagnostic("W307", { what: "negative number" }, joinSpans(sign.span, digits.span)));
   return -value;
 }
@@ -245,9 +252,9 @@ function parseValues(reader: TokenReader, close: ")" | "}" | ">>" | "⟩", depth
 }
 
 /** "12", "\\b101", "\\o17", "\\hFF". */
-function integerOf(text: string): bigint {
+function integerOf(text: string): bigint | null {
   const radix = { b: "0b", o: "0o", h: "0x" }[text.charAt(1).toLowerCase()];
-  return text.startsWith("\\") && radix !== undefined ? BigInt(radix + text.slice(2)) : BigInt(text);
+  return integerWithinLimit(text.startsWith("\\") && radix !== undefined ? radix + text.slice(2) : text);
 }
 
 /** Skips to the next section, or to a name that `=`, `<-` or an argument list follows. */

@@ -105,6 +105,7 @@ export const lowerCatalogue = {
   E257: { text: (p: { name: string }) => `'${p.name}' after DEF is not the name of a definition` },
   E258: { text: (p: { name: string }) => `module '${p.name}' is neither extended nor instantiated here` },
   E259: { text: (p: { name: string }) => `the proof step '${p.name}' states no formula, so it is not an expression` },
+  E264: { text: (p: { what: string }) => `${p.what} is too large` },
   E390: {
     text: (p: { name: string; arity: number }) =>
       p.arity === 0 ? `the constant '${p.name}' has no value` : `the constant operator '${p.name}' has no definition`,

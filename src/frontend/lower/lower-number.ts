@@ -1,5 +1,6 @@
 import type { Span } from "../../base/span.ts";
 import type { Expr } from "../../core/ir/ir.ts";
+import { integerWithinLimit, largeInteger } from "../../core/value/input-limits.ts";
 import { lowerDiagnostic } from "./catalogue.ts";
 import { poison } from "./language-application.ts";
 import type { Lowering } from "./lowering.ts";
@@ -26,6 +27,10 @@ function integer(lowering: Lowering, digits: string, text: string, span: Span): 
     lowering.report(lowerDiagnostic("E243", { number: text }, span));
     return poison(span);
   }
-  const value = BigInt(digits);
+  const value = integerWithinLimit(digits);
+  if (value === null) {
+    lowering.report(lowerDiagnostic("E264", { what: largeInteger }, span));
+    return poison(span);
+  }
   return { kind: "literal", value: value <= BigInt(Number.MAX_SAFE_INTEGER) ? Number(value) : value, span };
 }

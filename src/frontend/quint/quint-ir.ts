@@ -1,7 +1,8 @@
 // The types of Quint's IR, accessors for it, and the validation of the compiler's output.
 import { parseJson } from "../../core/outside/parse-json.ts";
+import { integerWithinLimit, largeInteger } from "../../core/value/input-limits.ts";
 import { isJsonObject } from "../../core/trace/from-tlc-json.ts";
-import { unreadable } from "./catalogue.ts";
+import { Rejection, unreadable } from "./catalogue.ts";
 
 /** The parts of Quint's IR that the translation reads. */
 export interface QuintOutput {
@@ -96,11 +97,17 @@ export const lastSegment = (name: string): string => name.replace(/^.*::|#\d+$/g
 
 /** Parses the output of `quint compile`. Rejects anything else with E791. */
 export function parseOutput(text: string, path: string): QuintOutput {
+  const integerOf = (numeral: string): bigint => {
+    const value = integerWithinLimit(numeral);
+    if (value === null) throw unreadable(path, `it has ${largeInteger}`);
+    return value;
+  };
   let json: unknown = null;
   let problem = "it is not the output of `quint compile --target json`";
   try {
-    json = parseJson(text, BigInt);
+    json = parseJson(text, integerOf);
   } catch (error) {
+    if (error instanceof Rejection) throw error;
     problem = `it is not JSON: ${error instanceof Error ? error.message : error}`;
   }
   if (isOutput(json)) return json;

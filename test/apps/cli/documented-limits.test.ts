@@ -67,6 +67,8 @@ const exceed: Readonly<Record<string, () => Promise<Outcome>>> = {
   "Nested modules": () => explore(spec({ more: `${"---- MODULE M ----\n".repeat(101)}${"====\n".repeat(101)}` })),
   "Nested values in a configuration": () => explore(constant(`${"{".repeat(1_001)}${"}".repeat(1_001)}`)),
   "Range in a configuration": () => explore(constant("1..100001")),
+  "Literal in a module": () => explore(spec({ inv: `x < 1${"0".repeat(315_653)}` })),
+  "Literal in a configuration": () => explore(constant(`1${"0".repeat(315_653)}`)),
   Sweep: () => talus.run(["check", "M.tla", "--sweep", "N=1..1001", "--json"], { "M.tla": module("M") }),
   "Resident memory": () =>
     talus.run(["explore", "M.tla", "--memory", "64"], {

@@ -2,10 +2,13 @@ import type { Definition, Expr, Program, VariableId } from "../../../core/ir/ir.
 import { evaluatedParts, reachable } from "../../../core/ir/reachable.ts";
 import { isList, isObject, type Json, jsonOf, nullName, numberText } from "../../../core/log/index.ts";
 import { makeInteger, makeRecord, makeTuple, modelValue, type Value } from "../../../core/value/index.ts";
+import { integerWithinLimit, largeInteger } from "../../../core/value/input-limits.ts";
 import { createEvaluator, EvaluationError, type Evaluator } from "../../../semantics/evaluator/index.ts";
 
 /** The integers that replace fractions, by their path in the line. */
 type Rounded = ReadonlyMap<string, bigint>;
+
+class LargeInteger extends Error {}
 
 /** Applies the spec's operator `FromLog(line)`, which translates a logger's record to a line for trace validation.
  *  TLA+ has neither null nor fractions, so they pass through the operator as opaque values. If it computes with a
@@ -36,8 +39,13 @@ export class FromLog {
   /** Returns the translated line, or an error whose message follows "line 3". */
   apply(json: Json): Json | Error {
     if (!this.#isConstant) return new Error("cannot be translated, because FromLog reads a variable");
-    const exact = this.#evaluate(json, new Map());
-    return exact instanceof Error ? this.#applyTruncated(json) : exact;
+    try {
+      const exact = this.#evaluate(json, new Map());
+      return exact instanceof Error ? this.#applyTruncated(json) : exact;
+    } catch (error) {
+      if (error instanceof LargeInteger) return error;
+      throw error;
+    }
   }
 
   /** Translates a line with as few of its fractions truncated as possible. */
@@ -113,9 +121,13 @@ function isFraction(json: Json): boolean {
   return !Number.isInteger(json) && !/^-?\d+(\.0*)?$/.test(numberText(json) ?? "0");
 }
 
-/** Returns the integer part of a number. Plain decimals are cut as text, so that long ones lose no digits. */
+/** Returns the integer part of a number. Plain decimals are cut as text, so that long ones lose no digits. Throws
+ *  `LargeInteger`. */
 function truncate(json: Json): bigint {
   const text = numberText(json) ?? "0";
   const finite = Math.max(-Number.MAX_VALUE, Math.min(Number(text), Number.MAX_VALUE));
-  return BigInt(/^(-?\d+)(?:\.\d*)?$/.exec(text)?.[1] ?? Math.trunc(finite));
+  const digits = /^(-?\d+)(?:\.\d*)?$/.exec(text)?.[1];
+  const whole = digits === undefined ? BigInt(Math.trunc(finite)) : integerWithinLimit(digits);
+  if (whole === null) throw new LargeInteger(`has ${largeInteger}`);
+  return whole;
 }

@@ -1,3 +1,4 @@
+import { abbreviate } from "../../../base/abbreviate.ts";
 import { paintFor } from "../../../core/diagnostic/index.ts";
 import type { Refusal, StateMisfit } from "../../../analysis/trace-validation/index.ts";
 import { readableAction, placeText, shorten } from "../../../core/trace/index.ts";
@@ -87,5 +88,5 @@ function reasonLines(
 /** Describes one value of the spec that differs from the logged one. */
 function misfitLine({ name, path, value, said }: StateMisfit, width: number): string {
   const actual = value === null ? "absent" : shorten(value, Math.max(20, width - 40));
-  return `  ${placeText(name, path)} is ${actual}; the log says ${said}`;
+  return `  ${abbreviate(placeText(name, path))} is ${abbreviate(actual, Math.max(200, width))}; the log says ${abbreviate(said)}`;
 }

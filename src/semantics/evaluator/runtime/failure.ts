@@ -1,3 +1,4 @@
+import { abbreviate } from "../../../base/abbreviate.ts";
 import type { Span } from "../../../base/span.ts";
 import type { Diagnostic } from "../../../core/diagnostic/diagnostic.ts";
 import { printValue } from "../../../core/value/print.ts";
@@ -24,8 +25,7 @@ export class Failure {
 
 /** Text of a value for a message, cut where it would fill the screen. */
 export function show(value: Value): string {
-  const text = printValue(value);
-  return text.length <= 400 ? text : `${text.slice(0, 380)}... (${text.length} characters)`;
+  return abbreviate(printValue(value), 400);
 }
 
 export function failKind(site: Site, left: Value, right: Value): never {
