@@ -6,8 +6,9 @@ import { identical } from "../../../encodings/tla/values/equal.ts";
 import type { FunctionSym, SetSym } from "../../../encodings/tla/values/sym.ts";
 import { noSpan } from "../../base/span.ts";
 import {
+  indexKeys,
+  indexValues,
   isComposite,
-  isKey,
   isList,
   isObject,
   type Json,
@@ -17,10 +18,12 @@ import {
   variantOf,
 } from "../../core/log/index.ts";
 import { makeInteger } from "../../core/value/index.ts";
+import { integerWithinLimit } from "../../core/value/input-limits.ts";
 import { FALSE, not, type Term, TRUE } from "../../solver/term/term-table.ts";
 
 /** Returns a condition that holds wherever the value matches the logged JSON. It may hold elsewhere too: for a set that
- *  is not enumerated, a composite key, a value in TLA+ syntax, and partial items that compete for an element. */
+ *  is not enumerated, a composite key, a value in TLA+ syntax, a too large integer, and partial items that compete for
+ *  an element. */
 export function fitsJson(cx: Context, sym: Sym, logged: Json): Term {
   const { terms } = cx.m;
   if (logged === null) return TRUE;
@@ -50,33 +53,59 @@ export function fitsJson(cx: Context, sym: Sym, logged: Json): Term {
 }
 
 function isInteger(cx: Context, sym: Sym, text: string): Term {
-  return /^-?\d+$/.test(text) ? identical(cx, sym, cx.m.ground(makeInteger(BigInt(text))), noSpan) : FALSE;
+  if (!/^-?\d+$/.test(text)) return FALSE;
+  const value = integerWithinLimit(text);
+  return value === null ? TRUE : identical(cx, sym, cx.m.ground(makeInteger(value)), noSpan);
 }
 
 const hasSize = (cx: Context, set: Sym, size: number): Term =>
   identical(cx, cardinality(cx, set, noSpan), cx.m.ground(size), noSpan);
 
+/** Applies an index of values to the ground ones of `syms`. All others are candidates for every item. */
+function indexed(syms: readonly Sym[], index: typeof indexValues): (logged: Json) => readonly number[] {
+  const ground = syms.flatMap((sym, at) => (sym.kind === "ground" ? [{ at, value: sym.value }] : []));
+  const others = syms.flatMap((sym, at) => (sym.kind === "ground" ? [] : [at]));
+  const positionsOf = index(ground.map(({ value }) => value));
+  return (logged) => [...positionsOf(logged).map((i) => ground[i].at), ...others];
+}
+
 function setFits(cx: Context, set: SetSym, items: readonly Json[]): Term {
   const { terms } = cx.m;
-  const pairs = set.cells.map(({ guard, value }) => items.map((item) => terms.and(guard, fitsJson(cx, value, item))));
-  return terms.all([
-    ...set.cells.map(({ guard }, cell) => terms.implies(guard, terms.any(pairs[cell]))),
-    ...items.map((_, item) => terms.any(pairs.map((row) => row[item]))),
-    hasSize(cx, set, items.length),
-  ]);
+  const { cells } = set;
+  const candidatesOf = indexed(
+    cells.map(({ value }) => value),
+    indexValues,
+  );
+  const pairsOfCell = cells.map((): Term[] => []);
+  const areElements = items.map((item) =>
+    terms.any(
+      candidatesOf(item).map((i) => {
+        const pair = terms.and(cells[i].guard, fitsJson(cx, cells[i].value, item));
+        pairsOfCell[i].push(pair);
+        return pair;
+      }),
+    ),
+  );
+  const areLogged = cells.map(({ guard }, i) => terms.implies(guard, terms.any(pairsOfCell[i])));
+  return terms.all([...areLogged, ...areElements, hasSize(cx, set, items.length)]);
 }
 
 function functionFits(cx: Context, f: FunctionSym, content: Json, tag: string | undefined): Term {
   const { terms } = cx.m;
-  /** Whether `key` may be written as `name`. */
+  const candidatesOf = indexed(
+    f.cells.map(({ key }) => key),
+    indexKeys,
+  );
+  /** Whether the key of one of the `candidatesOf` a name may be written as that name. */
   const isNamed = (key: Sym, name: Json): Term => {
-    if (key.kind === "ground") return isKey(key.value, name) ? TRUE : FALSE;
+    if (key.kind === "ground") return TRUE;
     if (isComposite(name)) return fitsJson(cx, key, name);
     return key.kind === "integer" ? isInteger(cx, key, textOf(name)) : TRUE;
   };
   const hasEntry = (name: Json, item: Json): Term =>
     terms.any(
-      f.cells.map(({ key, guard, value }) => {
+      candidatesOf(name).map((i) => {
+        const { key, guard, value } = f.cells[i];
         const isPresent = terms.and(guard, isNamed(key, name));
         return isPresent === FALSE ? FALSE : terms.and(isPresent, fitsJson(cx, value, item));
       }),
@@ -95,9 +124,12 @@ function functionFits(cx: Context, f: FunctionSym, content: Json, tag: string | 
     return terms.and(hasFields(entries), hasKeys(entries.length));
   }
   if (!isList(content)) return FALSE;
-  const isIndex = (key: Sym): Term => terms.any(content.map((_, i) => isNamed(key, `${i + 1}`)));
+  const names = content.map((_, i) => `${i + 1}`);
+  const isIndex = f.cells.map(() => FALSE);
+  for (const name of names)
+    for (const i of candidatesOf(name)) isIndex[i] = terms.or(isIndex[i], isNamed(f.cells[i].key, name));
   return terms.all([
-    ...content.map((item, i) => hasEntry(`${i + 1}`, item)),
-    ...f.cells.map(({ key, guard }) => terms.or(not(guard), isIndex(key))),
+    ...content.map((item, i) => hasEntry(names[i], item)),
+    ...f.cells.map(({ guard }, i) => terms.or(not(guard), isIndex[i])),
   ]);
 }

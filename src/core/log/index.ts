@@ -16,8 +16,10 @@ export {
   nullName,
   numberText,
   readJson,
+  textOf,
   variantOf,
 } from "./json.ts";
-export { isKey, type Misfit, misfitsOf, textOf } from "./misfits.ts";
+export { indexValues } from "./index-values.ts";
+export { indexKeys, type Misfit, misfitsOf } from "./misfits.ts";
 export { readLog } from "./read-log.ts";
 export { logOfTrace } from "./log-of-trace.ts";

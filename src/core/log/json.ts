@@ -80,3 +80,9 @@ export function numberText(json: Json): string | null {
   const text = isObject(json) ? (json["#bigint"] ?? json["#decimal"]) : null;
   return typeof text === "string" && !Number.isNaN(Number(text)) ? text : null;
 }
+
+/** Formats a logged value for messages: strings and numbers without quotes, anything else as JSON. */
+export function textOf(logged: Json): string {
+  if (typeof logged === "string") return logged;
+  return numberText(logged) ?? JSON.stringify(logged);
+}

@@ -1,6 +1,8 @@
 // Matches a TLA+ value against the partial JSON value that a log records for it.
 import { domainList, isFunction, printValue, rangeList, type Value } from "../value/index.ts";
-import { isComposite, isList, isObject, type Json, keyText, mapEntries, numberText, variantOf } from "./json.ts";
+import { indexValues, maxCompared } from "./index-values.ts";
+import { isComposite, isList, isObject, type Json, keyText, mapEntries, textOf, variantOf } from "./json.ts";
+import { hasPerfectMatching } from "./perfect-matching.ts";
 
 /** A mismatch between a value and a log. `path` holds the keys that select the mismatching part. */
 export interface Misfit {
@@ -68,27 +70,19 @@ function listMisfits(
 ): readonly Misfit[] {
   if (typeof value !== "object") return mismatch();
   if (value.kind === "set")
-    return value.elements.length === logged.length && hasPerfectMatching(value.elements, logged) ? [] : mismatch();
+    return value.elements.length === logged.length && matchesElements(value.elements, logged) ? [] : mismatch();
   if (value.kind !== "tuple" || value.elements.length !== logged.length) return mismatch();
   return value.elements.flatMap((element, i) => misfitsOf(element, logged[i], [...path, i + 1]));
 }
 
-/**
- * Whether each logged item can be paired with an element of its own. A partial item may match several elements, so this
- * is bipartite matching by augmenting paths.
- */
-function hasPerfectMatching(elements: readonly Value[], logged: readonly Json[]): boolean {
-  const pairedWith = new Map<number, number>(); // from an element to the item paired with it
-  const augment = (item: number, tried: Set<number>): boolean =>
-    elements.some((element, index) => {
-      if (tried.has(index) || misfitsOf(element, logged[item]).length > 0) return false;
-      tried.add(index);
-      const rival = pairedWith.get(index);
-      if (rival !== undefined && !augment(rival, tried)) return false;
-      pairedWith.set(index, item);
-      return true;
-    });
-  return logged.every((_, item) => augment(item, new Set()));
+/** Whether each logged item can be paired with an element of its own. A partial item may match several elements. */
+function matchesElements(elements: readonly Value[], logged: readonly Json[]): boolean {
+  const candidatesOf = indexValues(elements);
+  return hasPerfectMatching(
+    logged.length,
+    (item) => candidatesOf(logged[item]),
+    (item, element) => misfitsOf(elements[element], logged[item]).length === 0,
+  );
 }
 
 /** Matches `{tag, value}` against a record with one field. Returns null if either has another form, or if that field is
@@ -108,8 +102,21 @@ function variantMisfits(
 }
 
 /** Whether a key of a function is the logged one: its text, or the JSON of a composite key in a `#map`. */
-export function isKey(key: Value, logged: Json): boolean {
+function isKey(key: Value, logged: Json): boolean {
   return keyText(key) === textOf(logged) || (isComposite(logged) && misfitsOf(key, logged).length === 0);
+}
+
+/** Returns a function for the ascending positions of the keys that a logged one names, by `isKey`. */
+export function indexKeys(keys: readonly Value[]): (logged: Json) => readonly number[] {
+  const byText = Map.groupBy(keys.keys(), (i) => keyText(keys[i]));
+  const candidatesOf = indexValues(keys);
+  return (logged) => {
+    const named = byText.get(textOf(logged)) ?? [];
+    if (!isComposite(logged)) return named;
+    return [...new Set([...named, ...candidatesOf(logged)])]
+      .filter((i) => isKey(keys[i], logged))
+      .sort((a, b) => a - b);
+  };
 }
 
 /** Matches the entries of a JSON object or a `#map` against a function or record. An empty object also matches the empty set. */
@@ -123,15 +130,10 @@ function fieldMisfits(
   if (!isFunction(value)) return value.kind === "set" && value.elements.length + entries.length === 0 ? [] : mismatch();
   const keys = domainList(value);
   const values = rangeList(value);
+  const positionsOf = entries.length > maxCompared ? indexKeys(keys) : null;
   return entries.flatMap(([name, logged]) => {
-    const i = keys.findIndex((key) => isKey(key, name));
+    const i = positionsOf === null ? keys.findIndex((key) => isKey(key, name)) : (positionsOf(name).at(0) ?? -1);
     if (i < 0) return logged === null ? [] : [{ path: [...path, textOf(name)], value: null, said: textOf(logged) }];
     return misfitsOf(values[i], logged, [...path, keys[i]]);
   });
-}
-
-/** Formats a logged value for messages: strings and numbers without quotes, anything else as JSON. */
-export function textOf(logged: Json): string {
-  if (typeof logged === "string") return logged;
-  return numberText(logged) ?? JSON.stringify(logged);
 }
