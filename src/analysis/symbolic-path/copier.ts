@@ -11,6 +11,8 @@ import { type Circuit, type Input, type InputValue, integerTermOf, opaqueInteger
 /** The constants that replace parts of a circuit. */
 export interface Substitution {
   readonly input?: (input: Input) => InputValue | undefined;
+  /** The inputs that take the place of others, with the same range. */
+  readonly renamed?: ReadonlyMap<Input, Input>;
   /** These two apply only within guarded values, so that the constraints which imply them stay. */
   readonly guards?: ReadonlyMap<Term, boolean>;
   readonly values?: ReadonlyMap<Sym, Value>;
@@ -45,6 +47,10 @@ export class Copier {
     const copy = value === undefined ? this.#structure(sym) : this.#to.m.ground(value);
     this.#syms.set(sym, copy);
     return copy;
+  }
+
+  #renamed(input: Input): Input {
+    return this.#substitution.renamed?.get(input) ?? input;
   }
 
   #guard(guard: Term): Term {
@@ -124,7 +130,7 @@ export class Copier {
       case nodeKind.variable: {
         const input = this.#from.booleanInput(node);
         const value = this.#substitution.input?.(input);
-        return value === undefined ? this.#to.term(input) : value === true ? TRUE : FALSE;
+        return value === undefined ? this.#to.term(this.#renamed(input)) : value === true ? TRUE : FALSE;
       }
       case nodeKind.and: {
         const first = this.term(from.first(node));
@@ -159,7 +165,7 @@ export class Copier {
       case "variable": {
         const input = this.#from.integerInput(node.variable);
         const value = this.#substitution.input?.(input);
-        return value === undefined ? this.#to.integer(input) : to.constant(BigInt(value));
+        return value === undefined ? this.#to.integer(this.#renamed(input)) : to.constant(BigInt(value));
       }
       case "ite": {
         const condition = this.term(node.condition);

@@ -16,4 +16,5 @@ export {
   withDoubt,
 } from "./path.ts";
 export { PathSolver, solveSync, type Solving } from "./solving.ts";
+export { subsumes } from "./subsumes.ts";
 export { statesOf, valueIn, type Witness } from "./witness.ts";

@@ -62,7 +62,8 @@ interface Sliced {
   readonly live: ReadonlySet<Input>;
 }
 
-function sliced(frontier: Frontier): Sliced {
+/** Drops the constraints that share no input with the states. */
+export function sliced(frontier: Frontier): Sliced {
   const { conjuncts, inputs } = sliceOf(frontier.circuit, frontier.constraints, leavesOf(frontier.states.flat()));
   return { frontier: { ...frontier, constraints: conjuncts }, live: inputs };
 }

@@ -4,6 +4,7 @@
 import { type Clock, isBefore, type LogLine } from "../../core/log/index.ts";
 import { StateMap } from "../../core/value/state-map.ts";
 import { tuning } from "../../runtime/index.ts";
+import type { PossiblePath } from "../symbolic-path/index.ts";
 import { addNew } from "./candidate.ts";
 import type { LineAnswer } from "./follower.ts";
 import type { HybridFollower, Position } from "./hybrid-follower.ts";
@@ -25,6 +26,14 @@ export interface SearchOrder {
   readonly breadthFirst?: boolean;
   /** Lines that the search may backtrack. Default: all. */
   readonly window?: number;
+  /** Whether a symbolic path is dropped if another one at the same positions subsumes it. Default: true. */
+  readonly mergesPaths?: boolean;
+}
+
+/** The states and the paths that the search has reached at one position in each log. */
+interface Visited {
+  readonly states: StateMap<true>;
+  readonly paths: PossiblePath[];
 }
 
 /** A node of the search: try the next line of `log`, after `lines` lines of all logs. */
@@ -50,9 +59,9 @@ export async function followInterleaved(
   follower: HybridFollower,
   logs: readonly LineStream[],
   pause: (lines: number) => false | Promise<boolean>,
-  { breadthFirst = false, window = Infinity }: SearchOrder = {},
+  { breadthFirst = false, window = Infinity, mergesPaths = true }: SearchOrder = {},
 ): Promise<InterleavingResult> {
-  const frontier = new Frontier(follower, logs, breadthFirst);
+  const frontier = new Frontier(follower, logs, breadthFirst, mergesPaths);
   let furthest: Furthest = { lines: 0, snapshot: follower.snapshot, refused: [] };
   let inconclusive: LineAnswer | null = null;
   let reached = 0; // the length of the longest matching prefix
@@ -87,16 +96,18 @@ class Frontier {
   readonly #follower: HybridFollower;
   readonly #logs: readonly LogBuffer[];
   readonly #breadthFirst: boolean;
+  readonly #mergesPaths: boolean;
   readonly #open: Attempt[] = [];
   /** The visited states, by the number of lines and then by the positions in the logs. */
-  readonly #seen = new Map<number, Map<string, StateMap<true>>>();
+  readonly #seen = new Map<number, Map<string, Visited>>();
   /** The entries of `#seen` for up to this many lines have been deleted. */
   #freed = 0;
 
-  constructor(follower: HybridFollower, logs: readonly LineStream[], breadthFirst: boolean) {
+  constructor(follower: HybridFollower, logs: readonly LineStream[], breadthFirst: boolean, mergesPaths: boolean) {
     this.#logs = logs.map((log) => new LogBuffer(log));
     this.#follower = follower;
     this.#breadthFirst = breadthFirst;
+    this.#mergesPaths = mergesPaths;
   }
 
   take(): Attempt | undefined {
@@ -105,7 +116,7 @@ class Frontier {
 
   /** Adds the lines that may follow the follower's new states. True if all logs have ended. */
   async expand(taken: readonly number[], lines: number): Promise<boolean> {
-    if (lines > 0 && !this.#keepNew(taken, lines)) return false;
+    if (lines > 0 && !(await this.#keepNew(taken, lines))) return false;
     const { snapshot } = this.#follower;
     const attempts: Attempt[] = [];
     let hasEnded = true;
@@ -146,12 +157,12 @@ class Frontier {
   }
 
   /** Drops the follower's states that were already visited at these positions, and returns whether any remain. */
-  #keepNew(taken: readonly number[], lines: number): boolean {
-    const key = taken.join();
-    const level = this.#seen.get(lines) ?? new Map<string, StateMap<true>>();
-    const seen = level.get(key) ?? new StateMap<true>();
-    this.#seen.set(lines, level.set(key, seen));
-    return this.#follower.keep((candidate) => addNew(seen, candidate));
+  #keepNew(taken: readonly number[], lines: number): boolean | Promise<boolean> {
+    const follower = this.#follower;
+    const level = this.#seen.getOrInsertComputed(lines, () => new Map());
+    const { states, paths } = level.getOrInsertComputed(taken.join(), () => ({ states: new StateMap(), paths: [] }));
+    if (follower.snapshot.symbolic === null) return follower.keep((candidate) => addNew(states, candidate));
+    return !this.#mergesPaths || follower.solve(follower.keepPath(paths));
   }
 }
 

@@ -5,7 +5,7 @@ import { actionsOf, type LogLine } from "../../core/log/index.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import type { Trace } from "../../core/trace/index.ts";
 import { abandonAfter, type Budget, tuning } from "../../runtime/index.ts";
-import { PathSolver, type Solving } from "../symbolic-path/index.ts";
+import { PathSolver, type PossiblePath, type Solving } from "../symbolic-path/index.ts";
 import type { Candidate } from "./candidate.ts";
 import { type FollowOptions, Follower, type LineAnswer, type LineOutcome, type Snapshot } from "./follower.ts";
 import { type Refusal, refusalOf } from "./refusal.ts";
@@ -58,6 +58,8 @@ export class HybridFollower {
   readonly #solver = new PathSolver();
   #lazySymbolic: SymbolicFollower | undefined;
   #position = start;
+  #hasDroppedPath = false;
+  #hasEnumeratedPath = false;
 
   /** Precondition: the problem has Init and Next. */
   constructor(problem: Problem, options: FollowOptions = {}, budget?: Budget) {
@@ -94,6 +96,27 @@ export class HybridFollower {
   restart(): void {
     this.#explicit.restart();
     this.#position = start;
+  }
+
+  /** Returns false if one of the `visited` paths subsumes the current one, and otherwise adds it to them. Precondition:
+   *  the caller tries the same lines after each of them, and heeds `mayHaveLostStates`. */
+  *keepPath(visited: PossiblePath[]): Solving<boolean> {
+    const path = this.#position.symbolic?.position.path;
+    if (path === undefined || path.doubt !== null || this.#hasEnumeratedPath) return true;
+    for (const wider of visited) {
+      if (!(yield* this.#symbolic.subsumes(wider, path))) continue;
+      this.#hasDroppedPath = true;
+      return false;
+    }
+    visited.unshift(path);
+    visited.splice(tuning.paths.subsumption.maxPaths);
+    return true;
+  }
+
+  /** Whether `keepPath` may have dropped a behaviour, so that only an acceptance is conclusive. The formulas of a path may
+   *  allow more states than its lines, and the enumeration that replaces an undecided path does not have those. */
+  get mayHaveLostStates(): boolean {
+    return this.#hasDroppedPath && this.#hasEnumeratedPath;
   }
 
   /** Drops the unwanted candidates; false if none remains. A path keeps all its states. */
@@ -214,6 +237,7 @@ export class HybridFollower {
   /** Enumerates the lines that the path has accepted, and then this one. */
   #enumerateUpTo(line: LogLine): LineOutcome {
     const before = this.#position;
+    this.#hasEnumeratedPath ||= before.symbolic !== null;
     this.#position = { ...before, symbolic: null };
     let outcome: LineOutcome = { kind: "accepted" };
     for (const earlier of inOrder(before.symbolic?.lines ?? null)) {

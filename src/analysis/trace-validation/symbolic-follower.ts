@@ -16,6 +16,7 @@ import {
   type Move,
   type PossiblePath,
   type Solving,
+  subsumes,
   type SymbolicPath,
   type Witness,
   withDoubt,
@@ -117,6 +118,12 @@ export class SymbolicFollower {
     const { length } = this.#problem.program.variables;
     const isConcrete = [...last.slice(0, length), ...last.slice(-1)].every(({ kind }) => kind === "ground");
     return isConcrete && path.doubt === null && path.guesses.length === 0 ? example : null;
+  }
+
+  /** Whether the formulas of `wider` allow every continuation of `path`. No later line reads the last call. */
+  subsumes(wider: PossiblePath, path: PossiblePath): Solving<boolean> {
+    const ghostId = this.#calls.program.variables.length - 1;
+    return subsumes(wider, path, [...this.#problem.program.variables.keys(), ghostId]);
   }
 
   /** For a rejected line, returns the end of a behaviour that has its action and arguments, and as many of its values as

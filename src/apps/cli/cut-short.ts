@@ -18,7 +18,7 @@ import { unreadModel } from "../../frontend/model/index.ts";
 
 /** The supervisor's record of what the child process reported before it was killed. */
 export interface KnownSoFar {
-  /** The last step that was reported as finished; -1 if there is none. */
+  /** The last step that was reported as finished, or the accepted lines of a log; -1 if there is none. */
   readonly depth: number;
   /** The size of the largest formula. */
   readonly terms: number;
@@ -44,8 +44,8 @@ export function outcomeOfCutShort(reason: CutReason, known: KnownSoFar, order: R
   const phase = known.isCompiling === true ? "Quint's compiler had not finished" : "";
   const cause = cutCauses[reason];
   const { command, settings } = order;
-  // the steps of an induction, or of one model in a sweep, are not a depth of the whole run
-  const depth = command === "induct" || settings.sweep.length > 0 ? -1 : known.depth;
+  // the steps of an induction or of one model in a sweep, and the lines of a log, are not a depth of the whole run
+  const depth = command === "induct" || command === "trace" || settings.sweep.length > 0 ? -1 : known.depth;
   const unknown = { kind: "unknown", depth, reason: cause.reason, detail: cause.detail || phase } as const;
   const { verdict, obligations } = killedWithin(
     known.scope ?? null,
@@ -62,7 +62,13 @@ export function outcomeOfCutShort(reason: CutReason, known: KnownSoFar, order: R
   const seconds = outcome.json.stats.wallSeconds;
   const summary = states === null ? `${seconds} s` : `${seconds} s, ${stateCounts(states)}`;
   if (phase !== "") return { ...withSections(outcome, [], [essential(`${phase}.\n`)]), summary };
+  if (command === "trace") return withAcceptedLines({ ...outcome, summary }, Math.max(0, known.depth));
   return withProfile({ ...outcome, summary }, profile);
+}
+
+function withAcceptedLines(outcome: Outcome, lines: number): Outcome {
+  const accepted = essential(`Accepted so far: ${lines} ${lines === 1 ? "line" : "lines"}.\n`);
+  return { ...withSections(outcome, [], [accepted]), json: { ...outcome.json, lines } };
 }
 
 function withProfile(outcome: Outcome, profile: ProfileForms | null): Outcome {

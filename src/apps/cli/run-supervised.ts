@@ -79,10 +79,10 @@ function withMessage(
   if (message.kind === "compiling") return { ...known, isCompiling: true };
   if (message.kind === "scope") return { ...known, scope: message.scope, isCompiling: false };
   if (message.kind === "draft") return { ...known, draft: message.outcome };
-  const { depth, terms, done, states, solver, isErrorReachable = known.isErrorReachable } = message.progress;
+  const { depth, terms, done, unit, states, solver, isErrorReachable = known.isErrorReachable } = message.progress;
   return {
     ...known,
-    depth: done === true ? Math.max(known.depth, depth) : known.depth,
+    depth: done === true || unit === "line" ? Math.max(known.depth, depth) : known.depth,
     terms: Math.max(known.terms, terms),
     states: states ?? known.states,
     solver: solver ?? known.solver,

@@ -38,3 +38,16 @@ test("a run that is killed while it looks for the trace of an error mentions tha
     20,
   ]);
 });
+
+test("a run of trace that is killed says how many lines it accepted", () => {
+  const settings = readOptions("trace", { request: { spec: "M.tla" } }, {});
+  const order = { command: "trace", settings, color: false, width: 200, startedAt: 0 } as const;
+  const known = { depth: 37, terms: 0, states: null, solver: null, profile: null };
+  const { text, json, exitCode } = outcomeOfCutShort("timeout", known, order);
+  expect([text, json.lines, exitCode]).toEqual([
+    expect.stringMatching(/^Unknown: .*\nAccepted so far: 37 lines.\n$/),
+    37,
+    20,
+  ]);
+  expect(text).not.toContain("steps");
+});

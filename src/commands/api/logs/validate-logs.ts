@@ -15,10 +15,11 @@ import type { FieldRole } from "../../../core/log/index.ts";
 import type { Model } from "../../../frontend/model/index.ts";
 import type { Run } from "../../task/run.ts";
 import { refused } from "../../runner/answer/refused.ts";
-import { checkpoint, tuning } from "../../../runtime/index.ts";
+import { observeWork, tuning } from "../../../runtime/index.ts";
 import { changingRegister, hiddenAction, randomValue, unknownProcess, StepReader } from "./step-reader.ts";
 import { LogError, type LogFile } from "./log-file.ts";
 import { LogPass } from "./log-pass.ts";
+import { limitOf, LogProgress } from "./log-progress.ts";
 import type { Options } from "../options.ts";
 
 /** The input of `talus trace`. */
@@ -49,18 +50,20 @@ export async function validateLogs(task: LogTask, options: Options): Promise<Val
   const sampling = [init, next].some((e) => e !== null && mayDraw(program, e))
     ? [{ ...limits[0], samplesDraws: true }]
     : [];
+  const progress = new LogProgress(task.run);
   for (const limit of [...sampling, ...limits]) {
-    const found = await validateOnce(task, { ...options, ...limit });
+    const found = await validateOnce(task, { ...options, ...limit }, progress);
     const { answer } = found;
     if (answer.kind === "checked" || answer.result.kind !== "unknown" || limitOf(task.run) !== null) return found;
   }
-  return validateOnce(task, options);
+  return validateOnce(task, options, progress);
 }
 
 /** Reads and validates the logs once. `order` applies only if there are several logs to interleave. */
 async function validateOnce(
   task: LogTask,
   options: Options & FollowOptions,
+  progress: LogProgress,
   order: SearchOrder = { window: tuning.logs.backtrackLines },
 ): Promise<Validation> {
   const { model, problem, files, run } = task;
@@ -70,19 +73,24 @@ async function validateOnce(
   const { clashes } = reader.fields;
   const pass = new LogPass(reader, isMerged);
   const logs = files.map((file) => pass.lines(file));
-  const pause = pauseOf(run);
+  const pause: Pause = (lines) => progress.pause(lines);
+  // a process that is killed within a long line has then reported all lines before it
+  const stopReporting = observeWork(() => progress.update());
   try {
     const found = isMerged
       ? await followInterleaved(follower, logs, pause, order)
       : await followOne(follower, logs[0], pause);
-    const { lines, answer: last } = found;
+    const { answer: last } = found;
+    const lines = last === null ? progress.lines : found.lines;
     const missing = last?.kind === "accepted" ? reader.missingField() : null;
     if (missing !== null) throw new LogError(missing);
     if (last !== null && last.kind !== "accepted" && isMerged) {
       // Read the logs to their ends, since an invalid clock further on may be the real cause. That throws `LogError`.
       for (const log of logs) for await (const _ of log) if (await pause(lines)) break;
       // The search has dropped some interleavings, so repeat it without a window.
-      if (found.isPartial) return await validateOnce(task, options, { breadthFirst: pass.unordered === 0 });
+      const mergesPaths = order.mergesPaths !== false && !follower.mayHaveLostStates;
+      if (found.isPartial || follower.mayHaveLostStates)
+        return await validateOnce(task, options, progress, { breadthFirst: pass.unordered === 0, mergesPaths });
     }
     const answer: Followed = {
       kind: "followed",
@@ -100,6 +108,7 @@ async function validateOnce(
     if (!(error instanceof LogError)) throw error;
     return { answer: refused("trace", model, [...pass.warnings, error.diagnostic], run), clashes };
   } finally {
+    stopReporting();
     follower.dispose();
     for (const log of logs) await log.return();
   }
@@ -122,17 +131,6 @@ async function followOne(
     if (pausing !== false && (await pausing)) return { lines, answer: null, isPartial: false };
   }
   return { lines, answer: { kind: "accepted" }, isPartial: false };
-}
-
-/** Returns a callback that reports progress periodically, and tells whether a limit was reached. */
-function pauseOf(run: Run): Pause {
-  let count = 0;
-  const report = async (depth: number): Promise<boolean> => {
-    await checkpoint(run.budget.signal);
-    run.reporter.step({ depth, done: true, unit: "line", seconds: run.elapsed(), terms: 0 });
-    return limitOf(run) !== null;
-  };
-  return (depth) => (++count % tuning.logs.linesPerCheckpoint === 0 || run.budget.deadline.expired()) && report(depth);
 }
 
 function summaryOf(problem: Problem, { skipped, unordered }: LogPass, reader: StepReader): LogSummary {
@@ -166,10 +164,4 @@ function resultOf(found: LineAnswer): Followed["result"] {
     case "error":
       return { kind: "unknown", reason: `${found.subject} cannot be evaluated: ${found.diagnostic.message}` };
   }
-}
-
-/** Returns why the run has to stop; null if it may go on. */
-function limitOf(run: Run): string | null {
-  if (run.budget.signal.aborted) return "interrupted";
-  return run.budget.deadline.expired() ? "the time limit was reached" : null;
 }
