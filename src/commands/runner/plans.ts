@@ -1,5 +1,6 @@
 import type { Stage } from "./stage.ts";
 import { badPrefixes } from "../stages/bad-prefixes.ts";
+import { checkedFoldsFirst } from "../stages/checked-folds-first.ts";
 import { coverage } from "../stages/coverage.ts";
 import { diagnosis } from "../stages/diagnosis.ts";
 import { disputedValues } from "../stages/disputed-values.ts";
@@ -43,6 +44,7 @@ export const plans = {
     badPrefixes,
     undefinedValues,
     hintsFirst,
+    checkedFoldsFirst,
     foldOrders,
   ],
   prove: [

@@ -24,6 +24,13 @@ export const inSortedOrder = (model: Model): Model =>
     ? model
     : { ...model, quint: { ...model.quint, checkedFolds: undefined, everyOrder: undefined } };
 
+/** Returns the model in one of its further translations; null if that cannot be read. */
+export function withFolds(model: Model, files: Files): Model | null {
+  const rewritten = readModel(model.request, memoryHost(files, model.host));
+  if (hasErrors(rewritten.diagnostics)) return null;
+  return { ...rewritten, diagnostics: model.diagnostics.filter(({ code }) => code !== "W293") };
+}
+
 /** Precondition: no behaviour is skipped at an undefined value, which is how a checked fold fails. */
 export const foldOrders: Stage = ({ model, options }) => {
   const { checkedFolds, everyOrder } = model.quint ?? {};
@@ -36,11 +43,9 @@ export const foldOrders: Stage = ({ model, options }) => {
     const mayAddOrders = !withoutNamed(sorted.problem, failed).checkDeadlock && model.lowered?.overridden.length === 0;
     const translations = [checkedFolds, mayAddOrders ? everyOrder : undefined].filter((files) => files !== undefined);
     const queryOf = (files: Files): Query | null => {
-      const rewritten = readModel(withoutFailed(model, failed).request, memoryHost(files, model.host));
-      if (hasErrors(rewritten.diagnostics)) return null;
-      const diagnostics = model.diagnostics.filter(({ code }) => code !== "W293");
+      const rewritten = withFolds(withoutFailed(model, failed), files);
       const keepGoing = options.keepGoing === true && failed.length === 0;
-      return auxiliaryQuery({ ...rewritten, diagnostics }, { ...options, keepGoing });
+      return rewritten && auxiliaryQuery(rewritten, { ...options, keepGoing });
     };
     return async ({ ask, budget }) => {
       options.onNote?.("No error with the folds in sorted order; checking every order.");
