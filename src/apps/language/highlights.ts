@@ -19,7 +19,7 @@ export interface Highlight {
 }
 
 /** A line comment, a delimiter of a block comment, a string, a number or a word. */
-const tokenPattern = /\\\*.*|\(\*|\*\)|"(?:[^"\\\n]|\\.)*"|\b[0-9]+\b|\w+/g;
+const tokenPattern = /\\\*.*|\(\*|\*\)|"[^"\\\n]*(?:\\.[^"\\\n]*)*"|\b[0-9]+\b|\w+/g;
 
 /** Returns the semantic tokens of a file, in order and without overlaps. It scans the text, which need not parse, and
  *  takes the kind of each name from the view. A PlusCal algorithm stands in a comment, but is highlighted as code. */

@@ -1,6 +1,6 @@
 import type { Span } from "../../base/span.ts";
 import { displayWidth, showLine } from "./display-width.ts";
-import { lineAt, positionOf } from "./position.ts";
+import { type Line, lineAt, positionOf } from "./position.ts";
 import type { Paint } from "./paint.ts";
 
 /** Longest stretch of a source line that is shown; longer lines are cut around the place. */
@@ -20,7 +20,7 @@ export function codeFrame(
   columns: number,
 ): readonly string[] {
   const { line } = positionOf(text, span.start);
-  const source = lineAt(text, span.start);
+  const source = near(lineAt(text, span.start), span.start);
   const from = Math.min(span.start - source.start, source.text.length);
   const to = Math.max(from, Math.min(span.end - source.start, source.text.length));
   const before = showLine(source.text.slice(0, from));
@@ -38,6 +38,13 @@ export function codeFrame(
     ` ${paint.faint(number)} ${paint.faint("|")} ${prefix}${whole.slice(cut.start, cut.end)}${suffix}`,
     ` ${gutter} ${paint.faint("|")} ${pad}${mark(carets)}`,
   ];
+}
+
+/** Drops the parts of a line that are far from an offset: laying out millions of characters takes seconds. */
+function near({ text, start }: Line, offset: number): Line {
+  const reach = 40 * widest;
+  const skipped = Math.max(0, Math.min(offset - start, text.length) - reach);
+  return { text: text.slice(skipped, skipped + 2 * reach), start: start + skipped };
 }
 
 /** The part of a shown line to print: all of it when it fits, else the surroundings of the marked part. Bounds never

@@ -96,7 +96,7 @@ const symbols = [
 ];
 const number = /\\[bB][01]+|\\[oO][0-7]+|\\[hH][0-9a-fA-F]+|[0-9]+/y;
 const word = /[A-Za-z0-9_]*[A-Za-z][A-Za-z0-9_]*|[ℕℤℝ]/y;
-const string = /"(?:[^"\n\r\\]|\\[ntrf\\"])*"/y;
+const string = /"[^"\n\r\\]*(?:\\[ntrf\\"][^"\n\r\\]*)*"/y;
 const underscores = /_[0-9_]*/y; // without a letter, or they were a word
 const backslashed = /\\[A-Za-z]+/y;
 // These are operators as well, which `<-` or `=` may override.

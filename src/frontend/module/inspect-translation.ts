@@ -15,7 +15,7 @@ export interface Inspection {
 /** Strings, which may contain anything, and the comments that translators write. */
 const generatedRemarks = new RegExp(
   [
-    String.raw`"(?:[^"\\\r\n]|\\.)*"`,
+    String.raw`"[^"\\\r\n]*(?:\\.[^"\\\r\n]*)*"`,
     String.raw`\(\* (?:Global variables|define statement|(?:Process|Procedure) \w+) \*\)`,
     String.raw`\(\* (?:Allow infinite stuttering|Disjunct) to prevent deadlock on termination\.? \*\)`,
     String.raw`^\\\* (?:Label|Process|Procedure|Parameter)[\w ]* at line \d+ col \d+ changed to \w+ *$`,

@@ -38,7 +38,7 @@ function startsComment(line: string): boolean {
 /** Returns the offset of the first `====` after `offset` that ends an outermost module, or else the end of the text. */
 function endOfModule(text: string, moduleStart: number, offset: number): number {
   const outside = /---- *MODULE\b/g;
-  const inModule = /---- *MODULE\b|={4,}|\(\*|\\\*.*|"(?:[^"\\\r\n]|\\.)*"?/g;
+  const inModule = /---- *MODULE\b|={4,}|\(\*|\\\*.*|"[^"\\\r\n]*(?:\\.[^"\\\r\n]*)*"?/g;
   const inComment = /\(\*|\*\)/g;
   for (let at = moduleStart, modules = 0, comments = 0; ;) {
     const marks = comments > 0 ? inComment : modules > 0 ? inModule : outside;

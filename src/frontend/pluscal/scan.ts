@@ -5,7 +5,7 @@ import type { Token } from "./block.ts";
 const pattern = new RegExp(
   [
     String.raw`\\\*[^\r\n]*|\(\*|\*+\)`,
-    String.raw`"(?:[^"\\\r\n]|\\[^\r\n])*"`,
+    String.raw`"[^"\\\r\n]*(?:\\[^\r\n][^"\\\r\n]*)*"`,
     String.raw`[0-9]*[A-Za-z_][A-Za-z0-9_]*|[0-9]+|\\[bBoOhH][0-9][0-9a-fA-F]*|\\[A-Za-z]+`,
     ...[...symbols(), ";"].map(RegExp.escape),
     String.raw`[^\s]`,

@@ -27,8 +27,9 @@ export const Numeral = createToken({
   name: "Numeral",
   pattern: /[0-9]+(?:\.[0-9]+)?|\\[oO][0-7]+|\\[bB][01]+|\\[hH][0-9a-fA-F]+/,
 });
-export const Quoted = createToken({ name: "Quoted", pattern: /"(?:[^"\\\r\n]|\\[ntrf\\"])*"/ });
-export const OpenString = createToken({ name: "OpenString", pattern: /"(?:[^"\\\r\n]|\\[^\r\n])*"?/ });
+// An alternative for each character would overflow the stack of the regular expression in a long string.
+export const Quoted = createToken({ name: "Quoted", pattern: /"[^"\\\r\n]*(?:\\[ntrf\\"][^"\\\r\n]*)*"/ });
+export const OpenString = createToken({ name: "OpenString", pattern: /"[^"\\\r\n]*(?:\\[^\r\n][^"\\\r\n]*)*"?/ });
 export const AtSign = createToken({ name: "AtSign", pattern: /@(?!@)/ });
 export const Sign = createToken({ name: "Symbol", pattern: symbolPattern(), start_chars_hint: symbolStarts() });
 

@@ -81,7 +81,7 @@ function swallowedBy(quantifier: Quantifier, sources: Sources): Expr | null {
 
 /** Blanks out comments and strings, so that offsets stay the same. */
 function withoutComments(text: string): string {
-  return text.replaceAll(/"(?:[^"\\\n]|\\.)*"|\(\*[\s\S]*?\*\)|\\\*.*/g, (skipped) =>
+  return text.replaceAll(/"[^"\\\n]*(?:\\.[^"\\\n]*)*"|\(\*[\s\S]*?\*\)|\\\*.*/g, (skipped) =>
     skipped.replaceAll(/[^\n]/g, " "),
   );
 }

@@ -3,6 +3,8 @@ import { expect, test } from "vitest";
 import { type Answer, exitCodeOf } from "../../../src/commands/answer/index.ts";
 import { explore, replay, trace } from "../../../src/commands/api/index.ts";
 import { toText } from "../../../src/commands/report/index.ts";
+import { codeFrame } from "../../../src/core/diagnostic/code-frame.ts";
+import { paintFor } from "../../../src/core/diagnostic/index.ts";
 import { integerWithinLimit } from "../../../src/core/value/input-limits.ts";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
 import type { ModelRequest } from "../../../src/frontend/model/model.ts";
@@ -43,6 +45,7 @@ test.each<[name: string, run: () => Answer | Promise<Answer>, exitCode: number, 
   ["a decimal in a module", () => search({ more: `D == 0.${digits}` }), 150, bits],
   ["a hexadecimal in a module", () => search({ more: `D == \\h${digits}` }), 150, bits],
   ["a string in a module", () => search({ more: `D == ${string}` }), 150, characters],
+  ["a string of ten million characters", () => search({ more: `D == "${"a".repeat(1e7)}"` }), 150, characters],
   ["the end of a range in a configuration", () => search({ value: `1..${digits}` }), 151, bits],
   ["a string in a configuration", () => search({ value: `{${string}}` }), 151, characters],
   ["an integer in --const", () => search({ request: { constants: [`C = ${digits}`] } }), 64, bits],
@@ -67,4 +70,11 @@ test.each<[name: string, run: () => Answer | Promise<Answer>, exitCode: number, 
 
 test("a compiled Quint spec has the same limit", () => {
   expect(() => parseOutput(`{"value": ${digits}}`, "m.json")).toThrow(bits);
+});
+
+test("a code frame shows the surroundings of its place in a huge line", () => {
+  const text = `${"a".repeat(100_000)} here ${"b".repeat(100_000)}`;
+  const span = { file: "", start: 100_001, end: 100_005 };
+  const [, line, carets] = codeFrame(text, span, paintFor(false), String, 44);
+  expect([line, carets.indexOf("^^^^")]).toEqual([" 1 | ...aaaaaaaaaa here bbbbbbbbbbbbbb...", line.indexOf("here")]);
 });
