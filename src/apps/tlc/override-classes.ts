@@ -1,6 +1,7 @@
 // Finds the Java classes from which TLC would load overrides, in the folders and jars of its class path.
 import { readdirSync, readFileSync, statSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { dirname, join, resolve } from "node:path";
+import { fileURLToPath, pathToFileURL } from "node:url";
 import * as zlib from "node:zlib"; // a named import of ZipFile would stop every run before Node 26.8
 
 /** Returns the path and the bytes, one in each character, of the class with this name, such as `tlc2/module/M`. */
@@ -23,10 +24,20 @@ export class UnreadableJar extends Error {}
  */
 export function overrideClasses(modules: readonly string[], classPath: ClassPath): ReadonlyMap<string, string> {
   using opened = new DisposableStack();
-  const loaders = [
-    ...classPath.folders.map(folderLoader),
-    ...classPath.jars.flatMap(jarsAt).map((jar) => jarLoader(jar, opened)),
-  ];
+  const seen = new Set<string>();
+  /** The entries that a jar's manifest names follow it. */
+  const loadersOfJar = (jar: string): readonly ClassLoader[] => {
+    if (seen.has(resolve(jar))) return [];
+    seen.add(resolve(jar));
+    const read = entryReader(jar, opened);
+    const own: ClassLoader = (name) => {
+      const text = read(`${name}.class`, "latin1");
+      return text === null ? null : [`${jar}!/${name}.class`, text];
+    };
+    const named = manifestClassPath(read("META-INF/MANIFEST.MF", "utf8") ?? "", jar);
+    return [own, ...named.flatMap((path) => (isFile(path) ? loadersOfJar(path) : [folderLoader(path)]))];
+  };
+  const loaders = [...classPath.folders.map(folderLoader), ...classPath.jars.flatMap(jarsAt).flatMap(loadersOfJar)];
   const load: ClassLoader = (name) => loaders.reduce<ReturnType<ClassLoader>>((found, one) => found ?? one(name), null);
   const loadNamed = (name: string): ReturnType<ClassLoader> => load(name) ?? load(`tlc2/module/${name}`);
   const indexes = classPath.indexes.map((name) => load(name.replaceAll(".", "/"))?.[1] ?? "");
@@ -63,7 +74,22 @@ function jarsAt(entry: string): readonly string[] {
   return names.flatMap((name) => (/\.jar$/i.test(name) ? [join(folder, name)] : [])).filter(isFile);
 }
 
-function jarLoader(jar: string, opened: DisposableStack): ClassLoader {
+/** Returns the local paths of the attribute Class-Path, which lists URLs relative to the jar. A line that begins with a
+ *  blank continues the previous one. */
+function manifestClassPath(manifest: string, jar: string): readonly string[] {
+  const value = /^Class-Path:(.*)/im.exec(manifest.replace(/(\r\n?|\n) /g, ""))?.[1] ?? "";
+  return (value.match(/\S+/g) ?? []).flatMap((entry) => {
+    const url = URL.parse(entry, pathToFileURL(jar).href);
+    try {
+      return url?.protocol === "file:" ? [fileURLToPath(url)] : [];
+    } catch {
+      return []; // it names another host, or has a malformed escape
+    }
+  });
+}
+
+/** Returns the reader of a jar's entries, which gives null for a missing one. */
+function entryReader(jar: string, opened: DisposableStack): (entry: string, encoding: BufferEncoding) => string | null {
   const reading = <T>(read: () => T): T => {
     try {
       return read();
@@ -76,10 +102,6 @@ function jarLoader(jar: string, opened: DisposableStack): ClassLoader {
     reading(() => zlib.ZipFile.openSync(jar)),
     (one) => one.closeSync(),
   );
-  return (name) => {
-    const entry = `${name}.class`;
-    return zip.has(entry)
-      ? [`${jar}!/${entry}`, reading(() => zip.getSync(entry).contentSync().toString("latin1"))]
-      : null;
-  };
+  return (entry, encoding) =>
+    zip.has(entry) ? reading(() => zip.getSync(entry).contentSync().toString(encoding)) : null;
 }

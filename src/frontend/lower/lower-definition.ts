@@ -31,10 +31,12 @@ export function lowerDefinition(lowering: Lowering, symbol: DefinedSymbol, conte
         environment: null,
         renaming,
       };
-      if (node.kind === "function") return lowerFunction(lowering, frame, node);
       if (node.kind === "statement") return { kind: "literal", value: true, span: node.span };
-      const body = lowerExpr(lowering, declareParameters(lowering, frame, parameters, own), node.body);
-      return node.kind === "operator" && lowering.placeholders.has(node) ? unsupported(name.text, body) : body;
+      const body =
+        node.kind === "function"
+          ? lowerFunction(lowering, frame, node)
+          : lowerExpr(lowering, declareParameters(lowering, frame, parameters, own), node.body);
+      return lowering.placeholders.has(node) ? unsupported(name.text, body) : body;
     },
   });
 }

@@ -2,7 +2,6 @@ import type { Span } from "../../base/span.ts";
 import type { Lowered } from "./lowered.ts";
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import type { DefId, Definition, Expr, LocalId, Parameter, UnknownId, Variable, VariableId } from "../../core/ir/ir.ts";
-import type { OperatorDefinition } from "../syntax/tree.ts";
 import { lowerDiagnostic } from "./catalogue.ts";
 import type { Scopes } from "./build-scope.ts";
 import { type Captured, type InstanceContext, composeRenaming, type LoweringFrame } from "./context.ts";
@@ -32,7 +31,7 @@ export class Lowering {
   readonly scopes: Scopes;
   readonly overrides: ConstantOverrides;
   /** See `LoadedModules`. */
-  readonly placeholders: ReadonlySet<OperatorDefinition>;
+  readonly placeholders: ReadonlySet<object>;
   readonly root: InstanceContext;
   readonly entries: Entry[] = [];
   readonly variables: Variable[] = [];
@@ -62,7 +61,7 @@ export class Lowering {
     scopes: Scopes,
     root: ModuleScope,
     overrides: ConstantOverrides,
-    placeholders: ReadonlySet<OperatorDefinition> = new Set(),
+    placeholders: ReadonlySet<object> = new Set(),
   ) {
     this.placeholders = placeholders;
     this.scopes = scopes;

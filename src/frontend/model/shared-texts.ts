@@ -23,6 +23,9 @@ export function sharedTexts(model: Model, { data }: { readonly data: boolean }):
 function namesIn({ modules, texts, request }: Model): readonly string[] {
   return [...new Set(modules.map(({ file }) => file))]
     .flatMap((file) => parseFile(texts.get(file) ?? "", file, request).modules)
-    .flatMap(({ name, units }) => [name, ...units.flatMap((unit) => (unit.kind === "operator" ? unit.name : []))])
+    .flatMap(({ name, units }) => [
+      name,
+      ...units.flatMap((unit) => (unit.kind === "operator" || unit.kind === "function" ? unit.name : [])),
+    ])
     .map(({ text }) => text);
 }

@@ -1,14 +1,16 @@
 import { directoryOf, fileName, inDirectory } from "../../base/path.ts";
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
-import type { ExprNode, ModuleNode, OperatorDefinition } from "../syntax/tree.ts";
+import type { ExprNode, FunctionDefinition, ModuleNode, OperatorDefinition } from "../syntax/tree.ts";
 import { moduleDiagnostic } from "./catalogue.ts";
 import { libraryModules } from "./library/index.ts";
 import type { FileHost } from "./loaded.ts";
 import { isAlwaysBuiltIn } from "./standard-modules.ts";
 
+export type Overridable = OperatorDefinition | FunctionDefinition;
+
 /** An operator that TLC would take from Java code. */
 interface JavaOverride {
-  readonly definition: OperatorDefinition;
+  readonly definition: Overridable;
   readonly path: string;
   /** The class is on the class path of the TLC that this run replaces. */
   readonly isLoaded: boolean;
@@ -37,8 +39,8 @@ export function javaOverrides(
   modules: Iterable<ModuleNode>,
   host: FileHost,
 ): {
-  readonly definitions: readonly OperatorDefinition[];
-  readonly placeholders: ReadonlySet<OperatorDefinition>;
+  readonly definitions: readonly Overridable[];
+  readonly placeholders: ReadonlySet<Overridable>;
   readonly diagnostics: readonly Diagnostic[];
 } {
   const loaded = (host.list?.(loadedFolder) ?? []).map((file) => ({
@@ -83,7 +85,7 @@ function overridesOf(
     text.includes("tlc2") && (fileName(path) === `${name.text}.class` || hasName(path, text, name.text));
   const files = [...loaded.filter(isOfModule), ...beside];
   return units.flatMap((definition) => {
-    if (definition.kind !== "operator") return [];
+    if (definition.kind !== "operator" && definition.kind !== "function") return [];
     const operator = definition.name.text;
     const file = files.find((one) => hasName(one.path, one.text, operator) && !isBuiltIn(one, name.text, operator));
     return file === undefined ? [] : [{ definition, path: file.path, isLoaded: file.isLoaded }];
@@ -106,17 +108,31 @@ export function overrideStub(path: string, text: string, names: () => readonly s
 
 const constantOf = (name: string): string => String.fromCharCode(1, 0, name.length) + name;
 
+/** The spellings of one operator, and the name of the method that TLC takes for it. */
+const synonyms: readonly (readonly string[])[] = String.raw`+ Plus, - Minus, * Times, < LT, > GT, .. DotDot, -. Neg,
+  \div Divide, % Mod, ^ Expt, \leq <= =< LE, \geq >= GEQ, \o \circ Concat, \oplus (+) BagCup, \ominus (-) BagDiff,
+  \sqsubseteq SqSubseteq, :> MakeFcn, @@ CombineFcn, \odot (.), \oslash (/), \otimes (\X)`
+  .split(",")
+  .map((group) => group.trim().split(" "));
+
+/** Whether Java code names an operator or a module. */
+function hasName(path: string, text: string, name: string): boolean {
+  const spellings = /^\w+$/.test(name) ? undefined : synonyms.find((group) => group.includes(name));
+  return (spellings ?? [name]).some((spelling) => hasSpelling(path, text, spelling));
+}
+
 /** Whether Java source has `name` as a static method or a string, or a class has it in its constant pool (tag 1, two
  *  bytes of length, the text). */
-function hasName(path: string, text: string, name: string): boolean {
+function hasSpelling(path: string, text: string, name: string): boolean {
   if (path.endsWith(".class")) return text.includes(constantOf(name));
   const methods = [...text.matchAll(/\bstatic\s[^;=(){}]*?\b(\w+)\s*\(/g)];
   return text.includes(JSON.stringify(name)) || methods.some(([, method]) => method === name);
 }
 
 /** Whether the body only stands in for Java code: it ignores a parameter, or computes nothing. */
-export function isPlaceholder({ parameters, body }: OperatorDefinition): boolean {
-  const names = parameters.map(({ name }) => name.text);
+export function isPlaceholder(definition: Overridable): boolean {
+  const { body } = definition;
+  const names = definition.kind === "operator" ? definition.parameters.map(({ name }) => name.text) : [];
   return names.some((name) => !mentions(body, name)) || isTrivial(body, names);
 }
 

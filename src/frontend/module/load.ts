@@ -7,7 +7,7 @@ import type { Renaming } from "../pluscal/index.ts";
 import type { ModuleNode, Name, OperatorDefinition } from "../syntax/tree.ts";
 import { moduleDiagnostic } from "./catalogue.ts";
 import { instancedModules } from "./instanced-modules.ts";
-import { javaOverrides } from "./java-overrides.ts";
+import { javaOverrides, type Overridable } from "./java-overrides.ts";
 import { libraryModules } from "./library/index.ts";
 import { type FileHost, isThere, type LoadResult, type ParseFile } from "./loaded.ts";
 import { outsideOf } from "./outside-of.ts";
@@ -136,7 +136,7 @@ class Loader {
 
   /** Pairs the stand-ins of a copy of a library module with the built-in module. Those with a Java override of the
    *  project's own (`inJava`) stay, since that may have another meaning. */
-  replaceOverridden(copy: ModuleNode, inJava: readonly OperatorDefinition[]): [OperatorDefinition, ModuleNode][] {
+  replaceOverridden(copy: ModuleNode, inJava: readonly Overridable[]): [OperatorDefinition, ModuleNode][] {
     const { name, span } = copy;
     const standIns = overriddenOperators(copy).filter((one) => !inJava.includes(one));
     const text = standIns.length === 0 ? undefined : libraryModules.get(name.text);

@@ -2,7 +2,7 @@ import type { Outside, WriteFile } from "../../core/outside/outside.ts";
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import type { Algorithm } from "../../core/trace/algorithm.ts";
 import type { Renaming } from "../pluscal/index.ts";
-import type { ModuleNode, OperatorDefinition } from "../syntax/tree.ts";
+import type { ModuleNode, Unit } from "../syntax/tree.ts";
 import type { Divergence, ParsedFile, TextChoice } from "./parse-file.ts";
 
 /** The root module and every module that it reaches by EXTENDS or INSTANCE, by name. Nested modules stay inside their
@@ -15,7 +15,7 @@ export interface LoadedModules {
   /** What expressions of the spec read: files as they are named, else beside the root module. */
   readonly outside: Outside;
   /** Definitions that only stand in for a Java override, and so have no value. */
-  readonly placeholders?: ReadonlySet<OperatorDefinition>;
+  readonly placeholders?: ReadonlySet<Unit>;
   /** Definitions in a project's copy of a library module, each with the built-in module whose operator replaces it. */
   readonly replaced?: ReadonlyMap<object, ModuleNode>;
 }

@@ -34,10 +34,12 @@ const token = {
     "EXTENDS Naturals, Bitwise",
     "Slot(k) == k % 8",
     "Spare(k) == k + 1",
+    "table[k \\in 0..9] == k",
+    "a (+) b == a + b",
     "VARIABLE key",
     "Init == key = 1",
     "Next == key < 6 /\\ key' = key + 1",
-    "NoClash == key = 1 \\/ Slot(key) # shiftR(Slot(1), 0)",
+    "NoClash == key = 1 \\/ Slot(table[key] (+) 0) # shiftR(Slot(1), 0)",
   ),
   "Bitwise.tla": module("Bitwise", "LOCAL INSTANCE Naturals", "shiftR(n, pos) == n \\div 2^pos"),
   "Token.cfg": "INIT Init NEXT Next INVARIANT NoClash CHECK_DEADLOCK FALSE",
@@ -52,6 +54,8 @@ function enterWith(files: Classes): void {
 }
 
 const slot = { "Token.class": overriding("Slot") };
+const naming = (classPath: string): Buffer =>
+  jarOf({ "META-INF/MANIFEST.MF": Buffer.from(`Manifest-Version: 1.0\r\nClass-Path: ${classPath}\r\n`) });
 
 test.each<[java: string, exitCode: number, files: Classes]>([
   ["-cp build", 20, { "build/Token.class": overriding("Slot") }],
@@ -60,6 +64,11 @@ test.each<[java: string, exitCode: number, files: Classes]>([
   ["-cp lib/*", 20, { "lib/mine.jar": jarOf({ "tlc2/module/Token.class": overriding("Slot") }) }],
   ["-jar all-in-one.jar", 20, { "all-in-one.jar": jarOf(annotated(standardIndex)) }],
   ["-Dtlc2.overrides.TLCOverrides=my.Index -cp .", 20, annotated("my/Index")],
+  ["-cp .", 20, { "Token.class": overriding("table") }],
+  ["-cp .", 20, { "Token.class": overriding("BagCup") }],
+  ["-cp .", 20, annotated(standardIndex, "Token", "\\oplus")],
+  ["-jar lib/main.jar", 20, { "lib/main.jar": naming("main.jar my%20\r\n code.jar"), "lib/my code.jar": jarOf(slot) }],
+  ["-jar lib/main.jar", 20, { "lib/main.jar": naming("gone.jar ../build/"), "build/Token.class": overriding("Slot") }],
   // TLC would not load these classes, or not evaluate their operators, or Talus implements them
   ["-cp other", 0, { "build/Token.class": overriding("Slot") }],
   ["-cp missing.jar", 0, {}],
