@@ -15,6 +15,7 @@ import { failedCheck, isError } from "../../../semantics/verdict/verdict.ts";
 import { withoutRefuted } from "./without-refuted.ts";
 import { cutOffIn, factsIn, isCutOff } from "../../../semantics/verdict/fact.ts";
 import { factWarnings } from "../../task/fact-warnings.ts";
+import { unwrittenFiles } from "./unwritten-files.ts";
 
 /** The evidence about a model, with the obligations that it is to meet. Every `Checked` is one. */
 export type Unconcluded = Omit<Checked, "verdict" | "others">;
@@ -24,14 +25,18 @@ export type Unconcluded = Omit<Checked, "verdict" | "others">;
 export function answerOf(evidence: Unconcluded, isPartial = false): Checked {
   const given = withoutRefuted({ ...evidence, warnings: [...evidence.warnings, ...factWarnings(evidence)] });
   const { model, problem, obligations: listed, bound, acceptsVacuity } = given;
-  const { omissions: untranslated, uncheckedAssumptions } = scopeOf({ model: listed ? model : {}, problem });
+  const { omissions, uncheckedAssumptions } = scopeOf({ model: listed ? model : {}, problem });
+  const unwritten = listed && problem ? unwrittenFiles(problem) : [];
+  const untranslated = [...omissions, ...unwritten];
   const unseen = isPartial ? [] : uncheckedAssumptions;
   const isUnseen = ({ kind, name }: ObligationId): boolean => kind === "assumption" && unseen.includes(name);
   const obligations = distinctObligations([...(listed ?? []), ...unseen.map((name) => required("assumption", name))]);
   const seen = { ...given, covered: narrowed(given.covered, (id) => !isUnseen(id)) };
   const answer = conclude({ obligations, bound, untranslated, isPartial, acceptsVacuity }, seen);
   // unless the translation has withdrawn it, the engine's own evidence tells why a check is open
-  const cause = answer.omissions.some(({ reason }) => reason === "translation") ? answer : given;
+  const cause = answer.omissions.some((one) => one.reason === "translation" || unwritten.includes(one))
+    ? answer
+    : given;
   const result = { status: "unchecked", reason: "it needs a constant without a value" } as const;
   const explained = withReasons(answer.obligations, cause).map((one) => (isUnseen(one) ? { ...one, result } : one));
   // evidence that is concluded again already has the omissions of the translation
