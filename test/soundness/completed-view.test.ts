@@ -10,6 +10,11 @@ import { explore } from "../commands/portfolio/alone.ts";
 import { scratchFolder } from "../engines/bfs/stored-search.ts";
 import { withTuning } from "../override-tuning.ts";
 import { modelOfLines, nodes } from "./model-of-lines.ts";
+import { explore as exploreProblem } from "../with-verdict.ts";
+import { Budget } from "../../src/runtime/index.ts";
+import { silentReporter } from "../../src/semantics/verdict/report.ts";
+import { toJson } from "../../src/commands/report/index.ts";
+import { splitAndMerge } from "./counter-model.ts";
 
 const r = String.raw;
 
@@ -120,6 +125,15 @@ test.each([
   expect([stats.distinct, headline(verdict)]).toEqual([distinct, expect.stringContaining(`No error in ${states}`)]);
 });
 
+test("jobs trust the VIEW only on request, and the JSON names the added variables", async () => {
+  const merged = async (trustView: boolean): Promise<number> =>
+    exitCodeOf(await splitAndMerge(retryWith("INVARIANT NoRefund"), { engines: ["explore"], trustView }));
+  expect([await merged(false), await merged(true)]).toEqual([12, 0]);
+  expect(toJson(await check(retryWith(""), { workers: 1, engines: ["explore"] }))).toMatchObject({
+    addedToView: ["timeouts"],
+  });
+});
+
 test("SYMMETRY stays beside a VIEW that hides where a token belongs", async () => {
   const lines = [
     "CONSTANT Node",
@@ -182,6 +196,15 @@ test.each([{}, { countsAsTlc: true }])("a VIEW that cannot be completed gives un
   const answer = await withTuning(early, () => explore(windowWith("acked <= sent"), { workers: 1, ...options }));
   expect([exitCodeOf(answer), headline(answer.verdict)]).toEqual([20, expect.stringContaining("--trust-view")]);
   expect(exitCodeOf(await explore(windowWith("acked <= sent"), { workers: 1, trustView: true }))).toBe(0);
+});
+
+test("at a limit of memory, the search goes back to the declared VIEW", async () => {
+  const { problem } = pose(windowWith("acked <= sent"));
+  const budget = new Budget().child({ memoryBytes: 2 ** 22 });
+  const options = { budget, depth: null, workers: 1, seed: 1, now: () => 0, views: "completed" } as const;
+  const { verdict, stats } = await exploreProblem(problem ?? expect.unreachable(), options, silentReporter);
+  expect([verdict.kind, stats.distinct]).toEqual(["unknown", 61]);
+  expect(headline(verdict)).toContain("a search that includes them ran out of memory");
 });
 
 test("check names --trust-view below a bounded answer", async () => {

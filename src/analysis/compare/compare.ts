@@ -31,6 +31,8 @@ export interface CompareOptions extends CheckOptions {
   readonly states: number;
   /** The threads of the explicit search. Default 1. */
   readonly workers?: number | undefined;
+  /** The explicit search does not go on under the completed VIEW. Default false. */
+  readonly trustView?: boolean | undefined;
   /** Seconds since 1970, for JavaTime. */
   readonly now: () => number;
   /** Takes the rows so far, whenever there are more. */
@@ -103,7 +105,8 @@ export async function compareEngines(
   const checked = await checkOrRefusal(problem, { ...options, budget: share(0.4) }, reporter, engines);
   const bounded = checked instanceof ReplayRefused ? {} : { check: plural(Math.max(0, checked.depth), "step") };
   options.onPoints?.([coveredPoint(bounded)]);
-  const search = { ...exploreOptions(options, share(0.3)), workers: options.workers ?? 1, views: "both" } as const;
+  const views = options.trustView === true ? "declared" : "both";
+  const search = { ...exploreOptions(options, share(0.3)), workers: options.workers ?? 1, views } as const;
   const explored = await engines.explore(problem, search, reporter);
   const explicit = `${plural(Math.max(0, explored.depth), "step")}, ${plural(explored.details.search.distinct, "state")}`;
   options.onPoints?.([coveredPoint({ ...bounded, explore: explicit })]);

@@ -23,7 +23,9 @@ import type { OptionsOf } from "./options.ts";
 import { beyondSafety } from "../task/skip-checks.ts";
 import { warningOf } from "../task/fact-warnings.ts";
 
-export type CompareOptions = OptionsOf<"length" | "solver" | "encoding" | "seed" | "workers" | "tlc" | "onRows">;
+export type CompareOptions = OptionsOf<
+  "length" | "solver" | "encoding" | "seed" | "workers" | "trustView" | "tlc" | "onRows"
+>;
 
 /** The maximum number of states in the reference enumeration; larger models are for `explore`. */
 const enumeratedStates = 300_000;
@@ -62,6 +64,7 @@ export async function compare(
         budget: run.budget.child({ timeShare: tlc === "" ? 1 : engineShareBeforeTlc }),
         states: enumeratedStates,
         workers: options.workers,
+        trustView: options.trustView,
         now: run.now,
         onPoints,
       },

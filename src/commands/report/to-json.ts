@@ -160,6 +160,7 @@ function searchFields(answer: Checked): Partial<Report> {
   return {
     ...(checkpoint === undefined ? {} : { checkpoint }),
     ...(notCompiled && { notCompiled }),
+    ...(details.search?.addedToView && { addedToView: details.search.addedToView }),
     ...(found === null ? {} : { counterexamples: found.map((item) => counterexampleJson(item, answer)) }),
   };
 }

@@ -196,7 +196,7 @@ export const searchOptions = {
   "trust-view": {
     value: null,
     text: "identify states by the VIEW alone, as TLC does, even if that may hide errors",
-    commands: ["check", "explore", "dfs", "mutate"],
+    commands: ["check", "explore", "dfs", "mutate", "compare", "split"],
     read: () => ({ options: { trustView: true } }),
   },
   simulate: {
