@@ -43,7 +43,7 @@ test.each([
   ["without checksums, stale", inAlgorithm(withoutChecksums(lift)), "12 W216 W218", "12 W216", "0 W216"],
   ["without checksums, edited", inTranslation(withoutChecksums(lift)), "12 W216 W218", "0 W216", "12 W216"],
   ["without checksums, harmless", harmless(withoutChecksums(lift)), "0 W216 W218", "0 W216", "0 W216"],
-  ["exempt", inAlgorithm(lift).replace('= "74dbf0c4"', "\\in STRING"), "0", "12", "0"],
+  ["exempt", inAlgorithm(lift).replace('= "74dbf0c4"', "\\in STRING"), "12 W207", "12 W207", "0 W207"],
   ["untranslatable", lift.replace("open := TRUE", "open = TRUE"), "150 E158", "150 E158", "0 W211"],
 ])("a translation of 1.7.4, %s", async (_, text, ...expected) => {
   const results = [];

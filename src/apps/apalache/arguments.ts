@@ -26,6 +26,8 @@ export interface ApalacheRequest {
   readonly properties: readonly string[] | undefined;
   /** If undefined, the configuration decides. */
   readonly noDeadlock: boolean | undefined;
+  readonly noPostcondition: boolean;
+  readonly trustsTranslation: boolean;
   /** The bound, in steps. */
   readonly length: number;
   readonly maxErrors: number;
@@ -66,6 +68,11 @@ const supportedOptions = {
   view: ["NAME", "expression in which the counterexamples differ"],
   "max-run": ["N", "simulate: number of random runs (default 100)"],
   solver: ["NAME", "SAT or SMT solver, such as z3 (default auto); an option of Talus"],
+  "no-postcondition": ["", "pass although the POSTCONDITION is not checked; an option of Talus"],
+  "trust-translation": [
+    "",
+    "check only the PlusCal translation, even if its algorithm has changed; an option of Talus",
+  ],
   "output-traces": ["", "also write example traces"],
   "save-runs": ["", "the same as --output-traces"],
   "out-dir": ["DIR", "parent of the output directory (default _apalache-out)"],
@@ -151,6 +158,8 @@ export function readApalacheArguments(
     invariants: text("inv")?.split(","),
     properties: text("temporal")?.split(","),
     noDeadlock: parseBoolean("--no-deadlock", text("no-deadlock")),
+    noPostcondition: parseBoolean("--no-postcondition", text("no-postcondition")) ?? false,
+    trustsTranslation: parseBoolean("--trust-translation", text("trust-translation")) ?? false,
     length,
     maxErrors: parseCount("--max-error", text("max-error"), 1) ?? 1,
     maxRuns: parseCount("--max-run", text("max-run"), 1) ?? 100,

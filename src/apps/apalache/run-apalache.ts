@@ -16,6 +16,7 @@ import { findOutcome, type Passed } from "./find-outcome.ts";
 import { readApalacheModel } from "./read-apalache-model.ts";
 import { apalacheTraceFiles } from "./trace-files.ts";
 import { violatedConjunct } from "../../commands/api/apalache-queries.ts";
+import { uncheckedAlgorithm, whyTranslationPasses } from "../../frontend/model/unchecked-algorithm.ts";
 
 /** Everything that the steps of one run share. */
 interface Run extends Session {
@@ -82,11 +83,9 @@ async function check(run: Run): Promise<number> {
   const isRandom = request.command === "simulate";
   const seed = request.seed ?? (isRandom ? randomInt(2 ** 31) : 1);
   if (isRandom) print(`Tuning: smt.randomSeed=${seed}`);
+  const options = { seed, solver: request.solver, signal, poll };
   const outcome = await findOutcome(model, request, {
-    seed,
-    solver: request.solver,
-    signal,
-    poll,
+    ...options,
     onProgress: ({ depth, done }) => (done === true && depth <= request.length ? print(stepLine(depth)) : undefined),
   });
   // W731 reports a violation beyond the bound, which Apalache would not see, and W365 is advice on layout
@@ -96,8 +95,23 @@ async function check(run: Run): Promise<number> {
     const firstNumber = isRandom ? 1 : 0;
     for (const [i, trace] of outcome.examples.entries()) writeTrace(trace, null, firstNumber + i, run);
   }
-  if (outcome.kind === "passed") return reportSuccess(outcome, run);
-  const { failures } = outcome;
+  if (outcome.kind === "failed") return reportFailures(outcome.failures, run);
+  const algorithm = request.trustsTranslation ? null : uncheckedAlgorithm(model);
+  const second = algorithm && (await findOutcome(algorithm, { ...request, outputTraces: false }, options));
+  if (algorithm !== null && second?.kind === "failed") {
+    const errors = second.warnings.filter(({ severity }) => severity === "error");
+    print(whyTranslationPasses("Apalache", "--trust-translation"));
+    printDiagnostics(errors, { ...run, model: algorithm });
+    return reportFailures(second.failures, { ...run, model: algorithm });
+  }
+  const unchecked = request.noPostcondition ? [] : (model.config?.ignoredPostconditions ?? []);
+  if (unchecked.length === 0) return reportSuccess(outcome, run);
+  const detail = `POSTCONDITION ${unchecked.map(({ text }) => text).join(", ")} was not checked`;
+  print("Apalache reports no error here, because it ignores a POSTCONDITION. --no-postcondition accepts that.");
+  return reportFailure({ kind: "unknown", depth: -1, reason: "incomplete", detail }, run);
+}
+
+function reportFailures(failures: readonly Verdict[], run: Run): number {
   const counterexamples = failures.filter((verdict) => verdict.kind === "violated" || verdict.kind === "deadlock");
   const otherFailures = failures.filter(({ kind }) => kind !== "violated" && kind !== "deadlock");
   const codes = otherFailures.map((verdict) => reportFailure(verdict, run));

@@ -43,13 +43,21 @@ export function endingOf(answer: Checked, isDiff: boolean): Ending {
   const failures = verdictsOf(answer).filter((one) => !isSuccess(one));
   invariant(failures.length > 0, "a run without a success has an error or is undecided");
   return {
-    messages: [...failures.flatMap((failure) => verdictMessages(failure, answer, isDiff)), ...whyTlcPasses(failures)],
+    messages: [
+      ...failures.flatMap((failure) => verdictMessages(failure, answer, isDiff)),
+      ...whyTlcPasses(failures, answer),
+    ],
     code: tlcExitCode(failures[0]),
   };
 }
 
 /** Says why TLC finds no error where Talus does not pass. */
-function whyTlcPasses(failures: readonly Verdict[]): readonly TlcMessage[] {
+function whyTlcPasses(failures: readonly Verdict[], { command }: Checked): readonly TlcMessage[] {
+  if (command === "simulate" && failures.every((one) => one.kind === "violated" && one.of === "initial-property")) {
+    const text =
+      "Note: TLC's simulation does not check the initial condition of a property. --skip-initial skips it too.";
+    return [{ code: messageCodes.general, text }];
+  }
   const isCutOff = (one: Verdict): boolean =>
     isBadPrefixVerdict(one) || (one.kind === "unknown" && one.cause === "vacuous");
   const text = "Note: TLC reports no error here, because it looks only for fair behaviours within the constraints.";

@@ -23,6 +23,8 @@ export const supportedFlags = {
   recover: ["DIR", "resume from the checkpoint in DIR"],
   "-allow-write": ["DIR", "let the spec write files below DIR, besides the working directory"],
   "-trust-view": ["", "search only under the VIEW as it is written, even if that may hide errors"],
+  "-trust-translation": ["", "check only the PlusCal translation, even if its algorithm has changed"],
+  "-skip-initial": ["", "in a simulation, skip the initial conditions of properties, as TLC does"],
   generateSpecTE: ["[nomonolith]", "warn that no trace specification is written"],
   help: ["", "show this help"],
   version: ["", "show the version"],

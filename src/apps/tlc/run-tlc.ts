@@ -3,7 +3,7 @@ import { randomInt } from "node:crypto";
 import { appendFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { processors } from "../../base/platform.node.ts";
-import { type Checked, isCounterexample } from "../../commands/answer/index.ts";
+import { type Checked, exitCodes, isCounterexample } from "../../commands/answer/index.ts";
 import { assumedInvariants } from "../../commands/api/assumed-invariants.ts";
 import { commandLine, optionsOfRequest } from "../../commands/report/command-line.ts";
 import { version } from "../../commands/report/version.ts";
@@ -13,7 +13,7 @@ import { finishedMessage, timeText, type TlcMessage, tlcText } from "../../core/
 import type { Model } from "../../frontend/model/index.ts";
 import { explore } from "../../commands/api/explore.ts";
 import { type Sampled, sampleWalks } from "../../commands/api/sample-walks.ts";
-import { tuning } from "../../runtime/index.ts";
+import { deadlineIn, tuning } from "../../runtime/index.ts";
 import type { Session } from "../cli/drop-ins.ts";
 import { recordGenerated } from "../cli/generated-files.ts";
 import { OutputError, prepareOutput, writeOutput } from "../cli/write-output.ts";
@@ -27,6 +27,7 @@ import { readTlcModel } from "./read-tlc-model.ts";
 import { traceText, walkText } from "./trace-formats.ts";
 import { sanyReport, toolMessages } from "./tool-locations.ts";
 import type { Options } from "../../commands/api/options.ts";
+import { uncheckedAlgorithm, whyTranslationPasses } from "../../frontend/model/unchecked-algorithm.ts";
 
 const defaultCheckpointMinutes = 30;
 
@@ -51,10 +52,11 @@ export async function runTlc(request: TlcRequest, session: Session): Promise<num
   const run: Run = { ...session, request, seed, folder, print };
   try {
     const model = start(run);
-    const sampled = simulation === null ? await search(model, run) : await walk(model, simulation, run);
+    const { sampled, decisive } = await checkBothTexts(model, run);
     if (request.userFile !== undefined) recordGenerated(request.userFile);
-    const code = report(sampled, run);
-    writeResults(sampled.answer, run);
+    const code = report(sampled, decisive, run);
+    writeTraces(decisive, run);
+    writeDump(sampled.answer, run);
     return code;
   } catch (error) {
     if (!(error instanceof OutputError || error instanceof UnreadableJar)) throw error;
@@ -64,6 +66,34 @@ export async function runTlc(request: TlcRequest, session: Session): Promise<num
     print(finishedMessage(started, new Date()));
   }
 }
+
+/** Checks the text that TLC reads, which gives the output and the counts. If it passes, an unchecked PlusCal algorithm
+ *  is checked silently in the remaining time, and its answer is `decisive` unless it passes too. */
+async function checkBothTexts(model: Model, run: Run): Promise<{ sampled: Sampled; decisive: Checked }> {
+  const { request } = run;
+  const { flags, simulation, timeoutSeconds } = request;
+  const check = (text: Model, own: Run): Promise<Sampled> =>
+    own.request.simulation === null ? search(text, own) : walk(text, own.request.simulation, own);
+  const algorithm = flags.has("-trust-translation") ? null : uncheckedAlgorithm(model);
+  const deadline = deadlineIn(timeoutSeconds ?? null);
+  // a simulation uses up its time
+  const share = algorithm !== null && simulation !== null ? 1 / 2 : 1;
+  const sampled = await check(model, {
+    ...run,
+    request: { ...request, timeoutSeconds: timeoutSeconds && share * timeoutSeconds },
+  });
+  if (algorithm === null || !passes(sampled.answer)) return { sampled, decisive: sampled.answer };
+  const silent: TlcRequest = {
+    ...request,
+    ...{ userFile: undefined, recover: undefined, checkpointMinutes: 0 },
+    simulation: simulation && { ...simulation, prefix: undefined },
+    timeoutSeconds: timeoutSeconds && Math.max(0.001, deadline.left() ?? 0),
+  };
+  const { answer } = await check(algorithm, { ...run, request: silent, print: () => {}, emit: () => {} });
+  return { sampled, decisive: passes(answer) ? sampled.answer : answer };
+}
+
+const passes = (answer: Checked): boolean => endingOf(answer, false).code === exitCodes.ok.code;
 
 /** Prints TLC's opening messages, creates the folders of the output files, and reads the model. */
 function start(run: Run): Model {
@@ -192,6 +222,7 @@ function walk(model: Model, { mode, walksPerWorker, length, prefix }: Simulation
       run.print({ code: messageCodes.assumptionFalse, kind: "error", text });
     },
     continue: run.request.flags.has("continue"),
+    skipsInitial: run.request.flags.has("-skip-initial"),
   };
   if (prefix === undefined) return sampleWalks(model, options);
   return sampleWalks(model, {
@@ -204,30 +235,35 @@ function walk(model: Model, { mode, walksPerWorker, length, prefix }: Simulation
 }
 
 /** Prints the warnings, verdicts and statistics, and returns the exit code. */
-function report({ answer, actions }: Sampled, { request: { flags }, print }: Run): number {
+function report({ answer, actions }: Sampled, decisive: Checked, { request: { flags }, print }: Run): number {
   const warnings = answer.warnings
     .filter(({ severity, code }) => severity === "warning" && code !== "W365") // advice on layout, which TLC has none of
     .map((warning): TlcMessage => {
       const text = withCodeFrame(warning, answer);
       return { code: messageCodes.general, kind: "warning", text, spans: spansOf(warning) };
     });
-  const { messages, code } = endingOf(answer, flags.has("difftrace"));
-  const all = [...warnings, ...messages];
-  (flags.has("tool") ? toolMessages(all, answer.model) : all).forEach(print);
+  const { messages, code } = endingOf(decisive, flags.has("difftrace"));
+  const note = { code: messageCodes.general, text: `Note: ${whyTranslationPasses("TLC", "--trust-translation")}` };
+  const all = [...warnings, ...messages, ...(decisive === answer ? [] : [note])];
+  (flags.has("tool") ? toolMessages(all, decisive.model) : all).forEach(print);
   if (flags.has("coverage")) coverageMessages(answer, actions).forEach(print);
   closingMessages(answer, flags.has("tool")).forEach(print);
   return code;
 }
 
-/** Writes the files of `-dumpTrace` and `-dump`. */
-function writeResults(answer: Checked, run: Run): void {
-  const { verdict, model } = answer;
-  const { traces, dump } = run.request;
-  if (isCounterexample(verdict))
-    for (const { format, path } of traces) {
-      writeOutput(path, [traceText(format, path, answer.shown(verdict.trace), model)]);
-      run.emit(`"CounterExample written: ${path}"\n`);
-    }
+/** Writes the files of `-dumpTrace`. */
+function writeTraces({ verdict, model, shown }: Checked, run: Run): void {
+  if (!isCounterexample(verdict)) return;
+  for (const { format, path } of run.request.traces) {
+    writeOutput(path, [traceText(format, path, shown(verdict.trace), model)]);
+    run.emit(`"CounterExample written: ${path}"\n`);
+  }
+}
+
+/** Writes the file of `-dump`. */
+function writeDump(answer: Checked, run: Run): void {
+  const { verdict } = answer;
+  const { dump } = run.request;
   if (dump === null || answer.details.search === undefined) return;
   if (verdict.kind === "unknown" && verdict.reason !== "incomplete")
     run.print({ code: messageCodes.general, text: "Note: -dump: nothing is written for a search that was stopped." });

@@ -38,6 +38,8 @@ export interface SampleOptions extends Options {
   readonly length: number;
   /** TLCGet("config").mode. */
   readonly mode: "simulate" | "generate";
+  /** Skips the properties of initial states, as TLC does, for a smoke test that starts anywhere. Default false. */
+  readonly skipsInitial?: boolean;
   /** The interval at which `_PERIODIC` is evaluated, between two steps. Default: that of TLC's progress reports. */
   readonly periodicSeconds?: number | undefined;
   /** Called if `_PERIODIC` is FALSE. As in TLC, that ends the walks without failing the run. */
@@ -60,8 +62,7 @@ export async function sampleWalks(model: Model, options: SampleOptions): Promise
   const { problem: posed, diagnostics } = pose(model, { checks: ["POSTCONDITION", "_PERIODIC"] });
   if (posed === null) return { answer: refused("simulate", model, diagnostics, run), actions: [] };
   const { seed = 1, mode } = options;
-  // TLC's simulation mode skips the properties of initial states. Smoke tests rely on that: they start anywhere.
-  const skipped = checksOf(posed, "required", "initial state");
+  const skipped = options.skipsInitial === true ? checksOf(posed, "required", "initial state") : [];
   const problem = { ...posed, checks: posed.checks.filter((check) => !skipped.includes(check)) };
   const spans = new Map(skipped.map(({ name, span }) => [name, span]));
   const warnings: Diagnostic[] = [...spans].map(([name, span]) => runDiagnostic("W762", { name }, span));

@@ -13,6 +13,8 @@ import { failedCheck, isComplete, isCounterexample, isError, type Unknown } from
 import { unknownIn } from "../../semantics/verdict/conclude.ts";
 import { factsIn, lackIn, type WithFacts } from "../../semantics/verdict/fact.ts";
 import { isEmpty, scopeOf } from "../answer/scope.ts";
+import { plusCalTextCatalogue } from "../../frontend/module/catalogue.ts";
+import { plusCalCatalogue } from "../../frontend/pluscal/catalogue.ts";
 
 /** Reduces the answer for one model of `talus test` to a `Found`, which is cached and compared with the expectation. */
 export function foundOf(answer: Checked): Found {
@@ -58,7 +60,9 @@ export function foundOf(answer: Checked): Found {
     vacuous: vacuitiesIn(answer),
     ...(isHolding && answer.acceptsVacuity === true && { isCutOff: true }),
     impossibleTests: answer.warnings.filter(({ code }) => code in valueFlowCatalogue || code === "W612"),
-    plusCalWarnings: answer.warnings.filter(({ code }) => plusCalCodes.has(code)),
+    plusCalWarnings: answer.warnings.filter(
+      ({ code, severity }) => severity === "warning" && (code in plusCalCatalogue || code in plusCalTextCatalogue),
+    ),
     ...(model.quint === undefined
       ? {}
       : { quintWarnings: answer.warnings.filter(({ code }) => code in quintCatalogue) }),
@@ -203,18 +207,3 @@ function textOf(answer: Checked): string {
     }
   }
 }
-
-/** The warnings that the checked text may not be the one that the user means. */
-const plusCalCodes: ReadonlySet<string> = new Set([
-  "W141",
-  "W142",
-  "W143",
-  "W144",
-  "W207",
-  "W208",
-  "W210",
-  "W211",
-  "W216",
-  "W217",
-  "W218",
-]);

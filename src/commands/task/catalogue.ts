@@ -125,7 +125,7 @@ export const runCatalogue = {
   W762: {
     kind: "housekeeping",
     text: (p: { name: string }) => `the initial condition of ${p.name} is not checked, as in TLC's simulation mode`,
-    hint: "talus simulate checks it",
+    hint: "without --skip-initial, it is checked",
   },
   W764: {
     kind: "housekeeping",

@@ -22,6 +22,8 @@ export interface Config {
   readonly view: Name | null;
   readonly alias: Name | null;
   readonly postconditions: readonly Name[];
+  /** @internal Those that an `unrestricted` request has removed. */
+  readonly ignoredPostconditions?: readonly Name[];
   /** _POSSIBLE: predicates that some reachable state or step has to make true. */
   readonly possible: readonly Name[];
   /** _PERIODIC: what TLC evaluates now and then while it searches. */

@@ -217,7 +217,7 @@ function unrestricted(configFile: ReadConfig): ReadConfig {
   const warnings = [...constraints, ...actionConstraints, symmetry, view, alias, ...postconditions].flatMap((name) =>
     name === null ? [] : [modelDiagnostic("W761", { name: name.text }, name.span)],
   );
-  const lists = { constraints: [], actionConstraints: [], postconditions: [] };
+  const lists = { constraints: [], actionConstraints: [], postconditions: [], ignoredPostconditions: postconditions };
   const config: Config = { ...configFile.config, ...lists, symmetry: null, view: null, alias: null };
   return { ...configFile, config, diagnostics: [...configFile.diagnostics, ...warnings] };
 }

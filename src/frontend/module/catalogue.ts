@@ -4,8 +4,66 @@ import { type Catalogue, diagnosticsOf } from "../../core/diagnostic/diagnostic.
 const someOf = (names: readonly string[]): string =>
   names.length <= 4 ? names.join(", ") : `${names.slice(0, 3).join(", ")} and ${names.length - 3} more`;
 
+/** Warnings about which text of a PlusCal module is checked. */
+export const plusCalTextCatalogue = {
+  W206: {
+    kind: "advice",
+    text: () => "this PlusCal algorithm is not checked, because the module declares variables outside of it",
+    hint: "to check it, write the lines \\* BEGIN TRANSLATION and \\* END TRANSLATION after it",
+  },
+  W207: {
+    kind: "advice",
+    text: (p: { name: string; checked: string }) =>
+      `the PlusCal algorithm '${p.name}' has changed since it was translated; the ${p.checked === "algorithm" ? "current algorithm" : "stale translation"} is checked`,
+    hint: "talus translate writes the new translation into the file",
+  },
+  W208: {
+    kind: "advice",
+    text: (p: { name: string; checked: string }) =>
+      `the translation of the PlusCal algorithm '${p.name}' was edited; the ${p.checked === "algorithm" ? "algorithm" : "edited translation"} is checked`,
+    hint: "to discard the edits, run talus translate --force, which keeps a backup",
+  },
+  W209: {
+    kind: "advice",
+    text: () => "this PlusCal algorithm is not checked, because it is outside the module",
+    hint: "move the comment between ---- MODULE Name ---- and ====",
+  },
+  W210: {
+    kind: "advice",
+    text: (p: { name: string; option: string; checked: string | null }) =>
+      `the translation assumes the option ${p.option}, which the PlusCal algorithm '${p.name}' does not state; ${p.checked === null ? "a temporal property must hold with and without it" : `the ${p.checked} is checked`}`,
+    hint: "if you removed 'fair' or an option, run talus translate; otherwise state the option: (* PlusCal options (...) *)",
+  },
+  W211: {
+    kind: "advice",
+    text: (p: { reason: string }) =>
+      `the PlusCal algorithm does not translate, and only the translation in the file is checked: ${p.reason}`,
+  },
+  W216: {
+    kind: "advice",
+    text: (p: { name: string; different: readonly string[]; checked: string | null }) =>
+      `the PlusCal algorithm '${p.name}' and its translation differ in ${someOf(p.different)}, and the file does not show which is current; ${p.checked === null ? "a check succeeds only if both pass" : `the ${p.checked} is checked`}`,
+    hint: "talus check --pluscal algorithm or --pluscal translation selects one; talus translate --force replaces the translation",
+  },
+  W217: {
+    kind: "housekeeping",
+    text: (p: { reason: string }) =>
+      `the translation is not checked, because the model does not load with it: ${p.reason}`,
+  },
+  W218: {
+    kind: "housekeeping",
+    text: (p: { text: string; other: string }) => `this result is about the ${p.text}; ${p.other}`,
+  },
+  W219: {
+    kind: "advice",
+    text: () => "this PlusCal algorithm is not checked: only the first one inside the module is",
+    hint: "move it to a file of its own, or below the last line of the module",
+  },
+} as const satisfies Catalogue;
+
 /** Findings about whole modules: files, names of modules, EXTENDS and INSTANCE. */
 export const moduleCatalogue = {
+  ...plusCalTextCatalogue,
   E201: { text: (p: { path: string; reason: string }) => `cannot read '${p.path}': ${p.reason}` },
   E202: {
     text: (p: { name: string; near: string | null }) =>
@@ -33,39 +91,6 @@ export const moduleCatalogue = {
     text: () => "the translation of this PlusCal algorithm has no end, so it cannot be compared with the algorithm",
     hint: "write the line \\* END TRANSLATION after it",
   },
-  W206: {
-    kind: "advice",
-    text: () => "this PlusCal algorithm is not checked, because the module declares variables outside of it",
-    hint: "to check it, write the lines \\* BEGIN TRANSLATION and \\* END TRANSLATION after it",
-  },
-  W209: {
-    kind: "advice",
-    text: () => "this PlusCal algorithm is not checked, because it is outside the module",
-    hint: "move the comment between ---- MODULE Name ---- and ====",
-  },
-  W207: {
-    kind: "advice",
-    text: (p: { name: string; checked: string }) =>
-      `the PlusCal algorithm '${p.name}' has changed since it was translated; the ${p.checked === "algorithm" ? "current algorithm" : "stale translation"} is checked`,
-    hint: "talus translate writes the new translation into the file",
-  },
-  W208: {
-    kind: "advice",
-    text: (p: { name: string; checked: string }) =>
-      `the translation of the PlusCal algorithm '${p.name}' was edited; the ${p.checked === "algorithm" ? "algorithm" : "edited translation"} is checked`,
-    hint: "to discard the edits, run talus translate --force, which keeps a backup",
-  },
-  W210: {
-    kind: "advice",
-    text: (p: { name: string; option: string; checked: string | null }) =>
-      `the translation assumes the option ${p.option}, which the PlusCal algorithm '${p.name}' does not state; ${p.checked === null ? "a temporal property must hold with and without it" : `the ${p.checked} is checked`}`,
-    hint: "if you removed 'fair' or an option, run talus translate; otherwise state the option: (* PlusCal options (...) *)",
-  },
-  W211: {
-    kind: "advice",
-    text: (p: { reason: string }) =>
-      `the PlusCal algorithm does not translate, and only the translation in the file is checked: ${p.reason}`,
-  },
   W212: {
     kind: "housekeeping",
     text: (p: { name: string; path: string; placeholder: boolean; isLoaded: boolean }) =>
@@ -91,26 +116,6 @@ export const moduleCatalogue = {
   N262: {
     text: () => "this translation is not checked in place of the algorithm, which has errors",
     hint: "for a dialect of PlusCal that Talus does not read, --pluscal translation checks the translation",
-  },
-  W216: {
-    kind: "advice",
-    text: (p: { name: string; different: readonly string[]; checked: string | null }) =>
-      `the PlusCal algorithm '${p.name}' and its translation differ in ${someOf(p.different)}, and the file does not show which is current; ${p.checked === null ? "a check succeeds only if both pass" : `the ${p.checked} is checked`}`,
-    hint: "talus check --pluscal algorithm or --pluscal translation selects one; talus translate --force replaces the translation",
-  },
-  W217: {
-    kind: "housekeeping",
-    text: (p: { reason: string }) =>
-      `the translation is not checked, because the model does not load with it: ${p.reason}`,
-  },
-  W218: {
-    kind: "housekeeping",
-    text: (p: { text: string; other: string }) => `this result is about the ${p.text}; ${p.other}`,
-  },
-  W219: {
-    kind: "advice",
-    text: () => "this PlusCal algorithm is not checked: only the first one inside the module is",
-    hint: "move it to a file of its own, or below the last line of the module",
   },
 } as const satisfies Catalogue;
 

@@ -37,6 +37,9 @@ export interface Divergence {
   readonly text: PlusCalText;
   /** Both texts have the same behaviours up to fairness, the names of added labels and stuttering at the end. */
   readonly onlyInFairness?: true;
+  /** The algorithm may have behaviours that the translation lacks, and neither an option nor an edit of the translation
+   *  explains that. */
+  readonly isUnexplained?: true;
 }
 
 export interface ParsedFile extends ParseResult {
@@ -141,7 +144,12 @@ function withWrittenTranslation(
   };
   const result = checked === "algorithm" ? fromAlgorithm() : fromTranslation();
   const onlyInFairness = status.kind === "option" || (status.kind === "standard" && different.join() === "Spec");
-  const divergence = { file, status: status.kind, text: checked, ...(onlyInFairness && { onlyInFairness }) };
+  const isUnexplained =
+    status.kind === "differs"
+      ? status.isExplained !== true
+      : ["stale", "standard"].includes(status.kind) && !onlyInFairness;
+  const marks = { ...(onlyInFairness && { onlyInFairness }), ...(isUnexplained && { isUnexplained }) };
+  const divergence = { file, status: status.kind, text: checked, ...marks };
   const traps = checked === "translation" || status.kind === "standard" ? translation.traps : [];
   return withDiagnostics({ ...result, divergence }, [...diagnostics, ...traps, ...warnings()]);
 }

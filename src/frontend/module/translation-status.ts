@@ -7,13 +7,15 @@ import { showsEdit } from "./shows-edit.ts";
 /** How the translation in a file relates to its algorithm. */
 export type TranslationStatus =
   /** "current": the definitions are equal. "stale": it is a translator's unedited output for an earlier algorithm.
-   *  "exempt": the user has switched the comparison off with `\in STRING`. "differs": the file does not show which of
-   *  the two was changed, or both were. "looks-edited": no translator writes it, but the algorithm may have changed too.
+   *  "exempt": the algorithm is unchanged, and `\in STRING` allows edits of the translation. "differs": the file does not
+   *  show which of the two was changed, or both were. "looks-edited": no translator writes it, but the algorithm may have changed too.
    *  "standard": it is the output of the standard translator, which has a fault on this algorithm.
    *  `isExact` is that of the `Comparison` with another form of translation. */
   | {
       readonly kind: "current" | "stale" | "edited" | "exempt" | "differs" | "looks-edited" | "standard";
       readonly isExact?: boolean;
+      /** Of "differs": the algorithm is unchanged, or options of the translator explain the difference. */
+      readonly isExplained?: boolean;
     }
   /** It is the translation under an option that the file does not state. */
   | { readonly kind: "option"; readonly option: string; readonly isExact: boolean };
@@ -51,7 +53,7 @@ export function translationStatus(
   const { different, isExact } = compareWith(standard, written);
   if (different.length === 0) return { kind: "standard", isExact };
   const status = statusOfDifferent(found, standard, { ...written, different }, asStandard);
-  if (status.kind === "option") return { kind: "differs" }; // in more than fairness
+  if (status.kind === "option") return { kind: "differs", isExplained: true }; // in more than fairness
   return status.kind === "current" ? { ...status, kind: "standard" } : status;
 }
 
@@ -68,7 +70,6 @@ function statusOfDifferent(
 ): TranslationStatus {
   const text = textEvidence(written);
   const algorithm = algorithmEvidence(found, fresh, written.head);
-  if (algorithm === "exempt") return { kind: text === "changed" ? "edited" : "exempt" };
   if (text === "changed" && algorithm === "changed") return { kind: "differs" };
 
   const compare = (other: Translation): Comparison => compareWith(other, written);
@@ -98,19 +99,19 @@ function statusOfDifferent(
     [true, false].every((stutterWhenDone) =>
       compare(translateWith({ stutterWhenDone }) ?? fresh).different.includes("Next"),
     );
-  const inDoubt = (): TranslationStatus => ({
-    kind: hasCustomNext() || showsEdit(written) ? "looks-edited" : "differs",
-  });
+  const isExplained = (): boolean => algorithm === "unchanged" || (algorithm === "unknown" && mayBeOptions());
+  const inDoubt = (): TranslationStatus =>
+    hasCustomNext() || showsEdit(written) ? { kind: "looks-edited" } : { kind: "differs", isExplained: isExplained() };
   if (text === "unchanged") {
     // no checksum tells an edit of a `--fair` algorithm from options that have the same effect
-    const mayBeCurrent = algorithm === "unchanged" || mayDeviate || (algorithm === "unknown" && mayBeOptions());
-    return { kind: mayBeCurrent ? "differs" : "stale" };
+    if (isExplained()) return { kind: "differs", isExplained: true };
+    return { kind: mayDeviate ? "differs" : "stale" };
   }
   if (text === "changed") {
     // Only blanks may have changed. So this is an edit only if the algorithm cannot be the cause of the difference.
     if (algorithm === "unknown") return inDoubt();
     const isEdit = !mayDeviate && !mayBeOptions() && !differsInLayout(fresh, written);
-    return { kind: isEdit ? "edited" : "differs" };
+    return isEdit ? { kind: "edited" } : { kind: "differs", isExplained: true };
   }
   if (algorithm === "unchanged") return { kind: text === "exempt" ? "exempt" : "edited" };
   return algorithm === "changed" ? { kind: "differs" } : inDoubt();
@@ -139,13 +140,15 @@ export function textEvidence({ head, text }: Pick<WrittenTranslation, "head" | "
   );
 }
 
+/** Without its checksum, nothing shows that the algorithm is unchanged, even if the user has asked for none. */
 function algorithmEvidence({ fair }: Found, translation: Translation, head: string): Evidence {
-  return evidenceOf("p(?:lus)?cal", head, (sum) => {
+  const evidence = evidenceOf("p(?:lus)?cal", head, (sum) => {
     if (fair && sum === checksumOf("fair")) return "unknown"; // the same for all `--fair` algorithms
     // the checksum depends on the fairness option that the translator was given
     const fairnessOptions = ["", "weak", "strong"] as const;
     return fairnessOptions.some((fairness) => translation.checksums(fairness).includes(sum)) ? "unchanged" : "changed";
   });
+  return evidence === "exempt" ? "unknown" : evidence;
 }
 
 /** Reads `chksum(subject) = "12ab"` or `chksum(subject) \in STRING` from the BEGIN TRANSLATION line. */

@@ -49,6 +49,7 @@ const files = {
   ),
   "Climb.cfg": "SPECIFICATION Spec PROPERTY Arrives",
   "Count.cfg": "INIT Init NEXT Next INVARIANT Tiny CONSTRAINT Zero",
+  "Post.cfg": "INIT Init NEXT Next POSTCONDITION P",
   "Ends.cfg": "INIT Init NEXT Next CHECK_DEADLOCK FALSE",
   "options.json": '{"checker": {"length": 1, "inv": ["Zero"]}}',
   "tuning.txt": "# only the last step\r\nsearch.invariantFilter = 3->.*\r\n",
@@ -61,6 +62,8 @@ test.each<[line: string, exitCode: number, outputPart: string]>([
   ["check --length=1 --inv=Tiny --algo=offline --smtprof", 0, "NoError"],
   ["check --length=2 --inv=Tiny", 12, "State 2: state invariant 2 violated."],
   ["check --config=Count.cfg", 12, "W761"],
+  ["check --length=2 --config=Post.cfg", 75, "POSTCONDITION P was not checked"],
+  ["check --length=2 --config=Post.cfg --no-postcondition", 0, "NoError"],
   // a deadlock means that no behaviour is as long as the bound
   ["check --length=4", 12, "The outcome is: Deadlock"],
   ["check --next=Trap", 0, "NoError"],

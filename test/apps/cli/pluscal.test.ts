@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { withoutChecksums } from "../../frontend/pluscal/translated.ts";
+import { translated, withoutChecksums } from "../../frontend/pluscal/translated.ts";
 import { talus } from "./talus.ts";
 
 const lift = readFileSync(new URL("../../soundness/pluscal/Lift.tla", import.meta.url), "utf8");
@@ -23,13 +23,37 @@ async function start(line: string, files: Readonly<Record<string, string>>) {
   };
 }
 
+const apalache = "apalache check --inv=OpensAtTop --length=4";
+const broken = lift.replace("(floor < 2", "(floor < 2) (");
+const passes = "reports no error here, because it reads only the translation";
+
 test.each([
-  ["tlc Lift", stale, 0, "the stale translation is checked"],
   ["tlc Lift", inDoubt, 12, "the translation is checked"],
-  ["apalache check --inv=OpensAtTop --length=4 Lift.tla", stale, 0, "the stale translation is checked"],
-])("talus %s checks the translation", async (line, text, code, warning) => {
+  ["tlc Lift", stale, 12, `TLC ${passes}`],
+  ["tlc -simulate num=20 -seed 1 Lift", stale, 12, `TLC ${passes}`],
+  ["tlc Lift", withoutChecksums(stale), 12, `TLC ${passes}`],
+  ["tlc Lift", broken, 150, `TLC ${passes}`],
+  ["tlc Lift", lift.replace("(floor < 2", "(floor <= 1"), 0, "the stale translation is checked"],
+  ["tlc --trust-translation Lift", stale, 0, "the stale translation is checked"],
+  ["tlc --trust-translation Lift", broken, 0, "W211"],
+  [`${apalache} Lift.tla`, stale, 12, `Apalache ${passes}`],
+  [`${apalache} Lift.tla`, broken, 255, `Apalache ${passes}`],
+  [`${apalache} --trust-translation Lift.tla`, stale, 0, "the stale translation is checked"],
+])("talus %s checks the translation, and then a changed algorithm (row %#)", async (line, text, code, warning) => {
   const run = await start(line, project(text));
   expect([run.code, run.stdout.replace(/\s+/g, " ")]).toEqual([code, expect.stringContaining(warning)]);
+});
+
+test("talus tlc accepts a translation that an edit or an option explains", async () => {
+  const wrong = translated(stale);
+  const edited = wrong.replace("IF floor < 1", "IF floor < 2");
+  const counter = "---- MODULE Lift ----\n(* --algorithm c { variable x = 0; { A: x := 1 } } *)\n====";
+  const fair = {
+    "Lift.tla": translated(counter, { fairness: "weak" }),
+    "Lift.cfg": "SPECIFICATION Spec PROPERTY Termination",
+  };
+  const codes = [project(wrong), project(edited), fair].map(async (files) => (await start("tlc Lift", files)).code);
+  expect(await Promise.all(codes)).toEqual([12, 0, 0]);
 });
 
 test("talus test needs both texts, unless one is selected", async () => {

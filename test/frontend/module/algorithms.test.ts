@@ -66,7 +66,7 @@ test.each<[title: string, body: readonly string[], expected: readonly string[]]>
       algorithm.replace("x + 1", "x + 2"),
       withMarkers(translation, " (chksum(pcal) \\in STRING /\\ chksum(tla) \\in STRING)"),
     ],
-    [goInTranslation],
+    ["W216", "Go: x := x + 2"],
   ],
   ["beside variables of the module", [algorithm, "VARIABLE y", "Go == y = 1"], ["W206", "Go == y = 1"]],
   ["beside variables, with translation markers", [algorithm, withMarkers(""), "VARIABLE y"], [goInAlgorithm]],
