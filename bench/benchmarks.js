@@ -41,7 +41,7 @@ export const benchmarks = {
     about: "explicit search on 1 to 16 cores beside TLC, measured or predicted",
     files: ["scaling/main.ts", "scaling/recorder.ts"],
   },
-  jobs: { subject: "performance", about: "queue overhead and worker utilization" },
+  jobs: { subject: "performance", about: "the overhead of a queue, and the gain of each kind of job", library: true },
   disk: { subject: "performance", about: "spilling to disk, and resuming after SIGKILL" },
   liveness: {
     subject: "performance",

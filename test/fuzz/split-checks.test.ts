@@ -56,7 +56,7 @@ const faults: readonly Change[] = [
   ]),
 ];
 
-/** Further actions that are correct, but that only some engines, or only an unsplit search, can evaluate. */
+/** Further actions that are correct, but that only some engines can evaluate. */
 const features: readonly Change[] = [
   {},
   { other: "x < 3 /\\ y' = 1 /\\ x' = x" },
@@ -103,7 +103,7 @@ const inputs = fc.record({
   parts: fc.constantFrom(1, 2, 5),
   /** Picks the next job among the open ones, over and over. */
   order: fc.array(fc.nat(40), { minLength: 7, maxLength: 7 }),
-  /** So many jobs time out first, and are subdivided. */
+  /** So many jobs time out first, and are repeated. */
   timeouts: fc.nat(2),
 });
 
@@ -116,7 +116,7 @@ test("jobs in any order give the exit code of check", async () => {
     const folder = jobFolder(model, { engines, length, parts, timeoutSeconds: 60 });
     let turn = 0;
     const pick = (names: readonly string[]): string => names[order[turn++ % order.length] % names.length];
-    for (let i = 0; i < timeouts; i++) folder.subdivide(pick(folder.open()));
+    for (let i = 0; i < timeouts; i++) folder.timeOut(pick(folder.open()));
     for (const left = new Set(folder.open()); left.size > 0;) {
       const name = pick([...left]);
       left.delete(name);
@@ -126,7 +126,7 @@ test("jobs in any order give the exit code of check", async () => {
     const code = exitCodeOf(merged);
     // W752: a job has reached its time limit
     if (code === exitCodes.unknown.code && merged.warnings.some((warning) => warning.code === "W752")) return false;
-    // a part may skip the action at which `check` reaches a limit, and so get to the fault
+    // a part may skip the invariant at which `check` reaches a limit, and so get to the fault
     if (expected === exitCodes.unknown.code && "trace" in merged.verdict) return false;
     // the search of a job ends at the bound, but that of `check` may finish beyond it, and evaluate the POSTCONDITION
     if (code === exitCodes.unknown.code && fault.post !== undefined && length !== undefined) return false;

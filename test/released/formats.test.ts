@@ -154,6 +154,30 @@ test("a job folder that d76f9f1 answered in part can be finished", async () => {
   expect(await reportOf(merge, directory)).toMatchObject(complete);
 });
 
+test.each(["f0578374", "63945471"])("%s split by first steps, and a success needs every part", async (release) => {
+  const directory = folderOf(release);
+  rmSync(join(directory, "jobs-bounded/answer-of-job-2.json"));
+  const merge = "merge jobs-bounded --accept-other-builds";
+  expect(await reportOf(merge, directory)).toMatchObject({ code: 20, verdict: "unknown" });
+  await talus.run(["run-job", "jobs-bounded/job-2.json"], {}, { directory });
+  expect(await reportOf(merge, directory)).toMatchObject({ code: 0, verdict: "holds", depth: 3 });
+});
+
+// Job 1 has timed out. Job 2 has the behaviours that start with Left, and job 3 those with Right, of which one is wrong.
+test("the parts of a job that 9703a1ca subdivided merge, and one alone hides no error", async () => {
+  const directory = folderOf("9703a1ca");
+  const merge = (folder: string) => reportOf(`merge ${folder} --accept-other-builds`, directory);
+  const passed = await merge("jobs-subdivided");
+  expect(passed).toMatchObject(complete);
+  expect(JSON.stringify(passed)).not.toContain("first steps");
+  const wrong = { code: 12, verdict: "violated", depth: 3 };
+  expect(await merge("jobs-subdivided-violated")).toMatchObject(wrong);
+  rmSync(join(directory, "jobs-subdivided-violated/answer-of-job-3.json"));
+  expect(await merge("jobs-subdivided-violated")).toMatchObject({ code: 20, verdict: "unknown" });
+  await talus.run(["run-job", "jobs-subdivided-violated/job-3.json"], {}, { directory });
+  expect(await merge("jobs-subdivided-violated")).toMatchObject(wrong);
+});
+
 test("the jobs of f9803c4d can be run again", async () => {
   const directory = folderOf("f9803c4d");
   for (const job of ["job-1.json", "job-2.json"]) {

@@ -1,30 +1,21 @@
-// jobs: the overhead of a queue, and the number of workers that a run can keep busy. Output: Markdown.
+// jobs: the overhead of a queue, and the most that its workers can gain. Output: Markdown.
 import { parseArgs } from "node:util";
+import { measureGain } from "./measure-gain.ts";
 import { measureQueue } from "./measure-queue.ts";
-import { measureWorkers } from "./measure-workers.ts";
 
 const usage = `usage: node bench/run.js jobs queue                what a job of one second takes longer in a queue (needs redis-server)
-       node bench/run.js jobs workers [--parts N (256)] [--sample N (16)] [--only REGEX]
-                                                   how much of 2 to 256 workers five runs use, by the times of their jobs`;
+       node bench/run.js jobs gain [--only REGEX]  the counted work of all jobs of a run, over that of its longest`;
 
 /** The command line. Returns the exit code: 0, 1 where a target is missed, 64 for wrong usage. */
 export async function main(args: readonly string[], root: string): Promise<number> {
-  const text = { type: "string" } as const;
-  const { values, positionals } = parseArgs({
-    args: [...args],
-    allowPositionals: true,
-    options: { parts: text, sample: text, only: text },
-  });
+  const options = { only: { type: "string" } } as const;
+  const { values, positionals } = parseArgs({ args: [...args], allowPositionals: true, options });
   switch (positionals[0]) {
     case "queue":
       return measureQueue();
-    case "workers":
-      return measureWorkers(
-        root,
-        Number(values.parts ?? "256"),
-        Number(values.sample ?? "16"),
-        new RegExp(values.only ?? ""),
-      );
+    case "gain":
+      await measureGain(root, new RegExp(values.only ?? ""));
+      return 0;
     default:
       console.log(usage);
       return 64;

@@ -266,7 +266,7 @@ export const commandHelp: Readonly<Record<CommandName, CommandHelp>> = {
     ],
     examples: [
       "talus split Spec.tla jobs",
-      "talus split Spec.tla jobs --parts 32 --engine bounded --length 20",
+      "talus split Spec.tla jobs --parts 32 --engine walks",
       'talus split Spec.tla jobs --sweep "N=2..5"',
       "talus split --continue jobs",
     ],

@@ -4,7 +4,6 @@ import type { Point } from "../../analysis/compare/index.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { hiddenInput } from "../../engines/shared/states/hidden-input.ts";
-import { isFirstStepsRestriction } from "../../frontend/model/first-steps.ts";
 import type { Model } from "../../frontend/model/index.ts";
 import { type Omission, omitsBehaviours } from "../../semantics/verdict/omission.ts";
 import { restrictionsOf, restrictionText } from "../../semantics/verdict/restriction.ts";
@@ -39,8 +38,7 @@ export interface Searched extends WithFacts {
 export function scopeOf({ model, problem, omissions = [], facts }: Searched): QueryScope {
   const restrictions = problem === null ? [] : restrictionsOf(problem, true);
   return {
-    // the jobs for all first steps together cover the problem
-    constraints: restrictions.filter((one) => one.kind !== "VIEW" && !isFirstStepsRestriction(one)),
+    constraints: restrictions.filter(({ kind }) => kind !== "VIEW"),
     view: restrictions.find(({ kind }) => kind === "VIEW") ?? null,
     omissions: [...new Set([...(model.quint?.omissions ?? []), ...omissions])],
     hiddenInput: problem && hiddenInput(problem),

@@ -5,8 +5,8 @@ import { induct, type InductOptions } from "../api/induct.ts";
 import { bundleOf } from "../jobs/bundle.ts";
 import { concludeInduction } from "../jobs/conclude-induction.ts";
 import { inductionOf, type Job, newJob } from "../jobs/job.ts";
-import { splitterOf, spread } from "../jobs/split-job.ts";
-import { firstAttemptSeconds, runUntilDecided, type TimeLeft, runParts } from "../jobs/start-jobs.ts";
+import { splitJob } from "../jobs/split-job.ts";
+import { firstAttemptSeconds, type TimeLeft, runParts } from "../jobs/start-jobs.ts";
 import { withLocalWarning, localOnlyReason, leaveQueue } from "./leave-queue.ts";
 import { NoQueue } from "./connect.ts";
 import { joinOrReason, type Queued } from "./join-queue.ts";
@@ -60,10 +60,8 @@ async function inductByJobs(
     ...(encoding === undefined ? {} : { encoding }),
   };
   const job = newJob({ bundle: bundleHash, request: model.request, engine: "induction", options: jobOptions });
-  const split = splitterOf(model);
   const runPart = (part: Job): Promise<Evidence<Details>> => queued.run(part, signal);
-  const parts = spread(job, split, queued.places); // about one for each worker slot
-  const answer = await runParts(parts, (part) => runUntilDecided(part, runPart, split, signal, timeLeft));
+  const answer = await runParts(splitJob(model, job, queued.places), runPart, signal, timeLeft);
   const concluded = await concludeInduction(model, [{ job, answer }], options);
   return concluded?.verdict.kind === "unknown" ? null : concluded;
 }

@@ -6,6 +6,7 @@ import type { Model } from "../../frontend/model/index.ts";
 import { jobDiagnostic } from "./catalogue.ts";
 import type { Job } from "./job.ts";
 import type { StoredAnswer } from "./job-files.ts";
+import { hasFirstSteps, withoutFirstSteps } from "./migrate-first-steps.ts";
 import { replayAnswer, withFirstError } from "./replay-answer.ts";
 import { type Evidence, unanswered } from "../../semantics/verdict/evidence.ts";
 import { hasViolation } from "../portfolio/rank.ts";
@@ -21,13 +22,15 @@ export interface Admitted {
 export function admitAnswer(
   model: Model,
   { name, job }: { readonly name: string; readonly job: Job },
-  { answer: stored, build }: StoredAnswer,
+  { answer: written, build }: StoredAnswer,
   acceptOtherBuilds: boolean,
 ): Admitted {
   const isAccepted = build === buildId || acceptOtherBuilds;
-  // A replay that can neither confirm nor refute the error is tolerated only from a trusted build (W757).
+  const stored = hasFirstSteps(job) ? withoutFirstSteps(written) : written;
+  // A replay that can neither confirm nor refute the error is tolerated only from a trusted search (W757).
+  const isTrusted = isAccepted && !hasFirstSteps(job);
   const failures = replayAnswer(model, job, stored);
-  const failure = failures.find(({ undecided }) => !undecided || !isAccepted);
+  const failure = failures.find(({ undecided }) => !undecided || !isTrusted);
   if (failure !== undefined)
     return {
       answer: unanswered("incomplete", "a job's counterexample does not replay"),

@@ -1,4 +1,4 @@
-import type { Checked, EngineName } from "../answer/index.ts";
+import type { Checked } from "../answer/index.ts";
 import type { Model } from "../../frontend/model/index.ts";
 import { readModel } from "../../frontend/model/read-model.ts";
 import { runRow } from "../runner/run-alone.ts";
@@ -8,8 +8,6 @@ import { inductionOf, type Job } from "./job.ts";
 import type { Options } from "../api/options.ts";
 import { withdrawn } from "../../semantics/verdict/evidence.ts";
 import { infinityAsLimit } from "../../semantics/verdict/limit-verdict.ts";
-import { deadlineIn } from "../../runtime/clock.ts";
-import { failsByRestriction } from "./replay-answer.ts";
 import { answerOf } from "../runner/answer/answer-of.ts";
 
 /** Reads a job's model from its bundle, and runs the job's engine. Returns `unknown` if the spec reads anything outside
@@ -37,7 +35,11 @@ export async function runEngine(job: Job, model: Model, listeners: Options = {})
     const { checkMutant } = await import("../runner/mutant-portfolio.ts");
     return checkMutant(model, { ...common, lead: engine, workSeconds });
   }
-  if (engine !== "induction") return runStrategy({ ...job, engine }, model, common);
+  if (engine !== "induction") {
+    const answer = await runRow(strategies[engine], model, common);
+    const evidence = infinityAsLimit(answer);
+    return evidence === answer ? answer : answerOf(evidence);
+  }
   // The job decides the obligations whose number is `rest` modulo `of`.
   const { rest = 0, of = 1 } = options;
   return (await import("../api/induct.ts")).induct(model, {
@@ -45,31 +47,4 @@ export async function runEngine(job: Job, model: Model, listeners: Options = {})
     ...inductionOf(options),
     share: { rest, of },
   });
-}
-
-/** Runs a strategy as `check` does. If the restriction of the first steps cannot be evaluated, the search runs again
- *  with one step fewer restricted, and so covers a superset of the job's behaviours. */
-async function runStrategy(
-  job: Job & { readonly engine: EngineName },
-  model: Model,
-  options: Options,
-): Promise<Checked> {
-  const deadline = deadlineIn(job.options.timeoutSeconds);
-  for (let part = model; ;) {
-    const timeoutSeconds = Math.max(0.001, deadline.left() ?? 0);
-    const answer = await runRow(strategies[job.engine], part, { ...options, timeoutSeconds });
-    const { request } = part;
-    if (!failsByRestriction(part, { ...job, request }, answer) && !stopsWithin(request.first?.length ?? 0, answer)) {
-      const evidence = infinityAsLimit(answer);
-      return evidence === answer ? answer : answerOf(evidence);
-    }
-    part = { ...part, request: { ...request, first: request.first?.slice(0, -1) } };
-  }
-}
-
-/** Whether a search has found no error, and has stopped at an expression in one of its first `steps`. The restriction
- *  evaluates an action as a test, where `\E n \in Nat` may reach a limit that Next does not. */
-function stopsWithin(steps: number, { verdict }: Checked): boolean {
-  if (verdict.kind !== "unknown" || verdict.reason !== "incomplete" || verdict.span === undefined) return false;
-  return steps > 0 && verdict.depth < steps;
 }

@@ -26,7 +26,7 @@ export const jobCatalogue = {
   W752: {
     kind: "housekeeping",
     text: (p: Jobs) => `${p.count} ${p.count === 1 ? "job has" : "jobs have"} reached the time limit: ${listed(p)}`,
-    hint: "`talus split --continue DIR` splits them into smaller jobs",
+    hint: "`talus split --continue DIR` repeats them with twice the time",
   },
   W753: {
     kind: "housekeeping",

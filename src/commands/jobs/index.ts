@@ -9,6 +9,6 @@ export { type Answered, joinAnswers } from "./join-answers.ts";
 export { mergeRun, modelOfRun } from "./merge-run.ts";
 export { runJob } from "./run-job.ts";
 export { unanswered } from "../../semantics/verdict/evidence.ts";
-export { splitterOf, spread } from "./split-job.ts";
+export { splitJob } from "./split-job.ts";
 export { splitRun } from "./split-run.ts";
 export { jobStarter, type Runner } from "./start-jobs.ts";

@@ -63,7 +63,8 @@ export interface ListedJob {
   readonly job: Job;
   /** Index in `combinations`. */
   readonly combination: number;
-  /** The index of the parent job that was subdivided into this one; null for a top-level job. */
+  /** The index of the timed-out job that this one repeats; null for a top-level job. Earlier releases replaced a job by
+   *  several parts. */
   readonly of: number | null;
 }
 

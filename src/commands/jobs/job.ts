@@ -17,11 +17,14 @@ export interface Job {
   readonly build?: string;
   /** The hash of the model's `Bundle`. */
   readonly bundle: string;
-  /** Selects the job's part of the model, by invariants, constants and first actions. */
-  readonly request: ModelRequest;
+  /** Selects the job's part of the model, by invariants and constants. */
+  readonly request: StoredRequest;
   readonly engine: EngineName | "induction";
   readonly options: JobOptions;
 }
+
+/** Only the jobs of earlier releases have `first`. It is a part of their ids; see `migrate-first-steps.ts`. */
+type StoredRequest = ModelRequest & { readonly first?: readonly string[] };
 
 /** The options that a job can have. None names a program or a file, so a job cannot make a worker run or read one. */
 export type JobOptions = Pick<
@@ -79,7 +82,7 @@ export function inductionOf({ candidate = [], safety, length }: Partial<Inductio
 /** The JSON type of a field; "strings" is an array of strings. */
 type Kind = "string" | "number" | "boolean" | "strings";
 
-const requestFields: Readonly<Record<keyof ModelRequest, Kind>> = {
+const requestFields: Readonly<Record<keyof StoredRequest, Kind>> = {
   spec: "string",
   config: "string",
   main: "string",

@@ -3,7 +3,6 @@
 import { joinCoverage } from "../../semantics/verdict/walk-coverage.ts";
 import type { Details } from "../answer/answer.ts";
 import { type Finding, type Unknown, unknownVerdict } from "../../semantics/verdict/verdict.ts";
-import { isFirstStepsRestriction } from "../../frontend/model/first-steps.ts";
 import { compareResults, hasViolation } from "../portfolio/rank.ts";
 import type { Job } from "./job.ts";
 import { isTautology } from "../portfolio/index.ts";
@@ -25,12 +24,11 @@ export interface Answered {
 
 /** Merges the answers of a job's parts. The result is the shortest violation, if any part has one. Otherwise it is
  *  complete if every part is, or reaches the least depth of any part. Precondition: `parts` are all the parts that
- *  `splitterOf` made of one job, each with an answer, which may be `unknown`. */
+ *  `splitJob` made of one job, each with an answer, which may be `unknown`. */
 export function joinAnswers(parts: readonly Answered[]): Evidence<Details> {
   const [{ job, answer: firstAnswer }] = parts;
   if (job.engine === "induction") return joinObligations(parts.map(({ answer }) => answer));
-  const isUnsplit = parts.length === 1 && job.request.first === undefined;
-  if (isUnsplit) return firstAnswer;
+  if (parts.length === 1) return firstAnswer;
   const answers = parts.map((part) => liftPartAnswer(part.answer));
   const lists = answers.map((answer) => answer.asked);
   const asked = lists.includes(undefined) ? undefined : distinctIds(lists.flatMap((list) => list ?? []));
@@ -38,18 +36,13 @@ export function joinAnswers(parts: readonly Answered[]): Evidence<Details> {
   const final = answers.filter((answer) => stopsOthers(job, answer));
   const failed = (final.length > 0 ? final : answers.filter(hasViolation)).sort(compareResults).at(0);
   if (failed !== undefined) return { ...failed, ...joined, omissions: failed.omissions };
-  const covered = joined.covered.map((one) => ({
-    ...one,
-    within: one.within.filter((r) => !isFirstStepsRestriction(r)),
-  }));
   const findings = answers.flatMap((answer) => answer.findings.map(asLimit)).slice(0, 1);
-  const verdict = verdictOf({ ...firstAnswer, ...joined, covered, findings });
+  const verdict = verdictOf({ ...firstAnswer, ...joined, findings });
   const warnings = answers.flatMap((answer) => answer.warnings.filter(isTautology));
   const beyond = answers.flatMap(({ details }) => details.beyond ?? []).at(0);
   return {
     ...firstAnswer,
     ...joined,
-    covered,
     findings,
     depth: "depth" in verdict ? Math.max(0, verdict.depth) : 0,
     stats: { ...firstAnswer.stats, ...leastCrossChecked(answers) },
@@ -61,7 +54,7 @@ export function joinAnswers(parts: readonly Answered[]): Evidence<Details> {
 /** Whether the job timed out, so that more time could help. */
 export const hasTimedOut = (answer: Evidence<Details>): boolean => unknownIn(answer)?.reason === "timeout";
 
-/** Combines the partial answer of a timed-out job with the merged answer of its parts. */
+/** Combines the partial answer of a timed-out job with the merged answer of the jobs that replace it. */
 export function strongerOf(whole: Evidence<Details>, parts: Evidence<Details>): Evidence<Details> {
   if (whole.details.induction !== undefined) return joinObligations([parts], whole);
   if (errorIn(whole) === undefined && errorIn(parts) !== undefined) return parts;

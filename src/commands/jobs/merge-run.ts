@@ -1,5 +1,5 @@
 // `talus merge`: reads the answers in a job folder, and combines them into the answer that `check` or `induct` would
-// give. The jobs form a forest, since a timed-out job may have been subdivided. Each tree is merged bottom-up, and then
+// give. The jobs form a forest, since a timed-out job may have been replaced. Each tree is merged bottom-up, and then
 // the roots are merged for each combination of constants.
 import type { Problem } from "../../core/ir/ir.ts";
 import { isEnumerating } from "../runner/answer/caveats.ts";
@@ -93,7 +93,7 @@ async function mergeOneText(model: Model, read: ReadFile, options: Options): Pro
     });
   });
   const answers = admitted.map((item) => item?.answer ?? null);
-  // Returns the answer of job `index`, strengthened by those of the jobs into which it was subdivided.
+  // Returns the answer of job `index`, strengthened by those of the jobs that replace it.
   const mergedAnswer = (index: number, instance: Model): Evidence<Details> => {
     const own = { ...(answers[index] ?? missingAnswer), asked: partOf(manifest.jobs[index].job, instance)?.asked };
     const parts = manifest.jobs.flatMap(({ job, of: parent }, part) =>
@@ -107,7 +107,7 @@ async function mergeOneText(model: Model, read: ReadFile, options: Options): Pro
       const isRoot = entry.combination === combination && entry.of === null && isOwn(entry.job);
       return isRoot ? [{ job: entry.job, answer: mergedAnswer(i, instance) }] : [];
     });
-    // a refuted encoding also concerns the other jobs, even if this one has been subdivided since
+    // a refuted encoding also concerns the other jobs, even if this one has been replaced since
     const bugs = manifest.jobs.flatMap(({ job: { engine }, combination: own }, i) => {
       const message = own === combination ? refusedReplayIn(answers[i] ?? missingAnswer) : null;
       if (message === null) return [];
@@ -173,19 +173,19 @@ async function mergeJobs(model: Model, jobs: readonly Answered[], run: Run): Pro
   return mergeAttempts(model, posed, attempts, run, { bound, needsAllStates: !asksForBound(length, engines) });
 }
 
-/** Warns of the jobs that have no answer (W750) or timed out (W752), unless they have been subdivided. */
+/** Warns of the jobs that have no answer (W750) or timed out (W752), unless they have been replaced. */
 function openJobs(
   jobs: readonly ListedJob[],
   answers: readonly (Evidence<Details> | null)[],
   isOwn: (job: Job) => boolean,
 ): readonly Diagnostic[] {
-  const subdivided = new Set(jobs.map(({ of: parent }) => parent));
+  const replaced = new Set(jobs.map(({ of: parent }) => parent));
   const find = (
     code: "W750" | "W752",
     isOpen: (answer: Evidence<Details> | null) => boolean,
   ): readonly Diagnostic[] => {
     const names = answers.flatMap((answer, i) =>
-      !subdivided.has(i) && isOwn(jobs[i].job) && isOpen(answer) ? [jobFile(i + 1)] : [],
+      !replaced.has(i) && isOwn(jobs[i].job) && isOpen(answer) ? [jobFile(i + 1)] : [],
     );
     return names.length === 0 ? [] : [jobDiagnostic(code, { names: names.slice(0, 5), count: names.length }, noSpan)];
   };

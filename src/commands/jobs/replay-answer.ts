@@ -13,7 +13,6 @@ import { checkAssumptions } from "../../semantics/verdict/check-assumptions.ts";
 import { errorVerdict } from "../../semantics/verdict/error-verdict.ts";
 import { type Counterexample, isCounterexample, type Verdict } from "../../semantics/verdict/verdict.ts";
 import { historyVariable } from "../../frontend/config/trace-invariants.ts";
-import { isFirstStepsRestriction } from "../../frontend/model/first-steps.ts";
 import { type Model, pose } from "../../frontend/model/index.ts";
 import { checkAbilities } from "../runner/answer/merge-attempts.ts";
 import { strengthOf, traceLength, withTraceDepth } from "../portfolio/rank.ts";
@@ -37,13 +36,6 @@ export function replayAnswer(model: Model, job: Job, answer: Evidence<Details>):
       counterexamples.flatMap((item) => replayInduction(model, job, kind === "initiation", item) ?? []),
     );
   return replayErrors(model, job, errorsIn(answer));
-}
-
-/** Whether the answer has an error that only the job's restriction of the first steps may have caused. It evaluates one
- *  action on the steps of another, which can fail (`"none" = 3`) although the spec does not. */
-export function failsByRestriction(model: Model, job: Job, answer: Evidence<Details>): boolean {
-  const suspects = errorsIn(answer).filter((error) => isWithinRestriction(job, error));
-  return replayErrors(model, job, suspects).length > 0;
 }
 
 /**
@@ -82,23 +74,11 @@ function earlierError(problem: Problem, error: Counterexample): Verdict | null {
 const errorsIn = ({ findings, details }: Evidence<Details>): readonly Verdict[] =>
   [...findings, details.beyond ?? []].flat().filter((item) => strengthOf(item) === "violated");
 
-function isWithinRestriction({ request: { first = [] } }: Job, error: Verdict): boolean {
-  if (error.kind !== "evaluation-error" && error.kind !== "assert") return false;
-  return traceLength(error) >= 1 && traceLength(error) <= first.length;
-}
-
-/** Replays errors against the whole model, without the job's restriction of the first steps. One that this restriction
- *  may have caused counts only if the replay confirms it. */
+/** Replays errors against the job's part of the model. */
 function replayErrors(model: Model, job: Job, errors: readonly Verdict[]): readonly ReplayFailure[] {
   if (errors.length === 0) return [];
-  const { problem } = pose({ ...model, request: { ...job.request, first: [] } }, checkAbilities);
-  if (problem === null) return [invalidModel];
-  return errors.flatMap((error) => {
-    if (error.kind === "evaluation-error" && isFirstStepsRestriction({ name: error.property ?? "" }))
-      return { reason: "the error is in the job's restriction of the first steps", undecided: false };
-    const failure = replayVerdict(problem, error);
-    return failure === null ? [] : { ...failure, undecided: failure.undecided && !isWithinRestriction(job, error) };
-  });
+  const { problem } = pose({ ...model, request: job.request }, checkAbilities);
+  return problem === null ? [invalidModel] : errors.flatMap((error) => replayVerdict(problem, error) ?? []);
 }
 
 const invalidModel: ReplayFailure = { reason: "the model has errors", undecided: false };

@@ -4,7 +4,7 @@ import { readModel } from "../../frontend/model/read-model.ts";
 import { optionsOf } from "../portfolio/index.ts";
 import { mainEngines, strategies } from "../portfolio/strategies.ts";
 import { type Combination, withConstants } from "../api/sweep.ts";
-import { type Bundle, bundleOf, bundleHost } from "./bundle.ts";
+import { type Bundle, bundleOf } from "./bundle.ts";
 import { type Induction, inductionOf, type Job, newJob, optionsFor } from "./job.ts";
 import {
   fileOfBundle,
@@ -13,16 +13,15 @@ import {
   type ListedJob,
   type ReadFile,
   readAnswer,
-  readBundle,
   readRun,
   jobFile,
 } from "./job-files.ts";
-import { splitterOf, spread, smallerJobs, withTwiceTheTime } from "./split-job.ts";
+import { splitJob } from "./split-job.ts";
 import type { Options } from "../api/options.ts";
 import { diagnose } from "../api/check.ts";
 import { findingsOfInduction } from "../api/induct.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
-import { readingName, readingsOf } from "../stages/other-reading.ts";
+import { readingsOf } from "../stages/other-reading.ts";
 import { textsOf } from "../stages/pluscal-texts.ts";
 import { hasTimedOut } from "./join-answers.ts";
 
@@ -72,15 +71,14 @@ function jobsOf(model: Model, bundle: Bundle, options: Options): readonly Job[] 
   const induction = inductionIn(options);
   const { request } = model;
   const memory = options.memoryMegabytes === undefined ? {} : { memoryMegabytes: options.memoryMegabytes };
-  const split = splitterOf(model);
   if (induction !== undefined) {
     const jobOptions = { ...induction, ...(encoding === undefined ? {} : { encoding }), timeoutSeconds, ...memory };
-    return spread(newJob({ bundle: bundle.hash, request, engine: "induction", options: jobOptions }), split, parts);
+    return splitJob(model, newJob({ bundle: bundle.hash, request, engine: "induction", options: jobOptions }), parts);
   }
   return engines.flatMap((engine): readonly Job[] => {
     const jobOptions = { ...optionsFor(optionsOf(engine, { ...options, seed }, 1), timeoutSeconds), ...memory };
     const job = newJob({ bundle: bundle.hash, request, engine, options: jobOptions });
-    if (!strategies[engine].splitsBy?.includes("seed")) return spread(job, split, parts);
+    if (strategies[engine].splitsBy !== "seed") return splitJob(model, job, parts);
     // Random walks are not split: each part has a seed of its own.
     const withSeed = (partSeed: number): Job => ({
       ...job,
@@ -90,34 +88,18 @@ function jobsOf(model: Model, bundle: Bundle, options: Options): readonly Job[] 
   });
 }
 
-/** Implements `talus split --continue`. Subdivides the folder's timed-out jobs, and returns the new job files and the
- *  updated `run.json`. A job that cannot be split is repeated with twice the time. Returns no files if no job timed
- *  out. */
+/** Implements `talus split --continue`. Repeats each timed-out job of the folder with twice the time, and returns the new
+ *  job files and the updated `run.json`. The earlier job stays, so its partial result still counts. Returns no files if
+ *  no job timed out. */
 export function continueRun(read: ReadFile): readonly OutFile[] | Diagnostic {
   const run = readRun(read);
   if ("code" in run) return run;
-  const bundle = readBundle(run.bundle, read);
-  if ("code" in bundle) return bundle;
-  // One splitter for each combination of constants, PlusCal text and reading. It reads its model only if one of its jobs has
-  // timed out.
-  const splitters = run.combinations.map((constants) => {
-    const byText = new Map<string, (job: Job) => readonly Job[]>();
-    return (job: Job): readonly Job[] => {
-      const { inDoubt, dialect, reversesComputed } = job.request;
-      const key = `${inDoubt} ${readingName(job.request)}`;
-      const request = { ...withConstants(run.request, constants), inDoubt, dialect, reversesComputed };
-      const split = byText.get(key) ?? splitterOf(readModel(request, bundleHost(bundle).host));
-      byText.set(key, split);
-      return split(job);
-    };
-  });
-  const subdivided = new Set(run.jobs.map(({ of: parent }) => parent));
+  const replaced = new Set(run.jobs.map(({ of: parent }) => parent));
   const added = run.jobs.flatMap(({ job, combination }, index): readonly ListedJob[] => {
-    const stored = subdivided.has(index) ? null : readAnswer(jobFile(index + 1), job, read);
+    const stored = replaced.has(index) ? null : readAnswer(jobFile(index + 1), job, read);
     if (stored === null || !hasTimedOut(stored.answer)) return [];
-    const parts = smallerJobs(job, splitters[combination]);
-    const replacements = parts.length === 0 ? [withTwiceTheTime(job)] : parts;
-    return replacements.map((replacement) => ({ job: replacement, combination, of: index }));
+    const options = { ...job.options, timeoutSeconds: 2 * job.options.timeoutSeconds };
+    return [{ job: { ...job, options }, combination, of: index }];
   });
   if (added.length === 0) return [];
   return [

@@ -1,5 +1,5 @@
-// Lets the portfolio of `check` run an engine as jobs. The engine's work is split into about one job for each worker
-// slot, and the merged answer is reported as if one engine had produced it.
+// Lets the portfolio of `check` run an engine as jobs. The merged answer of its jobs is reported as if one engine had
+// produced it.
 import type { Details } from "../answer/index.ts";
 import { setMaxListeners } from "node:events";
 import type { Model } from "../../frontend/model/index.ts";
@@ -17,9 +17,8 @@ import {
 } from "./join-answers.ts";
 import { type Job, newJob, optionsFor } from "./job.ts";
 import { withFirstError } from "./replay-answer.ts";
-import { smallerJobs, splitterOf, spread } from "./split-job.ts";
+import { splitJob } from "./split-job.ts";
 import { tuning } from "../../runtime/tuning.ts";
-import { leftToOthers } from "../../proofs/induction/obligation.ts";
 import { type Evidence, unanswered } from "../../semantics/verdict/evidence.ts";
 
 /** Runs jobs, locally or on a queue. */
@@ -35,14 +34,12 @@ export interface Runner {
 /** Returns the seconds that remain of the run; null without a limit. */
 export type TimeLeft = () => number | null;
 
-/** The time limit of a job's first attempt. If it times out, it is split, and its parts get twice as long. */
+/** The time limit of a job's first attempt. It is short, so that every job gets a turn on few workers. */
 export const firstAttemptSeconds = 20;
 
-/** Returns a starter that runs each engine as jobs. A job that times out is split, until its parts have answers or
- *  cannot be split. Walks are repeated with new seeds until the run ends. The first error cancels all other jobs, of
- *  every engine. `bundle` is the hash of the model's bundle. */
+/** Returns a starter that runs each engine as jobs. Walks are repeated with new seeds until the run ends. The first error
+ *  cancels all other jobs, of every engine. `bundle` is the hash of the model's bundle. */
 export function jobStarter(model: Model, bundle: string, runner: Runner, left: TimeLeft = () => null): StartEngine {
-  const split = splitterOf(model);
   const errorFound = new AbortController();
   return (engine, options, emit, awaited) => {
     const ended = new AbortController();
@@ -69,9 +66,10 @@ export function jobStarter(model: Model, bundle: string, runner: Runner, left: T
       return answer;
     };
     const job = newJob({ bundle, request: model.request, engine, options: optionsFor(options, firstAttemptSeconds) });
-    const merged = strategies[engine].splitsBy?.includes("seed")
-      ? runWalks(job, runner.places, runPart, signal)
-      : runParts(spread(job, split, runner.places), (part) => runUntilDecided(part, runPart, split, signal, left));
+    const merged =
+      strategies[engine].splitsBy === "seed"
+        ? runWalks(job, runner.places, runPart, signal)
+        : runParts(splitJob(model, job, runner.places), runPart, signal, left);
     void merged.then(finish);
     // An outage matters only once the local engines have finished (`awaited`). Until then, the queue may recover.
     void awaited?.then(() => runner.whenUnavailable?.().then((reason) => finish(unanswered("incomplete", reason))));
@@ -81,29 +79,29 @@ export function jobStarter(model: Model, bundle: string, runner: Runner, left: T
 
 type RunJob = (job: Job) => Promise<Evidence<Details>>;
 
-/** Runs a job, and splits it recursively if it times out. A job that cannot be split runs again with the remaining
- *  time; its first attempt is short so that other jobs get their turn. */
-export async function runUntilDecided(
+/** Runs the parts of a job in parallel, and merges their answers. */
+export async function runParts(
+  parts: readonly Job[],
+  runPart: RunJob,
+  signal: AbortSignal,
+  left: TimeLeft,
+): Promise<Evidence<Details>> {
+  const answered = parts.map(async (job) => ({ job, answer: await runUntilDecided(job, runPart, signal, left) }));
+  return joinAnswers(await Promise.all(answered));
+}
+
+/** Runs a job. If it times out, it runs again with the remaining time. */
+async function runUntilDecided(
   job: Job,
   runPart: RunJob,
-  split: (job: Job) => readonly Job[],
   signal: AbortSignal,
   left: TimeLeft,
 ): Promise<Evidence<Details>> {
   const answer = await runPart(job);
   if (signal.aborted || !hasTimedOut(answer)) return answer;
-  const obligations = answer.details.induction?.obligations.filter(({ reason }) => reason !== leftToOthers);
-  const parts = obligations?.length === 1 ? [] : smallerJobs(job, split); // a single obligation cannot be split
-  if (parts.length > 0)
-    return strongerOf(answer, await runParts(parts, (part) => runUntilDecided(part, runPart, split, signal, left)));
   const timeoutSeconds = (left() ?? tuning.queue.unlimitedSeconds) * tuning.queue.lastJobShare;
   if (timeoutSeconds <= job.options.timeoutSeconds) return answer;
   return strongerOf(answer, await runPart({ ...job, options: { ...job.options, timeoutSeconds } }));
-}
-
-/** Runs the parts of a job in parallel, and merges their answers. */
-export async function runParts(parts: readonly Job[], runPart: RunJob): Promise<Evidence<Details>> {
-  return joinAnswers(await Promise.all(parts.map(async (job) => ({ job, answer: await runPart(job) }))));
 }
 
 /** Runs walk jobs in `places` worker slots, each job with a new seed. Returns when the run ends. */

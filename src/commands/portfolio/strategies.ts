@@ -32,8 +32,8 @@ export interface Row extends Pick<Allotment, "yieldsTo" | "isRelative" | "data">
   /** The command that answers as it does alone. A row without one is a part of an engine, and shares its run. */
   readonly command?: CommandName;
   readonly honours?: readonly SpecialOption[];
-  /** How its work divides into jobs. */
-  readonly splitsBy?: readonly ("invariant" | "action" | "seed")[];
+  /** How its work divides into independent jobs, if it does. */
+  readonly splitsBy?: "invariant" | "seed";
   /** Returns the threads that it starts with, out of `workers`; default 1. */
   readonly threadsOf?: (workers: number, problem: Problem, options: Options) => number;
   /** It decides few models that the others do not, so it keeps a run going only if the user has listed it or it is
@@ -66,14 +66,13 @@ export const strategies: Readonly<Table> = {
     covers: "behaviours",
     command: "check",
     honours: ["maxErrors", "view", "solver", "encoding", "profile", "undefinedValues"],
-    splitsBy: ["invariant", "action"],
+    splitsBy: "invariant",
   },
   explore: {
     load: async () => (await import("./strategies/explore-either-order.ts")).exploreEitherOrder,
     covers: "states",
     command: "explore",
     honours: ["profile"],
-    splitsBy: ["action"],
     threadsOf: (workers) => workers,
     data: "tries",
   },
@@ -82,7 +81,7 @@ export const strategies: Readonly<Table> = {
     covers: "samples",
     command: "simulate",
     honours: ["maxErrors", "profile"],
-    splitsBy: ["seed"],
+    splitsBy: "seed",
     threadsOf: (workers, _, options) => (boundOf(options) === undefined && workers >= 4 ? Math.floor(workers / 4) : 1),
     data: "tries",
   },
@@ -91,7 +90,7 @@ export const strategies: Readonly<Table> = {
     load: async () => (await import("./strategies/prove.ts")).prove,
     command: "prove",
     honours: ["encoding", "profile"],
-    splitsBy: ["invariant"],
+    splitsBy: "invariant",
     threadsOf: (workers, { program }) => (workers >= 6 && largeConstants(program).length > 0 ? 2 : 1),
   },
   chained: {

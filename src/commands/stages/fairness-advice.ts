@@ -28,8 +28,7 @@ export const fairnessAdvice = advisory("fairness advice", ({ options }) => {
 
 /** Whether the problem is the whole model, so that a complete search of it is about the spec. */
 function hasAllBehaviours({ model, problem }: Checked): boolean {
-  const { quint, request } = model;
-  if (quint?.everyOrder !== undefined || !isExact(scopeOf({ model, problem }))) return false;
-  if (problem?.program.skipsUndefined === true || (request.first ?? []).length > 0) return false;
+  if (model.quint?.everyOrder !== undefined || !isExact(scopeOf({ model, problem }))) return false;
+  if (problem?.program.skipsUndefined === true) return false;
   return !pose(model, { traceInvariants: true, generators: true }).generated;
 }

@@ -47,11 +47,6 @@ export interface ModelRequest extends TextChoice {
   /** False: a state without a successor is not an error. Default: as the configuration says, or else true. */
   readonly deadlock?: boolean;
   /**
-   * Keep only the behaviours whose first steps are of these actions, in order. An action is a disjunct of Next, named
-   * after its definition. Default: all behaviours.
-   */
-  readonly first?: readonly string[];
-  /**
    * Use the `@type` annotations of the variables to write ITF traces, as Apalache does, and to type a `Gen` whose uses
    * do not determine its type. Default false.
    */

@@ -16,7 +16,6 @@ import type { Lowered } from "../lower/lowered.ts";
 import { annotatedTypes } from "./annotated-types.ts";
 import { modelDiagnostic } from "./catalogue.ts";
 import { missingConfig } from "./find-model.ts";
-import { startingWith } from "./first-steps.ts";
 import type { Model } from "./model.ts";
 import { missingConfigCodes, overridesOf } from "./overrides-of.ts";
 import { valueWarnings } from "./value-warnings.ts";
@@ -54,7 +53,7 @@ export interface Posed {
 
 /**
  * Builds the problem that a command checks. It assembles the formulas that the configuration and the request name, and
- * then rewrites them in this order: `Guess`, the mutation, open constants, `Gen`, and the restriction to first steps.
+ * then rewrites them in this order: `Guess`, the mutation, open constants, and `Gen`.
  *
  * `can` lists the features that the command supports. `more` has the names and expressions that it evaluates in
  * addition, so that an override which only they use is not reported as unused.
@@ -105,14 +104,13 @@ export function pose(model: Model, can: Abilities = {}, more: readonly string[] 
       : { problem, near: null, strict: null, diagnostics: [] };
   const { near, strict } = generated;
 
-  const restrict = (variant: Problem): Problem => startingWith(withUndefinedValues(variant, can), request.first ?? []);
   return {
-    problem: restrict(generated.problem),
+    problem: withUndefinedValues(generated.problem, can),
     constantInit,
     specification: assembled.specification,
     generated: generated.diagnostics.length > 0,
-    near: near === null ? null : { ...near, problem: (ranges) => restrict(near.problem(ranges)) },
-    strict: strict === null ? null : restrict(strict),
+    near: near === null ? null : { ...near, problem: (ranges) => withUndefinedValues(near.problem(ranges), can) },
+    strict: strict === null ? null : withUndefinedValues(strict, can),
     // on demand: workers and derived models need only the problem
     get diagnostics() {
       const disputes = mutation === undefined ? disputesIn(generated.problem) : [];

@@ -159,7 +159,7 @@ function operandsOf(e: Expr): readonly Expr[] {
   return e.operator === "=>" ? operands.slice(1) : e.operator === "\\cdot" ? operands : [];
 }
 
-/** Mirrors `compileAction`. An IF that was not written chooses among the actions of Next (model/first-steps.ts). */
+/** Mirrors `compileAction`. An IF that was not written leaves the label open (test-generation/branches.ts). */
 function leavesLabelOpen(e: Expr): boolean {
   return e.kind === "if" ? e.span === noSpan : openKinds.has(e.kind);
 }

@@ -1,7 +1,6 @@
 // The only place that says "no error". A verdict is a view of evidence, and no evidence can hold a success, so no
 // verdict is ever the input of another. The type `Earned` and `test/tidy/verdicts.test.ts` enforce this.
 import { remember } from "../../base/remember.ts";
-import { isFirstStepsRestriction } from "../../frontend/model/first-steps.ts";
 import { type Coverage, decides, obligationsIn, reachOf, scopeOf, strongest } from "./coverage.ts";
 import { type Evidence, refutedIn, withGaps, withOmissions } from "./evidence.ts";
 import {
@@ -156,7 +155,7 @@ function resultOf(obligation: Obligation, evidence: Evidence<unknown>): Obligati
   if (!isAboutBehaviours(obligation))
     return { status: "proved", within: coverage.isDepthFirst === true ? ["a depth-first search"] : [] };
   const within = [
-    ...coverage.within.filter((one) => !isFirstStepsRestriction(one)).map((one) => restrictionText([one])),
+    ...coverage.within.map((one) => restrictionText([one])),
     ...(coverage.sampled === undefined ? [] : ["the visited states"]),
   ];
   const depth = Math.max(0, coverage.depth);

@@ -37,7 +37,7 @@ export function jobFolder(model: Model, options: Options) {
       return true;
     },
     /** Lets a job time out, and runs `split --continue`. */
-    subdivide: (name: string): void => {
+    timeOut: (name: string): void => {
       write(filesOfAnswer(name, jobIn(name).job, unanswered("timeout", "")));
       const more = continueRun(read);
       if ("code" in more) throw new Error(more.message);

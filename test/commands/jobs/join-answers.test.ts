@@ -75,7 +75,6 @@ test.each<[Verdict, Verdict, Verdict]>([
   [bounded(3, { temporal: ["L"] }), bounded(5, { sampled: "s" }), bounded(3, { temporal: ["L"], sampled: "s" })],
   [complete(3, { within }), complete(3, { within: [within[0]] }), complete(3, { within })],
   [complete(3, { within }), complete(3), complete(3, { within })],
-  [complete(3, { within: [{ kind: "ACTION_CONSTRAINT", name: "first steps: A" }] }), complete(3), complete(3)],
   [unknown(4, { reason: "memory" }), bounded(2), unknown(2, { reason: "memory" })],
   [unknown(4, { otherwise: "no error" }), unknown(0), unknown(-1)],
   [unknown(4, { otherwise: "no error" }), unknown(-1), unknown(-1)],
@@ -120,11 +119,10 @@ test("a rejected part ends the run only in the bounded search", () => {
 });
 
 test.each<Verdict>([failure(0), failure(0, 1), assertion(0, 1, 2), violated(0, 1)])(
-  "an error within two restricted steps is one of the whole job (%#)",
+  "an error of one part is one of the whole job (%#)",
   (verdict) => {
-    const part = { ...job, request: { ...job.request, first: ["A", "B"] } };
     const answer = answerOf(verdict, { covered: answerOf(bounded(0)).covered });
-    expect(conclude({ obligations: holdsTo(0) }, joinAnswers([{ job: part, answer }]))).toMatchObject({
+    expect(conclude({ obligations: holdsTo(0) }, join(answer, answerOf(bounded(3))))).toMatchObject({
       verdict,
       obligations: [{ result: { status: verdict.kind === "violated" ? "violated" : "holds" } }],
     });
@@ -158,7 +156,7 @@ test.each(["timeout", unfinished])("the most telling result of an obligation cou
     }
 });
 
-test("a subdivided induction keeps only its decided obligations", () => {
+test("a repeated induction keeps only its decided obligations", () => {
   const whole = inductionOf(holds, open);
   expect(stepsIn(strongerOf(whole, inductionOf({ ...open, reason: "timeout" }, holds)))).toEqual([holds, holds]);
   expect(strongerOf(whole, answerOf(unknown(-1)))).toBe(whole);
@@ -238,6 +236,19 @@ test.each<[ofJob: string | undefined, ofAnswer: string | null, Verdict, kind: st
   const stored = { answer: answerOf(verdict), build };
   const { answer, warning } = admitAnswer(modelOf(""), { name: "", job: { ...job, build: ofJob } }, stored, false);
   expect([verdictOf(answer).kind, warning?.code]).toEqual(expected);
+});
+
+const restricted: Job = { ...job, request: { ...job.request, first: ["Next"] } };
+const ofRestriction = { ...failure(0, 1, 2), property: "first steps: Next" };
+
+test.each<[config: string, Verdict, Job, kind: string]>([
+  ["INVARIANT Partial", failure(0, 1, 2), restricted, "evaluation-error"],
+  ["INVARIANT Partial", ofRestriction, restricted, "unknown"],
+  ["VIEW View", failure(0, 1), job, "evaluation-error"],
+  ["VIEW View", failure(0, 1), restricted, "unknown"],
+])("a stored error under first steps counts only if it is one of the spec (%#)", (config, verdict, own, kind) => {
+  const stored = { answer: answerOf(verdict), build: "other" };
+  expect(verdictOf(admitAnswer(modelOf(config), { name: "", job: own }, stored, true).answer).kind).toBe(kind);
 });
 
 test("only the failed obligations of another build count", () => {

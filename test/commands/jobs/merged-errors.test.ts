@@ -67,7 +67,7 @@ const rows: readonly [name: string, model: Model, engines: readonly EngineName[]
 test.each(rows)("%s, in a folder", async (_, model, engines, code) => {
   for (const isReversed of [false, true]) {
     const folder = jobFolder(model, { engines, parts: 2 });
-    if (isReversed) folder.subdivide("job-1.json");
+    if (isReversed) folder.timeOut("job-1.json");
     for (const name of isReversed ? folder.open().reverse() : folder.open()) await folder.run(name);
     expect(await folder.exitCode()).toBe(code);
   }
@@ -84,17 +84,12 @@ test.each(rows.filter((row) => row[3] !== 20))(
   },
 );
 
-test.each([
-  ["that Nat cannot be enumerated", account, 1],
-  ["of the restriction to first steps", incomparable, 2],
-])("a stored error %s is not one of the spec", async (_, model, number) => {
-  const folder = jobFolder(model, { engines: ["explore"] });
-  if (number > 1) folder.subdivide("job-1.json");
-  const name = `job-${number}.json`;
-  const { job } = folder.jobIn(name);
-  const stored = await runRow(strategies.explore, { ...model, request: job.request }, job.options);
+test("a stored error that Nat cannot be enumerated is not one of the spec", async () => {
+  const folder = jobFolder(account, { engines: ["explore"] });
+  const { job } = folder.jobIn("job-1.json");
+  const stored = await runRow(strategies.explore, account, job.options);
   expect(stored.verdict.kind).toBe("evaluation-error");
-  folder.write(filesOfAnswer(name, job, storedPart(stored)));
+  folder.write(filesOfAnswer("job-1.json", job, storedPart(stored)));
   expect(await folder.exitCode()).toBe(20);
 });
 

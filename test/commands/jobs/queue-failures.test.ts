@@ -13,7 +13,7 @@ import { connect, keys } from "../../../src/commands/cluster/connect.ts";
 import { inductOnCluster } from "../../../src/commands/cluster/induct-on-cluster.ts";
 import { joinQueue } from "../../../src/commands/cluster/join-queue.ts";
 import { work } from "../../../src/commands/cluster/work.ts";
-import { runUntilDecided } from "../../../src/commands/jobs/start-jobs.ts";
+import { runParts } from "../../../src/commands/jobs/start-jobs.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
 import { check, memoryHost } from "../../../src/index.ts";
 import { module, talus } from "../../apps/cli/talus.ts";
@@ -53,14 +53,13 @@ test.each([..."/#%@?:"])("a password with %s is read and never shown", (characte
     expect(shownUrl(invalid) + bugReportOf(invalid)).not.toMatch(/madeup|sesame/);
 });
 
-test.each([3600, 35 * 86_400, null])("a job that cannot be split gets the run's time: %s", async (secondsLeft) => {
+test.each([3600, 35 * 86_400, null])("a job that times out gets the run's time: %s", async (secondsLeft) => {
   const limits: number[] = [];
   const timeOut = async ({ options }: Job): Promise<Evidence<Details>> => {
     limits.push(options.timeoutSeconds);
     return unanswered("timeout", "");
   };
-  const noParts = (): readonly Job[] => [];
-  await runUntilDecided(job, timeOut, noParts, never, () => secondsLeft);
+  await runParts([job], timeOut, never, () => secondsLeft);
   expect(limits).toHaveLength(2);
   const unlimited = 1e9; // the limit of a job in a run without one
   expect(limits[1] / (secondsLeft ?? unlimited)).toBeCloseTo(1, 1);

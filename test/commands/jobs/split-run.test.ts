@@ -79,30 +79,30 @@ test("a sweep has a verdict for each combination of constants", async () => {
   expect((await merge()).details.sweep?.[2].verdict).toMatchObject({ kind: "holds", complete: true });
 });
 
-test("a job that times out is split further, and its parts replace it", async () => {
+test("a job that times out is repeated with twice the time, and keeps its partial result", async () => {
   const { read, write, jobs, answer, timeOut, merge } = jobFolder({
     engines: ["explore"],
     parts: 1,
     timeoutSeconds: 30,
   });
-  const splitFurther = (): readonly string[] => {
+  const repeat = (): readonly string[] => {
     const files = continueRun(read);
     if ("code" in files) throw new Error(files.message);
     write(files);
     return files.map(({ name }) => name);
   };
-  expect(splitFurther()).toEqual([]); // a job without an answer is still pending
+  expect(repeat()).toEqual([]); // a job without an answer is still pending
   timeOut("job-1.json", 1);
   expect(await merge()).toMatchObject({ verdict: { kind: "unknown", depth: 1 }, warnings: [{ code: "W752" }] });
-  expect(splitFurther()).toEqual(["job-2.json", "job-3.json", "run.json"]); // the first step is Up, or Down
-  expect(splitFurther()).toEqual([]);
-  const part = readJob("job-3.json", read);
-  expect("job" in part && part.job.options.timeoutSeconds).toBe(60); // twice the time of the whole job
-  expect((await merge()).verdict).toMatchObject({ kind: "unknown", depth: 1 }); // the depth of the unsplit job is kept
+  expect(repeat()).toEqual(["job-2.json", "run.json"]);
+  expect(repeat()).toEqual([]);
+  expect(await merge()).toMatchObject({ verdict: { kind: "unknown", depth: 1 }, warnings: [{ code: "W750" }] });
   timeOut("job-2.json", 0);
+  expect((await merge()).verdict).toMatchObject({ kind: "unknown", depth: 1 });
+  expect(repeat()).toEqual(["job-3.json", "run.json"]);
+  const limits = jobs().map((name) => JSON.parse(read(name) ?? "").options.timeoutSeconds);
+  expect(limits).toEqual([30, 60, 120]);
   await answer("job-3.json");
-  expect(splitFurther()).toHaveLength(3); // two parts of job 2, and the manifest
-  for (const name of jobs().slice(3)) await answer(name);
   const done = await merge();
   expect(done.verdict).toMatchObject({ kind: "holds", complete: true });
   expect(done.warnings).toEqual([]);

@@ -115,7 +115,6 @@ test.each<[string, Verdict, ...Verdict[]]>([
   ["all/the visited states", complete(3, { sampled: "random values" })],
   ["-", Object.assign(bounded(3), { except: "larger sets" })],
   ["all/CONSTRAINT C/VIEW V", proved({ within })],
-  ["all", complete(3, { within: [{ kind: "ACTION_CONSTRAINT", name: "first steps: A" }] })],
   ["all", unknown(1), complete(3)],
   ["!", deadlock(0), violated(0)],
 ])("an invariant has the result %s", (expected, verdict, ...others) => {

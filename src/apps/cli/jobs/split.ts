@@ -13,7 +13,7 @@ import { packedFiles } from "../../../commands/jobs/bundle.ts";
 /** Runs `talus split`: writes the jobs of a check, and returns the exit code. */
 export async function split(settings: Settings, terminal: Terminal): Promise<number> {
   const { request, sweep } = settings;
-  if (settings.options.continue === true) return splitTimedOutJobs(settings, terminal);
+  if (settings.options.continue === true) return repeatTimedOutJobs(settings, terminal);
   const { model, options } = await readSpec(request, diskHost(), { options: settings.options });
   const diagnostics = diagnoseSplit(model, options);
   printDiagnostics(terminal, diagnostics, model.sources);
@@ -24,8 +24,8 @@ export async function split(settings: Settings, terminal: Terminal): Promise<num
   return writeJobs(files, settings, terminal, packedFiles(model), obsolete);
 }
 
-/** Runs `talus split --continue`: splits the jobs that have timed out. */
-function splitTimedOutJobs(settings: Settings, terminal: Terminal): number {
+/** Runs `talus split --continue`: repeats the jobs that have timed out. */
+function repeatTimedOutJobs(settings: Settings, terminal: Terminal): number {
   const filesOrError = continueRun(folderReader(settings.paths[0]));
   if (!("code" in filesOrError)) return writeJobs(filesOrError, settings, terminal);
   printDiagnostics(terminal, [filesOrError]);

@@ -72,7 +72,7 @@ export const searchOptions = {
   },
   parts: {
     value: "N",
-    text: "approximate maximum number of jobs per engine",
+    text: "number of jobs of an induction or of guided search; above 1, also one for each invariant",
     default: "8",
     commands: ["split"],
     read: (value) => ({ options: { parts: value.count(1) } }),
@@ -81,7 +81,7 @@ export const searchOptions = {
     value: null,
     text: "continue after a violation and report each one",
     commands: ["explore", "split"],
-    byCommand: { split: { text: "split the timed-out jobs in DIR further, and double their time limit" } },
+    byCommand: { split: { text: "repeat the timed-out jobs in DIR with twice the time limit" } },
     read: () => ({ options: { continue: true } }),
   },
   "keep-going": {

@@ -90,7 +90,7 @@ function mayWatchGoals({ findVacuous, besideOthers, solver = "auto", symbolicRun
 
 /** Starts Houdini and Spacer as a side task that finds lemmas, on a share of the bounded search's work. */
 function lemmaTask(model: Model, problem: Problem, options: Options, run: Run): SideTask<Lemmas | null> | null {
-  if (options.profile === true || (model.request.first ?? []).length > 0) return null;
+  if (options.profile === true) return null;
   const find = async (signal: AbortSignal): Promise<Lemmas | null> => {
     const { searchLemmas } = await import("../../../proofs/search-lemmas.ts");
     return searchLemmas(model, problem, { ...run, budget: run.budget.child({ signal }) });

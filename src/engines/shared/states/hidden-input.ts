@@ -7,7 +7,6 @@ import { evaluatedParts } from "../../../core/ir/reachable.ts";
 import { reaches } from "../../../core/ir/reaches.ts";
 import { splitConjuncts } from "../../../semantics/problem/split-conjuncts.ts";
 import { levelOf } from "../../../frontend/lower/levels.ts";
-import { levelOfFirstSteps } from "../../../frontend/model/first-steps.ts";
 import { searchedExpressions } from "./aspect.ts";
 
 /** Returns what Init, Next and the checks read besides the state, as a noun phrase; null if there is nothing. An
@@ -96,7 +95,7 @@ const inputs: Readonly<Record<Effect, Input | null>> = {
 
 /** Returns the input that this one operator reads; null if it reads none. */
 function inputOf(e: Argument): Input | null {
-  const effect = e === levelOfFirstSteps ? null : effectOf(e);
+  const effect = effectOf(e);
   return effect === null ? null : inputs[effect];
 }
 

@@ -42,7 +42,7 @@ function compileBranches(e: Expr, context: ActionContext, next: Continuation): v
     case "forall":
       return forAllActions(e, closeLabel(context), next);
     case "if":
-      // one that was not written chooses among the actions of Next (model/first-steps.ts)
+      // one that was not written leaves the label of the step open (test-generation/branches.ts)
       return conditional(e, e.span === noSpan ? context : closeLabel(context), next);
     case "case":
       return cases(e, closeLabel(context), next);
