@@ -51,5 +51,6 @@ test.each([
   const model = modelWith(property, fairness);
   expect((await explore(model, options)).verdict.kind).toBe("evaluation-error");
   expect((await check(model, { ...options, engines: ["bounded"] })).verdict.kind).toBe("unknown");
-  expect((await prove(model, { ...options, besideOthers: true })).verdict.kind).toBe("unknown");
+  const asInCheck = { ...options, besideOthers: true };
+  expect((await prove(model, asInCheck)).verdict.kind).toBe("unknown");
 });

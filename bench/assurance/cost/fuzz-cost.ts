@@ -17,6 +17,9 @@ import { type Draw, type Rewritten, rewrites } from "./rewrites.ts";
 const limits = { original: 1, rewritten: 8, factor: 5, minSlow: 1 };
 const length = 4;
 
+/** As in `check`, a proof is not generalized to other sizes. */
+const asInCheck: Options = { findVacuous: false, besideOthers: true };
+
 const commands: Readonly<Record<string, (model: Model, options: Options) => Promise<Checked> | null>> = {
   bounded: (model, options) =>
     asCall(() => withValueOrderOf(model, () => bounded(model, { ...options, length, findVacuous: false }))),
@@ -25,11 +28,9 @@ const commands: Readonly<Record<string, (model: Model, options: Options) => Prom
     const candidate = problem === null ? [] : checksOf(problem, "required", "state").map(({ name }) => name);
     return candidate.length === 0 ? null : induct(model, { ...options, candidate });
   },
-  // as in `check`, a proof is not generalized to other sizes
-  prove: (model, options) => prove(model, { ...options, findVacuous: false, besideOthers: true }),
+  prove: (model, options) => prove(model, { ...options, ...asInCheck }),
   // IC3 decides a small model before Houdini starts, which reads the definitions that nothing uses
-  houdini: (model, options) =>
-    prove(model, { ...options, findVacuous: false, besideOthers: true, strategies: ["houdini"] }),
+  houdini: (model, options) => prove(model, { ...options, ...asInCheck, strategies: ["houdini"] }),
 };
 
 const isProver = (command: string): boolean => command === "prove" || command === "houdini";

@@ -1,11 +1,11 @@
-import type { PlainOptions } from "../../commands/api/options.ts";
+import type { PlainUserOptions } from "../../commands/api/options.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import type { ModelRequest } from "../../frontend/model/index.ts";
 
 /** A parsed command line. `request` and `options` hold only what was written, and go whole to the API. */
 export interface Settings extends ClientSettings {
   readonly request: ModelRequest;
-  readonly options: PlainOptions;
+  readonly options: PlainUserOptions;
   /** A warning for each given option that has no effect. */
   readonly ignored: readonly Diagnostic[];
 }
@@ -13,7 +13,7 @@ export interface Settings extends ClientSettings {
 /** The part of the settings that one option or operand sets. */
 export interface Changes extends Partial<ClientSettings> {
   readonly request?: Partial<ModelRequest>;
-  readonly options?: PlainOptions;
+  readonly options?: PlainUserOptions;
 }
 
 /** The settings of the client itself: which function of the API it calls, and how it presents the answer. A field

@@ -11,6 +11,7 @@ import { spillErrors } from "../task/open-storage.node.ts";
 import { begin } from "../task/run.ts";
 import { refused } from "../runner/answer/refused.ts";
 import { boundOf, type Options } from "../task/options.ts";
+import type { InternalOptions } from "../task/internal-options.ts";
 import type { OptionsOf, BoundedOptionName } from "./options.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import { tuning } from "../../runtime/index.ts";
@@ -36,14 +37,12 @@ export type CheckOptions = OptionsOf<
   | "memoryMegabytes"
   | "diskMegabytes"
   | "spillFolder"
-  | "elsewhere"
-  | "turn"
 >;
 
 /** Runs a portfolio of engines and returns the strongest result: a violation with a shortest trace, no error in any
  *  reachable state, or no error up to `length` steps. `details.engines` has the result of each engine. The policy
  *  decides when the run ends. */
-export async function check(model: Model, options: CheckOptions = {}): Promise<Checked> {
+export async function check(model: Model, options: CheckOptions & InternalOptions = {}): Promise<Checked> {
   const timeoutSeconds = options.timeoutSeconds ?? (options.fit === true ? tuning.fit.timeout : undefined);
   return runPlan(plans.check, { name: "check", search, loadEngine: loadStrategy }, model, {
     ...options,

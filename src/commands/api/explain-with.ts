@@ -10,14 +10,14 @@ import { begin } from "../task/run.ts";
 import { refused } from "../runner/answer/refused.ts";
 import { openTrace, replayed } from "./replay.ts";
 import type { CheckOptions } from "./check.ts";
-import type { Options } from "./options.ts";
+import type { Options, OptionsOf } from "./options.ts";
 import { verdictOf } from "../../semantics/verdict/conclude.ts";
 import { withValueOrderOf } from "../../frontend/model/value-order.ts";
 import { withExplanation } from "../runner/answer/with-explanation.ts";
 import { inLanguageOf } from "../../core/trace/quint-notation.ts";
 import { problemOfObligation } from "../induct/problem-of-obligation.ts";
 
-export type ExplainOptions = Pick<Options, Exclude<keyof CheckOptions, "explain" | "profile"> | "trace">;
+export type ExplainOptions = OptionsOf<Exclude<keyof CheckOptions, "explain" | "profile"> | "trace">;
 
 /** Implements `explain`: explains the saved trace `options.trace`, or else the counterexample that `search` finds. The
  *  search is a parameter because the browser has its own `check`. */

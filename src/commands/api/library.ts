@@ -1,6 +1,6 @@
 // The functions that the npm package exports. The order of model values and the evaluator's caches are global state,
 // but a program may hold many models. So each function here sets up that state, and then calls its namesake in the API.
-import type { Answer } from "../answer/index.ts";
+import type { Answer, Checked } from "../answer/index.ts";
 import type { Model } from "../../frontend/model/index.ts";
 import { withValueOrderOf } from "../../frontend/model/value-order.ts";
 import { asCall, withEvaluationLimit } from "../../runtime/index.ts";
@@ -30,7 +30,10 @@ function withinLimits<Rest extends [(RunOptions | string)?, ...unknown[]], Resul
 
 const modelOf = (subject: Model | Answer): Model => ("lowered" in subject ? subject : subject.model);
 
-export const check: typeof api.check = withinLimits(withinStack("check", api.check));
+/** A command that takes only the user's options, although its namesake also takes `InternalOptions`. */
+type Command<Options> = (model: Model, options?: Options) => Promise<Checked>;
+
+export const check: Command<api.CheckOptions> = withinLimits(withinStack("check", api.check));
 export const compare: typeof api.compare = withinLimits(withinStack("compare", api.compare));
 export const configure: typeof api.configure = withinLimits(api.configure);
 export const dfs: typeof api.dfs = withinLimits(withinStack("dfs", api.dfs));
@@ -41,9 +44,9 @@ export const exportModel: typeof api.exportModel = withinLimits(withinStack("exp
 export const induct: typeof api.induct = withinLimits(withinStack("induct", api.induct));
 export const mutate: typeof api.mutate = withinLimits(withinStack("mutate", api.mutate));
 export const parse: typeof api.parse = withinLimits(api.parse);
-export const prove: typeof api.prove = withinLimits(withinStack("prove", api.prove));
+export const prove: Command<api.ProveOptions> = withinLimits(withinStack("prove", api.prove));
 export const replay: typeof api.replay = withinLimits(withinStack("replay", api.replay));
-export const simulate: typeof api.simulate = withinLimits(withinStack("simulate", api.simulate));
+export const simulate: Command<api.SimulateOptions> = withinLimits(withinStack("simulate", api.simulate));
 export const step: typeof api.step = withinLimits(withinStack("step", api.step));
 export const tests: typeof api.tests = withinLimits(withinStack("tests", api.tests));
 export const trace: typeof api.trace = withinLimits(withinStack("trace", api.trace));

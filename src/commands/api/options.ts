@@ -1,14 +1,18 @@
-import type { Options } from "../task/options.ts";
+import type { UserOptions } from "../task/user-options.ts";
 import type { Reporter as EngineReporter } from "../../semantics/verdict/report.ts";
 
 export type { StateProgress, StepProgress } from "../../semantics/verdict/report.ts";
-export type { Options, PlainOptions } from "../task/options.ts";
+export type { Options } from "../task/options.ts";
+export type { PlainUserOptions, UserOptions } from "../task/user-options.ts";
 
 /** The options of every command. */
-export type RunOptions = Pick<Options, "timeoutSeconds" | "signal" | "onProgress" | "onNote" | "poll" | "crossCheck">;
+export type RunOptions = Pick<
+  UserOptions,
+  "timeoutSeconds" | "signal" | "onProgress" | "onNote" | "poll" | "crossCheck"
+>;
 
 /** The library's type for the options of one command: those called `Name`, in addition to the `RunOptions`. */
-export type OptionsOf<Name extends keyof Options> = Pick<Options, keyof RunOptions | Name>;
+export type OptionsOf<Name extends keyof UserOptions> = Pick<UserOptions, keyof RunOptions | Name>;
 
 /** The options of the bounded search, which is all that `check` runs in a browser. */
 export type BoundedOptionName =
@@ -19,7 +23,6 @@ export type BoundedOptionName =
   | "encoding"
   | "seed"
   | "findVacuous"
-  | "besideOthers"
   | "undefinedValues"
   | "explain"
   | "profile"

@@ -2,6 +2,7 @@ import type { Checked } from "../answer/index.ts";
 import type { Model } from "../../frontend/model/index.ts";
 import { runAlone } from "../runner/run-alone.ts";
 import { prove as strategy } from "../portfolio/strategies/prove.ts";
+import type { InternalOptions } from "../task/internal-options.ts";
 import type { OptionsOf } from "./options.ts";
 import { plans } from "../runner/plans.ts";
 import { runPlan } from "../runner/run-plan.ts";
@@ -21,7 +22,6 @@ export type ProveOptions = OptionsOf<
   | "countsValues"
   | "notesSize"
   | "workers"
-  | "besideOthers"
   | "profile"
   | "onProfile"
   | "onDraft"
@@ -29,7 +29,7 @@ export type ProveOptions = OptionsOf<
 
 /** Proves the properties by inferring an inductive invariant, or finds a counterexample. `details.certificate` has the
  *  invariant, which is parsed again and validated before the proof is reported. */
-export function prove(model: Model, options: ProveOptions = {}): Promise<Checked> {
+export function prove(model: Model, options: ProveOptions & InternalOptions = {}): Promise<Checked> {
   const search: Search = (one, own) => runAlone("prove", strategy, one, own);
   return runPlan(plans.prove, { name: "prove", search, loadEngine: loadStrategy }, model, options);
 }

@@ -2,6 +2,7 @@ import type { Checked } from "../answer/index.ts";
 import type { Model } from "../../frontend/model/index.ts";
 import { runAlone } from "../runner/run-alone.ts";
 import { simulate as strategy } from "../portfolio/strategies/simulate.ts";
+import type { InternalOptions } from "../task/internal-options.ts";
 import type { OptionsOf } from "./options.ts";
 import { isUnlistable } from "../../semantics/evaluator/index.ts";
 import { plans } from "../runner/plans.ts";
@@ -19,7 +20,6 @@ export type SimulateOptions = OptionsOf<
   | "memoryMegabytes"
   | "minimize"
   | "maxErrors"
-  | "besideSearch"
   | "profile"
   | "onProfile"
   | "onFound"
@@ -27,7 +27,7 @@ export type SimulateOptions = OptionsOf<
 
 /** Looks for a violation by guided search, and minimizes its trace. Without one the verdict is `unknown`, and
  *  `details.coverage` says how much the walks have seen. The same seed and number of workers take the same walks. */
-export function simulate(model: Model, options: SimulateOptions = {}): Promise<Checked> {
+export function simulate(model: Model, options: SimulateOptions & InternalOptions = {}): Promise<Checked> {
   const search: Search = (one, own) => runAlone("simulate", strategy, one, own);
   return runPlan(plans.simulate, { name: "simulate", search }, model, options);
 }

@@ -7,7 +7,7 @@ import { withLocalWarning, localOnlyReason, leaveQueue } from "./leave-queue.ts"
 import { NoQueue } from "./connect.ts";
 import { joinOrReason } from "./join-queue.ts";
 import { deadlineIn } from "../../runtime/clock.ts";
-import type { StartEngine } from "../task/options.ts";
+import type { StartEngine } from "../task/internal-options.ts";
 import { plans } from "../runner/plans.ts";
 import { runPlan } from "../runner/run-plan.ts";
 import type { Search } from "../runner/stage.ts";

@@ -4,7 +4,7 @@ import type { Details } from "../answer/index.ts";
 import { setMaxListeners } from "node:events";
 import type { Model } from "../../frontend/model/index.ts";
 import { strategies } from "../portfolio/strategies.ts";
-import type { StartEngine } from "../task/options.ts";
+import type { StartEngine } from "../task/internal-options.ts";
 import type { LastEvent } from "../task/strategy-events.ts";
 import {
   disagreementIn,

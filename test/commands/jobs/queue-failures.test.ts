@@ -151,11 +151,8 @@ describe.skipIf(!hasRedis)("a real server", () => {
     await stopFirst();
     // Without a worker, a job stays in the queue, and a check ends with its local result.
     const waiting = queue.run(job, never);
-    const alone = await check(model, {
-      engines: ["explore"],
-      workers: 1,
-      elsewhere: jobStarter(model, bundle.hash, queue),
-    });
+    const onQueue = { engines: ["explore"], workers: 1, elsewhere: jobStarter(model, bundle.hash, queue) } as const;
+    const alone = await check(model, onQueue);
     expect(alone.verdict.kind).toBe("unknown");
     expect(notes).toEqual([expect.stringContaining("unavailable: no worker is connected")]);
     const { redis } = await connect(url);
