@@ -1,4 +1,5 @@
 import { invariant } from "../../src/base/invariant.ts";
+import { spend } from "../../src/runtime/index.ts";
 import { intersection } from "../../src/solver/term/interval.ts";
 import { FALSE, TRUE, type Term, type TermTable } from "../../src/solver/term/term-table.ts";
 
@@ -17,10 +18,16 @@ export function widthOf(low: bigint, high: bigint): number {
   return Math.max(width(low), width(high));
 }
 
+/** Like `widthOf`, for a pass that shifts a whole integer for each bit. It counts that work, unless the integer is short. */
+function spendOnWidth(low: bigint, high: bigint): number {
+  const width = widthOf(low, high);
+  spend(Math.min(2 ** 30, width * (width >> 8)));
+  return width;
+}
+
 export function constantVector(value: bigint): BitVector {
-  const bits: Term[] = [];
-  for (let i = 0; i < widthOf(value, value); i++) bits.push(((value >> BigInt(i)) & 1n) === 1n ? TRUE : FALSE);
-  return { bits, low: value, high: value };
+  const bitAt = (i: number): Term => (((value >> BigInt(i)) & 1n) === 1n ? TRUE : FALSE);
+  return { bits: Array.from({ length: spendOnWidth(value, value) }, (_, i) => bitAt(i)), low: value, high: value };
 }
 
 /** Bit `i` of an endless sign extension. */
@@ -32,7 +39,7 @@ export function bit(v: { readonly bits: readonly Term[] }, i: number): Term {
  *  constant bits say about the range and what the range says about bits is used. */
 export function fitted(bits: readonly Term[], low: bigint, high: bigint): BitVector {
   invariant(low <= high, "a range of a bit vector is not empty");
-  const known = spanOf(Array.from({ length: widthOf(low, high) }, (_, i) => bit({ bits }, i)));
+  const known = spanOf(Array.from({ length: spendOnWidth(low, high) }, (_, i) => bit({ bits }, i)));
   // empty only where the value does not matter, after a division by zero
   const common = intersection({ low, high }, known);
   const [least, most] = [common?.low ?? low, common?.high ?? high];

@@ -9,15 +9,15 @@ import { tuning } from "./tuning.ts";
 const points = {
   /** A long computation yields, and checks its limits. */
   pause: [0.7, 0.01, 1],
-  /** The interpreter or the compiled search ends its turn. */
-  turn: [0.6, 0.02, 0.7],
-  /** A turn of the compiled search has no limit. */
-  loan: [0.3, 0.05, 1],
+  /** The interpreter pauses for an attempt to compile. */
+  attempt: [0.6, 0.02, 0.7],
+  /** Such an attempt has no budget, and takes over even if it is slower. */
+  takeOver: [0.5, 0.05, 1],
   /** An optional computation is abandoned early. */
   work: [0.3, 0.01, 0.7],
   /** An encoding fails. */
   compilation: [0.25, 0.01, 0.5],
-  /** A compiled search that is behind is discarded, for lack of time or memory. */
+  /** A compiled search spends its budget before it has caught up. */
   discard: [0.3, 0.005, 0.3],
   /** The queue, the table or the state graph spills. */
   spill: [0.4, 0.02, 1],

@@ -12,9 +12,8 @@
  *
  * The compiled search also marks its set-up:
  * - "compile", "trap": it walks and encodes, or expands a trapped state, until "ready".
- * - "pass", "resume": it gives the turn to the interpreter, and gets it back.
- * - "expanded": the values are the states that the kernel has expanded, and the explicit evaluator in both searches.
- * - "no circuit: REASON": it is discarded, or cannot start.
+ * - "expanded": the values are the states that the kernel has expanded, and the explicit evaluator, also in a paused interpreter.
+ * - "no circuit: REASON": an attempt has failed, or it cannot start.
  */
 export type Phase =
   | "level"
@@ -30,8 +29,6 @@ export type Phase =
   | "compile"
   | "trap"
   | "ready"
-  | "pass"
-  | "resume"
   | "expanded"
   | `no circuit: ${string}`;
 

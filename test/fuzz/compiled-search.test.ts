@@ -13,6 +13,7 @@ import { modelOfLines } from "../soundness/model-of-lines.ts";
 import { messageSpecs, modelOf, specsWithChecks } from "./checked-spec-arbitrary.ts";
 import { fairSpecs, textsOf } from "./fair-spec-arbitrary.ts";
 import { indexSetArbitrary } from "./index-set-arbitrary.ts";
+import { seedWithin } from "./interruptions/draw-case.ts";
 import { lazySetSpecArbitrary } from "./lazy-set-spec-arbitrary.ts";
 import { printingTestArbitrary } from "./printing-test-arbitrary.ts";
 import { problemOf } from "./problem-of.ts";
@@ -130,4 +131,35 @@ test.each(Object.entries(sources))("the compiled search equals the interpreter o
     { numRuns: isLong ? 1000 : 12 },
   );
   expect(byKernel).toBeGreaterThan(0);
+});
+
+const handOverSeeds = fc
+  .integer({ min: 1, max: 2 ** 30 })
+  .map((from) => seedWithin(["pause", "attempt", "takeOver", "discard", "compilation", "value"], from));
+
+test("hand-overs and failures at random points change no result, and no line of the output", async () => {
+  const printing = fc.oneof(
+    sources["wide integers, Print, bounds on the level and common guards"],
+    sources["tests that print, before and after the last assignment"],
+    sources["wide initial predicates"],
+  );
+  const isCompiled = new Set<boolean>();
+  await fc.assert(
+    fc.property(printing, handOverSeeds, fc.constantFrom(undefined, 5), async (model, seed, maxViolations) => {
+      if (model.problem === undefined) return;
+      const overrides = {
+        "interruptions.seed": seed,
+        "compiled.batchStates": 4,
+        "compiled.trapDelay": 0.05,
+        "compiled.wideInit.delay": seed % 2 === 0 ? 0 : 1,
+        "compiled.wideInit.perState": 0,
+        "compiled.wideInit.share": 0.01,
+        "compiled.wideInit.firstDelay": 0,
+      };
+      const options = { depth: "isWide" in model ? 1 : 4, compile: "auto", maxViolations } as const;
+      isCompiled.add((await expectSameSearch(model.problem, options, model.text, overrides)) > 0);
+    }),
+    { numRuns: isLong ? 1000 : 40 },
+  );
+  expect(isCompiled.size).toBe(2);
 });

@@ -6,10 +6,11 @@ import { runCase } from "../fuzz/interruptions/run-case.ts";
 import { withTuning } from "../override-tuning.ts";
 
 test("a point fires at its rate, and never without a seed", async () => {
-  const share = (): number => Array.from({ length: 10_000 }, () => interrupts("turn")).filter(Boolean).length / 10_000;
+  const share = (): number =>
+    Array.from({ length: 10_000 }, () => interrupts("attempt")).filter(Boolean).length / 10_000;
   expect(share()).toBe(0);
   for (let seed = 1; seed <= 10; seed++)
-    expect(await withTuning({ "interruptions.seed": seed }, share)).toBeCloseTo(rateOf("turn", seed), 1);
+    expect(await withTuning({ "interruptions.seed": seed }, share)).toBeCloseTo(rateOf("attempt", seed), 1);
 });
 
 const scope: Scope = { commands: ["explore"], workers: [1], size: 4, corpus: [] };

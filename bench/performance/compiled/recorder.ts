@@ -5,7 +5,7 @@ import { type MarkPhase, markPhaseKey } from "../../../src/runtime/mark-phase.ts
 
 /** Times are wall seconds. */
 export interface SetUp {
-  /** In walks and encodings, and in trapped states; both without the interpreter's turns. */
+  /** In walks and encodings, and in trapped states. */
   compile: number;
   trap: number;
   /** Since when the kernel has expanded more states than the explicit evaluator; milliseconds since 1970, or null. */
@@ -19,14 +19,14 @@ const writeMilliseconds = 50;
 function recorder(path: string): MarkPhase {
   const totals: SetUp = { compile: 0, trap: 0, inUseSince: null, obstacle: null };
   let work: "compile" | "trap" | null = null;
-  let [hasTurn, last, written] = [true, 0, -Infinity];
+  let [last, written] = [0, -Infinity];
   return (phase, byKernel, byEvaluator) => {
     const now = performance.now();
-    if (work !== null && hasTurn) totals[work] += (now - last) / 1000;
+    if (work !== null) totals[work] += (now - last) / 1000;
     last = now;
-    if (phase === "compile" || phase === "trap") work = phase;
+    if (phase === "compile") [work, totals.obstacle] = [phase, null];
+    else if (phase === "trap") work = phase;
     else if (phase === "ready") work = null;
-    else if (phase === "pass" || phase === "resume") hasTurn = phase === "resume";
     else if (phase === "expanded")
       totals.inUseSince = byKernel > byEvaluator ? (totals.inUseSince ?? Date.now()) : null;
     else if (phase.startsWith("no circuit: ")) [work, totals.inUseSince, totals.obstacle] = [null, null, phase];

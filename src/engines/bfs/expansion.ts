@@ -23,8 +23,8 @@ export interface SearchHooks {
   readonly dropped: readonly string[];
   /** The factor by which the levels have lately grown. */
   readonly growth: () => number;
-  /** Whether the round should end, so that another search can have a turn. */
-  readonly isTurnOver: () => boolean;
+  /** Whether the round should end, so that the search can pause. */
+  readonly isPauseDue: () => boolean;
 }
 
 /** Expands the queue of a store in rounds. Between two rounds, the store holds all states. */
@@ -49,6 +49,10 @@ export interface Expansion {
   readonly graphStates?: GraphStates;
   /** Absent if the queue has packed values. */
   readonly queue?: CompiledQueue;
+  /** The position of the state that this thread expands; -1 within Init. */
+  readonly position: number;
+  /** Its counted work so far. That of several threads is divided among them, except in a portfolio. */
+  readonly seconds: number;
   /** The counted work of expanding one state, on average. */
   readonly secondsPerState: number;
   /** Returns the threads that a level of this size can keep busy. */
@@ -62,8 +66,9 @@ export interface Expansion {
   expandRound(steps: number, connect: (edges: Edges) => void): Promise<readonly Finding[]>;
   /** Runs work of this search between two levels, such as a search for cycles. */
   betweenLevels<T>(work: () => Promise<T>): Promise<T>;
-  /** Runs the work of another search between two rounds. It is counted, but not as this one's. */
-  aside(work: () => Promise<void>): Promise<void>;
+  /** Lets another search work between two rounds, until the returned function is called. That work is counted, but not as
+   *  this one's. Absent if nothing runs during its pauses. */
+  suspend?(): () => void;
   /** Stops all threads. */
   end(): Promise<void>;
 }

@@ -127,14 +127,8 @@ export interface BreadthFirstSettings extends ExploreOptions {
   readonly onViolation?: (violations: readonly Verdict[], statistics: () => SearchStatistics) => void;
   /** The names of the checks that `goesOn` has dropped, if another search shares them. */
   readonly dropped?: string[];
-  /** Another search of the same states, which gets turns between two rounds, and shares the memory budget. */
-  readonly rival?: {
-    readonly isDue: () => boolean;
-    /** Whether it may still take over. */
-    readonly isExpected: () => boolean;
-    readonly takeTurn: () => Promise<void>;
-    readonly bytes: () => number;
-    /** If it pauses, the rival gets a turn before all initial states are known. */
-    readonly init?: PausingInit | undefined;
-  };
+  /** For the interpreter: if this enumeration of Init pauses, so does the search. */
+  readonly pausingInit?: PausingInit | undefined;
+  /** Whether the interpreter has to go on without helpers for now. */
+  readonly staysAlone?: () => boolean;
 }

@@ -29,14 +29,8 @@ import { afterSearch, asksOnlyPostcondition } from "../shared/states/after-searc
 import { hashSeedOf } from "./disk/checkpoint.ts";
 import { checkpointsOfBoth } from "./disk/checkpoints-of-both.ts";
 import { BreadthFirstSearch } from "./breadth-first-search.ts";
-import {
-  announcingObstacles,
-  type Finished,
-  needsCircuit,
-  type ObserveEach,
-  obstaclesToCompiling,
-  Race,
-} from "./compiled/index.ts";
+import { needsCircuit, obstaclesToCompiling } from "./compiled/index.ts";
+import { announcingObstacles, type Finished, HandOver, type ObserveEach } from "./hand-over/index.ts";
 import { type SearchTools, searchTools } from "../shared/states/search-tools.ts";
 import { SharedSearch } from "../shared/states/shared-search.ts";
 import type { PermutationGroup } from "../shared/symmetry/generate-group.ts";
@@ -239,14 +233,14 @@ async function runSearch(
   observeOwn: ObserveEach,
 ): Promise<Finished> {
   const { compile = "never", onLevel } = settings;
-  const observe: ObserveEach = async (one, isHeard) => {
-    const verdict = await observeOwn(one, isHeard);
-    if (verdict === null && isHeard && !one.isQueueEmpty) await onLevel?.(one.tools.facts.shared.distinct, one.steps);
+  const observe: ObserveEach = async (one, isNew) => {
+    const verdict = await observeOwn(one, isNew);
+    if (verdict === null && isNew && !one.isQueueEmpty) await onLevel?.(one.tools.facts.shared.distinct, one.steps);
     return verdict;
   };
   const obstacles = compile === "never" ? [] : obstaclesToCompiling(tools.problem, settings);
   if (obstacles.length > 0) markPhase?.(`no circuit: ${obstacles[0].reason}`);
-  if (compile !== "never" && obstacles.length === 0) return new Race(tools, settings, reporter, observe).run();
+  if (compile !== "never" && obstacles.length === 0) return new HandOver(tools, settings, reporter, observe).run();
   if (settings.checkpoints?.saved?.fingerprints === "features") throw needsCircuit(obstacles.at(0));
   const search = new BreadthFirstSearch(
     tools,
@@ -263,8 +257,8 @@ async function searchSafety(
   warnings: readonly Diagnostic[],
 ): Promise<Searched> {
   const [{ problem }, { bound }] = [tools, settings];
-  const { search, verdict, sample } = await runSearch(tools, settings, reporter, (one, isHeard) => {
-    if (isHeard && one.steps === bound?.steps && decidesBound(problem, one)) {
+  const { search, verdict, sample } = await runSearch(tools, settings, reporter, (one, isNew) => {
+    if (isNew && one.steps === bound?.steps && decidesBound(problem, one)) {
       one.audit.checkSample();
       bound.tell(reportOfBound(problem, one, warnings));
     }
@@ -370,7 +364,7 @@ async function searchBehaviours(
   reporter: Reporter,
   most = Infinity,
 ): Promise<Searched> {
-  // each search of a race looks for cycles at the same sizes of its graph, so the winner does not change the answer
+  // each search looks for cycles at the same sizes of its graph, so a hand-over does not change the answer
   const livenessOf = remember((one: BreadthFirstSearch): LivenessSearch => {
     const { graph, atoms, tellCycles } = one;
     invariant(atoms !== null, "a search for behaviours builds a graph");

@@ -39,8 +39,8 @@ export class SearchForecast {
     return this.#saved === null ? this.#levels.expectedTotal : Infinity;
   }
 
-  /** Returns the work of so many more levels. The first is the current one, which ends after `levelEnd` expanded states. */
-  secondsFor(levels: number, levelEnd: number): number {
+  /** Returns the states of so many more levels. The first is the current one, which ends after `levelEnd` expanded states. */
+  statesFor(levels: number, levelEnd: number): number {
     const { distinct, expanded } = this.#expansion.tools.facts.shared;
     // during a round, the store lacks the states of that round
     const inLevel = Math.max(1, this.#store.current.size, levelEnd - expanded);
@@ -48,7 +48,7 @@ export class SearchForecast {
     // as if the levels went on growing as they do
     const within = levels === 1 ? inLevel : levels * queued * Math.max(1.01, this.growth) ** (levels - 1);
     const forecast = (this.#levels.forecast()?.states ?? 0) - expanded;
-    return Math.max(inLevel, Math.min(forecast, within)) * this.#expansion.secondsPerState;
+    return Math.max(inLevel, Math.min(forecast, within));
   }
 
   /** Returns the forecast to report after a level. Within one it would depend on timing, except in the compiled search, and

@@ -53,7 +53,13 @@ test("a choice without an encoding is named, if all states trap", async () => {
     ["VARIABLE x", "Init == x = 0", String.raw`Next == \E f \in [1..15 -> {0, 1}] : x' = (x + f[1]) % 12`],
     "INIT Init NEXT Next",
   );
-  const early = { "compiled.loan.delay": 0.01, "compiled.minTurn.first": 0.01, "compiled.noteDelay": 0.1 };
+  const early = {
+    "compiled.attempt.delay": 0.01,
+    "compiled.attempt.share": 1,
+    "compiled.walks.min": 0.005,
+    "compiled.attempt.minBudget": 0.01,
+    "compiled.noteDelay": 0.1,
+  };
   const { notCompiled } = toJson(await withTuning(early, () => explore(model, { workers: 1 })));
   expect(notCompiled).toMatchObject([
     { reason: expect.stringMatching(/^most states/), place: expect.stringMatching(/:18$/) },
@@ -80,7 +86,9 @@ test("the search for a premise gets the sample of the main search", async () => 
   const ofMain = walks.mock.calls.splice(0).length;
   const compilations = vi.spyOn(Compiler.prototype, "compile");
   onTestFinished(() => compilations.mockRestore());
-  await withTuning({ "compiled.loan.delay": 0.001, "compiled.minTurn.first": 0.003 }, () => explore(model, forced));
+  await withTuning({ "compiled.attempt.delay": 0.001, "compiled.attempt.minBudget": 0.003 }, () =>
+    explore(model, forced),
+  );
   expect([new Set(compilations.mock.contexts).size, walks.mock.calls.length]).toEqual([2, ofMain]);
 });
 

@@ -38,9 +38,8 @@ export interface Scope {
 
 /** Values that take a small model down the paths of a large one. Each constant keeps its default half of the time. */
 const scaledDown: Readonly<Record<string, readonly number[]>> = {
-  "compiled.loan.delay": [0, 0.002],
-  "compiled.minTurn.first": [0.003],
-  "compiled.minTurn.later": [0.001],
+  "compiled.attempt.delay": [0, 0.002],
+  "compiled.attempt.minBudget": [0.003],
   "compiled.maxLabels": [2, 3, 4, 6, 8, 16, 64],
   "compiled.walks.maxSteps": [1, 3, 200],
   "compiled.batchStates": [4, 64],
@@ -70,7 +69,7 @@ const tuning: fc.Arbitrary<Overrides> = fc
 const seeds = fc.integer({ min: 1, max: 2 ** 30 });
 
 /** Returns the next seed that turns on only allowed points. */
-function seedWithin(allowed: readonly InterruptionPoint[], from: number): number {
+export function seedWithin(allowed: readonly InterruptionPoint[], from: number): number {
   let seed = from;
   while (interruptionPoints.some((point) => !allowed.includes(point) && rateOf(point, seed) > 0)) seed++;
   return seed;

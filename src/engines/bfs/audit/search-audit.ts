@@ -1,4 +1,4 @@
-// NOTE(audit): "no error" from a breadth-first search rests on its bookkeeping, which turns, threads, spills and checkpoints
+// NOTE(audit): "no error" from a breadth-first search rests on its bookkeeping, which pauses, threads, spills and checkpoints
 // all interrupt. So the search checks itself. Its counts must balance after each level. And before a success, the explicit
 // evaluator expands a sample of the states again, without a circuit, and compares their successors with
 // the store and the graph. The sample has the states that were really queued: under a VIEW or SYMMETRY, another state with

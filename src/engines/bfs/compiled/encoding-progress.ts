@@ -1,5 +1,5 @@
-// NOTE(set-up): the forecast of an encoding decides how much the race lends. A set-up that is nearly finished gets more
-// time, whatever it has cost. One that chases new values gets less work, since its circuit would be stale at once.
+// NOTE(set-up): an encoding that chases new values gets less work, since its circuit would be stale at once. It has
+// *stalled* if it has taken long without a circuit, its instances so far forecast as much again, and the features still grow.
 import { tuning } from "../../../runtime/index.ts";
 import type { Obstacle } from "../../shared/states/counters.ts";
 import type { Instances } from "./circuit/circuit-request.ts";
@@ -17,10 +17,7 @@ export class EncodingProgress {
   #nextStarted = 0;
   #left = 0;
   #features = 0;
-  /** The work of its remaining instances, at the average of the others; null while too few are done. */
-  #forecast: number | null = null;
-  /** The work of the last finished encoding, and that of those which were abandoned since. */
-  #finished: number | null = null;
+  /** The work of the encodings that were abandoned since the last circuit. */
   #abandoned = 0;
   /** Describes the variable whose values were still growing fast when the last walks ended. */
   #growth: Obstacle | null = null;
@@ -29,11 +26,9 @@ export class EncodingProgress {
     this.#worked = worked;
   }
 
-  /** The expected work until the next circuit; infinite if nothing is known. */
-  get workLeft(): number {
-    if (this.stall !== null) return Infinity;
-    if (this.#finished === null || this.#abandoned > 0) return this.#forecast ?? Infinity;
-    return Math.max(this.#finished - this.#spent, this.#forecast ?? 0);
+  /** The least work that the next encoding is expected to need. */
+  get next(): number {
+    return this.#abandoned > 0 ? 2 * this.last : this.last;
   }
 
   get #spent(): number {
@@ -60,25 +55,21 @@ export class EncodingProgress {
     this.#left = 0;
   }
 
-  /** Records a finished part, and returns the work that the others need at least; 0 if that is unknown. */
-  advance({ done, left }: Instances): number {
-    const { minInstances, share } = tuning.compiled.encoding.forecast;
+  /** Records a finished part. The other instances are expected to need a share of the average work. */
+  advance({ done, left }: Instances): void {
     if (done === 0 && left !== this.#left) this.#nextStarted = this.#worked();
     this.#left = left;
-    if (done === 0) return 0;
+    if (done === 0) return;
     const forecast = ((this.#worked() - this.#nextStarted) * left) / done;
-    if (done >= Math.min(minInstances, left)) this.#forecast = forecast;
-    this.#detectStall(share * forecast);
-    return done >= minInstances ? share * forecast : 0;
+    this.#detectStall(tuning.compiled.encoding.stall.forecastShare * forecast);
   }
 
   end(hasCircuit: boolean): void {
     this.last = this.#spent;
     // the part at which it was abandoned may need much more
     if (!hasCircuit) this.#detectStall(2 * this.last);
-    if (hasCircuit) this.#finished = this.last;
     this.#abandoned = hasCircuit ? 0 : this.#abandoned + this.last;
-    this.#started = this.#forecast = null;
+    this.#started = null;
   }
 
   /** Early forecasts can be ten times too high, so the work that was really spent has to confirm them. */

@@ -19,11 +19,22 @@ export class Exhausted extends NoCircuit {
   }
 }
 
+/** The compiled search has spent its budget, or is slower than the interpreter. A later attempt may succeed. */
+export class OverBudget extends NoCircuit {
+  constructor() {
+    super("compiling has not finished within its share of the work");
+  }
+}
+
 /** The values of a variable do not fit the features. */
 export class Outgrown extends NoCircuit {}
 
 /** The platform cannot run the kernel, perhaps only for now. */
 export class Unavailable extends NoCircuit {}
+
+/** Whether the same search may succeed in another run. */
+export const isLackOfResources = (failure: NoCircuit): boolean =>
+  failure instanceof Exhausted || failure instanceof OverBudget || failure instanceof Unavailable;
 
 /** The cause is a bug in Talus, such as a circuit that disagrees with the explicit evaluator. */
 export class Disagreement extends NoCircuit {}
@@ -35,7 +46,7 @@ export class CompilerBug extends Disagreement {}
 export const needsCircuit = (obstacle?: Obstacle): CannotResume =>
   new CannotResume(`the checkpoint is from a compiled search, but ${obstacle?.reason ?? "compiling is turned off"}`);
 
-/** The compiled search does not help with a wide Init, and may start again when the interpreter has finished that. */
+/** The compiled search does not help with a wide Init, and may start again with the explicit evaluator for that. */
 export class Postponed extends NoCircuit {
   constructor({ reason, ...more }: Obstacle) {
     super(`the initial states are interpreted: ${reason}`, more);

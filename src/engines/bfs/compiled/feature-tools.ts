@@ -4,8 +4,8 @@ import { tuning } from "../../../runtime/index.ts";
 import { EvaluationError } from "../../../semantics/evaluator/index.ts";
 import type { State } from "../../shared/states/expander.ts";
 import type { SearchTools } from "../../shared/states/search-tools.ts";
-import { SharedSearch } from "../../shared/states/shared-search.ts";
 import { StateIdentity } from "../../shared/states/state-identity.ts";
+import { withOwnTotals } from "../with-own-totals.ts";
 import { NoCircuit } from "./failures.ts";
 import { FeatureHash, fingerprintOf } from "./feature-hash.ts";
 import { type FeatureRecords, Features, type Row } from "./features.ts";
@@ -22,7 +22,7 @@ export function featureTools(
   wide: readonly WidePosition[] = [],
   saved?: FeatureRecords,
 ): FeatureTools {
-  const { problem, symmetry, facts } = tools;
+  const { problem, symmetry } = tools;
   const { maxPermutations } = tuning.compiled;
   if (symmetry.length >= maxPermutations)
     throw new NoCircuit(`the symmetry group has over ${maxPermutations} permutations`, {
@@ -31,13 +31,7 @@ export function featureTools(
     });
   const features = new Features(problem.program.variables, new View(tools, wide), saved ?? firstState(tools));
   const hash = new FeatureHash(features, symmetry, tools.identity.seed);
-  const own = { ...facts, diameter: 1, shared: new SharedSearch(1) };
-  // the evaluator reads the level from the original facts
-  Object.defineProperty(own, "level", {
-    get: () => facts.level,
-    set: (level: number) => void Object.assign(facts, { level }),
-  });
-  return { ...tools, features, hash, facts: own, identity: new FeatureIdentity(tools, features, hash) };
+  return { ...withOwnTotals(tools, 1), features, hash, identity: new FeatureIdentity(tools, features, hash) };
 }
 
 /** Ends the enumeration of Init. */

@@ -2,8 +2,7 @@
 // (`circuit/`), and a fixed SIMD kernel runs them on 512 states at once (`kernel/`). The circuit only accelerates: it
 // *traps* each state that it cannot decide, and the explicit evaluator expands that one and reports all errors.
 // Invariant: the states, their order and all counts are those of the interpreter with one worker.
-// Start reading at `race.ts`, then `compiled-expansion.ts`; docs/internals/compiled-search.md has an example.
-export { announcingObstacles } from "./announce-obstacles.ts";
+// Start reading at `compiled-expansion.ts`; docs/internals/compiled-search.md has an example.
+// The encoder is loaded on demand, so this file exports only what a search needs before it is compiled.
 export { needsCircuit } from "./failures.ts";
 export { obstaclesToCompiling } from "./obstacles-to-compiling.ts";
-export { type Finished, type ObserveEach, Race } from "./race.ts";

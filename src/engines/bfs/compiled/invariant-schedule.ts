@@ -7,14 +7,13 @@ import { remember } from "../../../base/remember.ts";
 import { checksOf } from "../../../core/ir/checks-of.ts";
 import { mayHave } from "../../../core/ir/effects.ts";
 import type { Check } from "../../../core/ir/ir.ts";
-import { spend, ticks, ticksPerSecond, ticksSpent, tuning, uncounted } from "../../../runtime/index.ts";
+import { spend, ticks, ticksPerSecond, ticksSpent, tuning, uncounted, type WorkLimit } from "../../../runtime/index.ts";
 import { valueToBytes } from "../disk/checkpoint.ts";
 import type { BreadthFirstSettings } from "../explore-options.ts";
 import type { FingerprintSet } from "../store/fingerprint-set.ts";
 import type { Batch } from "../store/state-batches.ts";
 import { type InvariantRequest, InvariantTasks } from "../threads/rounds/invariant-tasks.ts";
 import type { Circuit } from "./circuit/build-circuit.ts";
-import type { Turn } from "./compiler.ts";
 import type { FeatureTools } from "./feature-tools.ts";
 import { InterpretedInvariants, isAmong } from "./interpreted-invariants.ts";
 import { newMemoTable } from "./invariant-memo.ts";
@@ -26,7 +25,9 @@ export interface ScheduleParts {
   readonly tools: FeatureTools;
   readonly set: FingerprintSet;
   readonly settings: BreadthFirstSettings;
-  readonly turn: Turn;
+  /** The work of the compiled search so far, and the limit of one evaluation. */
+  readonly worked: () => number;
+  readonly limit: WorkLimit;
   /** The names of the checks that the search has dropped. */
   readonly dropped: readonly string[];
   readonly checkLimits: () => Promise<void>;
@@ -62,17 +63,17 @@ export class InvariantSchedule {
   #recentStates = 0;
 
   constructor(parts: ScheduleParts) {
-    const { tools, set, settings, turn } = parts;
+    const { tools, set, settings, worked, limit } = parts;
     const { problem, features } = tools;
     this.#parts = parts;
     this.#measured = new InterpretedInvariants({
-      ...{ tools, features, set, limit: turn.limit, tableOf: () => this.#newTable() },
+      ...{ tools, features, set, limit, tableOf: () => this.#newTable() },
       isNew: (warning) => !isAmong(settings.warnings ?? [], warning),
     });
     this.#seesEachFailure =
       settings.maxViolations !== undefined ||
       checksOf(problem, "required", "state").some(({ expr }) => mayPrint(problem.program, expr));
-    this.tasks = new InvariantTasks(tools, set, settings.budget.memoryBytes, turn.worked);
+    this.tasks = new InvariantTasks(tools, set, settings.budget.memoryBytes, worked);
   }
 
   get bytes(): number {
@@ -111,7 +112,7 @@ export class InvariantSchedule {
     [this.#circuit, this.#interpreted] = [circuit, circuit.interpreted];
     if (this.isDue) {
       this.#statesAtHandOver = this.#states;
-      this.#share = this.#alone / ticksPerSecond / (this.#parts.turn.worked() - this.#aloneSince);
+      this.#share = this.#alone / ticksPerSecond / (this.#parts.worked() - this.#aloneSince);
     }
     if (this.isDue || (isNewCircuit && this.#features !== null))
       this.#features = valueToBytes(featuresToValue(this.#parts.tools.features));
@@ -122,7 +123,7 @@ export class InvariantSchedule {
   /** Returns the request for the tasks, which is the same object until it changes. It is null until the invariants first
    *  become tasks, and has none while the coordinator measures again. */
   request(): InvariantRequest | null {
-    const { tools, settings, turn } = this.#parts;
+    const { tools, settings, worked } = this.#parts;
     const [last, { warnings = [] }] = [this.#request, settings];
     const features = this.#features ?? last?.features;
     if (features === undefined) return null;
@@ -133,7 +134,7 @@ export class InvariantSchedule {
       features,
       invariants: invariants.map((one) => ({ check: tools.problem.checks.indexOf(one), table: this.#tableOf(one) })),
       warnings: warnings.map(({ code, span }) => ({ code, span })),
-      worked: turn.worked(),
+      worked: worked(),
     };
     return this.#request;
   }
@@ -178,7 +179,7 @@ export class InvariantSchedule {
     this.#measured.forget();
     this.#features = null;
     this.#alone = 0;
-    this.#aloneSince = this.#parts.turn.worked();
+    this.#aloneSince = this.#parts.worked();
   }
 
   /** Each invariant may have two tables, and all share a part of the memory. */

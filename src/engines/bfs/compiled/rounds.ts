@@ -38,13 +38,13 @@ export interface RoundParts {
   readonly dropped: readonly string[];
   /** The work of the compiled search so far. */
   readonly worked: () => number;
-  /** See `Turn`. */
-  readonly refund: (work: number) => void;
+  /** Whether the round should end, so that the search can pause. */
+  readonly isPauseDue: () => boolean;
   /** Whether the budget has room for twice the table. */
   readonly mayGrow: () => boolean;
   /** Updates the totals, after states of this level were expanded. */
   readonly publish: (level: number) => void;
-  /** Both check the limits, and `pause` may pass the turn. */
+  /** Both check the limits, and `pause` only if that is due. */
   readonly checkLimits: () => Promise<void>;
   readonly pause: () => Promise<void>;
 }
@@ -70,13 +70,15 @@ export class Rounds {
   /** The states that the kernel and the explicit evaluator have expanded. */
   byKernel = 0;
   byEvaluator = 0;
+  /** The work of the latter, and that of the cross-check. */
+  trapSeconds = 0;
+  crossCheckSeconds = 0;
   /** The work that has taken no time, since it was divided among threads. */
   savedSeconds = 0;
   readonly #parts: RoundParts;
   readonly #sizes: GroupSizes;
-  /** The work of the kernel in all threads, and that of the cross-check. */
+  /** The work of the kernel in all threads. */
   #kernelSeconds = 0;
-  #crossCheckSeconds = 0;
   /** The states of a batch, which are fewer where they have many steps; and the level for which that was set. */
   #batchStates: number = tuning.compiled.batchStates;
   #batchLevel = 0;
@@ -113,7 +115,7 @@ export class Rounds {
         await this.#trim(round);
         if (invariants.areTasks) await checkLimits();
         await pause();
-        round.isOver ||= settings.checkpoints?.isDue() === true;
+        round.isOver ||= settings.checkpoints?.isDue() === true || this.#parts.isPauseDue();
       }
       return round.finding;
     } finally {
@@ -342,6 +344,7 @@ export class Rounds {
     markPhase?.("trap");
     const finding = commit.interpret(row, steps + 1);
     markPhase?.("ready");
+    this.trapSeconds += worked() - started;
     compiler.noteTrap(row, worked() - started);
     this.byEvaluator++;
     publish(steps + 1);
@@ -367,7 +370,7 @@ export class Rounds {
       index,
       firstCandidate,
     );
-    this.#crossCheckSeconds += worked() - started;
+    this.crossCheckSeconds += worked() - started;
   }
 
   /** The work of cross-checking a state, as a multiple of expanding it in the kernel. It does not depend on the number of
@@ -375,7 +378,7 @@ export class Rounds {
   get #speedUp(): number {
     const { states } = this.#parts.crossCheck;
     if (states === 0 || this.byKernel === 0) return Infinity;
-    return Math.max(1, this.#crossCheckSeconds / states / (this.#kernelSeconds / this.byKernel));
+    return Math.max(1, this.crossCheckSeconds / states / (this.#kernelSeconds / this.byKernel));
   }
 
   /** Counts the work of a batch. The threads decide when the table grows or spills, which lookups share a read, and who
@@ -391,11 +394,10 @@ export class Rounds {
     this.#spend(round, work + invariants + batch.count * ticks.tableState + hashed * round.lookUp);
   }
 
-  /** Outside a portfolio, the interpreter counts the work of one of its threads, so the race must do the same. */
+  /** Outside a portfolio, the interpreter counts the work of one of its threads, so this search does the same. */
   #spend({ threads }: Round, work: number): void {
     const saved = this.#parts.settings.grant === undefined ? (work * (1 - 1 / threads)) / ticksPerSecond : 0;
     this.savedSeconds += saved;
-    this.#parts.refund(saved);
     spend(Math.ceil(work));
   }
 }

@@ -33,7 +33,7 @@ export class DiskFolder implements Disk {
   readonly #sizes = new Map<string, number>();
   /** The files of the last checkpoint. */
   #checkpointFiles: ReadonlySet<string> = new Set();
-  /** Those among them that no search needs any more. Each search of a race keeps its files when the other saves. */
+  /** Those among them that no search needs any more. A search may outlive its checkpoint, or the other way round. */
   readonly #released = new Set<string>();
   readonly #deletions = new Deletions();
   /** The random start of this run's file names. A counter, `#written`, follows it. */

@@ -101,6 +101,11 @@ export class Explorer implements Visitor {
     return this.#batches.size;
   }
 
+  /** See `Expansion`. */
+  get position(): number {
+    return this.#parent;
+  }
+
   get counts(): Counts {
     return this.#expander.counts;
   }

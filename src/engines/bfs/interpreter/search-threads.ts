@@ -130,31 +130,34 @@ export class SearchThreads implements Expansion {
     return this.helpers.counts.length > 0;
   }
 
-  #worked(): number {
+  get position(): number {
+    return this.explorer.position;
+  }
+
+  get seconds(): number {
     return this.#workOfAll() - this.#workAside;
   }
 
-  async aside(work: () => Promise<void>): Promise<void> {
+  suspend(): () => void {
     this.#unmute();
+    this.#unmute = () => {};
     const worked = workwatch();
-    try {
-      await work();
-    } finally {
+    return () => {
       this.#workAside += worked();
       if (this.rate !== null) this.#unmute = muteWork();
-    }
+    };
   }
 
   /** Queues the initial states. */
   start(): Finding | null {
     try {
-      return this.explorer.start(this.#settings.rival?.init?.states);
+      return this.explorer.start(this.#settings.pausingInit?.states);
     } finally {
       // a violation may end the search, whose counts must not depend on a pause
-      if (this.#settings.rival?.init?.paused == null) this.#collectOwnStates();
+      if (this.#settings.pausingInit?.paused == null) this.#collectOwnStates();
       else this.#store.add(this.explorer.takeStates());
       this.#initialStates = this.#store.queued;
-      this.#initialWork = this.#worked();
+      this.#initialWork = this.seconds;
       this.#baseline = { work: this.#initialWork, expanded: 0, generated: this.#shared.generated };
     }
   }
@@ -169,7 +172,7 @@ export class SearchThreads implements Expansion {
 
   /** The counted work of expanding one state, on average. */
   get secondsPerState(): number {
-    return (this.#worked() - this.#initialWork) / Math.max(1, this.#shared.expanded - this.#resumed.expanded);
+    return (this.seconds - this.#initialWork) / Math.max(1, this.#shared.expanded - this.#resumed.expanded);
   }
 
   /** Returns the threads that a level of this size can keep busy. */
@@ -313,7 +316,7 @@ export class SearchThreads implements Expansion {
       this.#overdueChecks = 0; // the rest of a batch may follow
     }
     if (this.rate !== null) this.#startHelpers();
-    const isInterrupted = this.limit !== null || checkpoints?.isDue() === true || this.#hooks.isTurnOver();
+    const isInterrupted = this.limit !== null || checkpoints?.isDue() === true || this.#hooks.isPauseDue();
     if (isInterrupted || this.#mayGainThreads) this.#endRound();
     this.#hooks.progress();
     this.#hooks.betweenStates();
@@ -358,16 +361,9 @@ export class SearchThreads implements Expansion {
    * be measured on expanded states alone.
    */
   get #isSharingDue(): boolean {
-    const [{ startHelper, grant, eagerThreads }, workers] = [this.#settings, this.#maxThreads];
-    const sample = this.#worked() - (grant === undefined ? 0 : this.#baseline.work);
-    return startHelper !== undefined && workers > 1 && (eagerThreads === true || sample >= this.#secondsAlone);
-  }
-
-  /** Each helper has to warm up an evaluator, in vain if the compiled search takes over. */
-  get #secondsAlone(): number {
-    const { workers, secondsAlone = 0, rival } = this.#settings;
-    const { seconds, minWorkers } = tuning.compiled.alone;
-    return workers >= minWorkers && rival?.isExpected() === true ? Math.max(secondsAlone, seconds) : secondsAlone;
+    const { startHelper, grant, eagerThreads, secondsAlone = 0, staysAlone } = this.#settings;
+    if (startHelper === undefined || this.#maxThreads === 1 || staysAlone?.() === true) return false;
+    return eagerThreads === true || this.seconds - (grant === undefined ? 0 : this.#baseline.work) >= secondsAlone;
   }
 
   /** Switches to the flat rate at a deterministic point, whether or not a helper may work yet. */
@@ -382,7 +378,7 @@ export class SearchThreads implements Expansion {
         : { work: 0, ...this.#resumed };
       const from = grant === undefined ? start : this.#baseline;
       this.#rateAlone = this.secondsPerState;
-      this.rate = new FlatRate((this.#worked() - from.work) / (grant === undefined ? workers : 1), from, this.#shared);
+      this.rate = new FlatRate((this.seconds - from.work) / (grant === undefined ? workers : 1), from, this.#shared);
       this.#unmute = muteWork();
     }
     this.#startHelpers();
@@ -394,7 +390,7 @@ export class SearchThreads implements Expansion {
     const { set, maxOutputBytes, maxDictionarySize } = this.#store;
     const { memory } = this.#shared;
     const { eagerThreads } = this.#settings;
-    const fingerprints = checkpoints?.saved?.fingerprints;
+    const { fingerprints } = this.tools.identity;
     const wanted = Math.min(threadsAtOnce(this.#maxThreads, eagerThreads), grant?.most ?? workers);
     for (let thread = this.helpers.size + 1; startHelper !== undefined && thread < wanted; thread++) {
       const common = {

@@ -1,7 +1,7 @@
 // The state graph that the liveness check searches for fair cycles, in compressed sparse row form.
 import type { Value } from "../../../core/value/value.ts";
 import type { Moment } from "../../../semantics/evaluator/index.ts";
-import { LimitReached } from "../../../runtime/index.ts";
+import { LimitReached, spend, ticks } from "../../../runtime/index.ts";
 import type { Disk } from "../disk/disk.ts";
 import { BitRows } from "./bit-rows.ts";
 import { EdgeTable } from "./edge-table.ts";
@@ -130,6 +130,7 @@ export class StateGraph {
   /** Adds the edges of the next unexpanded nodes, each followed by its stuttering step. */
   connect(words: Edges): void {
     if (this.edges + words.length > maxGraphIndex) throw new LimitReached("memory");
+    spend(words.length * ticks.graphWord);
     const { firstEdges, stateBits } = this;
     const { targets, bits } = this.steps;
     for (let at = 0; at < words.length;) {

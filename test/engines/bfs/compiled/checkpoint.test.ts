@@ -229,9 +229,8 @@ test("a refuted search loses its checkpoint at once, and its successors are not 
 });
 
 const early: Overrides = {
-  "compiled.loan.delay": 0.005,
-  "compiled.minTurn.first": 0.005,
-  "compiled.minTurn.later": 0.005,
+  "compiled.attempt.delay": 0.005,
+  "compiled.attempt.minBudget": 0.005,
   "compiled.crossCheck.oneIn": 100_000,
   "compiled.walks.maxSteps": 200,
 };
@@ -255,7 +254,7 @@ test("a compiled search overtakes an interpreter that has resumed, and takes ove
   expect(resultOf(await run(model, { checkpointFolder }, early))).toEqual(await uninterrupted(model));
 });
 
-test("the interpreter keeps its files while the compiled search saves, and goes on if that fails", async () => {
+test("a new interpreter takes over the checkpoint of a compiled search that fails", async () => {
   const model = dials(String.raw`IF c[1] + c[2] + c[3] + c[4] > 18 THEN 6 * c[5] + c[6] ELSE 0`);
   const [checkpointFolder, kinds] = [scratchFolder(), [] as string[]];
   const onCheckpoint = (): void => void kinds.push(fingerprintsIn(checkpointFolder));

@@ -1,5 +1,6 @@
 // Compiling is optional, so it must not cost an answer that the interpreter has.
 import { expect, onTestFinished, test, vi } from "vitest";
+import { constantVector } from "../../../../encodings/bits/vector.ts";
 import type { Problem } from "../../../../src/core/ir/ir.ts";
 import { Kernel, kernelCode } from "../../../../src/engines/bfs/compiled/kernel.ts";
 import { explore } from "../../../../src/engines/bfs/explore.ts";
@@ -34,6 +35,24 @@ Inv == y = 1 => ${invariant}`,
   const overrides = { "compiled.encoding.maxPart": 1, "budgets.speculation": 0.01 };
   const result = await abandonAfter({ taskSeconds: 2 }, () => compiledSearch(problem, {}, overrides));
   expect(result?.findings).toMatchObject([{ kind }]);
+});
+
+test("the walks do not square an integer for ever beyond a violation", async () => {
+  const problem = model(
+    String.raw`VARIABLES hour, cells
+Init == hour = 0 /\ cells = 3
+Next == \E v \in 1..2 : hour' = hour + 1 /\ cells' = IF hour >= 6 THEN cells * cells * v + 1 ELSE cells
+OnTime == hour < 6`,
+    "INVARIANT OnTime",
+  );
+  const result = await abandonAfter({ taskSeconds: 2 }, () =>
+    compiledSearch(problem, {}, { "compiled.walks.min": 0.15 }),
+  );
+  expect(result?.findings).toMatchObject([{ kind: "violated" }]);
+});
+
+test("the bits of a huge integer count as work", () => {
+  expect(abandonAfter(0.1, () => constantVector(1n << 500_000n))).toBeUndefined();
 });
 
 test("an interpreted invariant does not stall in a candidate that follows an error", async () => {

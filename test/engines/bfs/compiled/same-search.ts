@@ -72,7 +72,7 @@ export async function expectSameSearch(
   const into = (lines: string[]) => ({ ...silentReporter, note: (line: string) => void lines.push(line) });
   const interpreted = await explore(
     problem,
-    { ...plainOptions, ...options, workers: 1, disk: undefined },
+    { ...plainOptions, ...options, workers: 1, disk: undefined, compile: "never" },
     into(expected),
   );
   const compiled = await compiledSearch(problem, options, overrides, into(printed));

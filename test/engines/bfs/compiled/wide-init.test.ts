@@ -41,8 +41,8 @@ Inv == (\A o, p \in 1..3 : Votes(o) + Votes(p) > 9 => o = p) /\ (${invariant})
 const early: Overrides = {
   "compiled.wideInit.delay": 0.01,
   "compiled.wideInit.firstDelay": 0.002,
-  "compiled.loan.delay": 0.01,
-  "compiled.minTurn.first": 0.01,
+  "compiled.attempt.delay": 0.01,
+  "compiled.attempt.minBudget": 0.01,
   "compiled.walks.min": 0.005,
 };
 
@@ -70,9 +70,9 @@ test("the interpreter goes on with Init if an invariant has no circuit", async (
   expect(raced.seen).toEqual((await search(problem, "never")).seen);
 });
 
-test("the interpreter does not pause within Init after more lines than it can remember", async () => {
+test("the interpreter goes on with Init after more lines than the compiled search may keep back", async () => {
   const problem = ballots("Votes(1) > 6 => PrintT(<<a, b, c>>)");
-  const raced = await search(problem, "auto", { "compiled.maxKeptLines": 3 });
+  const raced = await search(problem, "auto", { "compiled.maxHeldCharacters": 300 });
   expect(raced.seen).toEqual((await search(problem, "never")).seen);
 });
 
@@ -117,14 +117,14 @@ test("a note names the invariant that keeps Init in the interpreter", async () =
 });
 
 test("a forced search is compiled after an Init that stalls", async () => {
-  const overrides = { "compiled.wideInit.maxWait": 1e-6, "compiled.loan.delay": 100 };
+  const overrides = { "compiled.wideInit.maxWait": 1e-6, "compiled.attempt.delay": 100 };
   expect((await obstaclesOf("always", overrides)).byKernel).toBeGreaterThan(0);
 });
 
 test("the interpreter does not repeat an Init that the compiled search has finished, but not much faster", async () => {
   const starts = vi.spyOn(SearchThreads.prototype, "start");
   onTestFinished(() => starts.mockRestore());
-  const raced = await search(ballots("TRUE"), "auto", { "compiled.earnedShare": 0.005, "compiled.loan.maxFactor": 1 });
+  const raced = await search(ballots("TRUE"), "auto", { "compiled.attempt.kernelShare": 0.005 });
   expect(starts).toHaveBeenCalledTimes(1);
   expect(raced.seen).toEqual((await search(ballots("TRUE"), "never")).seen);
 });

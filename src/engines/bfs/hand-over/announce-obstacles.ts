@@ -1,6 +1,8 @@
 import { tuning, workwatch } from "../../../runtime/index.ts";
 import type { Reporter } from "../../../semantics/verdict/report.ts";
 import type { Obstacle } from "../../shared/states/counters.ts";
+import type { CompiledExpansion } from "../compiled/compiled-expansion.ts";
+import { Disagreement, isLackOfResources, type NoCircuit, OverBudget } from "../compiled/failures.ts";
 import type { BreadthFirstSettings } from "../explore-options.ts";
 
 /** Returns the reporter of an interpreter that tells the user once why it is not compiled: as soon as there are
@@ -23,4 +25,19 @@ export function announcingObstacles(
     reporter.step(progress);
   };
   return { ...reporter, step };
+}
+
+/** Returns the obstacles to announce after a failed attempt. `wasted` is the work of all attempts. */
+export function obstaclesAfter(
+  failure: NoCircuit,
+  expansion: CompiledExpansion | undefined,
+  wasted: number,
+): readonly Obstacle[] {
+  if (failure instanceof Disagreement) return [];
+  // more time does not help a circuit in which all states trap
+  const hopeless = isLackOfResources(failure) ? (expansion?.hopelessTraps ?? []) : [];
+  if (hopeless.length > 0) return hopeless;
+  if (!(failure instanceof OverBudget) || expansion === undefined) return [failure.obstacle];
+  if (expansion.stall !== null) return [expansion.stall];
+  return expansion.traps.length === 0 && wasted >= tuning.compiled.behindDelay ? expansion.delays : expansion.traps;
 }

@@ -1,93 +1,57 @@
-import { MessageChannel } from "node:worker_threads";
 import { expect, onTestFinished, test, vi } from "vitest";
-import type { Problem } from "../../../../src/core/ir/ir.ts";
-import { Transcript } from "../../../../src/engines/bfs/compiled/transcript.ts";
+import { BreadthFirstSearch } from "../../../../src/engines/bfs/breadth-first-search.ts";
+import { Compiler } from "../../../../src/engines/bfs/compiled/compiler.ts";
+import { AttemptSchedule } from "../../../../src/engines/bfs/hand-over/attempt-schedule.ts";
 import { DiskFolder } from "../../../../src/engines/bfs/disk/disk-folder.node.ts";
-import { explore } from "../../../../src/engines/bfs/explore.ts";
 import type { ExploreOptions } from "../../../../src/engines/bfs/explore-options.ts";
-import type { Obstacle } from "../../../../src/engines/shared/states/counters.ts";
-import { Budget, LimitReached, spend, ticksPerSecond, workwatch } from "../../../../src/runtime/index.ts";
+import { Budget, spend, ticksPerSecond } from "../../../../src/runtime/index.ts";
 import { ThreadGrant } from "../../../../src/runtime/thread-grant.ts";
-import { type GoesOn, type StepProgress, silentReporter } from "../../../../src/semantics/verdict/report.ts";
+import type { GoesOn } from "../../../../src/semantics/verdict/report.ts";
 import { problemOf } from "../../../fuzz/problem-of.ts";
-import { type Overrides, withTuning } from "../../../override-tuning.ts";
 import { temporaryFolder } from "../../../temporary-folder.ts";
-import { plainOptions } from "../plain-options.ts";
-import { visible } from "./same-search.ts";
-
-const textOfCounters = (definitions: string) => String.raw`---- MODULE Spec ----
-EXTENDS Integers, Sequences, TLC
-VARIABLES c, n
-Init == c = [i \in 1..6 |-> 0] /\ n = 0
-Raise == \E i \in 1..6 : c[i] < 5 /\ c' = [c EXCEPT ![i] = @ + 1]
-Plain == Raise /\ n' = n
-Shallow == c[1] < 2
-Deep == \E i \in 1..5 : c[i] < 5
-${definitions}
-====`;
-
-/** 46,656 states in 31 levels, of which `Deep` is violated near the end. */
-const counters = (definitions = "", config = "") =>
-  problemOf(
-    textOfCounters(definitions),
-    `INIT Init CHECK_DEADLOCK FALSE ${config.includes("NEXT") ? "" : "NEXT Plain"} ${config}`,
-  );
-
-/** Scales the loan down to that model. */
-const early: Overrides = {
-  "compiled.loan.delay": 0.01,
-  "compiled.minTurn.first": 0.01,
-  "compiled.minTurn.later": 0.005,
-  "compiled.walks.min": 0.005,
-  "compiled.noteDelay": 0.1,
-};
-
-async function search(problem: Problem, options: Partial<ExploreOptions> = {}, overrides = early) {
-  const progress: StepProgress[] = [];
-  const notes: string[] = [];
-  const reporter = {
-    ...silentReporter,
-    step: (one: StepProgress) => void progress.push(one),
-    note: (text: string) => void notes.push(text),
-  };
-  const worked = workwatch();
-  const obstacles: Obstacle[] = [];
-  const onObstacles = (found: readonly Obstacle[]) => void obstacles.push(...found);
-  const all = { ...plainOptions, compile: "auto", onObstacles, ...options } as const;
-  const result = await withTuning(overrides, () => explore(problem, all, reporter));
-  return { result, progress, notes, obstacles, work: worked(), byKernel: result.stats.compiledStates };
-}
-
-const interpreted = (problem: Problem, options = {}) => search(problem, { ...options, compile: "never" });
-
-/** Starts a helper that never gets ready. */
-function startIdleHelper() {
-  const { port1: port } = new MessageChannel();
-  return { port, failure: new Promise<never>(() => {}), end: async () => port.close() };
-}
+import { visible } from "../compiled/same-search.ts";
+import { counters, early, interpreted, search, startIdleHelper, textOfCounters } from "./counters.ts";
 
 test("the compiled search takes over, and nothing is reported twice", async () => {
   const [onInitialStates, tell] = [vi.fn(), vi.fn()];
-  const raced = await search(counters(), { onInitialStates, bound: { steps: 3, tell } });
+  const auto = await search(counters(), { onInitialStates, bound: { steps: 3, tell } });
   const alone = await interpreted(counters());
-  expect(visible(raced.result)).toEqual(visible(alone.result));
-  expect(raced.byKernel).toBeGreaterThan(40_000);
-  expect(raced.work).toBeLessThan(alone.work / 2);
+  expect(visible(auto.result)).toEqual(visible(alone.result));
+  expect(auto.byKernel).toBeGreaterThan(40_000);
+  expect(auto.work).toBeLessThan(alone.work / 2);
   expect([onInitialStates.mock.calls, tell.mock.calls.length]).toEqual([[[1]], 1]);
-  const levels = ({ progress }: typeof raced) =>
+  const levels = ({ progress }: typeof auto) =>
     progress.filter(({ done }) => done).map(({ depth, states }) => [depth, states]);
-  expect(levels(raced)).toEqual(levels(alone));
-  const counts = raced.progress.map(({ states }) => states?.distinct ?? 0);
+  expect(levels(auto)).toEqual(levels(alone));
+  const counts = auto.progress.map(({ states }) => states?.distinct ?? 0);
   expect(counts).toEqual(counts.toSorted((a, b) => a - b));
-  expect([raced.progress[0].search, raced.progress.at(-1)?.search]).toEqual([undefined, "compiled"]);
+  expect([auto.progress[0].search, auto.progress.at(-1)?.search]).toEqual([undefined, "compiled"]);
 });
 
-test("a large spec is compiled later, and so not in a short search", async () => {
-  const problem = counters();
-  const isCompiled = async (largeSpec: number): Promise<boolean> =>
-    (await search(problem, {}, { ...early, "compiled.loan.delay": 0.05, "compiled.loan.largeSpec": largeSpec }))
-      .byKernel !== undefined;
-  expect([await isCompiled(20_000), await isCompiled(1)]).toEqual([true, false]);
+test("the interpreter is dropped when the compiled search has caught up", async () => {
+  const abandon = vi.spyOn(BreadthFirstSearch.prototype, "abandon");
+  onTestFinished(() => abandon.mockRestore());
+  const dropped: number[] = [];
+  await search(counters(), { onStep: (one) => one.search === "compiled" && dropped.push(abandon.mock.calls.length) });
+  expect(new Set(dropped)).toEqual(new Set([1]));
+});
+
+test("an attempt that spends its budget is repeated after four times the work, and all stay within a fifth", async () => {
+  const { begin } = AttemptSchedule.prototype;
+  const starts: number[] = [];
+  vi.spyOn(AttemptSchedule.prototype, "begin").mockImplementation(function (this: AttemptSchedule, interpreter, init) {
+    starts.push(interpreter.expansion.seconds);
+    return begin.call(this, interpreter, init);
+  });
+  // no encoding ever ends
+  vi.spyOn(Compiler.prototype, "compile").mockImplementation(async () => spend(ticksPerSecond / 1000));
+  onTestFinished(() => void vi.restoreAllMocks());
+  const overrides = { ...early, "compiled.attempt.delay": 0.002, "compiled.attempt.minBudget": 0.003 };
+  const [auto, alone] = [await search(counters(), {}, overrides), await interpreted(counters())];
+  expect(visible(auto.result)).toEqual(visible(alone.result));
+  expect(starts.length).toBeGreaterThan(1);
+  expect(starts.slice(1).filter((work, i) => work < 4 * starts[i])).toEqual([]);
+  expect(auto.work / alone.work).toBeLessThan(1.35);
 });
 
 test.each([
@@ -99,7 +63,7 @@ test.each([
   if (!hasCircuit) vi.stubGlobal("WebAssembly", undefined);
   onTestFinished(() => void vi.unstubAllEnvs().unstubAllGlobals());
   const startHelper = vi.fn(startIdleHelper);
-  const overrides = { ...early, "compiled.loan.delay": 0.1, "compiled.alone.seconds": 16 };
+  const overrides = { ...early, "compiled.attempt.delay": 0.1, "compiled.alone.seconds": 16 };
   const { byKernel = 0 } = await search(counters(), { workers, startHelper }, overrides);
   expect([startHelper.mock.calls.length, byKernel > 0]).toEqual([helpers, hasCircuit]);
 });
@@ -114,34 +78,37 @@ test("in a portfolio, compiling does not wait for the end of a shared level", as
   expect(byKernel).toBeGreaterThan(40_000);
 });
 
-test("work between levels, which the interpreter would do as well, does not use up the loan", async () => {
+test("work between levels, which the interpreter would do as well, does not use up the budget", async () => {
   const bound = { steps: 15, tell: () => spend(100 * ticksPerSecond) };
   const { byKernel } = await search(counters(), { bound });
   expect(byKernel).toBeGreaterThan(40_000);
 });
 
 test("a short search does not compile", async () => {
-  const [raced, alone] = [await search(counters(), { depth: 8 }, {}), await interpreted(counters(), { depth: 8 })];
-  expect([raced.byKernel, raced.work]).toEqual([undefined, expect.closeTo(alone.work, 3)]);
+  const [auto, alone] = [await search(counters(), { depth: 8 }, {}), await interpreted(counters(), { depth: 8 })];
+  expect([auto.byKernel, auto.work]).toEqual([undefined, expect.closeTo(alone.work, 3)]);
 });
 
 test("a search in which every state traps costs only its share", async () => {
   const problem = counters(String.raw`Next == (\A i \in {c[1]} : Raise \/ FALSE) /\ n' = n`, "NEXT Next");
-  const [raced, alone] = [await search(problem), await interpreted(problem)];
-  expect(visible(raced.result)).toEqual(visible(alone.result));
-  expect(raced.byKernel).toBeUndefined();
-  expect(raced.obstacles).toMatchObject([{ reason: expect.stringMatching(/^most states are interpreted/) }]);
-  expect(raced.work / alone.work).toBeGreaterThan(1.02);
-  expect(raced.work / alone.work).toBeLessThan(1.5);
+  const [auto, alone] = [await search(problem), await interpreted(problem)];
+  expect(visible(auto.result)).toEqual(visible(alone.result));
+  expect(auto.byKernel).toBeUndefined();
+  expect(auto.obstacles).toMatchObject([{ reason: expect.stringMatching(/^most states are interpreted/) }]);
+  expect(auto.work / alone.work).toBeGreaterThan(1.02);
+  expect(auto.work / alone.work).toBeLessThan(1.5);
 });
 
 test("a compiled search that is still behind after its share of the time limit is given up", async () => {
   const overrides = { ...early, "scheduler.slice": 0.002 };
   const timed = () => search(counters(), { budget: new Budget({ timeoutSeconds: 1000 }) }, overrides);
   const compiled = await timed();
-  // the share is taken from the first reading of the clock
-  const clock = vi.spyOn(Budget.prototype, "millisecondsLeft").mockReturnValueOnce(0);
-  onTestFinished(() => clock.mockRestore());
+  // a quarter of the time passes when the walks begin
+  const compile = vi.spyOn(Compiler.prototype, "compile");
+  vi.spyOn(Budget.prototype, "millisecondsLeft").mockImplementation(() =>
+    compile.mock.calls.length > 0 ? 7.5e5 : 1e6,
+  );
+  onTestFinished(() => void vi.restoreAllMocks());
   const givenUp = await timed();
   expect([compiled.byKernel, givenUp.byKernel]).toEqual([expect.any(Number), undefined]);
   expect([compiled.obstacles, givenUp.obstacles]).toMatchObject([
@@ -151,27 +118,7 @@ test("a compiled search that is still behind after its share of the time limit i
   expect(visible(givenUp.result)).toEqual(visible(compiled.result));
 });
 
-test("compiling is given up early if its first instances show that the time will not suffice", async () => {
-  const problem = counters(String.raw`Next == \E k \in 1..400 : k % 6 = c[1] /\ Plain`, "NEXT Next");
-  const clock = vi.spyOn(Budget.prototype, "millisecondsLeft");
-  onTestFinished(() => clock.mockRestore());
-  const workOf = async (minInstances: number) => {
-    // the clock follows the work, and the share is 0.03 work seconds
-    const worked = workwatch();
-    clock.mockImplementation(() => 200 - 1000 * worked()).mockReturnValueOnce(150);
-    const options = { depth: 6, budget: new Budget({ timeoutSeconds: 1000 }) };
-    const { result, work } = await search(problem, options, {
-      ...early,
-      "compiled.encoding.forecast.minInstances": minInstances,
-    });
-    expect([result.findings, result.stats.compiledStates]).toEqual([[], undefined]);
-    return work;
-  };
-  const [late, soon] = [await workOf(500), await workOf(10)];
-  expect(late - soon).toBeGreaterThan(0.005);
-});
-
-test("the compiled search gets its first turn within a long level", async () => {
+test("the interpreter pauses within a long level", async () => {
   const spec = String.raw`---- MODULE Spec ----
 EXTENDS Integers
 VARIABLES a, b, c, d
@@ -189,13 +136,13 @@ test("where a variable outgrows the circuit, the interpreter goes on, or the sea
     "NEXT Next",
   );
   const outgrown = { ...early, "compiled.maxLabels": 20, "compiled.walks.maxSteps": 1 };
-  const raced = await search(problem, {}, { ...outgrown, "compiled.digits.restarts": 0 });
-  expect(visible(raced.result)).toEqual(visible((await interpreted(problem)).result));
-  expect(raced.obstacles).toMatchObject([{ reason: "n has too many values" }]);
+  const auto = await search(problem, {}, { ...outgrown, "compiled.digits.restarts": 0 });
+  expect(visible(auto.result)).toEqual(visible((await interpreted(problem)).result));
+  expect(auto.obstacles).toMatchObject([{ reason: "n has too many values" }]);
   const restarted = await search(problem, {}, outgrown);
-  expect(visible(restarted.result)).toEqual(visible(raced.result));
+  expect(visible(restarted.result)).toEqual(visible(auto.result));
   expect([restarted.obstacles, restarted.byKernel]).toEqual([[], expect.any(Number)]);
-  for (const { progress } of [raced, restarted]) {
+  for (const { progress } of [auto, restarted]) {
     const levels = progress.filter(({ done }) => done).map(({ depth }) => depth);
     expect(levels).toEqual([...new Set(levels)]);
   }
@@ -208,12 +155,12 @@ test("each violated check is reported once, by the search that finds it", async 
     const { result, byKernel } = await search(counters("", "INVARIANTS Shallow Deep"), { goesOn, compile });
     return { found, seen: visible(result), isCompiled: byKernel !== undefined };
   };
-  const [raced, alone] = [await violationsOf("auto"), await violationsOf("never")];
-  expect(raced).toEqual({ ...alone, isCompiled: true });
-  expect(raced.found).toMatchObject([{ property: "Shallow" }, { property: "Deep" }]);
+  const [auto, alone] = [await violationsOf("auto"), await violationsOf("never")];
+  expect(auto).toEqual({ ...alone, isCompiled: true });
+  expect(auto.found).toMatchObject([{ property: "Shallow" }, { property: "Deep" }]);
 });
 
-test("an interruption keeps the depth of the leader", async () => {
+test("an interruption keeps the depth of the compiled search", async () => {
   const interrupt = new AbortController();
   const bound = { steps: 15, tell: () => interrupt.abort() };
   const budget = new Budget({ signal: interrupt.signal });
@@ -277,85 +224,39 @@ test("a forced search says that its states trap", async () => {
 });
 
 test.each([
-  [0.3, "compiling has not finished within its share of the work"],
-  [0.005, "the invariant Costly has no circuit, or a costly one"],
-])("a compiled search that stays behind, with walks of %f s, says: %s", async (walks, reason) => {
+  [0.01, "compiling has not finished within its share of the work"],
+  [0.3, "the invariant Costly has no circuit, or a costly one"],
+])("a compiled search that stays behind, after %f s of the interpreter, says: %s", async (delay, reason) => {
   const costly = String.raw`Costly == \A i \in 1..2000 : i + c[1] + c[2] + c[3] + c[4] + c[5] + c[6] > 0`;
   const { obstacles } = await search(
     counters(costly, "INVARIANT Costly"),
     { depth: 11 },
     {
       ...early,
-      "compiled.loan.maxFactor": 1,
-      "compiled.earnedShare": 0.05,
+      "compiled.attempt.delay": delay,
+      "compiled.attempt.maxFactor": 1,
+      "compiled.attempt.share": delay < 0.1 ? 0.2 : 0.02,
+      "compiled.attempt.kernelShare": 0.05,
       "compiled.encoding.maxInvariant": 0,
-      "compiled.walks.min": walks,
-      "compiled.behindDelay": 0.1,
+      "compiled.walks.min": 0.3,
+      "compiled.behindDelay": 0,
     },
   );
   expect(obstacles.map((obstacle) => obstacle.reason)).toEqual([reason]);
 });
 
-const printing = String.raw`Next == Raise /\ n' = (IF c[1] = c[2] /\ c[3] + c[4] + c[5] = 7 /\ c[6] = 2 THEN Print(c, 0) ELSE 0)`;
-
-test.each<[string, string, Overrides]>([
-  ["takes over", printing, {}],
-  ["is discarded while it leads", printing, { "compiled.maxKeptLines": 20 }],
-  ["is discarded for the length of the lines", printing, { "compiled.maxKeptCharacters": 400 }],
-  ["stays behind", String.raw`Next == c[1] + c[2] < 2 /\ PrintT(c) /\ Plain`, {}],
-])("each line of Print appears once, in its order, if the compiled search %s", async (name, next, overrides) => {
-  const problem = counters(next, "NEXT Next");
-  const [raced, alone] = [await search(problem, {}, { ...early, ...overrides }), await interpreted(problem)];
-  expect(raced.notes).toEqual(alone.notes);
-  expect(raced.notes.length).toBeGreaterThan(0);
-  expect([raced.progress.some(({ search }) => search === "compiled"), raced.byKernel !== undefined]).toEqual([
-    name !== "stays behind",
-    name === "takes over",
-  ]);
-});
-
-test("the forecast is provisional until the circuit has run for a while, and is renewed within a level", async () => {
+test("the search may be compiled until the circuit has run for a while, and renews its forecast within a level", async () => {
   const overrides = { ...early, "scheduler.slice": 0.002, progress: 0.002, "compiled.batchStates": 64 };
   const forecasts = async (settledAfter: number) =>
     (await search(counters(), {}, { ...overrides, "compiled.settledAfter": settledAfter })).progress.filter(
       ({ forecast }) => forecast != null,
     );
   const [soon, late] = [await forecasts(0.01), await forecasts(5)];
-  expect([soon[0], soon.at(-1), late.at(-1)].map((one) => one?.forecast?.isProvisional)).toEqual([
-    true,
-    undefined,
-    true,
-  ]);
+  expect([soon[0], soon.at(-1), late.at(-1)].map((one) => one?.mayBeCompiled)).toEqual([true, undefined, true]);
   expect(soon.some(({ done, search }) => done === false && search === "compiled")).toBe(true);
 });
 
-test("the lines of a level are complete if the interpreter runs out of memory in it, and the leader goes on", async () => {
-  const problem = counters(
-    String.raw`Next == (c[6] = 2 /\ c[1] + c[2] + c[3] + c[4] + c[5] = 12 => PrintT(c)) /\ Plain`,
-    "NEXT Next",
-  );
-  const alone = await interpreted(problem);
-  // the compiled search passes its turn late in the level that prints, and the interpreter ends early in it
-  const { fromCompiled, fromInterpreter } = Transcript.prototype;
-  const [byInterpreter, byCompiled] = [
-    vi.spyOn(Transcript.prototype, "fromInterpreter"),
-    vi.spyOn(Transcript.prototype, "fromCompiled"),
-  ];
-  onTestFinished(() => void vi.restoreAllMocks());
-  byCompiled.mockImplementation(function (this: Transcript, level, text) {
-    fromCompiled.call(this, level, text);
-    if (byCompiled.mock.calls.length === 300) spend(1000 * ticksPerSecond);
-  });
-  byInterpreter.mockImplementation(function (this: Transcript, level, text) {
-    fromInterpreter.call(this, level, text);
-    if (byInterpreter.mock.calls.length === 20) throw new LimitReached("memory");
-  });
-  const raced = await search(problem, {}, { ...early, "compiled.batchStates": 64 });
-  expect([byInterpreter.mock.calls.length, raced.result.findings]).toEqual([20, []]);
-  expect(raced.notes).toEqual(alone.notes);
-});
-
-test("a turn within a level loses no edge of the graph", async () => {
+test("a pause within a level loses no edge of the graph", async () => {
   // no state has a circuit, so the interpreter answers; the only fair cycle is near the end
   const definitions = String.raw`
 Spin == c = [i \in 1..6 |-> IF i = 1 THEN 0 ELSE 4] /\ n' = 1 - n /\ c' = c
