@@ -78,6 +78,20 @@ test("the model shows the entry about which a lemma is missing", async () => {
   expect(text).toMatch(/Len\(log\[Node#1\]\) = \d+\n[^]*log\[Node#1\]\[8\] = (?!1\b)\d+/);
 });
 
+test("a time limit gives a chosen obligation restarts with more work", async () => {
+  const tiny = Object.fromEntries([...noWork, ["integerProofs.shortQuery", 0.001], ["z3.quantifiedQuery", 0.001]]);
+  const answerWith = async (limit: Partial<InductOptions>): Promise<string> => {
+    const options = { only: true, focus: "Sent", focusAction: "Send", advice: "none", maxSize: 1, ...limit } as const;
+    return (await withTuning(tiny, () => inductOn(shipping(onlyOnes), options))).induction.obligations[0].answer;
+  };
+  expect([await answerWith({}), await answerWith({ timeoutSeconds: 500 })]).toEqual(["unknown", "holds"]);
+});
+
+test("an expression without an encoding at other sizes comes with a way to rewrite it", async () => {
+  const { text } = await inductOn(joining(r`\A some \in SUBSET in : Cardinality(some) # 100`));
+  expect(text).toContain("For a claim about Node, quantify over the sets in the state");
+});
+
 const byInstances = { "integerProofs.shortQuery": 0.001 };
 
 test("a goal that holds only for the configured nodes is proved for them", async () => {

@@ -1,3 +1,4 @@
+import { rewritingAdvice } from "../../../../encodings/first-order/rewriting-advice.ts";
 import { describe } from "../../../proofs/induction/obligation.ts";
 import type { SizeObstacle } from "../../../semantics/verdict/verdict.ts";
 import type { Checked, Induction } from "../../answer/answer.ts";
@@ -6,8 +7,8 @@ import { shortName } from "./short-name.ts";
 /** The facts that are shown of a model. */
 const maxFacts = 30;
 
-/** Shows what is known of the goals without a proof: a counterexample at another size, or a model that no instance of a
- *  lemma excludes. */
+/** Shows what is known of the goals without a proof: a counterexample at another size, a model that no instance of a
+ *  lemma excludes, or a way to avoid an unsupported expression. */
 export function openGoalLines({ verdict }: Checked, { obligations, candidate, only }: Induction): readonly string[] {
   const obstacles = (verdict.kind === "proved" ? verdict.anySize : only?.anySize)?.obstacles ?? [];
   const sketches = obligations.flatMap((o) =>
@@ -16,8 +17,10 @@ export function openGoalLines({ verdict }: Checked, { obligations, candidate, on
   return [...obstacles.flatMap(obstacleLines), ...sketches];
 }
 
-function obstacleLines({ constants, counterexample = [], sketch }: SizeObstacle): readonly string[] {
+function obstacleLines({ constants, kind, reason, counterexample = [], sketch }: SizeObstacle): readonly string[] {
   const subject = constants.join(" and ");
+  const advice = kind === "unsupported" ? rewritingAdvice(reason) : undefined;
+  if (advice !== undefined) return ["", `For a claim about ${subject}, ${advice}.`];
   if (counterexample.length === 0) return sketchLines(`The claim for other sizes of ${subject}`, sketch);
   const states = counterexample.flatMap((state, i) => [
     `  ${i === 0 ? "State 1" : `State ${i + 1}, changes only`}`,
