@@ -75,6 +75,8 @@ export interface LiftedElement {
   readonly members: LiftedSet | null;
   /** Whether the elements are strings, not model values. */
   readonly isString: boolean;
+  /** For strings: makes the query assume that no element is this one. Returns false if a configured element is. */
+  exclude?(text: string): boolean;
 }
 
 /** One case of a value: `value`, if `when` holds. */
@@ -410,8 +412,8 @@ export function same(a: Lifted, b: Lifted): Formula {
     return no;
   }
   if (kind !== other) throw new NotLifted("values of different kinds are compared");
-  if (kind === "string" && (a.kind === "element" || b.kind === "element"))
-    throw new NotLifted("an element may equal another string in the spec");
+  if (kind === "string" && a.kind === "element") return sameString(a, b);
+  if (kind === "string" && b.kind === "element") return sameString(b, a);
   if (a.kind === "ground" && b.kind === "ground") return sameGround(a.value, b.value);
   if (kind === "boolean") return iff(truthOf(a), truthOf(b));
   if (kind === "number") return integerTerm(a) === integerTerm(b) ? yes : `(= ${integerTerm(a)} ${integerTerm(b)})`;
@@ -419,6 +421,13 @@ export function same(a: Lifted, b: Lifted): Formula {
   const [f, g] = [functionOf(a), functionOf(b)];
   if (f === null || g === null) throw new NotLifted(`values of the kind ${kind} cannot be compared`);
   return sameFunctions(f, g);
+}
+
+/** Compares an element of an open set of strings with a string from elsewhere. `owner = "nobody"` is false if `owner` is in
+ *  Node, and the claim gets the condition that Node does not contain "nobody". */
+function sameString(element: LiftedElement, other: Single): Formula {
+  const isExcluded = other.kind === "ground" && typeof other.value === "string" && element.exclude?.(other.value);
+  return isExcluded === true ? no : notEncodable("an element may equal another string in the spec");
 }
 
 function sameSets(a: Single, b: Single): Formula {

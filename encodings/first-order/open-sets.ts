@@ -28,6 +28,12 @@ import { quorumAxioms, type QuorumSort, type Quorums, type Refuted, type Univers
 import { filtered } from "./sets.ts";
 import type { Vocabulary } from "./sorts.ts";
 
+/** A string that a parameter set must not contain. */
+export interface ExcludedString {
+  readonly set: DefId;
+  readonly text: string;
+}
+
 /** The symbols for the open constants of one query. Each is declared at its first use; see NOTE(open constants). */
 export class OpenSets {
   readonly #vocabulary: Vocabulary;
@@ -40,6 +46,8 @@ export class OpenSets {
   readonly #quorums = new Map<string, QuorumSort & { readonly set: LiftedSet }>();
   /** For each sort, the constant of each named element. */
   readonly #named = new Map<string, Map<string, Formula>>();
+  /** The strings that the query assumes not to be in a parameter set. */
+  readonly excluded: ExcludedString[] = [];
 
   constructor(vocabulary: Vocabulary, write: (line: string) => void) {
     this.#vocabulary = vocabulary;
@@ -69,12 +77,13 @@ export class OpenSets {
 
   /** Returns a parameter set as an uninterpreted sort. Sorts are numbered: Z3's search depends on its symbols, and must
    *  not depend on what the spec calls a set. */
-  parameterSet({ definition, elements, minSize = 1 }: FreeSet): Universe {
+  parameterSet(free: FreeSet): Universe {
+    const { definition, minSize = 1 } = free;
     const known = this.#universes.get(definition);
     if (known !== undefined) return known;
     const sort = `set_${this.#named.size}`;
     this.#named.set(sort, new Map());
-    const set = this.#declareSort(sort, () => null, null, typeof elements[0] === "string");
+    const set = this.#declareSort(sort, () => null, null, this.#stringsOf(free));
     if (minSize > 1) distinct(this.#constants(sort, minSize)).forEach(this.#write);
     return this.#addUniverse(definition, set, sort, minSize);
   }
@@ -85,7 +94,17 @@ export class OpenSets {
     const constants = this.#named.get(sort);
     const term = constants?.get(printValue(element)) ?? this.#vocabulary.declare([], sort)([]);
     constants?.set(printValue(element), term);
-    return { kind: "element", sort, term, members: null, isString: typeof element === "string" };
+    return { kind: "element", sort, term, members: null, ...this.#stringsOf(set) };
+  }
+
+  #stringsOf({ definition, elements }: FreeSet): Strings {
+    const exclude = (text: string): boolean => {
+      if (elements.includes(text)) return false;
+      if (!this.excluded.some((one) => one.set === definition && one.text === text))
+        this.excluded.push({ set: definition, text });
+      return true;
+    };
+    return typeof elements[0] === "string" ? { isString: true, exclude } : { isString: false };
   }
 
   /** Returns the value of an open integer, or of an open set of integers. */
@@ -177,15 +196,15 @@ export class OpenSets {
     sort: string,
     membersOf: (term: Formula) => LiftedSet | null,
     hasSet: ((set: Lifted) => Formula) | null = null,
-    isString = false,
+    strings: Strings = { isString: false },
   ): LiftedSet {
     const vocabulary = this.#vocabulary;
     this.#write(`(declare-sort ${sort} 0)`);
     const [someElement] = this.#constants(sort, 1);
-    const element = (term: Formula): Lifted => ({ kind: "element", sort, term, members: membersOf(term), isString });
+    const element = (term: Formula): Lifted => ({ kind: "element", sort, term, members: membersOf(term), ...strings });
     const isMember = (v: Single): v is LiftedElement => v.kind === "element" && v.sort === sort;
     const hasOther = (v: Single): Formula => {
-      if (isString) return same(element(someElement), v); // throws unless they can be compared
+      if (strings.isString) return same(element(someElement), v); // throws unless they can be compared
       if (hasSet === null) return no; // an untyped model value differs from any other value
       return isSet(v) ? hasSet(v) : foreignMember(v);
     };
@@ -214,6 +233,8 @@ export class OpenSets {
     };
   }
 }
+
+type Strings = Pick<LiftedElement, "isString" | "exclude">;
 
 const distinct = (terms: readonly Formula[]): readonly string[] =>
   terms.length < 2 ? [] : [`(assert (distinct ${terms.join(" ")}))`];

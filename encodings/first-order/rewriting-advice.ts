@@ -17,6 +17,10 @@ const rewritings: readonly (readonly [reason: string, advice: string])[] = [
   ["a constant expression cannot be evaluated", "correct it, or list the strings if it is STRING"],
   ["a value is chosen from one of several", "give the variable a constant type, and state the rest as a lemma"],
   ["from a set that depends on the state", "give the variable a constant type, and state the rest as a lemma"],
+  ["is applied to a parameter or LET", "write the actions in place, and pass them only constants and bound variables"],
+  ["leaves a variable unassigned", "add UNCHANGED for the other variables"],
+  ["ENABLED is not supported", "write the guard of the action in its place"],
+  ["^ is not supported", "keep the power in a variable, or bound the exponent by a constant set"],
   ["may equal another string", "configure model values in place of the strings"],
 ];
 

@@ -6,12 +6,14 @@ import {
   allUntilFalse,
   type Branch,
   cases,
+  type Code,
   coverOf,
   type Declare,
   each,
   foreignMember,
   functionOf,
   ground,
+  integerTerm,
   type Lifted,
   type LiftedSet,
   listed,
@@ -21,6 +23,8 @@ import {
   same,
   sameKeys,
   setOf,
+  type Single,
+  termOf,
   test,
   unlessNotLifted,
   within,
@@ -229,7 +233,7 @@ export function subsets(set: LiftedSet, declare: Declare): LiftedSet {
 /** Returns `[domain -> range]`. */
 export function functions(domain: LiftedSet, range: LiftedSet): LiftedSet {
   const arbitrary: LiftedSet["arbitrary"] = (parameters) => {
-    const { sorts, of } = domain.code();
+    const { sorts, of } = unlessNotLifted(() => domain.code()) ?? scalarCode(domain) ?? domain.code();
     const value = range.arbitrary([...parameters, ...sorts]);
     return (args) => ({ kind: "function", domain, keys: null, at: (key) => value([...args, ...of(key)]) });
   };
@@ -246,6 +250,29 @@ export function functions(domain: LiftedSet, range: LiftedSet): LiftedSet {
     sample: (check) => range.sample((value) => check({ kind: "function", domain, keys: null, at: () => value })),
     arbitrary,
   });
+}
+
+/** Returns the encoding of a computed set, such as `{m.round : m \in received}`, by the terms of its elements. Null unless
+ *  they are all integers, or all elements of one parameter set. */
+function scalarCode(set: LiftedSet): Code | null {
+  const scalarOf = (v: Single): { readonly sort: string; readonly term: Formula } | null => {
+    const term = integerTerm(v);
+    return term !== null ? { sort: "Int", term } : v.kind === "element" && v.members === null ? v : null;
+  };
+  const sorts = new Set<string | undefined>();
+  set.some((value) =>
+    test(value, (v) => {
+      sorts.add(scalarOf(v)?.sort);
+      return no;
+    }),
+  );
+  const [sort] = sorts;
+  if (sorts.size !== 1 || sort === undefined) return null;
+  const termOfKey = (v: Single): Formula => {
+    const scalar = scalarOf(v);
+    return scalar?.sort === sort ? scalar.term : notEncodable("values of different kinds are compared");
+  };
+  return { sorts: [sort], of: (value) => [termOf(value, termOfKey)] };
 }
 
 /** Returns `UNION sets`. */

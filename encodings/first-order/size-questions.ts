@@ -17,6 +17,7 @@ import {
   setsAmong,
   withOpenIntegers,
 } from "./open-constants.ts";
+import type { ExcludedString } from "./open-sets.ts";
 import type { Refuted } from "./quorum-axioms.ts";
 import { Vocabulary } from "./sorts.ts";
 import { StateSketch } from "./state-sketch.ts";
@@ -42,6 +43,8 @@ export interface SizePremises {
   readonly quorums: readonly string[];
   /** The model values that stay in their sets. */
   readonly elements: readonly string[];
+  /** The strings that stay outside them. */
+  readonly excluded: readonly ExcludedString[];
 }
 
 /** Proof queries about a problem with unbounded integers, sets and sequences, for a solver of quantified formulas. Each
@@ -59,6 +62,7 @@ export class SizeQuestions {
   readonly #isTextRefuted: (text: string) => Promise<boolean>;
   readonly #quorums = new Set<string>();
   readonly #elements = new Set<string>();
+  readonly #excluded: ExcludedString[] = [];
   /** See `excluding`. */
   #path: readonly Expr[] | null = null;
   /** See `sketchFirstState`. */
@@ -87,7 +91,7 @@ export class SizeQuestions {
 
   /** The premises of the queries so far. */
   get premises(): SizePremises {
-    return { quorums: [...this.#quorums], elements: [...this.#elements] };
+    return { quorums: [...this.#quorums], elements: [...this.#elements], excluded: [...this.#excluded] };
   }
 
   /** Returns queries that encode the same formulas and axioms, but whose methods say whether these exclude a state, or
@@ -190,6 +194,7 @@ export class SizeQuestions {
     const { open } = vocabulary;
     open.listed.forEach((name) => this.#quorums.add(name));
     open.namedElements.forEach((name) => this.#elements.add(name));
+    this.#excluded.push(...open.excluded);
     // even a trivial query needs this call, which throws if the quorums cannot be a sort
     const axioms = await open.axioms((lines) => this.#isTextRefuted(lines.join("\n")));
     return text === "false" || this.#refuted([...vocabulary.lines, ...axioms, `(assert ${text})`]);

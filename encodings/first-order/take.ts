@@ -1,7 +1,7 @@
 // The first-order encoding of Init and of actions. It is in continuation-passing style: each conjunct passes the states
 // that it has assigned so far to the encoding of the conjuncts after it.
 import { call } from "../../src/core/ir/build.ts";
-import type { Expr, VariableId } from "../../src/core/ir/ir.ts";
+import type { Expr, Program, VariableId } from "../../src/core/ir/ir.ts";
 import { throughNames } from "../../src/core/ir/through-names.ts";
 import { freeLocals } from "../../src/core/ir/free-locals.ts";
 import { reaches } from "../../src/core/ir/reaches.ts";
@@ -9,7 +9,7 @@ import { mapsSubsets } from "./finite-states.ts";
 import { all, any, type Formula, no, not, yes } from "./formula.ts";
 import { failures, formulaFailures } from "./failures.ts";
 import { operand } from "./lift-builtin.ts";
-import { encodedAt, type Lifted } from "./lifted.ts";
+import { encodedAt, type Lifted, notEncodable } from "./lifted.ts";
 import type { Lifter, FirstOrderScope, State } from "./lifter.ts";
 
 /** The current and the next state, whose variables may be unassigned. */
@@ -108,6 +108,7 @@ function takeByKind(
     case "unchanged":
       return unchanged(lifter, e, scope, mode, then);
     case "builtin": {
+      if (e.operator === "\\cdot" && mode.assigns === "next") return composed(lifter, e, scope, mode, then);
       const assignment = asAssignment(lifter, e, scope, mode, then);
       if (assignment !== null) return assignment;
       break;
@@ -116,6 +117,39 @@ function takeByKind(
   }
   // anything else is a condition on the variables that are assigned so far
   return any([failing(e, true), under(lifter.truth(e, scope), () => then(states))]);
+}
+
+/** Encodes `A \cdot B`. A assigns a state of its own, from which B goes on with what is assigned so far. */
+function composed(
+  lifter: Lifter,
+  e: Extract<Expr, { kind: "builtin" }>,
+  scope: FirstOrderScope,
+  mode: AssignmentMode,
+  then: Continuation,
+): Formula {
+  const { program } = lifter.evaluator;
+  const [first, second] = e.arguments.map(operand);
+  if (hasLocalOfState(program, e, scope.locals))
+    notEncodable("\\cdot is applied to a parameter or LET definition that depends on the state");
+  return take(lifter, first, { ...scope, next: [] }, mode, ({ next: between }) => {
+    if (program.variables.some(({ id }) => between[id] === undefined && lifter.openInteger(id) === null))
+      notEncodable("the first action of \\cdot leaves a variable unassigned");
+    return take(lifter, second, { ...scope, now: between }, mode, ({ next }) => then({ now: scope.now, next }));
+  });
+}
+
+const mentionsVariable = reaches((e) => e.kind === "variable");
+
+/** Whether a free local may stand for an expression with variables, whose value depends on the state that reads it. */
+function hasLocalOfState(program: Program, e: Expr, locals: FirstOrderScope["locals"]): boolean {
+  return freeLocals(e)
+    .keys()
+    .some((id) => {
+      const bound = locals.get(id);
+      if (bound?.kind !== "expression") return bound === undefined;
+      if (bound.recursiveName !== undefined || mentionsVariable(program, bound.body)) return true;
+      return hasLocalOfState(program, bound.body, bound.locals);
+    });
 }
 
 /** Encodes `x = e`, `x \in S` or `x \subseteq S` as an assignment to x. Returns null for any other formula, and if x is

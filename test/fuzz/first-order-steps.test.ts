@@ -95,6 +95,8 @@ const actions = fc.constantFrom("R", "R", "R", "W", "W", "S", "Q", "I").chain((s
     "IF $c THEN out' = $a ELSE out' = $b",
     "out' = IF $c THEN $b ELSE $a",
     "\\/ out' = $a\n        \\/ $c /\\ out' = $b",
+    "\\E h \\in [{z % 2 : z \\in s} -> 0..1] : IF \\E z \\in DOMAIN h : h[z] = z /\\ $c THEN out' = $b ELSE out' = $a",
+    "(n' \\in {n, n + 1} /\\ out' = $a /\\ UNCHANGED <<s, small, q, msgs>>) \\cdot (out' = IF $c THEN $b ELSE out)",
     "\\E z \\in {0, n} : CASE z > 0 /\\ $c -> out' = $b [] OTHER -> out' = $a",
   );
   return fc.tuple(form, condition, value, fc.constantFrom(...claims[sort])).map(([text, c, b, claim]) => ({

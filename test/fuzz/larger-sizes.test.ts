@@ -148,7 +148,8 @@ function problemAtSize(
 ): { readonly problem: Problem; readonly candidate: NamedExpr } {
   const list = (letter: string, n: number, around = ""): string =>
     Array.from({ length: n }, (_, i) => `${around}${letter}${i + 1}${around}`).join(", ");
-  const constants = `CONSTANTS Node = {${list("n", nodes, quote)}}\n Value = {${list("w", values)}}\n None = None\n`;
+  const none = text.includes("CONSTANTS Node, Value, None") ? "None = None" : "";
+  const constants = `CONSTANTS Node = {${list("n", nodes, quote)}}\n Value = {${list("w", values)}}\n ${none}\n`;
   const problem = problemOf(text, `INIT Init\nNEXT Next\nINVARIANT Inv\n${constants}CHECK_DEADLOCK FALSE\n`);
   return { problem, candidate: checksOf(problem, "required", "state")[0] };
 }
@@ -207,7 +208,8 @@ test.each([
 test("an invariant that is proved for all sizes is inductive at small sizes", async () => {
   let inductive = 0;
   await fc.assert(
-    fc.property(spec, pick("", '"'), async (text, quote) => {
+    fc.property(spec, pick("", '"'), fc.boolean(), async (written, quote, isNoneString) => {
+      const text = isNoneString ? written.replace("Value, None", 'Value\nNone == "none"') : written;
       for (const resized of [1, 2]) {
         if (!(await isProvedForAllSizes(text, resized, quote))) continue;
         inductive++;

@@ -92,6 +92,18 @@ test.each([
   expect(claimOf(await inductionOf({ Root }, ""))).toBe(claim);
 });
 
+test.each([
+  [r`"m4" \notin Node`, 'Node, as long as Node does not contain "m4", and no set is empty.'],
+  [
+    r`\A x \in Node \union {"z", "y"} : x \in down => x \in Node`,
+    'Node, as long as Node does not contain "y" or "z", and no set is empty.',
+  ],
+  [r`("" \o "a") \in Node`, "none"],
+])("for a set of strings and the conjunct %s, the claim is: %s", async (fact, claim) => {
+  const Root = `EXTENDS Naturals, FiniteSets, Sequences Node == {"a", "b"}\n${spec(fact)}`;
+  expect(claimOf(await inductionOf({ Root }, ""))).toBe(claim);
+});
+
 test("the claim names no constant of the certificate", async () => {
   const { request, host } = modelOf({ Root: `CONSTANT Node ${spec()}` }, three);
   const model = readModel({ ...request, invariants: ["Inv", r`c \in Node`] }, host);

@@ -188,10 +188,12 @@ export const actions = {
     y' \in UNION {[1..v -> {k}] : v \in 0..k}
     y' \in [{1} -> (k..n) \intersect Nat] ;; \E v \in {1, 2} : y' = Tail(q)[v]
     \E h \in [{"a", "b", "c"} -> BOOLEAN] : y' = <<h[t], h["b"], h["c"]>> ;; \E h \in [{1, 2} -> BOOLEAN] : y' = <<h[n], h[2], h[k]>>
+    y' \in [{v + k : v \in u} -> {k, n}] ;; \E h \in {g \in [{v % 2 : v \in s} -> u] : g[1] > n} : y' = h[k]
     y' \in {} \/ (y' \in u /\ y' < k) ;; y' = f[n + 1] ;; y' \in {f[n + 1]} ;; \E v \in {f[n + 1]} : y' = 1
     IF f[n + 1] = 0 THEN y' = 1 ELSE y' = 2 ;; CASE ~b -> y' = 1 ;; (b \/ f[n + 1] = 0) /\ y' = 1 ;; y' = 3 /\ (f[y] = f[y])'`,
   parameterized: rows`
     y' \in Node \ {p} ;; y' \subseteq {p} \union {None} ;; y' \subseteq s \X {1} ;; y' \subseteq {1, 2, n + 1}
     \E h \in [Node -> Node \union {None}] : y' = <<h[p], h[o]>> ;; y' \subseteq Node /\ y' = {p} ;; y' \subseteq s /\ y' = s
+    \E h \in [{g[v] : v \in s} -> BOOLEAN] : y' = <<h[g[p]], h[o], h[g[o]]>>
     y' \in [{1} -> [a : BOOLEAN, c : SUBSET {p}]]`,
 };

@@ -55,6 +55,7 @@ function claimText({ claim, integers }: AnySize): string | null {
   const ofSets = [...sets, ...(integers?.sets ?? [])].map(sizeCondition);
   const conditions = [
     ...ofSets.filter((text) => text !== ""),
+    ...sets.flatMap(({ name, excludes }) => (excludes ? `${name} does not contain ${excludes.join(" or ")}` : [])),
     ...(quorums.length > 0 || ofSets.includes("") ? ["no set is empty"] : []),
     ...(fixed.length === 0 ? [] : [`${list(fixed)} ${fixed.length === 1 ? "keeps its value" : "keep their values"}`]),
   ];

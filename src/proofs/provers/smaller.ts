@@ -66,6 +66,7 @@ function coversModel({ claim, integers }: AnySize, { program }: Problem, large: 
   const isCovered = ({ definition, elements }: FreeSet): boolean => {
     const set = open.find((claimed) => claimed.definition === definition);
     const names = elements.map(printValue);
+    if (set?.excludes?.some((name) => names.includes(name)) === true) return false;
     return set !== undefined && set.minSize <= elements.length && set.contains.every((name) => names.includes(name));
   };
   return integers === undefined && large.every(isCovered);

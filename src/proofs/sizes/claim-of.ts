@@ -26,7 +26,10 @@ export function claimOf(
   const sets = openSets.map((set) => {
     const { name } = counterpartIn(posed, set) ?? set;
     const contains = set.elements.map(printValue).filter((element) => named.has(element));
-    return { name, minSize: Math.max(set.minSize ?? 1, contains.length), contains };
+    const strings = premises.flatMap(({ excluded }) => excluded).filter((one) => one.set === set.definition);
+    const excludes = [...new Set(strings.map(({ text }) => printValue(text)))].sort();
+    const minSize = Math.max(set.minSize ?? 1, contains.length);
+    return { name, minSize, contains, ...(excludes.length > 0 && { excludes }) };
   });
   const integers = openSets.length === open.length ? {} : { integers: integerClaim(open, fixedWith(open)) };
   if (sets.length === 0) return { sets: [], quorums: [], ...integers };

@@ -195,8 +195,14 @@ export interface SizeObstacle {
 
 /** The other constants for which the safety properties of a proof, and all assumptions about the sets, hold. */
 export interface SizeClaim {
-  /** Each set may have any size from `minSize` on, as long as it `contains` these model values. */
-  readonly sets: readonly { readonly name: string; readonly minSize: number; readonly contains: readonly string[] }[];
+  /** Each set may have any size from `minSize` on, as long as it `contains` these model values, and none of the strings
+   *  in `excludes`, which are written as in TLA+. */
+  readonly sets: readonly {
+    readonly name: string;
+    readonly minSize: number;
+    readonly contains: readonly string[];
+    readonly excludes?: readonly string[];
+  }[];
   readonly quorums: readonly string[];
   /** The constants that keep their values. */
   readonly fixed: readonly string[];

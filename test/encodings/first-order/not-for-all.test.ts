@@ -17,7 +17,7 @@ afterAll(() => solver.dispose());
  *  hold there. */
 async function proveForAnySize(definitions: string, config: string): Promise<string> {
   const text = `---- MODULE Spec ----
-EXTENDS Integers, FiniteSets
+EXTENDS Integers, FiniteSets, Sequences
 CONSTANTS Node, Other
 VARIABLES in, k
 Join == \\E n \\in Node : in' = in \\union {n} /\\ k' = k
@@ -56,8 +56,8 @@ test.each([
     ": holds",
   ],
   [
-    "a string that may be one of more elements",
-    'Next == Join\nInv == Types /\\ "m4" \\notin Node',
+    "a computed string that is one of the elements",
+    'Next == Join\nInv == Types /\\ ("m" \\o "3") \\in Node',
     'CONSTANT Node = {"m1", "m2", "m3"}\nCONSTANT Other = 0',
     "Node: an element may equal another string in the spec",
   ],

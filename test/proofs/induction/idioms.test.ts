@@ -221,3 +221,20 @@ Inv == net \subseteq [log : Seq(STRING)] /\ n \in Nat /\ n < 2`;
   const text = textOf(await inductionOf(spec, { advice: "none" }));
   expect(text).toMatch(/is not an inductive.*cannot prove this for unbounded values:.*Instead, .* list the strings/s);
 });
+
+/** The first step of a composition may undo the lemma, and the second has to restore it, with a log of any length. */
+const composition = (second: string): string => r`VARIABLES log, count
+Init == log = <<>> /\ count = 0
+Write(v) == log' = Append(log, v) /\ UNCHANGED count
+Count == (${second}) /\ UNCHANGED log
+Next == \E v \in Nat : Write(v) \cdot Count
+Inv == log \in Seq(Nat) /\ count \in Nat /\ count = Len(log)`;
+
+test.each([
+  ["count' = Len(log)", true],
+  ["count' = IF Len(log) < 9 THEN Len(log) ELSE count", false],
+  [r`count' = Len(log) + 0 \div (9 - Len(log))`, false],
+])("a composition that ends in %s is proved: %s", async (second, isProved) => {
+  const { verdict } = await inductionOf(composition(second), { maxSize: 1, advice: "none" });
+  expect(verdict.kind).toBe(isProved ? "proved" : "unknown");
+});

@@ -109,7 +109,7 @@ function conditionsOf(c: Claimed[number], isCounted: boolean, supply: NameSupply
   const { name } = c;
   if (c.kind === "integer") return [`${name} \\in Nat`, `${name} >= ${c.min}`];
   const ofSet = [sizeFact(c, supply), ...(isCounted || c.kind === "integers" ? [`IsFiniteSet(${name})`] : [])];
-  if (c.kind === "set") return ofSet;
+  if (c.kind === "set") return [...ofSet, ...(c.excludes ?? []).map((text) => `${text} \\notin ${name}`)];
   const [x] = boundNames(1, supply);
   const members = c.contains.map((n) => `${n} \\in ${name}`);
   return [...ofSet, `\\A ${x} \\in ${name} : ${x} \\in Int /\\ ${x} >= ${c.min}`, ...members];
