@@ -36,10 +36,15 @@ const topLevel = readdirSync(root).filter((name) => name.endsWith(".md"));
 const files = sourceFiles([...topLevel, "docs", "specs", "editors", "encodings", "bench"], [".md"]);
 const pages = new Map(files.map(({ path, text }) => [path, parsePage(text)]));
 
+function targetOf(from: string, link: string): string {
+  const [file] = link.split("#");
+  return file === "" ? from : posix.join(posix.dirname(from), file);
+}
+
 /** Returns why `link` is broken in the page `from`, or null if it works. */
 function faultOf(from: string, link: string): string | null {
-  const [file, anchor = ""] = link.split("#");
-  const target = file === "" ? from : posix.join(posix.dirname(from), file);
+  const [, anchor = ""] = link.split("#");
+  const target = targetOf(from, link);
   if (!existsSync(root + target)) return "no such file";
   if (anchor !== "" && pages.get(target)?.anchors.includes(anchor) !== true) return "no such heading";
   const isOnSite = /^docs\/.*\.(?:md|png|svg)$/.test(target) || downloads.includes(posix.relative("docs", target));
@@ -68,6 +73,22 @@ test("every Markdown link and anchor resolves", () => {
   );
   expect(all.length).toBeGreaterThan(100);
   expect(all.filter(({ fault }) => fault !== null)).toEqual([]);
+});
+
+test("no link leads out of the package", () => {
+  const manifest: { readonly files: readonly string[] } = JSON.parse(readFileSync(`${root}package.json`, "utf8"));
+  // npm adds the first two, and a later entry overrides an earlier one
+  const entries = ["README.md", "LICENSE", ...manifest.files];
+  const isPacked = (path: string): boolean =>
+    entries.findLast((entry) => `${path}/`.startsWith(`${entry.replace("!", "")}/`))?.startsWith("!") === false;
+  const some = ["SKILL.md", "docs/guide/ci.md", "docs/guide/codes/[code].md", "docs/internals/proofs.md"];
+  expect(some.map(isPacked)).toEqual([true, true, false, false]);
+  const outside = [...pages]
+    .filter(([from]) => isPacked(from))
+    .flatMap(([from, { links }]) =>
+      links.filter((link) => !isPacked(targetOf(from, link))).map((l) => `${from}: ${l}`),
+    );
+  expect(outside).toEqual([]);
 });
 
 test("the site's navigation and home page resolve, and reach every page", () => {

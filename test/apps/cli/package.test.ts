@@ -12,13 +12,12 @@ import {
   writeFileSync,
 } from "node:fs";
 import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
+import { join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { Client } from "@modelcontextprotocol/client";
 import { StdioClientTransport } from "@modelcontextprotocol/client/stdio";
 import { afterAll, beforeAll, describe, expect, inject, onTestFinished, test } from "vitest";
 import { temporaryFolder } from "../../temporary-folder.ts";
-import { sourceFiles } from "../../tidy/sources.ts";
 import { renewPage } from "./guide-page.ts";
 
 const root = fileURLToPath(new URL("../../..", import.meta.url));
@@ -121,25 +120,4 @@ describe("the tarball that npm packs from a git URL", () => {
     const options = "--noEmit --strict --module nodenext --target es2023 --types node".split(" ");
     expect(run(consumer, process.execPath, `${root}node_modules/typescript/bin/tsc`, ...options, "use.ts")).toBe("");
   });
-});
-
-/** Returns the targets of the Markdown links to files, without their anchors. Code blocks are skipped. */
-function relativeLinksIn(markdown: string): readonly string[] {
-  const prose = markdown.replaceAll(/^```[^]*?^```$/gm, "");
-  return [...prose.matchAll(/\]\((?!https?:)([^)#\s]+)(?:#[^)]*)?\)/g)].map(([, link]) => link);
-}
-
-test("no link in a page is dead, and none leads out of the package", () => {
-  const { files } = JSON.parse(readFileSync(`${root}package.json`, "utf8")) as { readonly files: readonly string[] };
-  const packed = (path: string): boolean =>
-    ["README.md", "LICENSE"].includes(path) || files.some((entry) => path === entry || path.startsWith(`${entry}/`));
-  const pages = sourceFiles(["README.md", "CHANGELOG.md", "ARCHITECTURE.md", "CONTRIBUTING.md", "docs"], [".md"]);
-  const dead = pages.flatMap(({ path, text }) =>
-    relativeLinksIn(text).flatMap((link) => {
-      const target = join(dirname(path), link).replaceAll("\\", "/");
-      if (!existsSync(root + target)) return [`${path}: ${link}`];
-      return packed(path) && !packed(target) ? [`${path}: ${link} is not in the package`] : [];
-    }),
-  );
-  expect(dead).toEqual([]);
 });
