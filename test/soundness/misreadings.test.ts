@@ -157,3 +157,15 @@ describe("values of a program", () => {
     ]);
   });
 });
+
+test.each([
+  [String.raw`Step \cdot (n' = @ + 1)`, "violated"],
+  [String.raw`LET Then(e) == Step \cdot (n' = e + 1) IN Then(@)`, "unknown"], // as for any argument of Then
+])("`@` is not taken from the first state of %s", async (action, kind) => {
+  const spec = [
+    "EXTENDS Naturals\nVARIABLE n\nStep == n' = n + 1\nInit == n = 0\nNext == n = 0 /\\ n' = 2",
+    `Single == [][~[<<n>> EXCEPT ![1] = ${action}][1]]_n`,
+  ];
+  const model = await modelOf({ "M.tla": spec, "M.cfg": `${behaviour} PROPERTY Single CHECK_DEADLOCK FALSE` });
+  expect((await explore(model, { workers: 1 })).verdict.kind).toBe(kind);
+});

@@ -20,7 +20,7 @@ import { type Entry, Lowering } from "./lowering.ts";
 import type { Formula, ModuleScope } from "./module-scope.ts";
 import { namespaceOf } from "./namespace.ts";
 import { ConstantOverrides } from "./overrides.ts";
-import { definePrimedAts } from "./primed-at.ts";
+import { definePrimedAts, reboundAts } from "./primed-at.ts";
 import { resolveSymbol } from "./resolve.ts";
 
 /** Resolves and expands a spec. Every definition of the user's modules is looked at, used or not; library definitions
@@ -114,7 +114,7 @@ type Levels = ReturnType<typeof analyseLevels> & { readonly found: Diagnostic[];
 function finalLevels(lowering: Lowering, primesAt = false): Levels {
   const found: Diagnostic[] = [];
   const levels = analyseLevels(lowering.entries.map(bodied), (diagnostic) => found.push(diagnostic));
-  const { primedAts } = levels.analysis;
+  const primedAts = levels.analysis.primedAts.union(reboundAts(lowering.entries.flatMap(({ body }) => body ?? [])));
   if (primedAts.size === 0) return { ...levels, found, primesAt };
   for (const entry of lowering.entries)
     entry.body &&= definePrimedAts(entry.body, primedAts, () => lowering.freshLocal());

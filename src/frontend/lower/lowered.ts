@@ -23,7 +23,7 @@ export interface Lowered {
   /** The labels, such as `Send::`, with the spans of their expressions. The IR has none. */
   readonly labels: readonly { readonly name: string; readonly span: Span }[];
   readonly overridden: readonly Overridden[];
-  /** Whether the `@` of some EXCEPT is primed. */
+  /** Whether the `@` of some EXCEPT is primed, or may be evaluated in other states by `\cdot` or ENABLED. */
   readonly primesAt?: boolean;
   /** The ASSUMEs of instantiated modules, which TLC does not check. Their `definitions` continue those of `program`, and
    *  are kept out of it so that no engine sees them. */
