@@ -1,6 +1,7 @@
 // CHOOSE, folds and SetToSeq take strings in TLC's order. Those that the spec computes must pass in both directions.
 import { describe, expect, test } from "vitest";
 import type { Checked } from "../../src/commands/answer/index.ts";
+import { readingsOf } from "../../src/commands/stages/other-reading.ts";
 import type { Model, ModelRequest } from "../../src/frontend/model/index.ts";
 import { memoryHost } from "../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
@@ -86,6 +87,41 @@ test("a late choice among strings that are joined from variables must pass in bo
     r`Inv == w # ends.p \o ends.b`,
   ];
   expect((await explicit(modelOfLines(lines, "INIT Init NEXT Next INVARIANT Inv"))).verdict.kind).toBe("violated");
+});
+
+describe("a recursive operator joins the values of a late choice", () => {
+  const modelWith = (parts: string, empty: string, invariant: string): Model => {
+    const lines = [
+      "VARIABLES n, parts, w",
+      "RECURSIVE Join(_)",
+      r`Join(s) == IF Len(s) = 1 THEN s[1] ELSE Head(s) \o Join(Tail(s))`,
+      r`Init == n = 0 /\ parts = ${parts} /\ w = ${empty}`,
+      r`Choice == CHOOSE s \in {Join(<<parts[1], parts[3]>>), Join(<<parts[1], parts[2]>>)} : TRUE`,
+      r`Next == n' = (n + 1) % 1000 /\ UNCHANGED parts /\ w' = IF n = 999 THEN Choice ELSE w`,
+      `Inv == ${invariant}`,
+    ];
+    return modelOfLines(lines, "INIT Init NEXT Next INVARIANT Inv");
+  };
+
+  test("strings must pass in both directions", async () => {
+    const model = modelWith('<<"id-", "y", "z">>', '"none"', "w # Join(<<parts[1], parts[3]>>)");
+    expect((await explicit(model)).verdict.kind).toBe("violated");
+  });
+
+  test("sequences of integers have one reading", () => {
+    expect(readingsOf(modelWith("<<<<1>>, <<2>>, <<3>>>>", "<<>>", '"a" # "b"'))).toHaveLength(1);
+  });
+});
+
+test("a recursion over a sequence of strings has one reading", () => {
+  const lines = [
+    "VARIABLE q",
+    "RECURSIVE Without(_, _)",
+    r`Without(s, e) == IF s = <<>> THEN s ELSE (IF Head(s) = e THEN <<>> ELSE <<Head(s)>>) \o Without(Tail(s), e)`,
+    'Init == q = <<"a", "b", "c">>',
+    r`Next == q # <<>> /\ q' = Without(Tail(q), CHOOSE e \in {q[i] : i \in DOMAIN q} : TRUE)`,
+  ];
+  expect(readingsOf(modelOfLines(lines, "INIT Init NEXT Next"))).toHaveLength(1);
 });
 
 test("a symmetric search follows the order", async () => {

@@ -7,8 +7,12 @@ import { reachable } from "../../core/ir/reachable.ts";
 import { formulasOf } from "../../frontend/config/assemble.ts";
 import { type Model, type ModelRequest, pose } from "../../frontend/model/index.ts";
 import { readModel } from "../../frontend/model/read-model.ts";
-import { onText } from "../../frontend/value-flow/collect-sites.ts";
-import { definitionBodies, mayOrderComputedStrings } from "../../frontend/value-flow/ordered-strings.ts";
+import {
+  definitionBodies,
+  mayOrderComputedStrings,
+  mayOrderJoinedStrings,
+} from "../../frontend/value-flow/ordered-strings.ts";
+import { isTextOperation } from "../../frontend/value-flow/text-operations.ts";
 import { tuning } from "../../runtime/index.ts";
 import { engineDiagnostic } from "../../semantics/verdict/catalogue.ts";
 import { withdrawn } from "../../semantics/verdict/evidence.ts";
@@ -18,7 +22,6 @@ import { errorsOf, withFurtherErrors } from "../portfolio/further-errors.ts";
 import { evidenceForAll, type Unconcluded } from "../runner/answer/answer-of.ts";
 import { auxiliaryQuery } from "../runner/auxiliary-query.ts";
 import type { Stage, Work } from "../runner/stage.ts";
-import { meetsComputedStrings } from "./meets-computed-strings.ts";
 import { fails } from "./pluscal-texts.ts";
 
 interface Reading {
@@ -29,7 +32,7 @@ interface Reading {
   readonly warnings: readonly Diagnostic[];
   /** Whether the text already suggests that the readings differ. */
   readonly isLikely: boolean;
-  /** With `isThorough`, this may take random walks. */
+  /** With `isThorough`, this also runs the slower analysis of joined strings. */
   readonly mayDiffer: (problem: Problem, isThorough: boolean) => boolean;
 }
 
@@ -42,13 +45,12 @@ function otherReadingOf({ disputes = [], lowered, request }: Model): Reading | n
   const { program } = lowered;
   const bodies = definitionBodies(program);
   const isLikely = mayOrderComputedStrings(program, bodies);
-  if (!isLikely && !bodies.some((e) => reachable(e).some((x) => x.kind === "builtin" && onText.includes(x.operator))))
-    return null;
+  if (!isLikely && !bodies.some((e) => reachable(e).some(isTextOperation))) return null;
   let isInText: boolean | undefined;
   let isMet: boolean | undefined;
   const mayDiffer = (problem: Problem, isThorough: boolean): boolean => {
     isInText ??= isLikely && mayOrderComputedStrings(problem.program, formulasOf(problem));
-    if (!isInText && isThorough) isMet ??= meetsComputedStrings(problem);
+    if (!isInText && isThorough) isMet ??= mayOrderJoinedStrings(problem, formulasOf(problem));
     return isInText || isMet === true;
   };
   const warnings = [engineDiagnostic("W611", undefined, noSpan)];

@@ -15,8 +15,6 @@ export interface StringOrder {
 
 /** The order of `compareValues`, but with strings in a `StringOrder` at any depth. */
 export class ChoiceOrder {
-  /** Whether two strings without a rank have been compared. */
-  hasComparedComputed = false;
   readonly #ranks: ReadonlyMap<string, number>;
   readonly #direction: number;
   /** For each list in canonical order, the positions of its values in this order; null if the two are the same. */
@@ -63,7 +61,6 @@ export class ChoiceOrder {
   #compareStrings(a: string, b: string): number {
     const [left, right] = [this.#ranks.get(a), this.#ranks.get(b)];
     if (left !== undefined || right !== undefined) return (left ?? Infinity) - (right ?? Infinity);
-    this.hasComparedComputed = true;
     return a < b ? -this.#direction : this.#direction;
   }
 

@@ -62,8 +62,8 @@ export class SiteCollector {
   readonly assignments: Assignment[] = [];
   readonly comparisons: Comparison[] = [];
   readonly kept: KeptVariable[] = [];
-  /** The uses of `onText`, each in one calling context. */
-  readonly sequenceOperations: { readonly expr: Node<"builtin">; readonly scope: FlowScope | null }[] = [];
+  /** The operands of calls and of `onText`, each with the scopes of its calling contexts. */
+  readonly operands = new Map<Argument, (FlowScope | null)[]>();
   readonly #interpreter: Interpreter;
   /** The contexts in which each definition or argument has been walked. */
   readonly #walked = new Map<object, Context[]>();
@@ -175,6 +175,7 @@ export class SiteCollector {
     const definition = e.kind === "apply" ? program.definitions[e.definition] : null;
     // an implementation need not take every action of the spec that it refines
     const context = definition?.instance !== undefined && definition.level >= 2 ? { ...outer, property: null } : outer;
+    if (e.kind !== "local") this.#addOperands(e.arguments, scope);
     const body = unfold(program, e, scope);
     if (body !== null) {
       const shared = e.kind === "local" ? body : e.arguments.length === 0 ? definition : null;
@@ -185,6 +186,10 @@ export class SiteCollector {
       // a recursive or unknown operator may assign anything to a variable that is passed to it
       for (const argument of e.arguments) this.#assign(argument, scope, context, () => anyValue);
     }
+  }
+
+  #addOperands(operands: readonly Argument[], scope: FlowScope | null): void {
+    for (const operand of operands) this.operands.getOrInsert(operand, []).push(scope);
   }
 
   #isFirstVisit(key: object, context: Context): boolean {
@@ -214,7 +219,7 @@ export class SiteCollector {
       this.#compare(e, { expr: left, scope }, { expr: right, scope }, context);
       return this.#walkAll(e.arguments, scope, asOperand(context));
     }
-    if (onText.includes(e.operator)) this.sequenceOperations.push({ expr: e, scope });
+    if (onText.includes(e.operator)) this.#addOperands(e.arguments, scope);
     e.arguments.forEach((argument, i) => {
       const polarity = polarityOfArgument(e.operator, i, context.polarity);
       if (argument.kind !== "lambda") return this.walk(argument, scope, withPolarity(polarity, context));

@@ -71,7 +71,7 @@ export class SignFlow {
   }
 
   /** Returns the expressions that `e` may stand for, if it is a name or only wraps another expression. */
-  #standsFor(e: Argument): readonly Argument[] | null {
+  standsFor(e: Argument): readonly Argument[] | null {
     if (e.kind === "apply") return [this.#program.definitions[e.definition].body];
     if (e.kind === "local" || e.kind === "apply-local") return this.#meanings.get(e.id) ?? [];
     return e.kind === "let" || e.kind === "lambda" || e.kind === "prime" ? [e.body] : null;
@@ -100,14 +100,14 @@ export class SignFlow {
       case "exists":
         return false;
       default:
-        return hasSigned(this.#standsFor(e) ?? children(e));
+        return hasSigned(this.standsFor(e) ?? children(e));
     }
   }
 
   #folds(e: Argument): boolean {
     if (e.kind === "literal") return typeof e.value === "number" || typeof e.value === "bigint";
     if (e.kind === "builtin") return arithmetic.includes(e.operator) && e.arguments.every((x) => this.#folded.has(x));
-    return (e.kind === "if" ? [e.then, e.else] : (this.#standsFor(e) ?? [])).some((x) => this.#folded.has(x));
+    return (e.kind === "if" ? [e.then, e.else] : (this.standsFor(e) ?? [])).some((x) => this.#folded.has(x));
   }
 
   /** Marks the variables and locals to which `e` may give a signed value. */
@@ -118,7 +118,7 @@ export class SignFlow {
     if (e.kind === "let" || e.kind === "lambda" || e.kind === "apply") return;
     if (!children(e).some((part) => this.#signed.has(part))) return;
     if (e.kind === "builtin" && assigning.includes(e.operator)) {
-      for (const target of this.#endsOf(e.arguments[0]))
+      for (const target of this.endsOf(e.arguments[0]))
         if (target.kind === "variable") this.#signedVariables.add(target.variable);
     } else if (e.kind === "builtin") e.arguments.filter(({ kind }) => kind === "lambda").forEach(mark);
     else if (e.kind === "apply-local") this.#lambdasOf(e.id).forEach(mark);
@@ -131,9 +131,9 @@ export class SignFlow {
   }
 
   /** Returns `e`, and all that it may stand for, directly or not. */
-  #endsOf(e: Argument): ReadonlySet<Argument> {
+  endsOf(e: Argument): ReadonlySet<Argument> {
     const all = new Set([e]);
-    for (const one of all) for (const next of this.#standsFor(one) ?? []) all.add(next);
+    for (const one of all) for (const next of this.standsFor(one) ?? []) all.add(next);
     return all;
   }
 }
