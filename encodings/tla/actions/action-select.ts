@@ -17,7 +17,7 @@ import type { Sym } from "../values/sym.ts";
 type FunctionExpr = Extract<Expr, { kind: "function" }>;
 
 /** f[x] as an action. As in TLC, the body of a function that is written as an expression is an action as well: it may
- *  assign, and branch. Any other application is a test. */
+ *  assign, and branch. Outside Init, that needs a body of action level. Any other application is a test. */
 export function selection(ax: ActionContext, e: Extract<Expr, { kind: "select" }>, start: Outcome): readonly Outcome[] {
   const body = appliedBody(at(ax, start), e);
   if (body === null) return guard(ax, e, start);
@@ -27,8 +27,8 @@ export function selection(ax: ActionContext, e: Extract<Expr, { kind: "select" }
     : explore({ ...ax, cx: derive(ax.cx, { env: body.env, depth: ax.cx.depth + 1 }) }, body.expr, { ...start, path });
 }
 
-/** The body of the function in f[x] with its variables bound, and when x is an argument of it; null if f is not written
- *  as an expression. */
+/** The body of the function in f[x] with its variables bound, and when x is an argument of it; null if f has no
+ *  `functionBehind`. */
 export function appliedBody(
   cx: Context,
   e: Extract<Expr, { kind: "select" }>,
@@ -50,22 +50,33 @@ export function appliedBody(
   return { expr: body, env: inside.env, inDomain };
 }
 
+interface Constructor {
+  readonly expr: FunctionExpr;
+  readonly env: Environment | null;
+}
+
+/** Returns the function constructor that `e` denotes, if its body is evaluated as an action; otherwise null. */
+export function functionBehind(cx: Context, e: Expr): Constructor | null {
+  const found = constructorOf(cx, e);
+  const isInInit = cx.next === null && cx.level === 0;
+  return found === null || isInInit || leadsTo(derive(cx, { env: found.env }), found.expr.body, mentionsPrime)
+    ? found
+    : null;
+}
+
 /** The function constructor that `e` denotes, through definitions and through calls with primes; null for all else. */
-export function functionBehind(
-  cx: Context,
-  e: Expr,
-): { readonly expr: FunctionExpr; readonly env: Environment | null } | null {
+function constructorOf(cx: Context, e: Expr): Constructor | null {
   if (e.kind === "function") return { expr: e, env: cx.env };
   if (e.kind === "apply" && e.arguments.length === 0) {
     const { body, recursive } = cx.machine.program.definitions[e.definition];
-    return recursive ? null : functionBehind(derive(cx, { env: null }), body);
+    return recursive ? null : constructorOf(derive(cx, { env: null }), body);
   }
   if (e.kind === "apply") {
     const inside = leadsTo(cx, e, mentionsPrime) ? unfold({ cx, expr: e }) : null;
-    return inside && functionBehind(inside.cx, inside.expr);
+    return inside && constructorOf(inside.cx, inside.expr);
   }
   if (e.kind !== "local") return null;
   const binding = lookup(cx.env, e.id, e.name);
   if (binding.kind === "lazy-function") return { expr: binding.expr, env: binding.env };
-  return binding.kind === "thunk" ? functionBehind(derive(cx, { env: binding.env }), binding.expr) : null;
+  return binding.kind === "thunk" ? constructorOf(derive(cx, { env: binding.env }), binding.expr) : null;
 }

@@ -61,9 +61,10 @@ const guards: readonly (readonly [guard: string, outcome: "error" | "none"])[] =
   ],
   ["(\\A x \\in {1, 2} : IF x = 2 THEN FALSE ELSE v = 0 \\/ Bad)", "error"],
   ["(\\A <<x, y>> \\in {<<1, 1>>, <<1, 2>>, <<2, 1>>} : IF x = 2 THEN FALSE ELSE IF y = 2 THEN Bad ELSE TRUE)", "none"],
-  ["[x \\in {0} |-> v = x \\/ Bad][0]", "error"],
-  ["(LET f == [x \\in {0} |-> v = x \\/ Bad] IN f[0])", "error"],
-  ["f0[0]", "error"],
+  ["[x \\in {0} |-> v = x \\/ Bad][0]", "none"],
+  ["(LET f == [x \\in {0} |-> v = x \\/ Bad] IN f[0])", "none"],
+  ["f0[0]", "none"],
+  ["[x \\in {0} |-> v = x \\/ Bad \\/ (v = 9 /\\ v' = 9)][0]", "error"],
 ];
 
 /** Tests under ENABLED, where TLC goes on from the first way that makes them true, and tries the others where that

@@ -20,7 +20,8 @@ type Select = Extract<Expr, { kind: "select" }>;
 type FunctionExpr = Extract<Expr, { kind: "function" }>;
 
 /** f[x] as an action. As in TLC, the body of a function that is given as an expression is an action as well: it may
- *  assign, and each way to make it true is a path of its own. Any other application is a test. */
+ *  assign, and each way to make it true is a path of its own. Outside Init, that needs a body of action level. Any other
+ *  application is a test. */
 export function selectedAction(e: Select, context: ActionContext, next: Continuation): void {
   const enclosing = enclosingAction(e.function, context.environment);
   if (enclosing !== null) return callAction(enclosing, e, context, next);
@@ -49,13 +50,19 @@ function callAction(action: string, e: Select, context: ActionContext, next: Con
 }
 
 /** The function constructor that an expression denotes, through definitions and through calls with primes; null for all
- *  else, also for a constant function. */
+ *  else, also if its body is not to be evaluated as an action. */
 export function functionBehind(
   e: Expr,
   environment: Environment,
   context: ActionContext,
 ): { readonly expr: FunctionExpr; readonly environment: Environment } | null {
-  if (e.kind === "function") return context.unit.analysis.isConstant(e) ? null : { expr: e, environment };
+  if (e.kind === "function") {
+    const isAction =
+      context.target === "init"
+        ? !context.unit.analysis.isConstant(e)
+        : dependsOnNextState(e.body, environment, context);
+    return isAction ? { expr: e, environment } : null;
+  }
   if (e.kind === "apply" && (e.arguments.length === 0 || dependsOnNextState(e, environment, context))) {
     const { body, parameters, recursive } = context.unit.analysis.program.definitions[e.definition];
     const inner = inlineArguments(parameters, e.arguments, { ...context, environment }, emptyEnvironment);
