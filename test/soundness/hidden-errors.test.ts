@@ -15,7 +15,7 @@ async function search(guard: string, invariant: string, symmetry: string, option
     r`Init == inbox = [n \in Node |-> <<>>]`,
     r`IsIdle == \A n \in Node : inbox[n] = <<>>`,
     r`SomeJob == IsIdle \/ \E n \in Node : Head(inbox[n]) = "job"`,
-    r`Mixed == \A m, n \in Node : {<<1, inbox[m]>>} # {<<2, Len(inbox[n])>>}`,
+    r`Mixed == \A m, n \in Node : {<<1, inbox[m]>>, <<3, <<>>>>} # {<<2, Len(inbox[n])>>, <<3, 0>>}`,
     r`Assign(n) == IsIdle /\ inbox' = [inbox EXCEPT ![n] = <<"job">>]`,
     r`Finish(n) == inbox[n] # <<>> /\ inbox' = [inbox EXCEPT ![n] = <<>>]`,
     r`Next == \E n \in Node : Assign(n) \/ ((${guard}) = TRUE /\ Finish(n))`,
@@ -58,4 +58,18 @@ test.each([
 test("nor does it repeat output", async () => {
   const { printed } = await search("TRUE", r`Mixed /\ \E n \in Node : PrintT("seen")`, "SYMMETRY Swaps");
   expect(printed).toEqual(['"seen"', '"seen"']);
+});
+
+test.each(["n1", "n3"])("a lazy constant set that fails only for %s is not taken for its value", async (node) => {
+  const lines = [
+    "CONSTANTS Node, Special",
+    "VARIABLE owner",
+    r`Init == owner \in Node`,
+    "Next == UNCHANGED owner",
+    "None == [a : {Special}, b : Nat, c : {}]",
+    r`Inv == [a |-> owner, b |-> "text", c |-> 0] \notin None`,
+    "Swaps == Permutations(Node)",
+  ];
+  const config = `CONSTANTS ${nodes(3)} Special = ${node} INIT Init NEXT Next INVARIANT Inv SYMMETRY Swaps`;
+  expect((await explore(modelOfLines(lines, config), { workers: 1 })).verdict.kind).toBe("evaluation-error");
 });

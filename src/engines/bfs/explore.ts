@@ -181,12 +181,8 @@ async function searchStates(
     const apart =
       symmetry.length === 0
         ? null
-        : (asymmetricConstant(
-            { ...problem, liveness: [] },
-            evaluator,
-            generators,
-            isDetected || tools.swaps !== null,
-          ) ?? asymmetricInit(tools, generators));
+        : (asymmetricConstant({ ...problem, liveness: [] }, evaluator, generators) ??
+          asymmetricInit(tools, generators));
     if (apart !== null) throw apart;
     // where a property is about the search, the states are those that this one tells apart
     const isWhole = symmetry.length === 0 && (problem.view === null || asksForQueue(problem));

@@ -31,9 +31,7 @@ export function twinsPay(problem: Problem, group: PermutationGroup, { seed, now,
   const probe = (): boolean => {
     try {
       if (checkAssumptions(problem, tools.evaluator) !== null) return false; // it sets the registers
-      return (
-        asymmetricConstant(problem, tools.evaluator, group.generators, true) === null && orbitsCostLess(tools, depth)
-      );
+      return asymmetricConstant(problem, tools.evaluator, group.generators) === null && orbitsCostLess(tools, depth);
     } catch (error) {
       if (error instanceof EvaluationError) return false; // a search without the reduction reports it
       throw error;

@@ -1,12 +1,13 @@
 import { absurd } from "../../../base/invariant.ts";
 import { noSpan } from "../../../base/span.ts";
 import { Analysis } from "../../../semantics/evaluator/compile/analysis.ts";
+import { typeOf } from "../../../semantics/evaluator/compile/static-type.ts";
+import type { BuiltinName } from "../../../core/ir/builtins.ts";
 import { Asymmetry, EvaluationError, type Evaluator } from "../../../semantics/evaluator/index.ts";
 import { children } from "../../../core/ir/children.ts";
-import type { Argument, DefId, Expr, Problem, Program } from "../../../core/ir/ir.ts";
+import type { Argument, DefId, Expr, Problem } from "../../../core/ir/ir.ts";
 import { equivariance } from "../../../core/ir/equivariance.ts";
 import { reaches } from "../../../core/ir/reaches.ts";
-import { throughNames } from "../../../core/ir/through-names.ts";
 import { returnsPlainData } from "../../../core/outside/index.ts";
 import { modelType } from "../../../core/value/construct.ts";
 import { isFixedBy, type Permutation } from "./symmetry.ts";
@@ -14,13 +15,12 @@ import { isFixedBy, type Permutation } from "./symmetry.ts";
 /** The static analysis behind all symmetry reduction: returns the first part of the problem that is not invariant under
  *  `group`, or null. A search may skip permuted behaviours only if this returns null and no run-time guard fires (see
  *  `ir/equivariance.ts`). Constant expressions are compared by value where they have one, so `{a, b, c}` is invariant
- *  although it names values. With `onlyEnumerations` no other expression is, since the errors of a lazy set
- *  depend on how it is written. */
+ *  although it names values. A set that may be lazy is not, since the errors of a membership test depend on how it is
+ *  written: `[a : {p}, b : Nat, c : {}]` is empty, but looks at `x.b` only if `x.a = p`. */
 export function asymmetricConstant(
   problem: Problem,
   evaluator: Evaluator,
   group: readonly Permutation[],
-  onlyEnumerations = false,
 ): Asymmetry | null {
   // Whether a comparison is an error depends on the type of a model value.
   if (group.some((p) => [...p].some(([from, to]) => modelType(from) !== modelType(to))))
@@ -30,7 +30,7 @@ export function asymmetricConstant(
   const cache = new Map<DefId, Asymmetry | null>();
   const visiting = new Set<DefId>();
   const isFixedAsWhole = (e: Expr): boolean => {
-    if (!analysis.isConstant(e) || (onlyEnumerations && !isEnumeration(problem.program, e))) return false;
+    if (!analysis.isConstant(e) || mayBeLazy(analysis, e)) return false;
     try {
       return isFixedBy(group, evaluator.constant(e));
     } catch (error) {
@@ -66,14 +66,17 @@ export function asymmetricConstant(
   return null;
 }
 
-/** Whether the expression only lists literals, at every depth: `UNION {S, T}` keeps a lazy S lazy. */
-function isEnumeration(program: Program, given: Argument): boolean {
-  if (given.kind === "lambda") return false;
-  const e = throughNames(program, given);
-  return (
-    ["literal", "set", "tuple", "record"].includes(e.kind) && children(e).every((part) => isEnumeration(program, part))
-  );
-}
+/** The operators whose results may be lazy, apart from those that pass on a lazy operand. */
+const lazyOperators: readonly BuiltinName[] = ["SUBSET", "->", "Seq", "..", "Nat", "Int", "Real", "STRING", "Any"];
+
+const buildsLazySet = reaches(
+  (e) =>
+    e.kind === "product" || e.kind === "record-set" || (e.kind === "builtin" && lazyOperators.includes(e.operator)),
+);
+
+/** An enumeration of lazy sets counts too, since `UNION {S, T}` keeps them lazy. */
+const mayBeLazy = (analysis: Analysis, e: Expr): boolean =>
+  ["any", "set"].includes(typeOf(e, analysis)) && buildsLazySet(analysis.program, e);
 
 const usesRegisters = reaches((e) => e.kind === "builtin" && equivariance[e.operator] === "register");
 
