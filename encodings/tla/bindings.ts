@@ -2,7 +2,7 @@
 // cells: possible elements, each with the guard under which it is present.
 import { InternalError } from "../../src/base/invariant.ts";
 import type { Span } from "../../src/base/span.ts";
-import type { Binding as BoundIn, BoundVariable } from "../../src/core/ir/ir.ts";
+import type { Binding as BoundIn, BoundVariable, Expr } from "../../src/core/ir/ir.ts";
 import { FALSE, TRUE, type Term, not } from "../../src/solver/term/term-table.ts";
 import { cellsOfFunction } from "./values/cells.ts";
 import { type Context, derive, fail, under } from "./context.ts";
@@ -11,8 +11,9 @@ import { elementsOf } from "./values/expand.ts";
 import { isFunction, keyValue, partsOf } from "./values/parts.ts";
 import { listed } from "./operators/pointwise.ts";
 import type { Value } from "../../src/core/value/value.ts";
-import type { Sym } from "./values/sym.ts";
-import { evaluate } from "./evaluate.ts";
+import type { PlainSym, Sym } from "./values/sym.ts";
+import { sequenceGuard } from "./operators/member.ts";
+import { evaluate, evaluateBool } from "./evaluate.ts";
 import { withIndices } from "./values/with-indices.ts";
 
 /** Calls `visit` for each combination of elements, in the context where the variables are bound, with the guard of the
@@ -50,18 +51,39 @@ export function bindVariable(cx: Context, variable: BoundVariable, value: Sym, s
   if (variable.tuple === null) return derive(cx, { env, iteration: env });
   const size = variable.tuple.length;
   for (const part of partsOf(listed(cx, value, span))) {
-    if (!isFunction(part.value)) fail(cx, part.guard, "kind", span);
-    else {
-      const cells = cellsOfFunction(cx.m, withIndices(cx, part.value));
-      // the keys 1..size are present, and no others
-      const isTupleOfSize = cx.m.terms.all([
-        cells.length < size ? FALSE : TRUE,
-        ...cells.map((cell) => (isIndexUpTo(keyValue(cell), size) ? cell.guard : not(cell.guard))),
-      ]);
-      fail(cx, cx.m.terms.and(part.guard, not(isTupleOfSize)), "kind", span);
-    }
+    const fits = isFunction(part.value) ? isTupleOfSize(cx, withIndices(cx, part.value), size) : FALSE;
+    fail(cx, cx.m.terms.and(part.guard, not(fits)), "kind", span);
   }
   return derive(cx, { env: bindDefinitions(env, variable.tuple, cx), iteration: env });
+}
+
+/** Returns the condition that an element satisfies the predicate of a filter. As in TLC, a tuple pattern is FALSE for a
+ *  tuple of another length. */
+export function satisfies(cx: Context, { variable, set }: BoundIn, element: Sym, predicate: Expr): Term {
+  const fits = variable.tuple === null ? TRUE : not(hasOtherLength(cx, element, variable.tuple.length, set.span));
+  const inside = under(cx, fits);
+  if (inside === null) return FALSE;
+  return cx.m.terms.and(fits, evaluateBool(bindVariable(inside, variable, element, set.span), predicate));
+}
+
+function hasOtherLength(cx: Context, element: Sym, size: number, span: Span): Term {
+  const { terms } = cx.m;
+  const functions = partsOf(listed(cx, element, span)).filter(({ value }) => isFunction(value));
+  return terms.any(
+    functions.map(({ guard, value }) => {
+      const f = withIndices(cx, value);
+      return terms.all([guard, sequenceGuard(cx, f), not(isTupleOfSize(cx, f, size))]);
+    }),
+  );
+}
+
+/** The condition that the keys 1..size are present, and no others. Precondition: `f` comes from `withIndices`. */
+function isTupleOfSize(cx: Context, f: PlainSym, size: number): Term {
+  const cells = cellsOfFunction(cx.m, f);
+  return cx.m.terms.all([
+    cells.length < size ? FALSE : TRUE,
+    ...cells.map((cell) => (isIndexUpTo(keyValue(cell), size) ? cell.guard : not(cell.guard))),
+  ]);
 }
 
 const isIndexUpTo = (key: Value | undefined, size: number): boolean =>

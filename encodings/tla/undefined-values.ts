@@ -19,7 +19,6 @@ const undefinedKinds: ReadonlySet<FailureKind> = new Set<FailureKind>([
   "choose",
   "case",
   "compare",
-  "record",
   "kind",
   "divide",
   "power",

@@ -2,9 +2,9 @@
 // comprehension has no symbolic value, so the choice follows the expression.
 import type { Expr } from "../../../src/core/ir/ir.ts";
 import { FALSE, type Term, TRUE, not } from "../../../src/solver/term/term-table.ts";
-import { bindVariable } from "../bindings.ts";
+import { bindVariable, satisfies } from "../bindings.ts";
 import { type Context, type Failure, derive, isUnsupported, mayFail, Unsupported, under } from "../context.ts";
-import { evaluate, evaluateBool, evaluateSet } from "../evaluate.ts";
+import { evaluate, evaluateSet } from "../evaluate.ts";
 import { boundedFilter } from "../operators/bounded-filter.ts";
 import { type Comprehension, comprehensionOf } from "../operators/comprehension.ts";
 import { member } from "../operators/member.ts";
@@ -59,7 +59,8 @@ function pickByBindings(cx: Context, inputs: Inputs, written: Comprehension, e: 
     last = picked.value;
     if (written.kind === "map") inputs.record(variable.id, picked.value);
     const present: Context | null = there && under(there, picked.guard);
-    there = present && bindVariable(present, variable, picked.value, set.span);
+    // `satisfies` binds the variable of a filter
+    there = present && (written.kind === "filter" ? present : bindVariable(present, variable, picked.value, set.span));
   }
   if (there === null) return { guard: FALSE, value: last };
   if (written.union) {
@@ -67,7 +68,7 @@ function pickByBindings(cx: Context, inputs: Inputs, written: Comprehension, e: 
     return { guard: terms.and(guard, picked.guard), value: picked.value };
   }
   if (written.kind === "map") return { guard, value: evaluate(there, written.body) };
-  return { guard: terms.and(guard, evaluateBool(there, written.body)), value: last };
+  return { guard: terms.and(guard, satisfies(there, written.bindings[0], last, written.body)), value: last };
 }
 
 /** Returns the operands that supply the elements of a union, a difference, a product, or a set of records or functions.

@@ -1,9 +1,15 @@
 import { counter } from "../../cardinality/index.ts";
 import type { Span } from "../../../src/base/span.ts";
-import { FALSE, type Term, not } from "../../../src/solver/term/term-table.ts";
-import { type Context, under } from "../context.ts";
+import { FALSE, TRUE, type Term, not } from "../../../src/solver/term/term-table.ts";
+import { type Context, fail, under } from "../context.ts";
 import { identical } from "../values/equal.ts";
 import { elementsOf } from "../values/expand.ts";
+import { isEnumerable, isFiniteSet } from "../values/finiteness.ts";
+import { isInfinite } from "../values/infinite.ts";
+import { factorsOf } from "../values/lazy-set.ts";
+import { merge } from "../values/merge.ts";
+import { partsOf } from "../values/parts.ts";
+import { arithmetic } from "./integers.ts";
 import { countChanges } from "./count-changes.ts";
 import { unaryNumber } from "./sequences.ts";
 import type { Guarded, Sym } from "../values/sym.ts";
@@ -27,13 +33,38 @@ export function cardinalityInSpec(cx: Context, s: Sym, span: Span): Sym {
 /** Cardinality(s): a cell counts where it is present and no cell before it is the same element. Size: a sorting network
  *  over the cells. */
 export function cardinality(cx: Context, s: Sym, span: Span, count = countGuards): Sym {
-  if (!isHuge(cx.m, s)) return count(cx, distinctCells(cx, s, span), span);
+  if (!isHuge(cx.m, s) && !partsOf(s).some(({ value }) => isInfinite(value)))
+    return count(cx, distinctCells(cx, s, span), span);
   return onParts(cx, [s], (inside, [part]) => {
     const bounds = boundsOf(part);
-    return bounds === null
-      ? count(inside, distinctCells(inside, part, span), span)
-      : intervalCardinality(inside, bounds, span);
+    if (bounds !== null) return intervalCardinality(inside, bounds, span);
+    const isListed = isInfinite(part) ? isEnumerable(inside, part, span) : TRUE;
+    const [listed, other] = [under(inside, isListed), under(inside, not(isListed))];
+    const ofListed = listed === null ? cx.m.ground(0) : count(listed, distinctCells(listed, part, span), span);
+    return other === null ? ofListed : merge(cx.m, isListed, ofListed, countByForm(other, part, span));
   });
+}
+
+/** Counts a set that may be finite although it cannot be enumerated, such as `[Nat -> {1}]`. Fails if it is infinite. */
+function countByForm(outer: Context, s: Sym, span: Span): Sym {
+  const { m } = outer;
+  const isFinite = isFiniteSet(outer, s, span);
+  fail(outer, not(isFinite), "infinite", span);
+  const cx = under(outer, isFinite);
+  if (cx === null || s.kind !== "lazy") return m.ground(0);
+  const { set } = s;
+  if (set.kind === "powerset") return arithmetic(cx, "^", m.ground(2), cardinality(cx, set.base, span), span);
+  if (set.kind === "functions") {
+    // over an infinite domain, the range has at most one element
+    const hasFewKeys = isFiniteSet(cx, set.domain, span);
+    const few = under(cx, hasFewKeys);
+    const exponent = few === null ? m.ground(1) : merge(m, hasFewKeys, cardinality(few, set.domain, span), m.ground(1));
+    return arithmetic(cx, "^", cardinality(cx, set.range, span), exponent, span);
+  }
+  const factors = factorsOf(set);
+  if (factors === null) fail(cx, TRUE, "infinite", span);
+  const times = (product: Sym, factor: Sym): Sym => arithmetic(cx, "*", product, cardinality(cx, factor, span), span);
+  return (factors ?? []).reduce(times, m.ground(1));
 }
 
 function distinctCells(cx: Context, s: Sym, span: Span): readonly Guarded<Sym>[] {

@@ -1,10 +1,13 @@
-import type { Expr } from "../../../src/core/ir/ir.ts";
+import type { Binding, Expr } from "../../../src/core/ir/ir.ts";
+import { requiredSize } from "../../../src/core/ir/required-size.ts";
 import { boundedFilter } from "./bounded-filter.ts";
-import { type Context, derive, under } from "../context.ts";
-import { bindVariable } from "../bindings.ts";
-import { evaluate, evaluateBool } from "../evaluate.ts";
+import { type Context, derive, type Failure, under } from "../context.ts";
+import { satisfies } from "../bindings.ts";
+import { evaluate } from "../evaluate.ts";
 import { elementsOf } from "../values/expand.ts";
 import { isInfinite } from "../values/infinite.ts";
+import { isIntegerValued } from "./integers.ts";
+import type { SizedSubsets } from "../values/lazy-set.ts";
 import { mergeAll } from "../values/merge.ts";
 import { partsOf } from "../values/parts.ts";
 import type { Guarded, Sym } from "../values/sym.ts";
@@ -35,19 +38,30 @@ function filtered(cx: Context, e: Filter, set: Sym): Sym {
   for (const cell of elementsOf(cx, set, e.binding.set.span)) {
     const inside = under(cx, cell.guard);
     if (inside === null) continue;
-    const there = bindVariable(inside, e.binding.variable, cell.value, e.binding.set.span);
-    cells.push({ value: cell.value, guard: cx.m.terms.and(cell.guard, evaluateBool(there, e.body)) });
+    cells.push({
+      value: cell.value,
+      guard: cx.m.terms.and(cell.guard, satisfies(inside, e.binding, cell.value, e.body)),
+    });
   }
   return cx.m.set(cells);
 }
 
 /** The predicate is asked of a candidate in the state in which the set was evaluated. */
 function lazyFilter(cx: Context, e: Filter, base: Sym): Sym {
-  const { variable, set } = e.binding;
   return cx.m.lazy({
     kind: "filter",
     base,
-    test: ({ path, failures }, x) =>
-      evaluateBool(bindVariable(derive(cx, { path, failures }), variable, x, set.span), e.body),
+    test: ({ path, failures }, x) => satisfies(derive(cx, { path, failures }), e.binding, x, e.body),
+    subsets: sizedSubsets(cx, e.binding, base, e.body),
   });
+}
+
+/** Returns S and k for `{T \in SUBSET S : Cardinality(T) = k}`, whose set is `base`. Returns null for any other filter,
+ *  and if k may be undefined. */
+export function sizedSubsets(cx: Context, { variable }: Binding, base: Sym, predicate: Expr): SizedSubsets | null {
+  const required = requiredSize(variable, predicate);
+  if (required === null || base.kind !== "lazy" || base.set.kind !== "powerset") return null;
+  const failures: Failure[] = [];
+  const size = evaluate(derive(cx, { failures }), required);
+  return failures.length === 0 && isIntegerValued(cx.m, size) ? { universe: base.set.base, size } : null;
 }

@@ -3,7 +3,7 @@ import { FALSE, TRUE, type Term, not } from "../../../src/solver/term/term-table
 import { alternativesOf } from "../values/alternatives.ts";
 import { cellsOfFunction } from "../values/cells.ts";
 import { type Context, Unsupported, derive, fail, onlyWhere, under } from "../context.ts";
-import { equalElements, identical } from "../values/equal.ts";
+import { equal, identical } from "../values/equal.ts";
 import { expand, requireComparable } from "../values/expand.ts";
 import { isInfinite } from "../values/infinite.ts";
 import { member } from "./member.ts";
@@ -319,7 +319,7 @@ export function except(cx: Context, f: Sym, path: readonly Sym[], span: Span, up
 /** When the key of the path is that of the cell, wherever the cell is present. */
 function hitOf(cx: Context, key: Sym, cell: FunctionCell, span: Span): Term {
   const before = cx.failures.length;
-  const hit = equalElements(cx, key, cell.key, span);
+  const hit = equal(cx, key, cell.key, span);
   onlyWhere(cx, before, cell.guard);
   return hit;
 }

@@ -5,9 +5,9 @@ import { cellsOfFunction, cellsOfSet } from "../values/cells.ts";
 import { cardinality } from "./cardinality.ts";
 import { inOrder as ascending } from "./choose.ts";
 import { type Context, type Failure, derive, fail, inOrder, onlyWhere, under } from "../context.ts";
-import { equal, equalElements, within } from "../values/equal.ts";
+import { equal, within } from "../values/equal.ts";
 import { expand } from "../values/expand.ts";
-import { isEnumerable } from "../values/finiteness.ts";
+import { isEmpty, isFiniteSet, where } from "../values/finiteness.ts";
 import { isInfinite, isPlainlyEmpty } from "../values/infinite.ts";
 import { lessOrEqual } from "./integers.ts";
 import type { LazySet } from "../values/lazy-set.ts";
@@ -85,7 +85,7 @@ function memberCells(cx: Context, x: PlainSym, set: PlainSym, span: Span): Term 
   return terms.any(
     cells.map((c) => {
       const inside = under(cx, c.guard);
-      return inside === null ? FALSE : terms.and(c.guard, equalElements(inside, x, c.value, span));
+      return inside === null ? FALSE : terms.and(c.guard, equal(inside, x, c.value, span));
     }),
   );
 }
@@ -114,7 +114,7 @@ function memberGround(cx: Context, x: Ground, set: PlainSym, cells: readonly Gua
         continue;
       }
       const inside = under(cx, c.guard);
-      if (inside !== null) found.push(cx.m.terms.and(c.guard, equalElements(inside, x, c.value, span)));
+      if (inside !== null) found.push(cx.m.terms.and(c.guard, equal(inside, x, c.value, span)));
     }
   }
   if (!isScalar(x)) requireAlikeElement(cx, x, cells, span);
@@ -264,10 +264,11 @@ function subsetPart(cx: Context, p: PlainSym, s: Sym, span: Span): Term {
 }
 
 function memberOfFunctions(cx: Context, f: PlainSym, domain: Sym, range: Sym, span: Span): Term {
-  if (isPlainlyEmpty(range) && isEnumerable(cx, domain, span) === FALSE) return FALSE;
   const cells = cellsOfFunction(cx.m, f);
   const keys = cx.m.set(cells.map((c) => ({ guard: c.guard, value: c.key })));
-  return hasValuesIn(cx, equal(cx, domain, keys, span), cells, range, span, (c) => c.key);
+  const mayFit = !isInfinite(domain) ? TRUE : (isPlainlyEmpty(range) ? isEmpty : isFiniteSet)(cx, domain, span);
+  const hasDomain = where(cx, mayFit, (inside) => equal(inside, domain, keys, span));
+  return hasValuesIn(cx, hasDomain, cells, range, span, (c) => c.key);
 }
 
 /** When a function has the right domain and its values are in `range`. They are tested only for such a domain. */

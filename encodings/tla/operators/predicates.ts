@@ -7,10 +7,14 @@ import { forMembership } from "../../../src/core/ir/lazy-functions.ts";
 import { isSettableKey } from "../../../src/core/ir/register-key.ts";
 import { FALSE, TRUE, type Term, not } from "../../../src/solver/term/term-table.ts";
 import { bagIn, isBag, isSubBag } from "./bags.ts";
-import { bindVariable } from "../bindings.ts";
+import { satisfies } from "../bindings.ts";
 import { composed } from "../actions/compose.ts";
 import { comprehensionOf } from "./comprehension.ts";
-import { type Context, fail, Unsupported, under } from "../context.ts";
+import { cardinality } from "./cardinality.ts";
+import { sizedSubsets } from "./filter.ts";
+import { isInfinite } from "../values/infinite.ts";
+import type { SizedSubsets } from "../values/lazy-set.ts";
+import { type Context, derive, fail, onlyWhere, Unsupported, under } from "../context.ts";
 import { equal } from "../values/equal.ts";
 import { evaluate, evaluateBool, truth } from "../evaluate.ts";
 import { evaluateForErrors } from "./evaluate-for-errors.ts";
@@ -115,15 +119,25 @@ function isMember(cx: Context, e: BuiltinExpr): Term {
 function memberOfExpression(cx: Context, x: Sym, set: Expr, span: Span): Term {
   const comprehension = comprehensionOf(cx, set);
   if (comprehension === null || comprehension.kind !== "filter") return member(cx, x, evaluate(cx, set), span);
-  const [{ variable, set: base }] = comprehension.bindings;
+  const [binding] = comprehension.bindings;
+  const { set: base } = binding;
   const elements = evaluate(comprehension.cx, base);
   if (isListed(cx, elements)) return member(cx, x, evaluate(cx, set), span);
-  const test = (inside: Context, y: Sym): Term =>
-    evaluateBool(bindVariable(inside, variable, y, span), comprehension.body);
+  const test = (inside: Context, y: Sym): Term => satisfies(inside, binding, y, comprehension.body);
   if (isHuge(cx.m, elements)) requireTestable(comprehension.cx, elements, test, span);
+  const before = cx.failures.length;
   const inBase = memberOfExpression(comprehension.cx, x, base, span);
+  const mayMismatch = cx.failures.length > before && !isInfinite(elements);
+  const subsets = mayMismatch ? sizedSubsets(comprehension.cx, binding, elements, comprehension.body) : null;
+  // as in TLC, a value of any kind may be looked up in an empty set of subsets
+  if (subsets !== null) onlyWhere(cx, before, hasSubsets(derive(cx, { failures: [] }), subsets, span));
   const inside = under(comprehension.cx, inBase);
   return inside === null ? FALSE : cx.m.terms.and(inBase, test(inside, x));
+}
+
+function hasSubsets(cx: Context, { universe, size }: SizedSubsets, span: Span): Term {
+  const isNatural = lessOrEqual(cx, cx.m.ground(0), size, span);
+  return cx.m.terms.and(isNatural, lessOrEqual(cx, size, cardinality(cx, universe, span), span));
 }
 
 /** Whether TLC would enumerate the set, as opposed to keeping it lazy. */

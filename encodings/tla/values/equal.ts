@@ -5,6 +5,7 @@ import { cellsOfFunction, cellsOfSet } from "./cells.ts";
 import { type Context, derive, dropFailures, fail, inOrder, onlyWhere, under } from "../context.ts";
 import { decided } from "../path.ts";
 import { expand } from "./expand.ts";
+import { equalInfinite } from "./equal-infinite.ts";
 import { isEnumerable } from "./finiteness.ts";
 import { incomparableIn, isInfinite, unlistedIn } from "./infinite.ts";
 import { integerOf } from "./integer-of.ts";
@@ -35,14 +36,6 @@ export function equal(cx: Context, a: Sym, b: Sym, span: Span): Term {
     }
   }
   return terms.any(found);
-}
-
-/** a = b, as TLC compares the elements of a set. It orders them, which fails in fewer cases than `=`. */
-export function equalElements(cx: Context, a: Sym, b: Sym, span: Span): Term {
-  const before = cx.failures.length;
-  const same = equal(cx, a, b, span);
-  dropFailures(cx, before, ({ kind }) => kind === "record");
-  return same;
 }
 
 /** a = b, where values of different kinds are unequal without a failure. */
@@ -144,26 +137,6 @@ function equalPointwise(cx: Context, a: PlainSym, b: PlainSym, span: Span): Term
   return FALSE;
 }
 
-/** Two sets one of which is infinite: TLC knows the answer where it need not list them. */
-function equalInfinite(cx: Context, a: PlainSym, b: PlainSym, span: Span): Term {
-  const unit = cx.m.set([{ guard: TRUE, value: cx.m.function([]) }]); // Seq({})
-  const other = a === unit ? b : b === unit ? a : null;
-  if (other?.kind === "lazy" && other.set.kind === "sequences") return equal(cx, other.set.base, cx.m.set([]), span);
-  if (a.kind === "lazy" && b.kind === "lazy") {
-    const [s, t] = [a.set, b.set];
-    if (s.kind === "sequences" && t.kind === "sequences") return equal(cx, s.base, t.base, span);
-    if (s.kind === "functions" && t.kind === "functions") {
-      const same = equal(cx, s.domain, t.domain, span);
-      const inside = under(cx, same);
-      return inside === null ? FALSE : cx.m.terms.and(same, equal(inside, s.range, t.range, span));
-    }
-    const numbers = (k: string): boolean => k === "naturals" || k === "integers";
-    if (numbers(s.kind) && numbers(t.kind)) return FALSE; // equal ones are one object
-  }
-  fail(cx, TRUE, "infinite", span);
-  return FALSE;
-}
-
 function equalSets(cx: Context, a: PlainSym, b: PlainSym, span: Span): Term {
   if (a.kind === "lazy" && b.kind === "lazy" && a.set.kind === "powerset" && b.set.kind === "powerset")
     return equal(cx, a.set.base, b.set.base, span);
@@ -236,23 +209,6 @@ export function within(
   return isSurelyMissing ? FALSE : areAllMembers;
 }
 
-/** A record, which has only string keys, cannot be compared with a function that has a key of another sort, whatever
- *  their sizes are. Untyped model values are comparable with strings. Mirrors `value/strict.ts`. */
-function refuseRecords(cx: Context, a: PlainSym, b: PlainSym, span: Span): void {
-  const present = (f: PlainSym, is: (key: Sym) => boolean): Term =>
-    cx.m.terms.any(
-      cellsOfFunction(cx.m, f)
-        .filter((c) => is(c.key))
-        .map((c) => c.guard),
-    );
-  const isField = (key: Sym): boolean => key.kind === "ground" && typeof key.value === "string";
-  // a key that is not ground is an integer or composite
-  const isOther = (key: Sym): boolean => key.kind !== "ground" || !comparable(sortOf(key.value), "string");
-  const foreign = present(b, isOther);
-  if (foreign !== FALSE)
-    fail(cx, cx.m.terms.all([foreign, present(a, isField), not(present(a, (key) => !isField(key)))]), "record", span);
-}
-
 /** Records whose fields are always present are compared without an index. Null for any other functions. */
 function equalRecords(cx: Context, a: PlainSym, b: PlainSym, span: Span): Term | null {
   const [left, right] = [cellsOfFunction(cx.m, a), cellsOfFunction(cx.m, b)];
@@ -265,7 +221,6 @@ function equalRecords(cx: Context, a: PlainSym, b: PlainSym, span: Span): Term |
 const isSureField = (c: FunctionCell): boolean => c.guard === TRUE && typeof keyValue(c) === "string";
 
 function equalFunctions(cx: Context, a: PlainSym, b: PlainSym, span: Span): Term {
-  refuseRecords(cx, a, b, span);
   if ([a, b].some((f) => cellsOfFunction(cx.m, f).some((c) => c.key.kind !== "ground")))
     return equalByKeys(cx, a, b, span);
   const right = new Map<Sym, FunctionCell>(cellsOfFunction(cx.m, b).map((c) => [c.key, c]));

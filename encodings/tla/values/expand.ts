@@ -125,15 +125,10 @@ function requireOrder(cx: Context, cells: readonly Guarded<Sym>[], span: Span): 
   cells.forEach((a, i) =>
     cells.slice(i + 1).forEach((b) => {
       const inside = under(cx, cx.m.terms.and(a.guard, b.guard));
-      if (inside === null) return;
-      equal(inside, a.value, b.value, span);
-      if (isInfiniteFunctions(a.value) && isInfiniteFunctions(b.value))
-        fail(inside, not(equal(inside, a.value, b.value, span)), "infinite", span);
+      if (inside !== null) equal(inside, a.value, b.value, span);
     }),
   );
 }
-
-const isInfiniteFunctions = (s: Sym): boolean => s.kind === "lazy" && s.set.kind === "functions" && isInfinite(s);
 
 /** The elements of `s` with the guards under which they are elements. A set that is not one is a failure; an infinite
  *  one as well. */

@@ -7,7 +7,7 @@ import { cardinality } from "../operators/cardinality.ts";
 import { less, lessOrEqual } from "../operators/integers.ts";
 import { elementsOf } from "./expand.ts";
 import { isInfinite } from "./infinite.ts";
-import { factorsOf, inhabitedKinds } from "./lazy-set.ts";
+import { factorsOf, inhabitedKinds, subsetsOf } from "./lazy-set.ts";
 import { isSet, partsOf } from "./parts.ts";
 import type { PlainSym, Sym } from "./sym.ts";
 
@@ -22,7 +22,7 @@ function onSets(cx: Context, s: Sym, span: Span, test: (cx: Context, part: Plain
 }
 
 /** Returns `guard /\ test`, in which the test can fail only under the guard. */
-function where(cx: Context, guard: Term, test: (inside: Context) => Term): Term {
+export function where(cx: Context, guard: Term, test: (inside: Context) => Term): Term {
   const inside = under(cx, guard);
   return inside === null ? FALSE : cx.m.terms.and(guard, test(inside));
 }
@@ -100,12 +100,18 @@ function isFiniteByForm(cx: Context, s: Extract<Sym, { kind: "lazy" }>, span: Sp
     case "intersection":
       return unlessUndecided(terms.or(isFinite(set.left), isFinite(set.right)));
     case "filter":
-      return unlessUndecided(isFinite(set.base));
+      return unlessUndecided(isFinite(set.base), terms.or(isFinite(set.base), keepsInfinity(cx, s, span)));
     case "bounded":
       return unlessUndecided(FALSE);
     default:
       return FALSE;
   }
+}
+
+/** The condition that `s` is a filter which is infinite if its base is. */
+export function keepsInfinity(cx: Context, s: Sym, span: Span): Term {
+  const subsets = subsetsOf(s);
+  return subsets === null ? FALSE : less(cx, cx.m.ground(0), subsets.size, span);
 }
 
 /** The condition that empty operands leave a set with infinite ones at most one element, or only sets of such. */

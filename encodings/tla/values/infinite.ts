@@ -70,6 +70,11 @@ function isComparable(s: Sym): boolean {
       return isComparable(s.set.base);
     case "functions":
       return isComparable(s.set.domain) && isComparable(s.set.range);
+    case "records":
+    case "product":
+      return factorsOf(s.set)?.every(isComparable) === true;
+    case "filter":
+      return s.set.subsets !== null && isComparable(s.set.base);
     default:
       return false;
   }

@@ -20,11 +20,22 @@ export type LazySet =
   /** `removes` tests membership in `right`, which may be infinite, when a model is decoded. */
   | { readonly kind: "difference"; readonly left: Sym; readonly right: Sym; readonly removes: (x: Sym) => Term }
   /** The elements of an infinite set that satisfy a predicate. */
-  | { readonly kind: "filter"; readonly base: Sym; readonly test: (cx: Context, x: Sym) => Term }
+  | {
+      readonly kind: "filter";
+      readonly base: Sym;
+      readonly test: (cx: Context, x: Sym) => Term;
+      readonly subsets: SizedSubsets | null;
+    }
   | { readonly kind: "naturals" }
   | { readonly kind: "integers" }
   | { readonly kind: "reals" }
   | { readonly kind: "strings"; readonly suffix?: string | undefined };
+
+/** Says that a filter is `{T \in SUBSET universe : Cardinality(T) = size}`. */
+export interface SizedSubsets {
+  readonly universe: Sym;
+  readonly size: Sym;
+}
 
 /** The kinds of sets that have an element, whatever their operands are. */
 export const inhabitedKinds: readonly LazySet["kind"][] = [
@@ -41,3 +52,7 @@ export const inhabitedKinds: readonly LazySet["kind"][] = [
 /** The operands of a set of tuples or records; null for any other set. */
 export const factorsOf = (set: LazySet): readonly Sym[] | null =>
   set.kind === "product" ? set.factors : set.kind === "records" ? set.fields.map((field) => field.set) : null;
+
+/** Returns null unless `s` is a lazy set of the subsets of one size. */
+export const subsetsOf = (s: Sym): SizedSubsets | null =>
+  s.kind === "lazy" && s.set.kind === "filter" ? s.set.subsets : null;

@@ -1,11 +1,11 @@
 import { FALSE, TRUE, type Term, not } from "../../../src/solver/term/term-table.ts";
 import { compareValues } from "../../../src/core/value/compare.ts";
 import { everyOrder } from "../../../src/core/value/every-order.ts";
-import { KindMismatch, strictCompare, strictEqual } from "../../../src/core/value/strict.ts";
+import { KindMismatch, strictCompare } from "../../../src/core/value/strict.ts";
 import type { Value } from "../../../src/core/value/value.ts";
 import { countTrue } from "../operators/cardinality.ts";
 import { type Context, type Failure, fail, under } from "../context.ts";
-import { equal, equalElements } from "./equal.ts";
+import { equal } from "./equal.ts";
 import { doubtComparison } from "./hidden-mismatch.ts";
 import { unlistedIn } from "./infinite.ts";
 import { sortOf } from "./parts.ts";
@@ -22,7 +22,7 @@ interface SortTree {
 }
 
 /** Whether the failure is that of comparing values of different kinds. */
-export const isMismatch = ({ kind }: Failure): boolean => kind === "compare" || kind === "record";
+export const isMismatch = ({ kind }: Failure): boolean => kind === "compare";
 
 /** Fails where two elements are present that are of one sort and that TLC cannot compare all the same, as [v |-> 1]
  *  and [v |-> "a"]. Cost: linear, unless the elements have different sorts at one place. */
@@ -43,7 +43,7 @@ export function requireAlike(cx: Context, cells: readonly Guarded<Sym>[], span: 
       for (const b of [...own.slice(i + 1), ...others]) {
         if (a.value.kind === "ground" && b.value.kind === "ground") continue;
         const inside = under(cx, cx.m.terms.and(a.guard, b.guard));
-        if (inside !== null) equalElements(inside, a.value, b.value, span);
+        if (inside !== null) equal(inside, a.value, b.value, span);
       }
     });
 }
@@ -135,7 +135,7 @@ export function requireAlikeSets(
     const guards = new Map(cells.map((c) => [c.value, c.guard]));
     return all.map((element) => guards.get(element) ?? FALSE);
   });
-  const met: Record<"compare" | "record", Term[]> = { compare: [], record: [] };
+  const met: Term[] = [];
   let same: Term = TRUE;
   for (const [i, element] of all.entries()) {
     for (const [own, other] of [
@@ -146,16 +146,13 @@ export function requireAlikeSets(
       let waiting = terms.all([same, own[i], not(other[i])]);
       for (let j = i + 1; j < all.length && waiting !== FALSE; j++) {
         if (other[j] === FALSE) continue;
-        const [x, y] = own === inLeft ? [element, all[j]] : [all[j], element];
-        if (refuses(x.value, y.value, strictEqual))
-          met[refuses(x.value, y.value) ? "compare" : "record"].push(terms.and(waiting, other[j]));
+        if (refuses(element.value, all[j].value)) met.push(terms.and(waiting, other[j]));
         waiting = terms.and(waiting, not(other[j]));
       }
     }
     same = terms.and(same, terms.iff(inLeft[i], inRight[i]));
   }
-  for (const kind of ["compare", "record"] as const)
-    if (met[kind].length > 0) fail(cx, terms.and(terms.any(met[kind]), sameSize(cx, left, right, span)), kind, span);
+  if (met.length > 0) fail(cx, terms.and(terms.any(met), sameSize(cx, left, right, span)), "compare", span);
 }
 
 /** When equally many cells are present on both sides. Precondition: the present cells of a side are distinct. */
@@ -337,9 +334,9 @@ function adds(shape: SortTree, value: Value): boolean {
   }
 }
 
-function refuses(a: Value, b: Value, compare: (a: Value, b: Value) => unknown = strictCompare): boolean {
+function refuses(a: Value, b: Value): boolean {
   try {
-    compare(a, b);
+    strictCompare(a, b);
     return false;
   } catch (error) {
     if (error instanceof KindMismatch) return true;

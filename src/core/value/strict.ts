@@ -49,13 +49,11 @@ export function strictEqual(a: Value, b: Value): boolean {
   if (isSame(a, b)) return true;
   if (typeof a === "object" && typeof b === "object") {
     if (a.kind === "model" || b.kind === "model") return equalModel(a, b);
-    // no permutation changes the order in which the components of tuples are compared
     if (a.kind === "tuple" && b.kind === "tuple") return strictEqualLists(a.elements, b.elements);
-    if (everyOrder.isOn && mayMismatch(a, b)) throw new KindMismatch(a, b);
     if (anyUnlisted && isUnlisted(a, b)) return whenListed(a, b, strictEqual, equalUnlisted);
     if (a.kind === "set") {
       if (b.kind !== "set") throw new KindMismatch(a, b);
-      return strictEqualLists(a.elements, b.elements);
+      return strictEqualLists(a.elements, b.elements) || differ(a, b, a.elements, b.elements);
     }
     if (b.kind === "set") throw new KindMismatch(a, b);
     return equalFunctions(a, b);
@@ -88,20 +86,21 @@ function strictEqualLists(a: readonly Value[], b: readonly Value[]): boolean {
   return true;
 }
 
-/** A function over a subset of `Node \union {"db"}` may have the normal form of a record, and must stay comparable
- *  with the functions over other subsets. */
-function comparesWithStrings(key: Value): boolean {
-  const model = asModel(key);
-  return model === null ? typeof key === "string" : modelType(model) === null;
-}
-
 function equalFunctions(
   a: FunctionValue | RecordValue | TupleValue,
   b: FunctionValue | RecordValue | TupleValue,
 ): boolean {
   const keys = domainList(a);
   const others = domainList(b);
-  if (keys.length === 0 || others.length === 0) return keys.length === others.length;
-  if (a.kind === "record" && b.kind !== "record" && !others.every(comparesWithStrings)) throw new KindMismatch(a, b);
-  return strictEqualLists(keys, others) && strictEqualLists(rangeList(a), rangeList(b));
+  if (strictEqualLists(keys, others) && strictEqualLists(rangeList(a), rangeList(b))) return true;
+  return a.kind === "record" && b.kind === "record" ? false : differ(a, b, keys, others);
+}
+
+/** Returns false for two sets or functions that are unequal in the real order. Under NOTE(every-order) it rejects them if
+ *  another order of their elements or keys might lead to a mismatch first. Equal values have none in any order, and no
+ *  permutation reorders the parts of tuples and records. */
+function differ(a: Value, b: Value, left: readonly Value[], right: readonly Value[]): false {
+  if (everyOrder.isOn && left.length === right.length && left.length > 1 && mayMismatch(a, b))
+    throw new KindMismatch(a, b);
+  return false;
 }

@@ -153,7 +153,6 @@ const losesStates: Readonly<Record<FailureKind, boolean>> = {
   case: false,
   choose: false,
   compare: false,
-  record: false,
   divide: false,
   endless: false,
   except: false,

@@ -41,6 +41,14 @@ describe("expressions", () => {
     ["[1..30 -> BOOLEAN] = [1..30 -> {TRUE, FALSE}]", "TRUE"],
     ["Cardinality(UNION {SUBSET (1..20), {}})", "1048576"],
     ["UNION {SUBSET (1..40), {}}", "E517"],
+    ["Cardinality(SUBSET (1..64))", "18446744073709551616"],
+    ["Cardinality({v \\in SUBSET (1..70) : Cardinality(v) = 35})", "112186277816662845432"],
+    ["{v \\in SUBSET (1..70) : Cardinality(v) = 70} = {1..70}", "TRUE"],
+    ["Cardinality({{v \\in SUBSET (1..70) : Cardinality(v) = k} : k \\in {1, 30, 40, 71, 72}})", "4"],
+    ["{v \\in SUBSET (1..70) : Cardinality(v) = 2} = SUBSET (1..70)", "FALSE"],
+    ["[a : SUBSET (1..40)] = [a : SUBSET (2..41)]", "FALSE"],
+    ["[{v \\in 1..20000 : v < 0} -> {}]", "{<<>>}"],
+    ["[1..9 -> {v \\in 1..20000 : v < 0}] = [1..8 -> {v \\in 1..20000 : v < 0}]", "TRUE"],
   ])("%s is %s, whatever can be listed", (row, expected) => {
     const found = lowerModule(`---- MODULE Rows ----\nEXTENDS Integers, FiniteSets\nRow == ${row}\n====\n`, []);
     expect(outcomeOf(createEvaluator(found.program), found, "Row")).toBe(expected);

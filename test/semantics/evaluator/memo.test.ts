@@ -25,7 +25,7 @@ function measured<T>(run: () => T): { readonly result: T; readonly ticks: number
 }
 
 test("a costly set is built once for each value of the variable that it reads", () => {
-  const { evaluator, expr } = checkOf("Cardinality({t \\in SUBSET s : Cardinality(t) = 2}) = n");
+  const { evaluator, expr } = checkOf("Cardinality({t \\in SUBSET s : Cardinality(t) \\in {2}}) = n");
   const at = (size: number, n: number) => measured(() => evaluator.state(expr, [upTo(size), n]));
   // the cardinality is "size choose 2"; the third run has the same s as the first, so it hits the memo
   const runs = [at(10, 45), at(9, 45), at(10, 44), at(9, 36)];

@@ -1,17 +1,18 @@
 import type { Expr } from "../../../core/ir/ir.ts";
-import { call, type CompileContext, forced, keep, type Piece } from "./context.ts";
+import { requiredSize } from "../../../core/ir/required-size.ts";
+import { call, type CompileContext, forced, keep, type Piece, within } from "./context.ts";
 import { asBoolean, compile } from "./expr.ts";
 import { closureOver } from "./logic.ts";
 import { compileBounds, loopOver } from "./loops.ts";
 import { anchored } from "./elsewhere.ts";
 
+type Filter = Extract<Expr, { kind: "filter" }>;
+
 /** {x \in S : p}: for a listed set the elements that satisfy p; for a lazy one, see `filteredSet`. */
-export function compileFilter(e: Extract<Expr, { kind: "filter" }>, context: CompileContext): Piece {
+export function compileFilter(e: Filter, context: CompileContext): Piece {
   const [bound] = compileBounds([e.binding], context, "a set constructor", false);
   const setName = bound.set;
-  const test = closureOver({ variable: e.binding.variable, body: e.body }, context, (piece, inner) =>
-    asBoolean(piece, inner, "the predicate of a set filter", e.body),
-  );
+  const test = compilePredicate(e, context);
   const result = context.unit.base.fresh("t");
   const list = context.unit.base.fresh("r");
   const i = context.unit.base.fresh("i");
@@ -22,11 +23,33 @@ export function compileFilter(e: Extract<Expr, { kind: "filter" }>, context: Com
     `for (let ${i} = 0; ${i} < ${setName}.elements.length; ${i}++) if (${test.code}(${setName}.elements[${i}])) ${list}.push(${setName}.elements[${i}]);`,
   );
   listed.line(`${result} = ${list}.length === ${setName}.elements.length ? ${setName} : sorted(${list});`);
-  if (!bound.listed)
-    context.block.line(
-      `else ${result} = filteredSet(${setName}, ${anchored(test.code, e, context)}, ${context.unit.base.site(e.span)});`,
-    );
-  return { code: result, type: bound.listed ? "set" : "any" };
+  if (bound.listed) return { code: result, type: "set" };
+  const lazy = { ...context, block: context.block.braced("else") };
+  const size = compileSize(e, lazy);
+  const filtered = `filteredSet(${setName}, ${anchored(test.code, e, lazy)}, ${context.unit.base.site(e.span)})`;
+  lazy.block.line(`${result} = ${size === null ? "" : `sizedSubsets(${setName}, ${size}) ?? `}${filtered};`);
+  return { code: result, type: "any" };
+}
+
+/** Generates the predicate as a closure. As in TLC, a tuple pattern is FALSE for a tuple of another length. */
+function compilePredicate({ binding: { variable }, body }: Filter, context: CompileContext): Piece {
+  const test = closureOver({ variable, body }, context, (piece, inner) =>
+    asBoolean(piece, inner, "the predicate of a set filter", body),
+  );
+  if (variable.tuple === null) return test;
+  return keep(context, `(x) => !hasOtherLength(x, ${variable.tuple.length}) && ${test.code}(x)`, "value");
+}
+
+/** Generates the `requiredSize` as a closure, and returns its name; null if there is none, or if the predicate must be
+ *  evaluated for each element. */
+function compileSize({ binding, body }: Filter, context: CompileContext): string | null {
+  const { analysis, base } = context.unit;
+  const size = requiredSize(binding.variable, body);
+  if (size === null || analysis.isImpure(size) || base.probes !== null) return null;
+  const name = base.fresh("f");
+  const block = context.block.braced(`const ${name} = () =>`, "};");
+  block.line(`return ${compile(size, within(context, block)).code};`);
+  return name;
 }
 
 /** {e : x \in S, ...}. */

@@ -4,10 +4,10 @@ import { emptySet } from "../../../core/value/construct.ts";
 import { attempt } from "./demand.ts";
 import type { Site } from "./failure.ts";
 import { maxWithoutWitnesses } from "./force.ts";
+import { countOf } from "./lazy.ts";
 import {
   type AnySet,
   CombinedSet,
-  countOf,
   FilteredSet,
   FunctionSet,
   PowerSet,
@@ -27,7 +27,7 @@ function unitedIn(set: AnySet): readonly AnySet[] | null {
 }
 
 /** Raises E514 where only the enumeration of an infinite set could tell. */
-function isEmpty(set: AnySet, site: Site): boolean {
+export function isEmpty(set: AnySet, site: Site): boolean {
   if (set.kind === "set" || set.size === 0) return sizeOf(set) === 0;
   if (set instanceof FunctionSet) return isEmpty(set.range, site) && !isEmpty(set.domain, site);
   const [factors, parts] = [factorsOf(set), unitedIn(set)];
@@ -41,12 +41,12 @@ function isEmpty(set: AnySet, site: Site): boolean {
 export function isFiniteSet(set: AnySet, site: Site): boolean {
   if (set.kind === "set" || set.finite) return true;
   const isFinite = (operand: AnySet): boolean => isFiniteSet(operand, site);
-  if (set instanceof PowerSet) return isFinite(set.base);
+  if (set instanceof PowerSet || (set instanceof FilteredSet && set.keepsInfinity)) return isFinite(set.base);
   if (set instanceof SequenceSet) return isEmpty(set.base, site);
   if (set instanceof FunctionSet) {
     const { domain, range } = set;
     if (isFinite(domain)) return isEmpty(domain, site) || isFinite(range);
-    return isFinite(range) && countOf(range, site) <= 1;
+    return isFinite(range) && countOf(range, site) <= 1n;
   }
   const [factors, parts] = [factorsOf(set), unitedIn(set)];
   if (factors !== null) return factors.map(isFinite).every(Boolean) || isEmpty(set, site);

@@ -31,6 +31,7 @@ import { evaluated, requireListed } from "./unlisted.ts";
 import { intervalSize } from "../../../core/value/sizes.ts";
 import { spend } from "../../../runtime/work.ts";
 import { excused } from "./branches.ts";
+import { sizedSubsets } from "./sized-subsets.ts";
 import { areScalars, hasFixedOrder, rejectInEveryOrder } from "./hidden-errors.ts";
 
 function failChoose(from: Outcome, site: Site): never {
@@ -42,6 +43,12 @@ function matchTuple(value: Value, size: number, pattern: string, site: Site): re
   const whole = listed(value);
   if (typeof whole === "object" && whole.kind === "tuple" && whole.elements.length === size) return whole.elements;
   throw new Failure(site, (span) => evaluationDiagnostic("E524", { pattern, value: show(value) }, span));
+}
+
+/** Whether it is a tuple, but not of this length. */
+function hasOtherLength(value: Value, size: number): boolean {
+  const whole = listed(value);
+  return typeof whole === "object" && whole.kind === "tuple" && whole.elements.length !== size;
 }
 
 /** An end of an interval that is run through. */
@@ -137,6 +144,8 @@ export const helpers = {
   failConstruct,
   failChoose,
   matchTuple,
+  hasOtherLength,
+  sizedSubsets,
   intervalEnd,
   intervalSize,
   nextInteger,

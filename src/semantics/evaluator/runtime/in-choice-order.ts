@@ -9,6 +9,7 @@ import { LazySet, type Outcome } from "./lazy.ts";
 import {
   type AnySet,
   choices,
+  combinations,
   CombinedSet,
   FilteredSet,
   FunctionSet,
@@ -17,9 +18,9 @@ import {
   ProductSet,
   RecordSet,
   sizeOf,
-  subsets,
 } from "./lazy-sets.ts";
 import type { Machine } from "./machine.ts";
+import { SizedSubsets } from "./sized-subsets.ts";
 
 /** Returns a set that may only be enumerated, since its elements are not in the order of values. */
 export function inChoiceOrder({ program }: Machine, from: Outcome, operator: string, site: Site): AnySet {
@@ -82,7 +83,8 @@ function walkInOrder(lazy: AnySet, order: ChoiceOrder, site: Site): Iterable<Val
     Iterator.from(choices(ranges.map(sorted))).map((values) => makeFunction(keys.map((key, i) => [key, values[i]])));
   if (lazy.kind === "set" || lazy.size === 0) return sorted(lazy);
   if (lazy instanceof Interval) return lazy.elements(site);
-  if (lazy instanceof PowerSet) return Iterator.from(subsets(sorted(lazy.base))).map((chosen) => makeSet(chosen));
+  if (lazy instanceof PowerSet) return subsets(sorted(lazy.base), 0, Infinity);
+  if (lazy instanceof SizedSubsets) return subsets(sorted(lazy.universe), lazy.k, lazy.k);
   if (lazy instanceof ProductSet) return Iterator.from(choices(lazy.factors.map(sorted))).map(makeTuple);
   if (lazy instanceof RecordSet) return functions(order.sorted(lazy.fields), order.sortedBy(lazy.fields, lazy.sets));
   if (lazy instanceof FunctionSet) {
@@ -95,6 +97,11 @@ function walkInOrder(lazy: AnySet, order: ChoiceOrder, site: Site): Iterable<Val
   const superset = supersetOf(lazy);
   if (superset === null) return sorted(lazy);
   return Iterator.from(walkInOrder(superset, order, site)).filter((value) => lazy.has(value, site));
+}
+
+function* subsets(base: readonly Value[], minSize: number, maxSize: number): Iterable<Value> {
+  for (let size = minSize; size <= Math.min(maxSize, base.length); size++)
+    for (const chosen of combinations(base, size)) yield makeSet(chosen);
 }
 
 /** Returns the operand whose elements a filter, a difference or an intersection tests; null for any other set. */

@@ -9,15 +9,16 @@ import {
   recordOfSorted,
   setOfSorted,
 } from "../../../core/value/construct.ts";
-import { equalValues } from "../../../core/value/compare.ts";
+import { compareValues, equalValues } from "../../../core/value/compare.ts";
 import { domainList, rangeList } from "../../../core/value/apply.ts";
 import type { SetValue, Value } from "../../../core/value/value.ts";
 import { evaluationDiagnostic } from "../catalogue.ts";
 import { strictCompare, strictEqual } from "../../../core/value/strict.ts";
 import { comparing, Failure, show, type Site } from "./failure.ts";
-import { LazySet } from "./lazy.ts";
+import { isEmpty, isFiniteSet } from "./finiteness.ts";
+import { countOf, failSize, LazySet } from "./lazy.ts";
 import { areMembers, memberOf } from "./members.ts";
-import { intervalSize } from "../../../core/value/sizes.ts";
+import { intervalSize, isPowerTooLarge } from "../../../core/value/sizes.ts";
 import { demand } from "./demand.ts";
 import { leavesRange } from "./totals.ts";
 import { requireComparable } from "./hidden-errors.ts";
@@ -37,21 +38,36 @@ function listOf(set: AnySet, site: Site): readonly Value[] {
   return set.kind === "set" ? set.elements : set.expand(site).elements;
 }
 
-/** The number of elements of a finite set; where that is not an exact number it has to be listed, which fails. */
-export function countOf(set: AnySet, site: Site): number {
-  return set.kind === "set" ? set.elements.length : set.count(site);
+/** Returns the size `base ^ exponent` of the set. Raises E517 if that exceeds the limit of integers. */
+function power(base: bigint, exponent: bigint, set: LazySet, site: Site): bigint {
+  if (isPowerTooLarge(base, exponent)) failSize(set.text(), Infinity, site);
+  return base ** exponent;
 }
 
-function counted(set: LazySet, count: number, site: Site): number {
-  return Number.isSafeInteger(count) ? count : set.expand(site).elements.length;
+/** Returns the size of a finite set of tuples or records, one of whose factors may be infinite if another is empty. */
+function countProduct(factors: readonly AnySet[], site: Site): bigint {
+  const isFinite = (factor: AnySet): boolean => isFiniteSet(factor, site);
+  if (factors.some((factor) => sizeOf(factor) === 0) || !factors.every(isFinite)) return 0n;
+  return factors.reduce((count, factor) => count * countOf(factor, site), 1n);
 }
 
 function valueOf(set: AnySet, site: Site): SetValue {
   return set.kind === "set" ? set : set.value(site);
 }
 
-function compareSets(a: AnySet, b: AnySet, site: Site): number {
+export function compareSets(a: AnySet, b: AnySet, site: Site): number {
   return comparing(site, () => strictCompare(valueOf(a, site), valueOf(b, site)));
+}
+
+/** Puts an empty set first. Returns null if neither is empty. */
+function compareEmptiness(a: AnySet, b: AnySet, site: Site): number | null {
+  const [isLeftEmpty, isRightEmpty] = [isEmpty(a, site), isEmpty(b, site)];
+  return isLeftEmpty || isRightEmpty ? Number(isRightEmpty) - Number(isLeftEmpty) : null;
+}
+
+/** Compares the operands of two constructors in turn. They determine a set that is not empty. */
+function compareOperands(left: readonly AnySet[], right: readonly AnySet[], site: Site): number {
+  return left.reduce((order, set, i) => order || compareSets(set, right[i], site), left.length - right.length);
 }
 
 function isComparable(set: AnySet): boolean {
@@ -80,8 +96,8 @@ export class Interval extends LazySet {
     this.high = high;
     this.size = intervalSize(low, high);
   }
-  override count(site: Site): number {
-    return counted(this, this.size, site);
+  override count(): bigint {
+    return BigInt(this.high) - BigInt(this.low) + 1n;
   }
   text(): string {
     return `${this.low}..${this.high}`;
@@ -112,7 +128,7 @@ export class InfiniteSet extends LazySet {
   override get comparable(): boolean {
     return this.name !== "Any";
   }
-  override orderOf(other: LazySet): number | null {
+  protected override orderOf(other: AnySet): number | null {
     if (!(other instanceof InfiniteSet) || this.name === "Any") return null;
     if (this.name === other.name) return 0;
     return this.name === "Nat" && other.name === "Int" ? -1 : this.name === "Int" && other.name === "Nat" ? 1 : null;
@@ -137,8 +153,8 @@ export class PowerSet extends LazySet {
     this.base = base;
     this.size = 2 ** sizeOf(base);
   }
-  override count(site: Site): number {
-    return counted(this, 2 ** countOf(this.base, site), site);
+  override count(site: Site): bigint {
+    return power(2n, countOf(this.base, site), this, site);
   }
   override get finite(): boolean {
     return sizeOf(this.base) !== Infinity;
@@ -149,7 +165,7 @@ export class PowerSet extends LazySet {
   override get comparable(): boolean {
     return isComparable(this.base);
   }
-  override orderOf(other: LazySet, site: Site): number | null {
+  protected override orderOf(other: AnySet, site: Site): number | null {
     return other instanceof PowerSet ? compareSets(this.base, other.base, site) : null;
   }
   has(value: Value, site: Site): boolean {
@@ -157,23 +173,24 @@ export class PowerSet extends LazySet {
     return areMembers(value.elements, this.base, site);
   }
   protected *walk(site: Site): Iterable<Value> {
-    for (const chosen of subsets(listOf(this.base, site))) yield setOfSorted(chosen);
+    const base = listOf(this.base, site);
+    for (let size = 0; size <= base.length; size++)
+      for (const chosen of combinations(base, size)) yield setOfSorted(chosen);
   }
 }
 
-/** All sublists, by size, and then like words. */
-export function* subsets(base: readonly Value[]): Iterable<Value[]> {
-  for (let size = 0; size <= base.length; size++) {
-    const chosen: number[] = [];
-    for (let i = 0; i < size; i++) chosen.push(i); // `Array.from` would cost more than the few subsets of a small set
-    for (;;) {
-      yield chosen.map((i) => base[i]);
-      let at = size - 1;
-      while (at >= 0 && chosen[at] === base.length - size + at) at--;
-      if (at < 0) break;
-      chosen[at]++;
-      for (let i = at + 1; i < size; i++) chosen[i] = chosen[i - 1] + 1;
-    }
+/** All sublists of one size, in lexicographic order. */
+export function* combinations(base: readonly Value[], size: number): Iterable<Value[]> {
+  if (size < 0 || size > base.length) return;
+  const chosen: number[] = [];
+  for (let i = 0; i < size; i++) chosen.push(i); // `Array.from` would cost more than the few subsets of a small set
+  for (;;) {
+    yield chosen.map((i) => base[i]);
+    let at = size - 1;
+    while (at >= 0 && chosen[at] === base.length - size + at) at--;
+    if (at < 0) return;
+    chosen[at]++;
+    for (let i = at + 1; i < size; i++) chosen[i] = chosen[i - 1] + 1;
   }
 }
 
@@ -199,17 +216,21 @@ export class FunctionSet extends LazySet {
   readonly domain: AnySet;
   readonly range: AnySet;
   readonly size: number;
-  constructor(domain: AnySet, range: AnySet) {
+  /** With an empty range there is one function or none, as the domain is empty or not. `isUndecided` says that only the
+   *  enumeration of the domain could tell. */
+  constructor(domain: AnySet, range: AnySet, isUndecided = false) {
     super();
     this.domain = domain;
     this.range = range;
     const keys = sizeOf(domain);
     const values = sizeOf(range);
-    this.size = keys === 0 ? 1 : values === 0 ? 0 : keys === Infinity ? Infinity : values ** keys;
+    this.size = keys === 0 || isUndecided ? 1 : values === 0 ? 0 : keys === Infinity ? Infinity : values ** keys;
   }
-  override count(site: Site): number {
-    if (sizeOf(this.domain) === 0 || sizeOf(this.range) === 0) return this.size;
-    return counted(this, countOf(this.range, site) ** countOf(this.domain, site), site);
+  override count(site: Site): bigint {
+    if (this.size === 0) return 0n;
+    if (isEmpty(this.domain, site)) return 1n;
+    const values = countOf(this.range, site);
+    return values <= 1n ? values : power(values, countOf(this.domain, site), this, site);
   }
   override get finite(): boolean {
     return (
@@ -224,13 +245,12 @@ export class FunctionSet extends LazySet {
   override get comparable(): boolean {
     return isComparable(this.domain) && isComparable(this.range);
   }
-  override sameAs(other: LazySet, site: Site): boolean | null {
+  protected override orderOf(other: AnySet, site: Site): number | null {
     if (!(other instanceof FunctionSet)) return null;
-    return comparing(
-      site,
-      () =>
-        strictEqual(valueOf(this.domain, site), valueOf(other.domain, site)) &&
-        strictEqual(valueOf(this.range, site), valueOf(other.range, site)),
+    return (
+      compareEmptiness(this.domain, other.domain, site) ??
+      compareEmptiness(this.range, other.range, site) ??
+      compareOperands([this.domain, this.range], [other.domain, other.range], site)
     );
   }
   has(value: Value, site: Site): boolean {
@@ -238,11 +258,12 @@ export class FunctionSet extends LazySet {
     if (typeof value !== "object" || value.kind === "model" || value.kind === "set")
       return wrongKind(value, this, site);
     if (demand.keepsTotals && leavesRange(value, this.range, site)) return false;
-    const domain = this.domain.kind === "set" || this.domain.finite ? listOf(this.domain, site) : null;
     const keys = domainList(value);
-    if (domain !== null && domain !== keys) requireComparable(domain, keys);
+    const isListed = this.domain.kind === "set" || this.domain.finite;
+    if (!isListed && (this.size === 0 || !isFiniteSet(this.domain, site))) return false;
+    const domain = listOf(this.domain, site);
+    if (domain !== keys) requireComparable(domain, keys);
     if (
-      domain === null ||
       domain.length !== keys.length ||
       !(domain === keys || comparing(site, () => domain.every((key, i) => strictEqual(key, keys[i]))))
     )
@@ -268,8 +289,16 @@ export class RecordSet extends LazySet {
     this.sets = sets;
     this.size = product(sets.map(sizeOf));
   }
-  override count(site: Site): number {
-    return this.size === 0 ? 0 : counted(this, product(this.sets.map((s) => countOf(s, site))), site);
+  override count(site: Site): bigint {
+    return countProduct(this.sets, site);
+  }
+  override get comparable(): boolean {
+    return this.sets.every(isComparable);
+  }
+  protected override orderOf(other: AnySet, site: Site): number | null {
+    if (!(other instanceof RecordSet)) return null;
+    const byFields = compareValues(makeTuple(this.fields), makeTuple(other.fields));
+    return compareEmptiness(this, other, site) ?? (byFields || compareOperands(this.sets, other.sets, site));
   }
   text(): string {
     return `[${this.fields.map((f, i) => `${f}: ${textOf(this.sets[i])}`).join(", ")}]`;
@@ -306,8 +335,15 @@ export class ProductSet extends LazySet {
     this.factors = factors;
     this.size = product(factors.map(sizeOf));
   }
-  override count(site: Site): number {
-    return this.size === 0 ? 0 : counted(this, product(this.factors.map((s) => countOf(s, site))), site);
+  override count(site: Site): bigint {
+    return countProduct(this.factors, site);
+  }
+  override get comparable(): boolean {
+    return this.factors.every(isComparable);
+  }
+  protected override orderOf(other: AnySet, site: Site): number | null {
+    if (!(other instanceof ProductSet)) return null;
+    return compareEmptiness(this, other, site) ?? compareOperands(this.factors, other.factors, site);
   }
   text(): string {
     return this.factors.map(textOf).join(" \\X ");
@@ -341,11 +377,10 @@ export class SequenceSet extends LazySet {
   override get comparable(): boolean {
     return isComparable(this.base);
   }
-  override inSameForm(listed: Value): LazySet | null {
-    return equalValues(listed, setOfSorted([emptyTuple])) ? new SequenceSet(emptySet) : null;
-  }
-  override orderOf(other: LazySet, site: Site): number | null {
-    return other instanceof SequenceSet ? compareSets(this.base, other.base, site) : null;
+  protected override orderOf(other: AnySet, site: Site): number | null {
+    if (other instanceof SequenceSet) return compareSets(this.base, other.base, site);
+    const isOfEmptySet = other.kind === "set" && equalValues(other, setOfSorted([emptyTuple]));
+    return isOfEmptySet ? compareSets(this.base, emptySet, site) : null;
   }
   has(value: Value, site: Site): boolean {
     if (typeof value !== "object" || value.kind !== "tuple") return wrongKind(value, this, site);
@@ -423,7 +458,7 @@ export class FilteredSet extends LazySet {
   readonly base: LazySet;
   readonly size: number;
   override readonly ordered: boolean;
-  override readonly exact = false;
+  override readonly exact: boolean = false;
   readonly #test: (value: Value) => boolean;
   constructor(base: LazySet, test: (value: Value) => boolean) {
     super();
@@ -434,6 +469,10 @@ export class FilteredSet extends LazySet {
   }
   override get finite(): boolean {
     return this.base.finite;
+  }
+  /** Whether it is known to be infinite if its base is. */
+  get keepsInfinity(): boolean {
+    return false;
   }
   text(): string {
     return `{x \\in ${this.base.text()}: ...}`;

@@ -71,9 +71,9 @@ export abstract class LazySet {
     return this.size !== Infinity;
   }
 
-  /** The number of elements of a finite set, exactly. */
-  count(site: Site): number {
-    return this.expand(site).elements.length;
+  /** The exact number of elements of a set for which `isFiniteSet` holds. */
+  count(site: Site): bigint {
+    return BigInt(this.expand(site).elements.length);
   }
 
   /** Whether an infinite one is compared with at least itself: TLC does so where it need not list it. */
@@ -81,30 +81,37 @@ export abstract class LazySet {
     return false;
   }
 
-  /** Negative, zero or positive, for two infinite sets; null where TLC has no order. */
-  orderOf(_other: LazySet, _site: Site): number | null {
-    return null;
-  }
-
-  /** Returns a listed value as a lazy set that this one can be compared with; null if there is none. */
-  inSameForm(_listed: Value): LazySet | null {
-    return null;
-  }
-
-  /** Equality of two infinite sets; null where TLC does not know. */
-  sameAs(other: LazySet, site: Site): boolean | null {
+  /** Compares it with a set without enumerating either: by size if both are finite, and then by form. Returns a negative
+   *  number, zero or a positive one; null if neither decides. */
+  compare(other: SetValue | LazySet, site: Site): number | null {
+    if (this.finite && (other.kind === "set" || other.finite)) {
+      const excess = this.count(site) - countOf(other, site);
+      if (excess !== 0n) return excess < 0n ? -1 : 1;
+    }
     const order = this.orderOf(other, site);
-    return order === null ? null : order === 0;
+    if (order !== null || other.kind === "set") return order;
+    const reversed = other.orderOf(this, site);
+    return reversed === null ? null : -reversed;
   }
 
-  /** The set as a value: listed, or unlisted where it is infinite. */
+  /** The part of `compare` that goes by form. Two finite sets have the same size here. */
+  protected orderOf(_other: SetValue | LazySet, _site: Site): number | null {
+    return null;
+  }
+
+  /** Whether its form shows that it is finite, but has more than `maxSetSize` elements. */
+  get isTooLarge(): boolean {
+    return this.finite && this.ordered && this.exact && this.size > maxSetSize;
+  }
+
+  /** The set as a value: listed, or unlisted where it is infinite or too large. */
   value(site: Site): SetValue {
-    return this.finite ? this.expand(site) : new UnlistedSet(this, site);
+    return this.finite && !this.isTooLarge ? this.expand(site) : new UnlistedSet(this, site);
   }
 
   elements(site: Site): Iterable<Value> {
     if (this.expanded !== null) return this.expanded.elements;
-    if (!this.finite) throw new Failure(site, (span) => evaluationDiagnostic("E514", { set: this.text() }, span));
+    if (!this.finite) this.failEnumeration(site);
     // A set that is gone through again and again, such as a constant one, is worth listing. An error in an element that
     // nobody came to does not count.
     if (++this.walks <= 1 || this.size > 65536) return this.walk(site);
@@ -117,12 +124,17 @@ export abstract class LazySet {
     );
   }
 
+  /** Raises the error for a set that is infinite or too large. */
+  failEnumeration(site: Site): never {
+    if (this.finite) failSize(this.text(), this.size, site);
+    throw new Failure(site, (span) => evaluationDiagnostic("E514", { set: this.text() }, span));
+  }
+
   /** All elements as one value. */
   expand(site: Site): SetValue {
     if (this.expanded !== null) return this.expanded;
     const list: Value[] = [];
-    if (this.finite && this.ordered && this.exact && this.size > maxSetSize) failSize(this.text(), this.size, site);
-    if (!this.finite) throw new Failure(site, (span) => evaluationDiagnostic("E514", { set: this.text() }, span));
+    if (!this.finite || this.isTooLarge) this.failEnumeration(site);
     for (const element of this.walk(site)) {
       spend(ticks.explicitStep);
       list.push(element);
@@ -132,6 +144,11 @@ export abstract class LazySet {
     this.expanded = list.length === 0 ? emptySet : setOfSorted(list);
     return this.expanded;
   }
+}
+
+/** See `LazySet.count`. */
+export function countOf(set: SetValue | LazySet, site: Site): bigint {
+  return set.kind === "set" ? BigInt(set.elements.length) : set.count(site);
 }
 
 export function failSize(set: string, size: number, site: Site): never {

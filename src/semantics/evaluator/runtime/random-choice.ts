@@ -10,8 +10,8 @@ import type { SetValue, Value } from "../../../core/value/value.ts";
 import { evaluationDiagnostic } from "../catalogue.ts";
 import { Failure, type Site } from "./failure.ts";
 import { finiteSet, set, showOutcome } from "./force.ts";
-import { LazySet, maxSetSize, type Outcome } from "./lazy.ts";
-import { FunctionSet, Interval, PowerSet, ProductSet, RecordSet, countOf } from "./lazy-sets.ts";
+import { countOf, LazySet, maxSetSize, type Outcome } from "./lazy.ts";
+import { FunctionSet, Interval, PowerSet, ProductSet, RecordSet } from "./lazy-sets.ts";
 import { add, integer } from "./scalars.ts";
 import { makeSetOf } from "./sets.ts";
 
@@ -49,7 +49,7 @@ export function randomElement(random: Random, from: Outcome, site: Site): Value 
 export function randomSubset(random: Random, count: Outcome, from: Outcome, site: Site): SetValue {
   const asked = Number(integer(count, "RandomSubset", site));
   const whole = set(from, "RandomSubset", site);
-  const size = whole.kind === "set" || whole.finite ? countOf(whole, site) : Infinity;
+  const size = whole.kind === "set" || whole.finite ? Number(countOf(whole, site)) : Infinity;
   const wanted = Math.min(asked, size);
   if (wanted < 0 || wanted > maxSetSize) {
     throw new Failure(site, (span) =>

@@ -6,7 +6,7 @@ import { evaluationDiagnostic } from "../catalogue.ts";
 import { anyIncomparable } from "../../../core/value/unlisted.ts";
 import { Failure, failKind, type Site } from "./failure.ts";
 import { force, showOutcome } from "./force.ts";
-import { type LazySet, maxSetSize, type Outcome } from "./lazy.ts";
+import type { Outcome } from "./lazy.ts";
 import { Interval } from "./lazy-sets.ts";
 
 /** A Boolean operand of `operator`. */
@@ -43,9 +43,7 @@ function equalOutcomes(a: Outcome, b: Outcome, site: Site): boolean {
   if (a instanceof Interval && b instanceof Interval) return a.low === b.low && a.high === b.high;
   if (outnumbers(a, b) || outnumbers(b, a)) return false;
   if (typeof a === "object" && a.kind === "lazy-set" && typeof b === "object" && b.kind === "lazy-set") {
-    if (!a.finite || !b.finite) return equalLazySets(a, b, site);
-    const same = a.size > maxSetSize ? a.sameAs(b, site) : null; // too large to be listed
-    if (same !== null) return same;
+    if (!a.finite || !b.finite) return (a.compare(b, site) ?? (a.finite ? b : a).failEnumeration(site)) === 0;
   }
   return equalObjects(force(a, site), force(b, site), site);
 }
@@ -63,13 +61,6 @@ function isItself(a: Exclude<Outcome, boolean | number | bigint | string>): bool
   if (a.kind === "model") return true;
   if (anyIncomparable) return false;
   return a.kind === "lazy-set" ? a.finite || a.comparable : a.kind !== "lazy-function";
-}
-
-function equalLazySets(a: LazySet, b: LazySet, site: Site): boolean {
-  const same = a.sameAs(b, site);
-  if (same !== null) return same;
-  const infinite = a.finite ? b : a;
-  throw new Failure(site, (span) => evaluationDiagnostic("E514", { set: infinite.text() }, span));
 }
 
 function equalObjects(a: Value, b: Value, site: Site): boolean {

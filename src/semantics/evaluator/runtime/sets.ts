@@ -3,8 +3,9 @@ import { KindMismatch, strictCompare } from "../../../core/value/strict.ts";
 import type { SetValue, Value } from "../../../core/value/value.ts";
 import { resetBetweenCalls, spend, ticks } from "../../../runtime/index.ts";
 import { evaluationDiagnostic } from "../catalogue.ts";
+import { attempt } from "./demand.ts";
 import { Failure, failKind, type Site } from "./failure.ts";
-import { emptyIfSo, isFiniteSet } from "./finiteness.ts";
+import { emptyIfSo, isEmpty, isFiniteSet } from "./finiteness.ts";
 import { finiteSet, force, set, showOutcome } from "./force.ts";
 import { failSize, maxSetSize, type Outcome } from "./lazy.ts";
 import {
@@ -18,6 +19,7 @@ import {
   ProductSet,
   RecordSet,
   SequenceSet,
+  sizeOf,
   UnionSet,
 } from "./lazy-sets.ts";
 import { areMembers, checkKinds, memberOf, memberOfListed, mergeLists, selectLists } from "./members.ts";
@@ -218,7 +220,11 @@ function factors(operands: readonly Outcome[], operator: string, site: Site): re
 
 export function functionSet(domain: Outcome, range: Outcome, site: Site): Outcome {
   const [keys, values] = factors([domain, range], "->", site);
-  return new FunctionSet(keys, values);
+  if (sizeOf(values) > 0) return new FunctionSet(keys, values);
+  return attempt(
+    () => new FunctionSet(isEmpty(keys, site) ? emptySet : keys, values),
+    () => new FunctionSet(keys, values, true),
+  );
 }
 
 export function recordSet(fields: readonly string[], sets: readonly Outcome[], site: Site): Outcome {
@@ -285,12 +291,15 @@ export function cardinality(value: Outcome, site: Site): Value {
   if (typeof value === "object" && value.kind === "set") return value.elements.length;
   const lazy = set(value, "Cardinality", site);
   if (lazy.kind === "set") return lazy.elements.length;
-  if (lazy instanceof Interval) return makeInteger(BigInt(lazy.high) - BigInt(lazy.low) + 1n);
-  if (!lazy.finite)
+  const isCountable = attempt(
+    () => isFiniteSet(lazy, site),
+    () => false,
+  );
+  if (!isCountable)
     throw new Failure(site, (span) =>
       evaluationDiagnostic("E526", { operator: "Cardinality", value: showOutcome(value) }, span),
     );
-  return lazy.count(site);
+  return makeInteger(lazy.count(site));
 }
 
 export function isFinite(value: Outcome, site: Site): boolean {

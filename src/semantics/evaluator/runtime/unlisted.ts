@@ -12,7 +12,7 @@ import type { LazySet } from "./lazy.ts";
 import { strictEqual } from "../../../core/value/strict.ts";
 import { rejectInEveryOrder } from "./hidden-errors.ts";
 
-/** An infinite set as a part of a value. */
+/** A set that is infinite or too large to enumerate, as a part of a value. */
 export class UnlistedSet extends Unlisted implements SetValue {
   readonly kind = "set";
   readonly lazy: LazySet;
@@ -22,7 +22,7 @@ export class UnlistedSet extends Unlisted implements SetValue {
     this.lazy = lazy;
     this.#site = site;
     rejectInEveryOrder("an infinite set in a value");
-    noteUnlisted(lazy.comparable);
+    noteUnlisted(lazy.finite || lazy.comparable);
   }
   get elements(): readonly Value[] {
     return this.#fail();
@@ -34,17 +34,14 @@ export class UnlistedSet extends Unlisted implements SetValue {
     return this;
   }
   compare(other: Value): number {
-    return this.#with(other, (lazy) => this.lazy.orderOf(lazy, this.#site));
+    if (typeof other !== "object" || other.kind !== "set") return this.#fail();
+    return this.lazy.compare(other instanceof UnlistedSet ? other.lazy : other, this.#site) ?? this.#fail();
   }
   equals(other: Value): boolean {
-    return this.#with(other, (lazy) => this.lazy.sameAs(lazy, this.#site));
-  }
-  #with<T>(other: Value, compare: (lazy: LazySet) => T | null): T {
-    const lazy = other instanceof UnlistedSet ? other.lazy : this.lazy.inSameForm(other);
-    return (lazy === null ? null : compare(lazy)) ?? this.#fail();
+    return this.compare(other) === 0;
   }
   #fail(): never {
-    throw new Failure(this.#site, (span) => evaluationDiagnostic("E514", { set: this.text() }, span));
+    return this.lazy.failEnumeration(this.#site);
   }
 }
 

@@ -55,7 +55,7 @@ Next == x < 9 /\ x' = x + (IF x % 4 = 1 THEN Step ELSE 1)
 });
 
 test.each([
-  ["is costly", String.raw`Cardinality({s \in SUBSET (1..TLCGet("level")) : Cardinality(s) = 1}) < 100`],
+  ["is costly", String.raw`Cardinality({s \in SUBSET (1..TLCGet("level")) : Cardinality(s) \in {1}}) < 100`],
   ["has no value", String.raw`12 \div (12 - TLCGet("level")) > 0`],
 ])("a bound that %s at levels that the search never reaches is no obstacle", async (_, bound) => {
   const spec = String.raw`---- MODULE Spec ----

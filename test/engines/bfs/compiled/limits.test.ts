@@ -131,7 +131,7 @@ test("the sample of the cross-check does not depend on the number of workers", a
 test("a costly constant does not keep an interpreted invariant from holding", async () => {
   const problem = model(
     String.raw`VARIABLE x
-Top == Cardinality({S \in SUBSET (1..12) : Cardinality(S) = 11})
+Top == Cardinality({S \in SUBSET (1..12) : Cardinality(S) \in {11}})
 Init == x = 0
 Next == x' = (x + 1) % 12
 Inv == x < Top`,
