@@ -33,7 +33,8 @@ class GroupInterchange implements Interchange {
   readonly twinsIn: Interchange["twinsIn"];
   readonly #group: readonly Permutation[];
   readonly #moved = new Set<ModelValue>();
-  readonly #moves = new WeakMap<object, boolean>();
+  /** Only values without a moved part are cached: the search of any other ends at its first one. */
+  readonly #unmoved = new WeakSet<object>();
   readonly #images = new WeakMap<object, readonly Value[]>();
   readonly #firsts = new VariantCache<number>();
   readonly #orders = new VariantCache<readonly number[]>();
@@ -50,26 +51,18 @@ class GroupInterchange implements Interchange {
     }
   }
 
+  /** The value as a whole may still be fixed, like the set of all moved model values, but the order of its parts is not. */
   moves(value: Value): boolean {
     if (typeof value !== "object") return false;
-    const known = this.#moves.get(value);
-    if (known !== undefined) return known;
-    const found = this.#containsMoved(value);
-    this.#moves.set(value, found);
-    return found;
+    if (value.kind === "model") return this.#moved.has(modelValue(value.name));
+    if (this.#unmoved.has(value)) return false;
+    if (somePart(value, (part) => this.moves(part))) return true;
+    this.#unmoved.add(value);
+    return false;
   }
 
   changes(value: Value): boolean {
     return this.moves(value) && !isFixedBy(this.#group, value);
-  }
-
-  /**
-   * Whether the value contains a model value that some permutation moves. The value as a whole may still be fixed, like
-   * the set of all such model values, but the order of its parts is not.
-   */
-  #containsMoved(value: Exclude<Value, boolean | number | bigint | string>): boolean {
-    if (value.kind === "model") return this.#moved.has(modelValue(value.name));
-    return somePart(value, (part) => this.moves(part));
   }
 
   firsts(values: readonly Value[], order: Comparison): Variants<number> {

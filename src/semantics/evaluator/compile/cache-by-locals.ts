@@ -31,10 +31,17 @@ export function cacheByLocals(e: Expr, context: CompileContext, generate: (inner
 }
 
 /** Returns the code of the locals that determine the value; null if anything else may, or if the evaluation is observed. */
-function keysOf(e: Expr, { unit, environment, mode }: CompileContext): readonly string[] | null {
+function keysOf(e: Expr, context: CompileContext): readonly string[] | null {
+  const { unit } = context;
   const { analysis, base } = unit;
   if (unit.traced || base.profiled !== null || base.testObserver !== null || base.probes !== null) return null;
   if (analysis.mentionsVariable(e) || analysis.mentionsPrime(e) || analysis.isImpure(e)) return null;
+  return localKeys(e, context);
+}
+
+/** Returns the code of the free locals that are not constant, each a value or a thunk; null if one has no such code. */
+export function localKeys(e: Expr, { unit, environment, mode }: CompileContext): readonly string[] | null {
+  const { analysis } = unit;
   const isConstant = (body: Expr | undefined): boolean =>
     body !== undefined && analysis.isConstant(body) && !analysis.isImpure(body) && unit.cacheCondition(body) === null;
   const keys: string[] = [];

@@ -31,6 +31,7 @@ import { evaluated, requireListed } from "./unlisted.ts";
 import { intervalSize } from "../../../core/value/sizes.ts";
 import { spend } from "../../../runtime/work.ts";
 import { excused } from "./branches.ts";
+import { asKey } from "./memo.ts";
 import { sizedSubsets } from "./sized-subsets.ts";
 import { areScalars, hasFixedOrder, rejectInEveryOrder } from "./hidden-errors.ts";
 
@@ -145,6 +146,7 @@ export const helpers = {
   failChoose,
   matchTuple,
   hasOtherLength,
+  asKey,
   sizedSubsets,
   intervalEnd,
   intervalSize,

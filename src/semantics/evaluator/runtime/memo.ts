@@ -7,6 +7,7 @@ import type { Value } from "../../../core/value/value.ts";
 import { spend, ticks, ticksSpent, tuning } from "../../../runtime/index.ts";
 import { demand } from "./demand.ts";
 import type { Outcome } from "./lazy.ts";
+import { Thunk } from "./thunk.ts";
 
 /** One evaluation of a memoized expression. `keys` are the values of its variables. */
 interface Entry {
@@ -50,6 +51,13 @@ function sizeOf({ ticks: cost, result }: Entry): number {
 /** Whether a value can be a key. Hashing a value with a lazy part may fail, unless its hash is already known. */
 const isKey = (value: Value | undefined): value is Value =>
   value !== undefined && (!anyUnlisted || typeof value !== "object" || knownHash(value) !== 0);
+
+/** Returns the value of a local without evaluating anything; undefined for an operator, and for whatever is still lazy. */
+export function asKey(local: Outcome | Thunk | (() => Outcome)): Value | undefined {
+  const outcome = local instanceof Thunk ? local.known : local;
+  if (typeof outcome !== "object") return typeof outcome === "function" ? undefined : outcome;
+  return outcome.kind === "lazy-set" || outcome.kind === "lazy-function" ? undefined : outcome;
+}
 
 /**
  * Caches the results of one expression by the values of the variables that it reads. It disables itself, for

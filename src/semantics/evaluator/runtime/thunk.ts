@@ -18,6 +18,11 @@ export class Thunk {
     return this.#value;
   }
 
+  /** The value, if it has been computed. */
+  get known(): Outcome | undefined {
+    return this.#compute === null ? this.#value : undefined;
+  }
+
   /** The same as the function of an application, see NOTE(demand). */
   getApplied(): Outcome {
     if (this.#compute === null) return this.#value;
