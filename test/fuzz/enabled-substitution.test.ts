@@ -119,7 +119,7 @@ test("ENABLED of an instance is what its definition says", async () => {
       const budget = new Budget();
       const { verdict: explored } = await explore(
         problem,
-        { depth: null, workers: 1, seed: 0, budget, now: () => 0 },
+        { depth: null, workers: 1, compile: "never", seed: 0, budget, now: () => 0 },
         silentReporter,
       );
       const { verdict: checked } = await checkBounded(

@@ -47,7 +47,11 @@ const summarize = (verdict: Verdict | undefined): string =>
 async function verdicts(spec: string): Promise<readonly [bounded: string, explicit: string]> {
   const problem = problemOf(spec, config);
   const bounded = await checkBounded(problem, options, silentReporter);
-  const explicit = await explore(problem, { ...options, depth: length, workers: 1, now: () => 0 }, silentReporter);
+  const explicit = await explore(
+    problem,
+    { ...options, depth: length, workers: 1, compile: "never", now: () => 0 },
+    silentReporter,
+  );
   return [summarize(bounded.verdict), summarize(explicit.verdict)];
 }
 

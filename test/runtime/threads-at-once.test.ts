@@ -2,7 +2,7 @@
 import { afterEach, expect, test, vi } from "vitest";
 import { processors } from "../../src/base/platform.node.ts";
 import { explore } from "../../src/engines/bfs/explore.ts";
-import type { StartHelper } from "../../src/engines/bfs/threads/helpers.ts";
+import type { StartHelper } from "../../src/engines/bfs/expansion/helper-thread.ts";
 import { silentReporter } from "../../src/semantics/verdict/report.ts";
 import { pose } from "../../src/frontend/model/index.ts";
 import { check, explore as exploreModel, simulate } from "../../src/index.ts";

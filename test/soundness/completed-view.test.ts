@@ -201,7 +201,15 @@ test.each([{}, { countsAsTlc: true }])("a VIEW that cannot be completed gives un
 test("at a limit of memory, the search goes back to the declared VIEW", async () => {
   const { problem } = pose(windowWith("acked <= sent"));
   const budget = new Budget().child({ memoryBytes: 2 ** 22 });
-  const options = { budget, depth: null, workers: 1, seed: 1, now: () => 0, views: "completed" } as const;
+  const options = {
+    budget,
+    depth: null,
+    workers: 1,
+    compile: "never",
+    seed: 1,
+    now: () => 0,
+    views: "completed",
+  } as const;
   const { verdict, stats } = await exploreProblem(problem ?? expect.unreachable(), options, silentReporter);
   expect([verdict.kind, stats.distinct]).toEqual(["unknown", 61]);
   expect(headline(verdict)).toContain("a search that includes them ran out of memory");

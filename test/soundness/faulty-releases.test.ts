@@ -2,7 +2,7 @@
 import fs from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { whyStartAgain } from "../../src/engines/bfs/disk/why-start-again.ts";
+import { whyStartAgain } from "../../src/engines/bfs/checkpoint/why-start-again.ts";
 import { pose } from "../../src/frontend/model/index.ts";
 import { talus } from "../apps/cli/talus.ts";
 import { scratchFolder } from "../engines/bfs/stored-search.ts";

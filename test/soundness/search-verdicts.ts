@@ -21,6 +21,6 @@ export async function boundedVerdict(problem: Problem, length = 4): Promise<Verd
 
 /** The verdict of the explicit search through all states. */
 export async function explicitVerdict(problem: Problem): Promise<Verdict["kind"]> {
-  const options = { ...commonOptions, depth: null, workers: 1, now: () => 0 };
+  const options = { ...commonOptions, depth: null, workers: 1, compile: "never" as const, now: () => 0 };
   return firstFailure(verdictsOf(await explore(problem, options, silentReporter)));
 }

@@ -52,6 +52,13 @@ const layers: readonly (string | readonly string[])[] = [
   "src/engines/shared/symmetry",
   "src/engines/shared/cross-check",
   "src/engines/shared/states",
+  "src/engines/bfs/disk",
+  ["src/engines/bfs/store", "src/engines/bfs/explore-result.ts"],
+  "src/engines/bfs/checkpoint",
+  "src/engines/bfs/liveness",
+  ["src/engines/bfs/expansion", "src/engines/bfs/explore-options.ts"],
+  "src/engines/bfs/audit",
+  ["src/engines/bfs/interpreter", "src/engines/bfs/compiled"],
   "src/engines",
   "src/analysis/profile",
   "src/analysis/export",
@@ -94,6 +101,7 @@ const layers: readonly (string | readonly string[])[] = [
 const strangers: readonly (readonly [string, string])[] = [
   ["src/semantics/evaluator", "encodings/tla"],
   ["src/semantics/evaluator", "encodings/finite-domains"],
+  ["src/engines/bfs/interpreter", "src/engines/bfs/compiled"],
   ...["bits", "cardinality", "integers", "mixed"].map((name) => ["src/solver/sat", `encodings/${name}`] as const),
 ];
 

@@ -60,7 +60,14 @@ export async function compareLiveness(problem: Problem, settings: LivenessSettin
   const explicit = await opinionsOf("explore", names, async (properties) => {
     const { seed, length } = options;
     const depth = finite ? null : length;
-    const exploreOptions = { budget: share(timeShares.engineRun), depth, workers: 1, seed, now: () => 0 };
+    const exploreOptions = {
+      budget: share(timeShares.engineRun),
+      depth,
+      workers: 1,
+      compile: "never" as const,
+      seed,
+      now: () => 0,
+    };
     return runEngine(() => engines.liveness(restrictTo(problem, properties), exploreOptions), properties);
   });
   const judge = (result: Opinions): Promise<readonly Point[]> => counterexamplePoints(problem, result, settings);

@@ -8,7 +8,8 @@ import { isSolverName } from "../../solver/index.ts";
 import type { Trace } from "../../core/trace/trace.ts";
 import { checkAssumptions } from "../../semantics/verdict/check-assumptions.ts";
 import { ReplayRefused } from "../../semantics/verdict/confirm.ts";
-import type { ExploreOptions, ExploreResult } from "../../engines/bfs/explore-options.ts";
+import type { ExploreOptions } from "../../engines/bfs/explore-options.ts";
+import type { ExploreResult } from "../../engines/bfs/explore-result.ts";
 import { type CheckOptions, type Reporter, silentReporter } from "../../semantics/verdict/report.ts";
 import type { Evidence } from "../../semantics/verdict/evidence.ts";
 import type { AcceptanceOptions } from "./accepts.ts";
@@ -213,7 +214,7 @@ async function checkOrRefusal(
 
 function exploreOptions(options: CompareOptions, budget: Budget): ExploreOptions {
   const { length, seed, now } = options;
-  return { depth: length, workers: 1, seed, budget, now };
+  return { depth: length, workers: 1, compile: "never", seed, budget, now };
 }
 
 function enumerateWith(problem: Problem, options: CompareOptions, budget: Budget, engines: Engines): Enumeration {

@@ -1,5 +1,5 @@
 import type { TlcRun } from "../tlc/index.ts";
-import type { ExploreResult } from "../../engines/bfs/explore-options.ts";
+import type { ExploreResult } from "../../engines/bfs/explore-result.ts";
 import type { Enumeration, Finding } from "./enumerate.ts";
 import { type Fault, faultOf, faultText } from "./fault.ts";
 import type { LostState } from "./lost-state.ts";

@@ -5,7 +5,7 @@ import type { Trace } from "../../core/trace/trace.ts";
 import type { Value } from "../../core/value/index.ts";
 import { ReplayRefused } from "../../semantics/verdict/confirm.ts";
 import { errorIn, type Evidence } from "../../semantics/verdict/evidence.ts";
-import type { ExploreResult } from "../../engines/bfs/explore-options.ts";
+import type { ExploreResult } from "../../engines/bfs/explore-result.ts";
 import type { Enumeration } from "./enumerate.ts";
 import { reachabilityProblem, firstOnlyIn, type Listed, type LostState } from "./lost-state.ts";
 import type { Party } from "./party.ts";

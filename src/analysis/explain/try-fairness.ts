@@ -89,6 +89,7 @@ const textsOf = (remedies: readonly Remedy[]): readonly string[] => remedies.map
 const searchOptions = (budget: Budget): ExploreOptions => ({
   depth: null,
   workers: 1,
+  compile: "never",
   seed: 1,
   budget: budget.child(),
   now: epochSeconds,

@@ -29,7 +29,16 @@ export async function countReachable(problem: Problem): Promise<Reachable & With
   const result = await abandonAfter({ taskSeconds: maxWorkSeconds }, () =>
     explore(
       { ...problem, ...ignored, checks, program: { ...program, assumptions: [] } },
-      { depth: null, workers: 1, seed: 1, now: () => 0, budget: new Budget(), crossCheck: false, onState },
+      {
+        depth: null,
+        workers: 1,
+        compile: "never",
+        seed: 1,
+        now: () => 0,
+        budget: new Budget(),
+        crossCheck: false,
+        onState,
+      },
       silentReporter,
     ),
   );

@@ -1,7 +1,7 @@
 import { noSpan } from "../../base/span.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { runDiagnostic } from "./catalogue.ts";
-import type { Storage, StorageRequest } from "../../engines/bfs/disk/storage.ts";
+import type { Storage, StorageRequest } from "../../engines/bfs/checkpoint/storage.ts";
 
 /** A search in a browser stays in memory. */
 export function openStorage(_model: unknown, problem: Problem, { checkpointFolder }: StorageRequest): Storage {

@@ -8,21 +8,21 @@ import type { Problem } from "../../core/ir/ir.ts";
 import { runDiagnostic } from "./catalogue.ts";
 import type { Model } from "../../frontend/model/index.ts";
 import { deadlineIn, interrupts, tuning } from "../../runtime/index.ts";
-import { CannotResume, type Checkpoint, type Checkpoints, totalsOf } from "../../engines/bfs/disk/checkpoint.ts";
+import { CannotResume, type Checkpoint, type Checkpoints, totalsOf } from "../../engines/bfs/checkpoint/checkpoint.ts";
 import { canSpill, DiskFolder } from "../../engines/bfs/disk/disk-folder.node.ts";
 import { DiskFailure } from "../../engines/bfs/disk/disk.ts";
 import { withDiskErrors } from "../../engines/bfs/disk/file-access.node.ts";
 import { lockFolder } from "../../engines/bfs/disk/lock-folder.node.ts";
-import type { Manifest } from "../../engines/bfs/disk/manifest.node.ts";
-import { describingFiles, filesOf, manifestText, readManifest } from "../../engines/bfs/disk/manifest.node.ts";
+import type { Manifest } from "../../engines/bfs/checkpoint/manifest.node.ts";
+import { describingFiles, filesOf, manifestText, readManifest } from "../../engines/bfs/checkpoint/manifest.node.ts";
 import {
   changesSince,
   identify,
   meaningOfGuess,
   recordingDataFiles,
-} from "../../engines/bfs/disk/model-identity.node.ts";
-import { whyStartAgain } from "../../engines/bfs/disk/why-start-again.ts";
-import type { CheckpointEvent, Storage, StorageOptions, StorageRequest } from "../../engines/bfs/disk/storage.ts";
+} from "../../engines/bfs/checkpoint/model-identity.node.ts";
+import { whyStartAgain } from "../../engines/bfs/checkpoint/why-start-again.ts";
+import type { CheckpointEvent, Storage, StorageOptions, StorageRequest } from "../../engines/bfs/checkpoint/storage.ts";
 
 /** A search that saves checkpoints in a folder. */
 type Search = Readonly<{ model: Model; problem: Problem; request: StorageRequest; folder: string; disk: DiskFolder }>;

@@ -6,7 +6,7 @@ import type { EngineName, ProverName } from "../answer/engine-names.ts";
 import type { Checked, Compared } from "../answer/index.ts";
 import type { KeptResults } from "../../proofs/induction/result-cache.ts";
 import type { FieldRole } from "../../core/log/index.ts";
-import type { StorageOptions } from "../../engines/bfs/disk/storage.ts";
+import type { StorageOptions } from "../../engines/bfs/checkpoint/storage.ts";
 import type { StepProgress } from "../../semantics/verdict/report.ts";
 import type { HintStore } from "./hints.ts";
 

@@ -5,11 +5,10 @@ import type { Value } from "../../core/value/value.ts";
 import type { Verdict } from "../../semantics/verdict/verdict.ts";
 import type { CircuitSample } from "../../core/trace/hint-path.ts";
 import type { Obstacle, SearchStatistics } from "../shared/states/counters.ts";
-import type { Checkpoints } from "./disk/checkpoint.ts";
+import type { Checkpoints } from "./checkpoint/checkpoint.ts";
 import type { Disk } from "./disk/disk.ts";
-import type { HelperThread, StartHelper } from "./threads/helpers.ts";
-import type { InvariantStart } from "./threads/rounds/task-threads.ts";
-import type { EngineDetails, Evidence } from "../../semantics/verdict/evidence.ts";
+import type { HelperThread, InvariantStart, StartHelper } from "./expansion/helper-thread.ts";
+import type { ExploreResult } from "./explore-result.ts";
 import type { GoesOn } from "../../semantics/verdict/report.ts";
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import type { Aspect } from "../shared/states/aspect.ts";
@@ -31,9 +30,9 @@ export interface ExploreOptions {
   readonly secondsAlone?: number;
   /** Share every level, from the first on and in small batches. It is slower, and tests the threads on small models. */
   readonly eagerThreads?: boolean;
-  /** When the spec is compiled to a circuit: if that is likely to pay, or from the first state on. Default: never, so that
-   *  an oracle trusts only the explicit evaluator. */
-  readonly compile?: "auto" | "always" | "never";
+  /** When the spec is compiled to a circuit: if that is likely to pay, or from the first state on. An oracle says "never",
+   *  and so trusts only the explicit evaluator. */
+  readonly compile: "auto" | "always" | "never";
   /** False turns off NOTE(audit). */
   readonly crossCheck?: boolean;
   /** Called once if a long search is not compiled. */
@@ -100,14 +99,6 @@ export interface ExploreOptions {
 export interface Bound {
   readonly steps: number;
   readonly tell: (report: ExploreResult) => void;
-}
-
-export type ExploreResult = Evidence<ExploreDetails>;
-
-interface ExploreDetails extends EngineDetails {
-  readonly search: SearchStatistics;
-  /** Whether all states within the depth were expanded; absent where no search began. */
-  readonly isDone?: boolean;
 }
 
 export interface BreadthFirstSettings extends ExploreOptions {

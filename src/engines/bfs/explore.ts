@@ -14,7 +14,8 @@ import { limitOrError } from "../../semantics/verdict/limit-verdict.ts";
 import { type Reporter, silentReporter } from "../../semantics/verdict/report.ts";
 import { isExitVerdict, type Unknown, type Verdict } from "../../semantics/verdict/verdict.ts";
 import type { SearchStatistics } from "../shared/states/counters.ts";
-import type { BreadthFirstSettings, ExploreOptions, ExploreResult } from "./explore-options.ts";
+import type { BreadthFirstSettings, ExploreOptions } from "./explore-options.ts";
+import type { ExploreResult } from "./explore-result.ts";
 import { type Aspect, aspectOf } from "../shared/states/aspect.ts";
 import { asksForQueue, type Facts } from "../shared/states/facts.ts";
 import { needsOneThread } from "../shared/states/needs-one-thread.ts";
@@ -24,10 +25,10 @@ import { openBeyondDepth } from "./open-beyond-depth.ts";
 import { warnerOf } from "./warner-of.ts";
 import { asymmetricInit } from "./asymmetric-init.ts";
 import { nothing, report } from "./report.ts";
-import { afterViolations } from "./violations.ts";
+import { afterViolations } from "./store/violations.ts";
 import { afterSearch, asksOnlyPostcondition } from "../shared/states/after-search.ts";
-import { hashSeedOf } from "./disk/checkpoint.ts";
-import { checkpointsOfBoth } from "./disk/checkpoints-of-both.ts";
+import { hashSeedOf } from "./checkpoint/checkpoint.ts";
+import { checkpointsOfBoth } from "./checkpoint/checkpoints-of-both.ts";
 import { BreadthFirstSearch } from "./breadth-first-search.ts";
 import { needsCircuit, obstaclesToCompiling } from "./compiled/index.ts";
 import { announcingObstacles, type Finished, HandOver, type ObserveEach } from "./hand-over/index.ts";
@@ -228,7 +229,7 @@ async function runSearch(
   reporter: Reporter,
   observeOwn: ObserveEach,
 ): Promise<Finished> {
-  const { compile = "never", onLevel } = settings;
+  const { compile, onLevel } = settings;
   const observe: ObserveEach = async (one, isNew) => {
     const verdict = await observeOwn(one, isNew);
     if (verdict === null && isNew && !one.isQueueEmpty) await onLevel?.(one.tools.facts.shared.distinct, one.steps);

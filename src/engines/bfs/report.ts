@@ -3,7 +3,7 @@ import { evidenceOf } from "../../semantics/verdict/evidence.ts";
 import type { Untaken } from "../../semantics/verdict/untaken.ts";
 import type { Verdict } from "../../semantics/verdict/verdict.ts";
 import type { SearchStatistics } from "../shared/states/counters.ts";
-import type { ExploreResult } from "./explore-options.ts";
+import type { ExploreResult } from "./explore-result.ts";
 import { isRefutation } from "../../semantics/verdict/fact.ts";
 import { factsBehind } from "../../semantics/verdict/facts-behind.ts";
 

@@ -1,7 +1,7 @@
 import { tuning } from "../../runtime/index.ts";
 import type { Forecast } from "../../semantics/verdict/report.ts";
-import type { Checkpoint } from "./disk/checkpoint.ts";
-import type { Expansion } from "./expansion.ts";
+import type { Checkpoint } from "./checkpoint/checkpoint.ts";
+import type { Expansion } from "./expansion/expansion.ts";
 import { LevelSizes } from "./level-sizes.ts";
 import type { StateStore } from "./store/state-store.ts";
 

@@ -1,6 +1,6 @@
 import { addCounts, type Counts, type SearchStatistics } from "../shared/states/counters.ts";
 import { groupSize } from "../shared/symmetry/detected-orbits.ts";
-import type { Expansion } from "./expansion.ts";
+import type { Expansion } from "./expansion/expansion.ts";
 import type { BreadthFirstSettings } from "./explore-options.ts";
 import type { StateStore } from "./store/state-store.ts";
 

@@ -11,7 +11,8 @@ import { isSafety } from "../../semantics/verdict/obligation.ts";
 import { type Reporter, silentReporter } from "../../semantics/verdict/report.ts";
 import { constraintsOf } from "../../semantics/verdict/restriction.ts";
 import { completeView, missingFromView } from "../shared/states/complete-view.ts";
-import type { ExploreOptions, ExploreResult } from "./explore-options.ts";
+import type { ExploreOptions } from "./explore-options.ts";
+import type { ExploreResult } from "./explore-result.ts";
 import { warnerOf } from "./warner-of.ts";
 import { factsIn } from "../../semantics/verdict/fact.ts";
 

@@ -5,7 +5,8 @@ import { Asymmetry } from "../../semantics/evaluator/index.ts";
 import type { Reporter, StepProgress } from "../../semantics/verdict/report.ts";
 import { tuning, workwatch } from "../../runtime/index.ts";
 import { detectedOrbits, groupSize, type Orbits } from "../shared/symmetry/detected-orbits.ts";
-import type { ExploreOptions, ExploreResult } from "./explore-options.ts";
+import type { ExploreOptions } from "./explore-options.ts";
+import type { ExploreResult } from "./explore-result.ts";
 
 /** Runs a search from the initial states, reduced by `orbits` if they are given. */
 type Search = (reporter: Reporter, orbits?: Orbits) => Promise<ExploreResult>;

@@ -44,7 +44,7 @@ export async function livenessByGraph(problem: Problem, seed: number, run: Proof
 async function byEnumeration(problem: Problem, seed: number, run: ProofRun): Promise<Evidence> {
   const { seconds, bytes } = tuning.prove.stateGraph;
   const budget = run.budget.child({ timeShare: 1 / 2, workSeconds: seconds, memoryBytes: bytes });
-  return checkLiveness(problem, { budget, depth: null, workers: 1, seed, now: run.now });
+  return checkLiveness(problem, { budget, depth: null, workers: 1, compile: "never", seed, now: run.now });
 }
 
 async function byDiagram(problem: Problem, seed: number, run: ProofRun): Promise<Evidence> {

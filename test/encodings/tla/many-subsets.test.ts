@@ -35,6 +35,7 @@ const options = {
   encoding: "auto",
   depth: 3,
   workers: 1,
+  compile: "never" as const,
   budget: new Budget(),
   now: () => 0,
 };

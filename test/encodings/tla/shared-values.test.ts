@@ -49,7 +49,11 @@ test.each(invariants)("the bounded and the explicit search agree on %s: %s", asy
     { ...limits, length: 14, maxErrors: 1, view: null, solver: "auto", encoding: "auto" },
     silentReporter,
   );
-  const explored = await explore(problem, { ...limits, depth: null, workers: 1, now: () => 0 }, silentReporter);
+  const explored = await explore(
+    problem,
+    { ...limits, depth: null, workers: 1, compile: "never", now: () => 0 },
+    silentReporter,
+  );
   for (const verdicts of [bounded, explored].map(verdictsOf))
     expect(verdicts.map((v) => ("trace" in v ? v.trace.states.length - 1 : v.kind))).toEqual([steps ?? "holds"]);
 });

@@ -2,7 +2,7 @@
 import fs from "node:fs";
 import { afterEach, describe, expect, test, vi } from "vitest";
 import type { ExploreOptions } from "../../../src/commands/api/explore.ts";
-import { QueueSample } from "../../../src/engines/bfs/audit/queue-sample.ts";
+import { QueueSample } from "../../../src/engines/bfs/store/queue-sample.ts";
 import { SearchAudit } from "../../../src/engines/bfs/audit/search-audit.ts";
 import { SearchThreads } from "../../../src/engines/bfs/interpreter/search-threads.ts";
 import { group } from "../../../src/engines/bfs/liveness/atom-plan.ts";

@@ -1,7 +1,8 @@
 import { expect, test } from "vitest";
 import { Budget } from "../../../src/runtime/index.ts";
 import { explore, simulate, type WithVerdict } from "../../with-verdict.ts";
-import type { ExploreOptions, ExploreResult } from "../../../src/engines/bfs/explore-options.ts";
+import type { ExploreOptions } from "../../../src/engines/bfs/explore-options.ts";
+import type { ExploreResult } from "../../../src/engines/bfs/explore-result.ts";
 import { type Reporter, silentReporter, type StepProgress } from "../../../src/semantics/verdict/report.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 import { withEnoughTime } from "../../with-enough-time.ts";
@@ -84,6 +85,7 @@ const branching = problemOf(
 const quiet = {
   depth: null,
   workers: 1,
+  compile: "never" as const,
   seed: 1,
   now: () => 0,
   uniform: true,

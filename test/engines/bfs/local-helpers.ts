@@ -1,9 +1,8 @@
 import { MessageChannel } from "node:worker_threads";
 import type { Problem } from "../../../src/core/ir/ir.ts";
-import { runHelper } from "../../../src/engines/bfs/threads/helper.ts";
-import type { HelperThread, StartHelper } from "../../../src/engines/bfs/threads/helpers.ts";
-import { serveWithInvariants } from "../../../src/engines/bfs/threads/rounds/serve-with-invariants.ts";
-import type { InvariantStart } from "../../../src/engines/bfs/threads/rounds/task-threads.ts";
+import { runHelper } from "../../../src/engines/bfs/interpreter/threads/helper.ts";
+import type { HelperThread, InvariantStart, StartHelper } from "../../../src/engines/bfs/expansion/helper-thread.ts";
+import { serveWithInvariants } from "../../../src/engines/bfs/compiled/threads/serve-with-invariants.ts";
 import { uncounted } from "../../../src/runtime/index.ts";
 
 /** Starts the search's helpers in this thread, each with its own evaluator and registers. Tests use this because

@@ -5,9 +5,9 @@ import { Budget } from "../../../src/runtime/index.ts";
 import { diskHost } from "../../../src/frontend/model/disk-host.ts";
 import { pose } from "../../../src/frontend/model/index.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
-import { startExploreHelper } from "../../../src/engines/bfs/threads/start-explore-helper.ts";
+import { startExploreHelper } from "../../../src/engines/bfs/workers/start-explore-helper.ts";
 import { explore, type WithVerdict } from "../../with-verdict.ts";
-import type { ExploreResult } from "../../../src/engines/bfs/explore-options.ts";
+import type { ExploreResult } from "../../../src/engines/bfs/explore-result.ts";
 import { temporaryFolder } from "../../temporary-folder.ts";
 import { isLong } from "../../long-checks.ts";
 import { DiskFolder } from "../../../src/engines/bfs/disk/disk-folder.node.ts";
@@ -71,6 +71,7 @@ async function search(
     {
       depth: null,
       workers,
+      compile: "never",
       eagerThreads,
       seed: 1,
       budget: new Budget(),

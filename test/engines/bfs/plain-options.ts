@@ -4,6 +4,7 @@ export const plainOptions = {
   depth: null,
   workers: 1,
   seed: 1,
+  compile: "never" as const,
   budget: new Budget(),
   now: () => 0,
 };

@@ -4,7 +4,7 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import { headline } from "../../../src/commands/answer/index.ts";
 import { DiskFolder } from "../../../src/engines/bfs/disk/disk-folder.node.ts";
 import { FingerprintSet } from "../../../src/engines/bfs/store/fingerprint-set.ts";
-import { Helpers } from "../../../src/engines/bfs/threads/helpers.ts";
+import { Helpers } from "../../../src/engines/bfs/interpreter/threads/helpers.ts";
 import { workwatch } from "../../../src/runtime/index.ts";
 import { residentLimit } from "../../../src/runtime/memory.node.ts";
 import { explore } from "../../commands/portfolio/alone.ts";

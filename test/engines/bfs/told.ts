@@ -1,4 +1,4 @@
-import type { ExploreResult } from "../../../src/engines/bfs/explore-options.ts";
+import type { ExploreResult } from "../../../src/engines/bfs/explore-result.ts";
 import { verdictOf } from "../../../src/semantics/verdict/conclude.ts";
 
 /** The outcome and the counts of a search in one line; see `cases.ts`. */

@@ -104,7 +104,11 @@ const places: readonly {
 describe.each(places)("a module $place", ({ nested, files }) => {
   test.each(rows)("%s: %s", async (invariant, expected) => {
     const problem = problemOf(outer(invariant, nested), "INIT Init\nNEXT Next\nINVARIANT Inv\n", {}, files);
-    const explored = await explore(problem, { ...limits, depth: null, workers: 1, now: () => 0 }, silentReporter);
+    const explored = await explore(
+      problem,
+      { ...limits, depth: null, workers: 1, compile: "never", now: () => 0 },
+      silentReporter,
+    );
     expect(text(explored.verdict)).toBe(expected);
     const checked = await checkBounded(
       problem,

@@ -122,6 +122,7 @@ const options = {
   encoding: "auto",
   depth: null,
   workers: 1,
+  compile: "never" as const,
   budget: new Budget(),
   now: () => 0,
 };

@@ -81,6 +81,10 @@ test.each(rows)("$config in $length steps", async ({ config, length, checked, ex
     silentReporter,
   );
   expect(verdictsOf(bounded).map(text)).toEqual(checked);
-  const all = await explore(problem, { ...limits, depth: null, workers: 1, now: () => 0 }, silentReporter);
+  const all = await explore(
+    problem,
+    { ...limits, depth: null, workers: 1, compile: "never", now: () => 0 },
+    silentReporter,
+  );
   expect(verdictsOf(all).map(text)).toEqual(explored ?? checked);
 });

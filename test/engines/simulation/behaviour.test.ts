@@ -14,6 +14,7 @@ const options = {
   encoding: "auto",
   depth: null,
   workers: 2,
+  compile: "never" as const,
   walks: 20,
   seed: 1,
   budget: new Budget(),

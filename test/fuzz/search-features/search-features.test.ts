@@ -4,7 +4,7 @@ import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { runTlc } from "../../../src/analysis/tlc/run-tlc.ts";
 import type { Problem } from "../../../src/core/ir/ir.ts";
-import type { ExploreResult } from "../../../src/engines/bfs/explore-options.ts";
+import type { ExploreResult } from "../../../src/engines/bfs/explore-result.ts";
 import { printValue, type Value } from "../../../src/core/value/index.ts";
 import { explore, type WithVerdict } from "../../with-verdict.ts";
 import { silentReporter } from "../../../src/semantics/verdict/report.ts";

@@ -13,7 +13,7 @@ import type { State } from "../../shared/states/expander.ts";
 import type { BreadthFirstSettings } from "../explore-options.ts";
 import type { QueueFormat } from "../store/queue-format.ts";
 import { type Audited, faultAt, isRepeatable } from "./fault-at.ts";
-import { QueueSample } from "./queue-sample.ts";
+import { QueueSample } from "../store/queue-sample.ts";
 
 /** The audit of one search. Its methods throw `InternalError` at a disagreement, and discard the checkpoint. */
 export class SearchAudit {

@@ -11,7 +11,7 @@ import type { AtomDecider } from "../liveness/atom-decider.ts";
 import { prefetchCount } from "../store/fingerprint-set.ts";
 import type { QueuedBatch } from "../store/state-batches.ts";
 import type { StateStore } from "../store/state-store.ts";
-import { type Violation, violationCollector } from "../violations.ts";
+import { type Violation, violationCollector } from "../store/violations.ts";
 import type { Circuit } from "./circuit/build-circuit.ts";
 import { type FeatureHash, fingerprintOf, type Hashes } from "./feature-hash.ts";
 import type { Features, Row } from "./features.ts";
@@ -19,7 +19,7 @@ import * as format from "./format.ts";
 import type { EdgeWriter } from "./graph/edge-writer.ts";
 import type { Expanded } from "./kernel.ts";
 import { queueNew } from "./queue-new.ts";
-import type { Written } from "../threads/rounds/slots.ts";
+import type { Written } from "./threads/slots.ts";
 import { differencesOf, RowReader, RowWriter } from "./row-batches.ts";
 
 export interface CommitParts {

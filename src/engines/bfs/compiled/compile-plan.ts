@@ -3,7 +3,7 @@ import type { Check } from "../../../core/ir/ir.ts";
 import type { CircuitSample, WidePosition } from "../../../core/trace/hint-path.ts";
 import { tuning, type WorkLimit } from "../../../runtime/index.ts";
 import type { SearchTools } from "../../shared/states/search-tools.ts";
-import { type Checkpoints, readFeatures } from "../disk/checkpoint.ts";
+import { type Checkpoints, readFeatures } from "../checkpoint/checkpoint.ts";
 import { NeedsDigits } from "./digits.ts";
 import { CompilerBug, Disagreement, Exhausted, type NoCircuit, OverBudget, Postponed } from "./failures.ts";
 import { firstState } from "./feature-tools.ts";

@@ -1,5 +1,5 @@
 // The queue of the compiled search, as checkpoints and the audit see it.
-import { CannotResume, type CompiledQueue } from "../disk/checkpoint.ts";
+import { CannotResume, type CompiledQueue } from "../checkpoint/checkpoint.ts";
 import type { Batch } from "../store/state-batches.ts";
 import type { StateStore } from "../store/state-store.ts";
 import { fingerprintOf } from "./feature-hash.ts";

@@ -3,15 +3,7 @@
 import type { FingerprintSet } from "../store/fingerprint-set.ts";
 import type { IsKnown } from "./cross-check.ts";
 import { Disagreement } from "./failures.ts";
-import {
-  decision,
-  entryHigh,
-  entryLow,
-  entryMark,
-  entryWords,
-  partitionOf,
-  type Slots,
-} from "../threads/rounds/slots.ts";
+import { decision, entryHigh, entryLow, entryMark, entryWords, partitionOf, type Slots } from "./threads/slots.ts";
 
 /** The decisions about the candidates that the cross-check has met in one run of batches. */
 export class ExpectedDecisions {

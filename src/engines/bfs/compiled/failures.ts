@@ -1,5 +1,5 @@
 import type { Obstacle } from "../../shared/states/counters.ts";
-import { CannotResume } from "../disk/checkpoint.ts";
+import { CannotResume } from "../checkpoint/checkpoint.ts";
 
 /** The compiled search cannot go on, and the interpreter answers. The message says why. */
 export class NoCircuit extends Error {

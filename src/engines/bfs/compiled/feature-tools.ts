@@ -5,7 +5,7 @@ import { EvaluationError } from "../../../semantics/evaluator/index.ts";
 import type { State } from "../../shared/states/expander.ts";
 import type { SearchTools } from "../../shared/states/search-tools.ts";
 import { StateIdentity } from "../../shared/states/state-identity.ts";
-import { withOwnTotals } from "../with-own-totals.ts";
+import { withOwnTotals } from "../expansion/with-own-totals.ts";
 import { NoCircuit } from "./failures.ts";
 import { FeatureHash, fingerprintOf } from "./feature-hash.ts";
 import { type FeatureRecords, Features, type Row } from "./features.ts";

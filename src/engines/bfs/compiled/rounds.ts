@@ -19,10 +19,10 @@ import type { InvariantSchedule } from "./invariant-schedule.ts";
 import { allTrapped, type Expanded } from "./kernel.ts";
 import { differencesOf, RowReader, splitBatch } from "./row-batches.ts";
 import { ExpectedDecisions } from "./expected-decisions.ts";
-import { PendingFiles } from "../threads/rounds/file-tasks.ts";
-import { GroupSizes } from "../threads/rounds/group-sizes.ts";
-import { slotBytesFor } from "../threads/rounds/slots.ts";
-import type { TaskThreads } from "../threads/rounds/task-threads.ts";
+import { PendingFiles } from "./threads/file-tasks.ts";
+import { GroupSizes } from "./threads/group-sizes.ts";
+import { slotBytesFor } from "./threads/slots.ts";
+import type { TaskThreads } from "./threads/task-threads.ts";
 
 export interface RoundParts {
   readonly tools: FeatureTools;

@@ -36,11 +36,11 @@ import {
 } from "../compiled/failures.ts";
 import { speculationLimit } from "../compiled/speculation-limit.ts";
 import type { Supervisor } from "../compiled/supervisor.ts";
-import { type Checkpoints, totalsOf } from "../disk/checkpoint.ts";
+import { type Checkpoints, totalsOf } from "../checkpoint/checkpoint.ts";
 import { DiskFailure } from "../disk/disk.ts";
 import type { BreadthFirstSettings } from "../explore-options.ts";
-import { shardSlotsFor } from "../threads/rounds/group-sizes.ts";
-import { withOwnTotals } from "../with-own-totals.ts";
+import { shardSlotsFor } from "../compiled/threads/group-sizes.ts";
+import { withOwnTotals } from "../expansion/with-own-totals.ts";
 import { announcingObstacles, obstaclesAfter } from "./announce-obstacles.ts";
 import type { Attempt, Compiled } from "./attempt.ts";
 import { AttemptSchedule, isWideInit } from "./attempt-schedule.ts";

@@ -14,12 +14,12 @@ import { writeLink } from "../store/predecessors.ts";
 import { IntList } from "../../../base/int-list.ts";
 import { rebuild } from "../../shared/states/rebuild-trace.ts";
 import type { SearchTools } from "../../shared/states/search-tools.ts";
-import { type ExpandedBatch, Speculation, type SpeculativeRound } from "../threads/speculation/speculation.ts";
+import { type ExpandedBatch, Speculation, type SpeculativeRound } from "./threads/speculation.ts";
 import { BatchReader, BatchWriter, type QueuedBatch } from "../store/state-batches.ts";
 import type { StateCodec } from "../store/state-codec.ts";
 import { type Edges, maxGraphIndex } from "../store/state-graph.ts";
 import type { NewStates } from "../store/state-store.ts";
-import { type Violation, violationCollector } from "../violations.ts";
+import { type Violation, violationCollector } from "../store/violations.ts";
 
 /** What an explorer works with. `room` is called when the set of fingerprints is full, and must make room in it. */
 export interface ExplorerParts {

@@ -8,7 +8,7 @@ import { confirmLasso } from "../../../semantics/lasso/index.ts";
 import { limitOrError, limitVerdict } from "../../../semantics/verdict/limit-verdict.ts";
 import { asksForQueue } from "../../shared/states/facts.ts";
 import { DiskFailure } from "../disk/disk.ts";
-import { Moments } from "../moments.ts";
+import { Moments } from "./moments.ts";
 import type { StateGraph } from "../store/state-graph.ts";
 import { type Budget, every, LimitReached, tuning } from "../../../runtime/index.ts";
 import { nothingFair } from "../../../semantics/verdict/no-states.ts";

@@ -2,7 +2,7 @@ import { invariant } from "../../../base/invariant.ts";
 import { uncounted } from "../../../runtime/index.ts";
 import { sharedBuffer } from "../../shared/states/shared-buffer.ts";
 import type { Disk } from "../disk/disk.ts";
-import { emptyIndex, FingerprintFile, type FingerprintIndex } from "../disk/fingerprint-file.ts";
+import { emptyIndex, FingerprintFile, type FingerprintIndex } from "./fingerprint-file.ts";
 
 /** The shared memory of a set. A shard has two words a slot, then the numbers of states if kept, then its size. */
 export interface SetMemory {

@@ -84,7 +84,16 @@ export class DomainSample {
       if (add(state)) this.#novel.push(state.slice());
     };
     const share = budget.child({ workSeconds, memoryBytes: bytes, signal: enough.signal });
-    const options = { depth: null, workers: 1, seed, budget: share, now: () => 0, onState, onLeftOut: add };
+    const options = {
+      depth: null,
+      workers: 1,
+      compile: "never" as const,
+      seed,
+      budget: share,
+      now: () => 0,
+      onState,
+      onLeftOut: add,
+    };
     const report = await explore(this.#problem, options, silentReporter);
     const kind = errorIn(report)?.kind;
     // another error may be a limit of the explicit evaluator

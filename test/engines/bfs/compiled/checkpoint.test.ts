@@ -10,7 +10,7 @@ import { CrossCheck } from "../../../../src/engines/bfs/compiled/cross-check.ts"
 import { Disagreement, Unavailable } from "../../../../src/engines/bfs/compiled/failures.ts";
 import { FeatureHash } from "../../../../src/engines/bfs/compiled/feature-hash.ts";
 import { Kernel } from "../../../../src/engines/bfs/compiled/kernel.ts";
-import { InvariantTasks } from "../../../../src/engines/bfs/threads/rounds/invariant-tasks.ts";
+import { InvariantTasks } from "../../../../src/engines/bfs/compiled/threads/invariant-tasks.ts";
 import { diskHost } from "../../../../src/frontend/model/disk-host.ts";
 import type { Model } from "../../../../src/frontend/model/index.ts";
 import { readModel } from "../../../../src/frontend/model/read-model.ts";

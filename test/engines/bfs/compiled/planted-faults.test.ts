@@ -105,7 +105,7 @@ test.each([
 
 test.each([
   [
-    "../threads/rounds/tasks.ts",
+    "threads/tasks.ts",
     "let slot = from; slot < to && !set.isFull; slot++",
     "let slot = to - 1; slot >= from && !set.isFull; slot--",
   ],
@@ -133,7 +133,7 @@ test.each([
 
 test("a task that does not check its interpreted invariants is caught", async () => {
   const right = "this.invariants?.holdIn(expanded).next().value === true";
-  const search = await searchWithFault("../threads/rounds/tasks.ts", right, "true");
+  const search = await searchWithFault("threads/tasks.ts", right, "true");
   vi.stubEnv("TALUS_FAIL_ON_CONTRADICTION", undefined);
   onTestFinished(() => void vi.unstubAllEnvs());
   const model = modelOf("Next == Usual\nI == x + y < 5", "INVARIANT I");

@@ -3,21 +3,21 @@ import { MessageChannel } from "node:worker_threads";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { Commit } from "../../../../src/engines/bfs/compiled/commit.ts";
 import { CrossCheck } from "../../../../src/engines/bfs/compiled/cross-check.ts";
-import { TaskBoard } from "../../../../src/engines/bfs/threads/rounds/task-board.ts";
+import { TaskBoard } from "../../../../src/engines/bfs/compiled/threads/task-board.ts";
 import {
   type HelperNews,
   type PhaseRequest,
   TaskThreads,
-} from "../../../../src/engines/bfs/threads/rounds/task-threads.ts";
+} from "../../../../src/engines/bfs/compiled/threads/task-threads.ts";
 import type { Disk } from "../../../../src/engines/bfs/disk/disk.ts";
-import type { HelperThread } from "../../../../src/engines/bfs/threads/helpers.ts";
+import type { HelperThread } from "../../../../src/engines/bfs/expansion/helper-thread.ts";
 import { StateStore } from "../../../../src/engines/bfs/store/state-store.ts";
 import { ThreadGrant } from "../../../../src/runtime/thread-grant.ts";
 import { tuning, workwatch } from "../../../../src/runtime/index.ts";
 import { invariant } from "../../../../src/base/invariant.ts";
 import type { Problem } from "../../../../src/core/ir/ir.ts";
 import type { ExploreOptions } from "../../../../src/engines/bfs/explore-options.ts";
-import { startExploreHelper, startKernelThread } from "../../../../src/engines/bfs/threads/start-explore-helper.ts";
+import { startExploreHelper, startKernelThread } from "../../../../src/engines/bfs/workers/start-explore-helper.ts";
 import { pose } from "../../../../src/frontend/model/index.ts";
 import { residentLimit } from "../../../../src/runtime/memory.node.ts";
 import { modelOfLines } from "../../../soundness/model-of-lines.ts";

@@ -2,13 +2,13 @@
 import { expect, onTestFinished, test, vi } from "vitest";
 import { explore } from "../../../../src/engines/bfs/explore.ts";
 import { StateGraph } from "../../../../src/engines/bfs/store/state-graph.ts";
-import type { HelperReply } from "../../../../src/engines/bfs/threads/helper-protocol.ts";
-import type { StartHelper } from "../../../../src/engines/bfs/threads/helpers.ts";
+import type { HelperReply } from "../../../../src/engines/bfs/interpreter/threads/helper-protocol.ts";
+import type { StartHelper } from "../../../../src/engines/bfs/expansion/helper-thread.ts";
 import { type StepProgress, silentReporter } from "../../../../src/semantics/verdict/report.ts";
 import { type Model, pose } from "../../../../src/frontend/model/index.ts";
 import { memoryHost } from "../../../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../../../src/frontend/model/read-model.ts";
-import { startExploreHelper } from "../../../../src/engines/bfs/threads/start-explore-helper.ts";
+import { startExploreHelper } from "../../../../src/engines/bfs/workers/start-explore-helper.ts";
 import { Budget } from "../../../../src/runtime/index.ts";
 import { problemOf } from "../../../fuzz/problem-of.ts";
 import { withTuning } from "../../../override-tuning.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { CandidateTable } from "../../../../src/engines/bfs/threads/speculation/candidate-table.ts";
+import { CandidateTable } from "../../../../src/engines/bfs/interpreter/threads/candidate-table.ts";
 
 test("a candidate is rejected only if the same or an earlier batch has it", () => {
   const table = CandidateTable.withSlots(4);

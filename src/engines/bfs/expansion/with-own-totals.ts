@@ -1,5 +1,5 @@
-import type { SearchTools } from "../shared/states/search-tools.ts";
-import { SharedSearch } from "../shared/states/shared-search.ts";
+import type { SearchTools } from "../../shared/states/search-tools.ts";
+import { SharedSearch } from "../../shared/states/shared-search.ts";
 
 /** Returns the tools for a further search with the same evaluator, whose counts start at zero. Precondition: the spec
  *  reads no fact of the search but the level. */

@@ -1,12 +1,12 @@
 // The state graph in a checkpoint. Its tables only grow, so a checkpoint adds the files of the new rows to the earlier ones.
 import { buildId } from "../../../base/build-id.ts";
 import { tuning } from "../../../runtime/index.ts";
-import type { BitRows } from "../store/bit-rows.ts";
-import type { PagedTable, StoredTable } from "../store/paged-table.ts";
-import type { QueuedBatch } from "../store/state-batches.ts";
-import type { StateGraph } from "../store/state-graph.ts";
-import { batchesIn } from "../store/state-queue.ts";
-import type { Disk, StoredFile } from "./disk.ts";
+import type { BitRows } from "./bit-rows.ts";
+import type { PagedTable, StoredTable } from "./paged-table.ts";
+import type { QueuedBatch } from "./state-batches.ts";
+import type { StateGraph } from "./state-graph.ts";
+import { batchesIn } from "./state-queue.ts";
+import type { Disk, StoredFile } from "../disk/disk.ts";
 
 export interface GraphFiles {
   /** All states, in the format of the queue. */

@@ -4,14 +4,13 @@
 import type { Diagnostic } from "../../../core/diagnostic/diagnostic.ts";
 import { printValue } from "../../../core/value/print.ts";
 import type { Value } from "../../../core/value/value.ts";
-import { Asymmetry, type Registers } from "../../../semantics/evaluator/index.ts";
+import type { Registers } from "../../../semantics/evaluator/index.ts";
 import type { Aspect } from "../../shared/states/aspect.ts";
 import type { Counts } from "../../shared/states/counters.ts";
 import type { SearchTools } from "../../shared/states/search-tools.ts";
 import { sharedBuffer } from "../../shared/states/shared-buffer.ts";
 import type { SharedSearch } from "../../shared/states/shared-search.ts";
-import { isFixedBy } from "../../shared/symmetry/symmetry.ts";
-import type { QueueSample } from "../audit/queue-sample.ts";
+import type { QueueSample } from "../store/queue-sample.ts";
 import { ByteReader, ByteWriter } from "../store/byte-writer.ts";
 import { fingerprintsOf, linkBytes } from "../store/predecessors.ts";
 import type { QueueFormat } from "../store/queue-format.ts";
@@ -21,18 +20,10 @@ import type { StateGraph } from "../store/state-graph.ts";
 import { batchesIn, partsOf } from "../store/state-queue.ts";
 import type { StateStore } from "../store/state-store.ts";
 import type { Fingerprints } from "../../shared/states/state-identity.ts";
-import type { ExploreOptions, ExploreResult } from "../explore-options.ts";
-import type { Violation } from "../violations.ts";
-import type { Disk, StoredFile } from "./disk.ts";
-import { type GraphFiles, restoreGraph, saveGraph } from "./graph-files.ts";
-
-/**
- * The version of the checkpoint format. It covers the manifest, the encoding of links, batches and values, and the
- * fingerprint functions. Format 1 has other fingerprint functions, and records no builds. Format 2 lacks `SortedHash`,
- * format 3 `MixedSum` and the compiled search, format 4 the state graph, and format 5 the completed VIEW, seeded
- * fingerprints and salted digests.
- */
-export const checkpointFormat = 6;
+import type { ExploreResult } from "../explore-result.ts";
+import type { Violation } from "../store/violations.ts";
+import type { Disk, StoredFile } from "../disk/disk.ts";
+import { type GraphFiles, restoreGraph, saveGraph } from "../store/graph-files.ts";
 
 /**
  * The state of a search between two rounds, as plain data. It depends on neither the memory budget nor the number of
@@ -43,8 +34,8 @@ export interface Checkpoint {
   readonly aspect: Aspect;
   /** Visited states are not stored, so a search keeps its fingerprint functions to its end. */
   readonly fingerprints: Fingerprints;
-  /** See `StateIdentity.seed`; absent before format 6. */
-  readonly hashSeed?: number;
+  /** See `StateIdentity.seed`. */
+  readonly hashSeed: number;
   /** The variables of NOTE(completed view); absent under the declared VIEW. */
   readonly addedToView?: readonly number[] | undefined;
   /** The result of the finished search under the declared VIEW that this one follows. */
@@ -55,14 +46,14 @@ export interface Checkpoint {
   readonly steps: number;
   /** The value of `TLCGet("diameter")`. */
   readonly diameter: number;
-  /** The factor by which the levels have lately grown; absent before format 4. */
-  readonly growth?: number;
-  /** The value of `TLCGet("stats").initial`; absent before format 5. */
+  /** The factor by which the levels have lately grown. */
+  readonly growth: number;
+  /** The value of `TLCGet("stats").initial`, if it is known. */
   readonly initial?: number | undefined;
   /** The number of queued states. */
   readonly queue: number;
-  /** The number of expanded states, for NOTE(audit); absent before format 5. */
-  readonly expanded?: number;
+  /** The number of expanded states, for NOTE(audit). */
+  readonly expanded: number;
   readonly counts: Counts;
   /** Whether more than one thread has expanded states. */
   readonly isShared: boolean;
@@ -84,7 +75,7 @@ export interface CheckpointFiles {
   readonly values: StoredFile;
   /** Present if the search is compiled. Its queue then refers to these features, and to no dictionary. */
   readonly features?: StoredFile;
-  /** The sample of NOTE(audit), in the format of the queue, if the search has one; absent before format 5. */
+  /** The sample of NOTE(audit), in the format of the queue, if the search has one. */
   readonly sample?: { readonly file: StoredFile; readonly stride: number } | undefined;
   /** Present if the search builds the state graph. */
   readonly graph?: GraphFiles | undefined;
@@ -156,7 +147,7 @@ export const readFeatures = (file: StoredFile, disk: Disk): Value => valueOfByte
 export function* restoreStore(
   { store, queue, sample, graph }: Stored,
   files: CheckpointFiles,
-  { problem, evaluator, symmetry }: SearchTools,
+  { problem, evaluator }: SearchTools,
   disk: Disk,
 ): Generator<void> {
   store.reserve(files.links.reduce((sum, { bytes }) => sum + bytes / linkBytes, 0));
@@ -168,9 +159,6 @@ export function* restoreStore(
   const { codec, values } = decodeValues(disk.read(files.values));
   for (let i = 0; i < values.length; i += 2)
     evaluator.registers.set(printValue(values[i]), { key: values[i], value: values[i + 1] });
-  // before format 5, TLCSet stored any value
-  if (problem.symmetry !== null && !values.every((value) => isFixedBy(symmetry, value)))
-    throw new Asymmetry("TLCSet", problem.symmetry.span);
   const writer = new BatchWriter(store.codec);
   const state: Value[] = problem.program.variables.map(() => false);
   const restored = (batch: QueuedBatch): readonly QueuedBatch[] =>
@@ -251,13 +239,15 @@ function decodeValues(file: Uint8Array): { readonly codec: StateCodec; readonly 
 }
 
 /** Returns the seed of a search's fingerprints: that of its checkpoint, if it resumes one. */
-export const hashSeedOf = (checkpoints: Checkpoints | undefined, options: ExploreOptions): number | undefined =>
-  (checkpoints?.saved ?? options).hashSeed;
+export const hashSeedOf = (
+  checkpoints: Checkpoints | undefined,
+  options: { readonly hashSeed?: number },
+): number | undefined => (checkpoints?.saved ?? options).hashSeed;
 
 /** Returns the totals with which a search begins. */
 export function totalsOf(saved: Checkpoint | null | undefined): Totals {
   const { generated = 0, distinct = 0 } = saved?.counts ?? {};
-  return { generated, distinct, expanded: saved?.expanded ?? distinct - (saved?.queue ?? 0) };
+  return { generated, distinct, expanded: saved?.expanded ?? 0 };
 }
 
 type Totals = Pick<SharedSearch, "generated" | "distinct" | "expanded">;

@@ -1,25 +1,32 @@
 import { type MessagePort, receiveMessageOnPort } from "node:worker_threads";
-import { deadlineIn, LimitReached, mayLoseThread, ThreadGrant, withEvaluationLimit } from "../../../runtime/index.ts";
-import { markPhase } from "../../../runtime/mark-phase.ts";
-import { invariant } from "../../../base/invariant.ts";
-import type { Diagnostic } from "../../../core/diagnostic/diagnostic.ts";
-import type { Problem } from "../../../core/ir/ir.ts";
-import { aspectOf } from "../../shared/states/aspect.ts";
-import { DiskFailure } from "../disk/disk.ts";
-import { openFile } from "../disk/file-access.node.ts";
-import { recordingDataFiles } from "../disk/model-identity.node.ts";
-import { Explorer } from "../interpreter/explorer.ts";
-import type { Facts } from "../../shared/states/facts.ts";
-import type { Finding } from "../../shared/states/finding.ts";
-import { FingerprintSet } from "../store/fingerprint-set.ts";
-import type { HelperReply, HelperRequest, HelperStart } from "./helper-protocol.ts";
-import { planAtoms } from "../liveness/atom-plan.ts";
-import { searchTools } from "../../shared/states/search-tools.ts";
-import { SharedSearch } from "../../shared/states/shared-search.ts";
-import { StateCodec } from "../store/state-codec.ts";
-import type { Edges } from "../store/state-graph.ts";
-import { symmetryGroup } from "../../shared/symmetry/symmetry.ts";
-import { groupOfOrbits } from "../../shared/symmetry/detected-orbits.ts";
+import {
+  deadlineIn,
+  LimitReached,
+  mayLoseThread,
+  ThreadGrant,
+  withEvaluationLimit,
+} from "../../../../runtime/index.ts";
+import { markPhase } from "../../../../runtime/mark-phase.ts";
+import { invariant } from "../../../../base/invariant.ts";
+import type { Diagnostic } from "../../../../core/diagnostic/diagnostic.ts";
+import type { Problem } from "../../../../core/ir/ir.ts";
+import { aspectOf } from "../../../shared/states/aspect.ts";
+import { DiskFailure } from "../../disk/disk.ts";
+import { openFile } from "../../disk/file-access.node.ts";
+import { recordingDataFiles } from "../../checkpoint/model-identity.node.ts";
+import { Explorer } from "../explorer.ts";
+import type { Facts } from "../../../shared/states/facts.ts";
+import type { Finding } from "../../../shared/states/finding.ts";
+import { FingerprintSet } from "../../store/fingerprint-set.ts";
+import type { HelperReply, HelperRequest } from "./helper-protocol.ts";
+import type { HelperStart } from "../../expansion/helper-thread.ts";
+import { planAtoms } from "../../liveness/atom-plan.ts";
+import { searchTools } from "../../../shared/states/search-tools.ts";
+import { SharedSearch } from "../../../shared/states/shared-search.ts";
+import { StateCodec } from "../../store/state-codec.ts";
+import type { Edges } from "../../store/state-graph.ts";
+import { symmetryGroup } from "../../../shared/symmetry/symmetry.ts";
+import { groupOfOrbits } from "../../../shared/symmetry/detected-orbits.ts";
 
 /** Unwinds the evaluation of a helper when the search was stopped while it waited for room, or listed successors. */
 class Stopped {}

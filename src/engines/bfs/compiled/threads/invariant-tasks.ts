@@ -4,14 +4,14 @@ import { invariant } from "../../../../base/invariant.ts";
 import type { Check } from "../../../../core/ir/ir.ts";
 import { ticksPerSecond, ticksSpent, tuning, type WorkLimit } from "../../../../runtime/index.ts";
 import type { SearchTools } from "../../../shared/states/search-tools.ts";
-import { Features } from "../../compiled/features.ts";
-import { InterpretedInvariants, isAmong, type WarningPlace } from "../../compiled/interpreted-invariants.ts";
-import { newMemoTable } from "../../compiled/invariant-memo.ts";
-import type { Expanded } from "../../compiled/kernel.ts";
-import { speculationLimit } from "../../compiled/speculation-limit.ts";
-import { featuresOfValue } from "../../compiled/stored-features.ts";
-import { View } from "../../compiled/view.ts";
-import { valueOfBytes } from "../../disk/checkpoint.ts";
+import { Features } from "../features.ts";
+import { InterpretedInvariants, isAmong, type WarningPlace } from "../interpreted-invariants.ts";
+import { newMemoTable } from "../invariant-memo.ts";
+import type { Expanded } from "../kernel.ts";
+import { speculationLimit } from "../speculation-limit.ts";
+import { featuresOfValue } from "../stored-features.ts";
+import { View } from "../view.ts";
+import { valueOfBytes } from "../../checkpoint/checkpoint.ts";
 import type { FingerprintSet } from "../../store/fingerprint-set.ts";
 
 export interface InvariantRequest {

@@ -4,9 +4,8 @@ import { serveTasks } from "../../../runtime/worker-pool.node.ts";
 import { withNewTables } from "../../../core/value/model-value-table.ts";
 import type { MessagePort } from "node:worker_threads";
 import { invariant } from "../../../base/invariant.ts";
-import { runHelper } from "./helper.ts";
-import type { HelperStart } from "./helper-protocol.ts";
-import type { InvariantStart } from "./rounds/task-threads.ts";
+import { runHelper } from "../interpreter/threads/helper.ts";
+import type { HelperStart, InvariantStart } from "../expansion/helper-thread.ts";
 import { type ModelCopy, pose } from "../../../frontend/model/index.ts";
 import { reviveModel } from "../../../frontend/model/revive-model.ts";
 import { diskHost } from "../../../frontend/model/disk-host.ts";
@@ -23,7 +22,7 @@ serveTasks<ExploreWorkerData>(
     const { problem } = pose(reviveModel(model, diskHost()));
     invariant(problem !== null, "a helper reads the same model as the first thread");
     if ("memoryBytes" in start)
-      return import("./rounds/serve-with-invariants.ts").then(({ serveWithInvariants }) =>
+      return import("../compiled/threads/serve-with-invariants.ts").then(({ serveWithInvariants }) =>
         serveWithInvariants(problem, start, port),
       );
     const served = runHelper(problem, start, port, epochSeconds);

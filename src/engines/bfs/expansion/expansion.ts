@@ -1,13 +1,13 @@
 // The two halves of a breadth-first search. `BreadthFirstSearch` keeps the levels, and reports progress and errors. An
 // expansion finds the successors: `SearchThreads` with the explicit evaluator, `CompiledExpansion` with a circuit.
-import type { LimitReached } from "../../runtime/index.ts";
-import type { Counts, SearchStatistics } from "../shared/states/counters.ts";
-import type { Finding } from "../shared/states/finding.ts";
-import type { SearchTools } from "../shared/states/search-tools.ts";
-import type { CompiledQueue } from "./disk/checkpoint.ts";
-import type { FlatRate } from "./interpreter/flat-rate.ts";
-import type { Edges, GraphStates } from "./store/state-graph.ts";
-import type { Violation } from "./violations.ts";
+import type { LimitReached } from "../../../runtime/index.ts";
+import type { Counts, SearchStatistics } from "../../shared/states/counters.ts";
+import type { Finding } from "../../shared/states/finding.ts";
+import type { SearchTools } from "../../shared/states/search-tools.ts";
+import type { CompiledQueue } from "../checkpoint/checkpoint.ts";
+import type { FlatRate } from "./flat-rate.ts";
+import type { Edges, GraphStates } from "../store/state-graph.ts";
+import type { Violation } from "../store/violations.ts";
 
 /** Callbacks from an expansion to its search. */
 export interface SearchHooks {

@@ -1,7 +1,7 @@
 // Under a VIEW or SYMMETRY, temporal properties need a second search, without the reduction. Its checkpoint includes that
 // of the finished first search, whose results a resumed run has to report too.
 import type { Checkpoint, Checkpoints } from "./checkpoint.ts";
-import type { Disk } from "./disk.ts";
+import type { Disk } from "../disk/disk.ts";
 
 /** The checkpoints of the two searches. */
 export interface TwoSearches {

@@ -1,24 +1,13 @@
-import type { MessagePort } from "node:worker_threads";
-import type { Diagnostic } from "../../../core/diagnostic/diagnostic.ts";
-import { isOutOfMemory } from "../../../runtime/is-out-of-memory.ts";
-import type { Counts } from "../../shared/states/counters.ts";
-import { sharedBuffer } from "../../shared/states/shared-buffer.ts";
-import type { SetMemory } from "../store/fingerprint-set.ts";
-import type { HelperReply, HelperRequest, HelperStart, ThreadNews } from "./helper-protocol.ts";
-import type { SpeculativeRound } from "./speculation/speculation.ts";
-import type { QueuedBatch } from "../store/state-batches.ts";
-import type { LogPages } from "../store/value-log.ts";
-
-/** A thread that runs `runHelper` on the other end of `port`. */
-export interface HelperThread {
-  readonly port: MessagePort;
-  /** Rejected when the thread fails. */
-  readonly failure: Promise<never>;
-  readonly end: () => Promise<void>;
-}
-
-/** Makes the thread for a helper; null where a search is to stay in one thread. */
-export type StartHelper = (start: HelperStart) => HelperThread;
+import type { Diagnostic } from "../../../../core/diagnostic/diagnostic.ts";
+import { isOutOfMemory } from "../../../../runtime/is-out-of-memory.ts";
+import type { Counts } from "../../../shared/states/counters.ts";
+import { sharedBuffer } from "../../../shared/states/shared-buffer.ts";
+import type { HelperThread } from "../../expansion/helper-thread.ts";
+import type { SetMemory } from "../../store/fingerprint-set.ts";
+import type { HelperReply, HelperRequest, ThreadNews } from "./helper-protocol.ts";
+import type { SpeculativeRound } from "./speculation.ts";
+import type { QueuedBatch } from "../../store/state-batches.ts";
+import type { LogPages } from "../../store/value-log.ts";
 
 interface Helper extends HelperThread {
   readonly thread: number;

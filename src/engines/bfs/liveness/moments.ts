@@ -1,5 +1,5 @@
-import type { Moment } from "../../semantics/evaluator/index.ts";
-import type { StateGraph } from "./store/state-graph.ts";
+import type { Moment } from "../../../semantics/evaluator/index.ts";
+import type { StateGraph } from "../store/state-graph.ts";
 
 /** Reconstructs the level and the queue length that a single-threaded search had just after it expanded a state. TLC
  *  evaluates temporal properties at that moment, so `TLCGet("queue") = 0` means that the search ends there.

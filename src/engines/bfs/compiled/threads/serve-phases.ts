@@ -1,7 +1,7 @@
 import type { MessagePort } from "node:worker_threads";
 import { mayLoseThread } from "../../../../runtime/index.ts";
 import { markPhase } from "../../../../runtime/mark-phase.ts";
-import { Kernel } from "../../compiled/kernel.ts";
+import { Kernel } from "../kernel.ts";
 import { DiskFailure } from "../../disk/disk.ts";
 import { fillFile, openFile } from "../../disk/file-access.node.ts";
 import { FingerprintSet } from "../../store/fingerprint-set.ts";

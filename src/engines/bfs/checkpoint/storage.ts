@@ -3,7 +3,7 @@
 import type { Diagnostic } from "../../../core/diagnostic/diagnostic.ts";
 import type { Problem } from "../../../core/ir/ir.ts";
 import type { Checkpoints } from "./checkpoint.ts";
-import type { Disk } from "./disk.ts";
+import type { Disk } from "../disk/disk.ts";
 
 /** Spilling and checkpoints. Neither applies in a browser. */
 export interface StorageOptions {

@@ -1,6 +1,6 @@
 import { MessageChannel } from "node:worker_threads";
 import { InternalError } from "../../../base/invariant.ts";
-import type { HelperThread } from "./helpers.ts";
+import type { HelperThread } from "../expansion/helper-thread.ts";
 import { copyOf, type Model } from "../../../frontend/model/index.ts";
 import { leaseWorker } from "../../../runtime/worker-pool.node.ts";
 import { tuning } from "../../../runtime/index.ts";

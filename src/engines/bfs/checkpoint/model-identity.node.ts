@@ -7,7 +7,7 @@ import { modelValue, modelValueOrder } from "../../../core/value/construct.ts";
 import type { Model } from "../../../frontend/model/index.ts";
 import { stringOrderOf } from "../../../semantics/problem/string-order.ts";
 import { searchedExpressions } from "../../shared/states/aspect.ts";
-import { digestOf } from "./file-access.node.ts";
+import { digestOf } from "../disk/file-access.node.ts";
 import type { StorageRequest } from "./storage.ts";
 
 type Digests = readonly (readonly [name: string, digest: string])[];

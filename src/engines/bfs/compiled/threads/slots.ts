@@ -5,9 +5,9 @@ import { partitionBits, partitions } from "../../store/fingerprint-set.ts";
 import { linkBytes } from "../../store/predecessors.ts";
 import type { QueuedBatch } from "../../store/state-batches.ts";
 import type { Edges } from "../../store/state-graph.ts";
-import { candidateWords } from "../../compiled/format.ts";
-import type { Expanded } from "../../compiled/kernel.ts";
-import type { Piece } from "../../compiled/row-batches.ts";
+import { candidateWords } from "../format.ts";
+import type { Expanded } from "../kernel.ts";
+import type { Piece } from "../row-batches.ts";
 
 // An *entry* is a candidate that no constraint excludes: its fingerprint, and four times its index plus its decision.
 export const entryLow = 0;

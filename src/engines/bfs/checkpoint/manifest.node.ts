@@ -3,12 +3,20 @@
 import fs from "node:fs";
 import { join } from "node:path";
 import type { Model } from "../../../frontend/model/index.ts";
-import { CannotResume, type Checkpoint, checkpointFormat } from "./checkpoint.ts";
-import { dataFileName, manifestName } from "./disk-folder.node.ts";
-import type { StoredFile } from "./disk.ts";
-import { digestOf } from "./file-access.node.ts";
-import { filesOfGraph } from "./graph-files.ts";
+import { CannotResume, type Checkpoint } from "./checkpoint.ts";
+import { dataFileName, manifestName } from "../disk/disk-folder.node.ts";
+import type { StoredFile } from "../disk/disk.ts";
+import { digestOf } from "../disk/file-access.node.ts";
+import { filesOfGraph } from "../store/graph-files.ts";
 import type { ModelIdentity } from "./model-identity.node.ts";
+
+/**
+ * The version of the checkpoint format. It covers the manifest, the encoding of links, batches and values, and the
+ * fingerprint functions. Format 1 has other fingerprint functions, and records no builds. Format 2 lacks `SortedHash`,
+ * format 3 `MixedSum` and the compiled search, format 4 the state graph, and format 5 the completed VIEW, seeded
+ * fingerprints and salted digests. Only the reader of the manifest knows the earlier ones.
+ */
+export const checkpointFormat = 6;
 
 export interface Manifest {
   /** The identities of all builds that have contributed states, as far as they are recorded. */
@@ -57,12 +65,21 @@ export function readManifest(folder: string, model: Model): MigratedManifest | n
 }
 
 /** Earlier formats are recognized by their content, since the digest does not cover the number. */
-function migrated({ builds, model, search }: Manifest): MigratedManifest {
+function migrated({ builds, model, search: old }: Manifest): MigratedManifest {
+  const search = withAllFields(old);
   const stored: { readonly fingerprints?: string; readonly hasLegacyFingerprints?: boolean } = search;
   if (builds === undefined || stored.hasLegacyFingerprints === true || stored.fingerprints === "legacy")
     return { builds: builds ?? [], model, search, weakHash: "always" };
   if (![undefined, "enumerated", "sorted"].includes(stored.fingerprints)) return { builds, model, search };
   return { builds, model, search: { ...search, fingerprints: "enumerated sum" }, weakHash: "under symmetry" };
+}
+
+/** Adds the fields that later formats have introduced, with the values that an earlier search had for them. */
+function withAllFields(search: Checkpoint): Checkpoint {
+  const { counts, queue, outgrown, reduced } = search;
+  const added = { hashSeed: 0, growth: 1, expanded: counts.distinct - queue };
+  const inner = { outgrown: outgrown && withAllFields(outgrown), reduced: reduced && withAllFields(reduced) };
+  return { ...added, ...search, ...inner };
 }
 
 function parseOrEmpty(text: string): Readonly<Record<string, unknown>> {

@@ -7,7 +7,7 @@ import { groupOfOrbits } from "../../../shared/symmetry/detected-orbits.ts";
 import { symmetryGroup } from "../../../shared/symmetry/symmetry.ts";
 import { InvariantTasks } from "./invariant-tasks.ts";
 import { servePhases } from "./serve-phases.ts";
-import type { InvariantStart } from "./task-threads.ts";
+import type { InvariantStart } from "../../expansion/helper-thread.ts";
 
 /** Like `servePhases`, in a helper that has read the spec, and so can check the interpreted invariants. */
 export function serveWithInvariants(given: Problem, start: InvariantStart, port: MessagePort): Promise<void> {

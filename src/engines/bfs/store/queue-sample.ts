@@ -1,7 +1,7 @@
 import { tuning } from "../../../runtime/index.ts";
 import { randomFrom } from "../../../semantics/evaluator/runtime/random.ts";
-import type { QueueFormat } from "../store/queue-format.ts";
-import type { QueuedBatch } from "../store/state-batches.ts";
+import type { QueueFormat } from "./queue-format.ts";
+import type { QueuedBatch } from "./state-batches.ts";
 
 /** Keeps about one in `stride` of a stream of items. When it is full, it drops half of them, and doubles the stride. */
 class Reservoir {

@@ -1,8 +1,8 @@
 // Support for searches that continue after a violation, as with TLC's `-continue`.
-import type { Verdict } from "../../semantics/verdict/verdict.ts";
-import type { State } from "../shared/states/expander.ts";
-import type { Claim } from "../shared/states/finding.ts";
-import type { StateIdentity } from "../shared/states/state-identity.ts";
+import type { Verdict } from "../../../semantics/verdict/verdict.ts";
+import type { State } from "../../shared/states/expander.ts";
+import type { Claim } from "../../shared/states/finding.ts";
+import type { StateIdentity } from "../../shared/states/state-identity.ts";
 
 /** A violation after which the search continues. */
 export interface Violation {

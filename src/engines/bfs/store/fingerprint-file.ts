@@ -6,7 +6,7 @@
 import { invariant } from "../../../base/invariant.ts";
 import { spend, ticks } from "../../../runtime/index.ts";
 import { sharedBuffer } from "../../shared/states/shared-buffer.ts";
-import type { Disk, OpenFile, StoredFile } from "./disk.ts";
+import type { Disk, OpenFile, StoredFile } from "../disk/disk.ts";
 
 interface Run {
   readonly file: StoredFile;

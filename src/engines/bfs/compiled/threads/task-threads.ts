@@ -10,11 +10,11 @@ import { sharedBuffer } from "../../../shared/states/shared-buffer.ts";
 import { DiskFailure } from "../../disk/disk.ts";
 import type { BreadthFirstSettings } from "../../explore-options.ts";
 import type { SetMemory } from "../../store/fingerprint-set.ts";
-import type { HelperThread } from "../helpers.ts";
+import type { HelperThread } from "../../expansion/helper-thread.ts";
 import type { QueuedBatch } from "../../store/state-batches.ts";
 import type { StateStore } from "../../store/state-store.ts";
-import type { AtomWords } from "../../compiled/graph/edge-writer.ts";
-import { type Expanded, Kernel, type KernelCode } from "../../compiled/kernel.ts";
+import type { AtomWords } from "../graph/edge-writer.ts";
+import { type Expanded, Kernel, type KernelCode } from "../kernel.ts";
 import type { InvariantRequest, InvariantTasks } from "./invariant-tasks.ts";
 import type { SlotMemory, Slots } from "./slots.ts";
 import { done, open, TaskBoard } from "./task-board.ts";
@@ -31,12 +31,6 @@ export interface PhaseRequest {
   readonly circuit?: { readonly code: KernelCode; readonly words: Int32Array; readonly maxStepBytes: number };
   readonly table?: SetMemory;
   readonly invariants?: InvariantRequest;
-}
-
-/** The settings of a helper that reads the spec. */
-export interface InvariantStart
-  extends Pick<BreadthFirstSettings, "aspect" | "orbits" | "seed" | "addedToView" | "usesTwins"> {
-  readonly memoryBytes: number;
 }
 
 /** The size of a helper's kernel, or the error after which it runs no further task. */
