@@ -232,7 +232,7 @@ async function runSearch(
   const { compile, onLevel } = settings;
   const observe: ObserveEach = async (one, isNew) => {
     const verdict = await observeOwn(one, isNew);
-    if (verdict === null && isNew && !one.isQueueEmpty) await onLevel?.(one.tools.facts.shared.distinct, one.steps);
+    if (verdict === null && isNew && one.store.queued > 0) await onLevel?.(one.tools.facts.shared.distinct, one.steps);
     return verdict;
   };
   const obstacles = compile === "never" ? [] : obstaclesToCompiling(tools.problem, settings);
@@ -289,12 +289,12 @@ function finalReport(
   const reach: Reach =
     exit === undefined
       ? search.reach
-      : { ...search.reach, extent: "exit", depth: search.withoutFalseDepth(exit).depth };
+      : { ...search.reach, extent: "exit", depth: withoutFalseDepth(search, exit).depth };
   const isOver = exit !== undefined || ended.findings.length === 0;
   const after = isOver ? afterSearch({ ...tools, possible, reach }) : evidenceOf([]);
   const limits = exit !== undefined && asksOnlyPostcondition(problem) ? [] : ended.findings;
   const findings = afterViolations(violations, after.findings.length === 0 ? limits : after.findings).map((finding) =>
-    search.withoutFalseDepth(finding),
+    withoutFalseDepth(search, finding),
   );
   const isClean = findings.every(({ kind }) => kind === "unknown");
   const seen = isDone && isClean ? vacuityOf(problem, search.reach, search.statistics()) : null;
@@ -319,6 +319,10 @@ function finalReport(
     details: { ...result.details, isDone },
   };
 }
+
+/** An `unknown` claims that there is no error within fewer steps than its trace, which needs levels. */
+const withoutFalseDepth = <V extends Verdict>({ isDepthFirst }: BreadthFirstSearch, verdict: V): V =>
+  isDepthFirst && verdict.kind === "unknown" ? { ...verdict, depth: -1 } : verdict;
 
 /** Whether the finding of a finished search says nothing against safety: it is an error of the search as a whole or of its
  *  graph, or a limit that hides no error. */

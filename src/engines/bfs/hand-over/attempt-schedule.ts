@@ -62,8 +62,8 @@ export class AttemptSchedule {
   }
 
   /** In a portfolio, a level that threads share has no pause, so its work counts as done. */
-  #doneAtNextPause({ expansion, waitingInLevel }: BreadthFirstSearch): number {
+  #doneAtNextPause({ expansion, store }: BreadthFirstSearch): number {
     const hasNoPause = this.#settings.grant !== undefined && expansion.usesFlatRate === true;
-    return expansion.seconds + (hasNoPause ? waitingInLevel * expansion.secondsPerState : 0);
+    return expansion.seconds + (hasNoPause ? store.current.size * expansion.secondsPerState : 0);
   }
 }

@@ -135,8 +135,8 @@ export class HandOver {
     return { search, verdict };
   }
 
-  /** Phase 2: runs the compiled search up to the paused interpreter, and drops that one if it was slower. Returns null in
-   *  that case. Throws `NoCircuit`. */
+  /** Phase 2: runs the compiled search up to the paused interpreter. Returns null if it has taken over, and goes on. Throws
+   *  `NoCircuit` if the interpreter has to go on. */
   async #catchUp(compiled: Compiled & Printing, attempt: Attempt): Promise<Finished | null> {
     this.#transcript.hold();
     const verdict = await this.#run(compiled, (at) => this.#isDecided(attempt, at));
@@ -329,7 +329,7 @@ export class HandOver {
     const [interpreter, compiled] = [this.#interpreter?.search, this.#compiled?.search];
     invariant(interpreter !== undefined && compiled !== undefined, "both searches exist while one catches up");
     // within Init there is no checkpoint, and the compiled search has usually checked more states
-    if (interpreter.isInInit && compiled.distinct > interpreter.distinct) {
+    if (interpreter.isInInit && compiled.statistics().distinct > interpreter.statistics().distinct) {
       this.#transcript.release();
       return { search: compiled, verdict: limit };
     }
@@ -350,8 +350,11 @@ export class HandOver {
   #wouldInterpreterFit(search: BreadthFirstSearch, { reason, cause }: Unknown): boolean {
     if (reason !== "memory" || cause === "unconfirmed" || search.hasLasso || search.isResumed) return false;
     const { overhead, packedState } = tuning.compiled.memory;
-    const { memoryBytes } = this.#settings.budget;
-    return search.overheadBytes(packedState) + memoryBytes - search.memoryLimit > overhead * memoryBytes;
+    const [{ store, graph, expansion, settings }, { memoryBytes }] = [search, this.#settings.budget];
+    const rows = store.current.bytes + store.next.bytes + graph.stateBytes;
+    const saved = expansion.bytes + Math.max(0, rows - packedState * (store.queued + graph.size));
+    // its own limit is less by the memory that the first interpreter had
+    return saved + memoryBytes - settings.budget.memoryBytes > overhead * memoryBytes;
   }
 
   /** Records why the interpreter goes on, and warns of a refuted circuit. */

@@ -37,7 +37,7 @@ Inv == y = 1 => ${invariant}`,
   expect(result?.findings).toMatchObject([{ kind }]);
 });
 
-test("the walks do not square an integer for ever beyond a violation", async () => {
+test("the walks do not square an integer forever beyond a violation", async () => {
   const problem = model(
     String.raw`VARIABLES hour, cells
 Init == hour = 0 /\ cells = 3

@@ -92,7 +92,7 @@ const faults: readonly (readonly [string, "interpreter" | "traps", (isDue: () =>
     (isDue) => plant(StepEncoder.prototype, "encode", isDue, throwing(new RangeError())),
   ],
   [
-    "encoding takes for ever",
+    "encoding takes forever",
     "traps",
     (isDue) =>
       plant(StepEncoder.prototype, "encode", isDue, () => {
