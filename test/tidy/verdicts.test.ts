@@ -37,7 +37,6 @@ test("only a migration reads a fact from the code of its diagnostic", () => {
   expect(filesWith(compared, /^(?!.*catalogue\.ts$)/).toSorted()).toEqual([
     "commands/jobs/migrate-answer.ts",
     "commands/task/fact-warnings.ts", // makes the warnings
-    "engines/bfs/compiled/obstacles-to-compiling.ts", // reads a checkpoint
     "semantics/verdict/facts-behind.ts",
   ]);
 });

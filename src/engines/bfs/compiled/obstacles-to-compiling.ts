@@ -10,6 +10,8 @@ import { printValue } from "../../../core/value/print.ts";
 import type { Obstacle } from "../../shared/states/counters.ts";
 import type { BreadthFirstSettings } from "../explore-options.ts";
 import { splitLevelBounds } from "./level-bounds.ts";
+import { isRefutation } from "../../../semantics/verdict/fact.ts";
+import { factsBehind } from "../../../semantics/verdict/facts-behind.ts";
 
 /** A failed Assert traps like any error, and files and the environment stay the same during a run. */
 const harmless: readonly Effect[] = ["assert", "outside", "property"];
@@ -20,7 +22,7 @@ export function obstaclesToCompiling(given: Problem, settings: BreadthFirstSetti
   const ofSettings: readonly (readonly [applies: boolean, reason: string, remedy?: string])[] = [
     [given.program.variables.length === 0, "the spec has no variables"],
     [settings.depthFirst === true, "the search is depth-first"],
-    [checkpoints?.saved?.warnings.some(({ code }) => code === "W630") === true, "an earlier circuit was refuted"],
+    [factsBehind(checkpoints?.saved?.warnings ?? []).some(isRefutation), "an earlier circuit was refuted"],
     [profiler !== undefined, "the search is profiled"],
     [onState !== undefined || onLeftOut !== undefined, "each state is observed"],
     [periodic !== undefined, "the model has _PERIODIC"],
