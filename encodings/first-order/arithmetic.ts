@@ -155,7 +155,7 @@ const rules: Readonly<Partial<Record<BuiltinName, Rule>>> = {
     const rest = filtered(a, (x) => not(b.has(x)));
     return total({ ...rest, arbitrary: a.arbitrary, size: sizeAfter(a, b, rest) });
   },
-  Cardinality: ([set]) => total(integer(cardinality(setOf(set)))),
+  Cardinality: ([set], vocabulary) => total(integer(cardinality(setOf(set), vocabulary))),
   IsFiniteSet: ([value]) => {
     const set = setOf(value);
     return set.isFinite === true || set.cover?.() !== undefined

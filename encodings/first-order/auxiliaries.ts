@@ -6,9 +6,10 @@
 // predicate. An axiom can then exclude no state. `#assume` is private, so that there are no other axioms.
 import { freeVariables, withCanonicalNames } from "./bound-variables.ts";
 import { all, any, choose, type Formula, iff, no, not, yes } from "./formula.ts";
-import { atMost } from "./integers.ts";
+import { atMost, isOverOpenIntegers } from "./integers.ts";
 import { type Declare, NotLifted } from "./lifted.ts";
 import type { Vocabulary } from "./sorts.ts";
+import { type Sum, sumAxioms } from "./sum-axioms.ts";
 
 /** A formula or term with one parameter. */
 export type Template = (term: Formula) => Formula;
@@ -40,6 +41,7 @@ export class Auxiliaries {
   readonly #symbols = new Map<string, readonly Builder[]>();
   /** The functions that depend on no bound variable, or only on elements of parameter sets, by name. */
   readonly #related = new Map<string, readonly Defined[]>();
+  readonly #sums = new Map<string, { readonly sum: Sum; readonly of: Builder }>();
 
   /** `assert` adds a closed formula to the query. */
   constructor(vocabulary: Vocabulary, assert: (axiom: Formula) => void) {
@@ -105,7 +107,31 @@ export class Auxiliaries {
       `(<= 0 ${previousCount} (- ${high} ${low}))`,
     ]);
     this.#assume(choose(atMost(low, high), recurrence, `(= ${count} 0)`));
+    // a count of the nodes in `1..N` changes by single nodes, and not at its end
+    const isMember: Template = (k) => all([isCounted(k), atMost(k, high)]);
+    if (isOverOpenIntegers(`${low} ${high}`)) this.#assume(`(= ${count} ${this.sum("Int", isMember, () => "1")})`);
     return count;
+  }
+
+  /** Returns the sum of `term` over the values of the sort that satisfy `holds`. Precondition: those are finitely many,
+   *  in every state and for all values of the bound variables. */
+  sum(sort: string, holds: Template, term: Template): Formula {
+    const vocabulary = this.#vocabulary;
+    const variable = `x${vocabulary.depth + 1}`;
+    const [isMember, value] = [holds, term].map((encode) => vocabulary.template(sort, encode)(variable));
+    const summand = choose(isMember, value, "0");
+    if (summand === "0") return summand;
+    const closed = `(exists ((${variable} ${sort})) ${summand})`;
+    const { args, sorts } = vocabulary.parametersOf(closed);
+    const key = [...sorts, withCanonicalNames(`${args.join(" ")} ${closed}`)].join(" ");
+    const known = this.#sums.get(key);
+    if (known !== undefined) return known.of(args);
+    const of = vocabulary.declare(sorts, "Int");
+    const sum = { total: of(args), variable, sort, summand, term: withCanonicalNames(value), args, sorts };
+    const earlier = [...this.#sums.values()].map((entry) => entry.sum);
+    for (const axiom of sumAxioms(sum, earlier)) this.#assert(axiom);
+    this.#sums.set(key, { sum, of });
+    return sum.total;
   }
 
   /** Enumerates the integers in `1..last` that satisfy `holds`: `source` maps `1..count` to them in ascending order. */

@@ -1,15 +1,16 @@
 // Encodes the cardinality of a lifted set as an SMT-LIB integer term. That is possible if the set has a cover (see
-// `LiftedSet`), or if its constructor knows its `size`.
+// `LiftedSet`), if its constructor knows its `size`, or as a sum of ones.
 import { all, any, choose, type Formula, not } from "./formula.ts";
 import { type Branch, type LiftedSet, notEncodable, restricted, same } from "./lifted.ts";
+import type { Vocabulary } from "./sorts.ts";
+import { sumOver } from "./sum-over.ts";
 
-/** Returns the number of elements of a finite set. Throws NotLifted if it has neither a cover nor a `size`. */
-export function cardinality(set: LiftedSet): Formula {
+/** Returns the number of elements of a finite set. Throws NotLifted if none of these applies. */
+export function cardinality(set: LiftedSet, vocabulary: Vocabulary): Formula {
   const cover = set.cover?.();
   if (cover !== undefined) return count(cover);
-  return (
-    (set.isFinite === true ? set.size?.() : undefined) ?? notEncodable("the cardinality of an unbounded set is needed")
-  );
+  const size = set.isFinite === true ? (set.size?.() ?? sumOver(set, () => "1", vocabulary)) : null;
+  return size ?? notEncodable("the cardinality of an unbounded set is needed");
 }
 
 /** Builds the `size` method of `set`, which differs from `base` only in elements of `change`, as `base \union change`

@@ -55,17 +55,22 @@ export function choice(lifter: Lifter, e: Extract<Expr, { kind: "choose" }>, sco
   return integer(vocabulary.auxiliaries.choice(isMatch, someInteger(set)));
 }
 
-/** Returns the choice from a subset of a parameter set; null for any other set. Equal sets of matches have equal
- *  choices, so `Leader == CHOOSE n \in Node : TRUE` is one node. */
-function chosenElement(set: LiftedSet, matches: Check, vocabulary: Vocabulary): Lifted | null {
+/** Returns a sample element of a subset of a parameter set, whose term the caller must replace; null for any other set. */
+export function elementLike(set: LiftedSet): LiftedElement | null {
   let first: LiftedElement | undefined;
   const hasOthers = set.some((v) => {
     if (v.kind !== "element" || v.members !== null) return yes;
     first ??= v;
     return v.sort === first.sort ? no : yes;
   });
-  const like = first;
-  if (hasOthers !== no || like === undefined) return null;
+  return hasOthers === no ? (first ?? null) : null;
+}
+
+/** Returns the choice from a subset of a parameter set; null for any other set. Equal sets of matches have equal
+ *  choices, so `Leader == CHOOSE n \in Node : TRUE` is one node. */
+function chosenElement(set: LiftedSet, matches: Check, vocabulary: Vocabulary): Lifted | null {
+  const like = elementLike(set);
+  if (like === null) return null;
   const isMatch: Template = (term) => all([set.has({ ...like, term }), matches({ ...like, term })]);
   const some = (check: Template): Formula => vocabulary.exists(like.sort, check);
   return { ...like, term: vocabulary.auxiliaries.choice(isMatch, some, like.sort) };

@@ -16,6 +16,7 @@ import { applyHigherOrder } from "./higher-order.ts";
 import { combinations, operand } from "./lift-builtin.ts";
 import { encodedAt, functionOf, groundCases, type Lifted, type LiftedSet, NotLifted, same, test } from "./lifted.ts";
 import { asFunction, type Lifter, type FirstOrderScope, unsupportedKinds } from "./lifter.ts";
+import { foldOfCall, foldOfFunction } from "./set-recursion.ts";
 import { truthsUntil } from "./short-circuit.ts";
 import { unionOfFunctions } from "./union-of-functions.ts";
 
@@ -56,7 +57,10 @@ function encodeFailures(lifter: Lifter, e: Expr, scope: FirstOrderScope, isActio
     case "apply":
       // the body of a parameter set names its configured elements, which a set of another size need not have
       if (lifter.isParameterSet(e.definition)) return no;
-      return branch(lifter.evaluator.program.definitions[e.definition].body, lifter.applied(e, scope));
+      return (
+        foldOfCall(lifter, e, scope)?.fails() ??
+        branch(lifter.evaluator.program.definitions[e.definition].body, lifter.applied(e, scope))
+      );
     case "let":
       return branch(e.body, lifter.defined(e.definitions, scope));
     case "prime":
@@ -81,8 +85,7 @@ function encodeFailures(lifter: Lifter, e: Expr, scope: FirstOrderScope, isActio
     case "forall":
       return quantifierFailures(lifter, e.bindings, scope, (inner) => formulaFailures(lifter, e.body, inner, isAction));
     case "function":
-      if (e.self !== null) requireTermination(lifter.value(e, scope));
-      return lazyBodyFailures(lifter, e.bindings, e.body, scopeOfBody(lifter, e, scope), "value");
+      return functionFailures(lifter, e, scope);
     case "set":
       requireComparable(lifter.set(e, scope));
       return any(e.elements.map((x) => failsIn(x)));
@@ -142,6 +145,14 @@ function encodeFailures(lifter: Lifter, e: Expr, scope: FirstOrderScope, isActio
     default:
       return absurd(e);
   }
+}
+
+/** A function fails if its domain does, or its body at some key. */
+function functionFailures(lifter: Lifter, e: Extract<Expr, { kind: "function" }>, scope: FirstOrderScope): Formula {
+  const fold = foldOfFunction(lifter, e, scope);
+  if (fold !== null) return fold.fails();
+  if (e.self !== null) requireTermination(lifter.value(e, scope));
+  return lazyBodyFailures(lifter, e.bindings, e.body, scopeOfBody(lifter, e, scope), "value");
 }
 
 /** An update fails if its path leaves the domain of the function, or if its new value fails. */

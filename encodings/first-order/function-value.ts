@@ -1,8 +1,9 @@
 // The first-order encoding of function constructors, including recursive ones.
 import type { Expr } from "../../src/core/ir/ir.ts";
-import { each, ground, type Lifted } from "./lifted.ts";
+import { each, ground, type Lifted, setOf } from "./lifted.ts";
 import { asFunction, type Lifter, type FirstOrderScope } from "./lifter.ts";
 import { onceForEachKey } from "./once-for-each-key.ts";
+import { foldOfFunction } from "./set-recursion.ts";
 import { product } from "./sets.ts";
 
 type FunctionExpr = Extract<Expr, { kind: "function" }>;
@@ -15,12 +16,14 @@ export function functionValue(lifter: Lifter, e: FunctionExpr, scope: FirstOrder
   // with several bindings, a key is a tuple of their values
   const boundValues = (key: Lifted): readonly Lifted[] =>
     sets.length === 1 ? [key] : positions.map((k) => each(key, (v) => asFunction(v).at(ground(k))));
+  const fold = foldOfFunction(lifter, e, scope);
   let bodyScope: FirstOrderScope | undefined;
   return {
     kind: "function",
     domain: sets.length === 1 ? sets[0] : product(positions, sets),
     keys: null,
     at: onceForEachKey(lifter.vocabulary, (key) => {
+      if (fold !== null) return fold.over(setOf(key)).value;
       bodyScope ??= scopeOfBody(lifter, e, scope);
       return lifter.value(e.body, lifter.withValues(e.bindings, boundValues(key), bodyScope));
     }),

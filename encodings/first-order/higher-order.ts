@@ -1,26 +1,37 @@
 // The first-order encoding of the built-in operators that take an operator as an argument: SelectSeq and the folds.
-import type { Expr } from "../../src/core/ir/ir.ts";
+import type { Expr, Lambda } from "../../src/core/ir/ir.ts";
 import { ascending } from "./ascending.ts";
 import { upTo } from "./auxiliaries.ts";
-import { extremum, hasOnlyIntegers } from "./choice.ts";
 import { failures } from "./failures.ts";
-import { all, any, choose, type Formula, no, not, yes } from "./formula.ts";
-import { atMost, integer, integerOf, isInteger } from "./integers.ts";
+import { all, any, choose, type Formula, not, yes } from "./formula.ts";
+import { integer, integerOf, isInteger } from "./integers.ts";
 import { operand } from "./lift-builtin.ts";
-import { cases, type Lifted, type LiftedSet, notEncodable, truth, truthOf, type Branch } from "./lifted.ts";
+import { cases, type Lifted, notEncodable, truth, truthOf, type Branch } from "./lifted.ts";
 import type { Lifter, FirstOrderScope } from "./lifter.ts";
 import { concatenation, type Sequence, sequence, sequenceOf } from "./sequences.ts";
 import type { Vocabulary } from "./sorts.ts";
+import { unorderedFold } from "./unordered-fold.ts";
 
 type Builtin = Extract<Expr, { kind: "builtin" }>;
 
 /** The value of an operator, and the condition under which it or its operator argument fails. */
-interface Result {
+export interface Result {
   readonly value: Lifted;
   fails(): Formula;
 }
 
-type Operator = (...values: readonly Lifted[]) => Result;
+/** An operator argument, applied to values. */
+export type Operator = (...values: readonly Lifted[]) => Result;
+
+/** Returns the lambda as a function of lifted values. */
+export const operatorOf =
+  (lifter: Lifter, lambda: Lambda, scope: FirstOrderScope): Operator =>
+  (...values) => {
+    const locals = new Map(scope.locals);
+    lambda.parameters.forEach(({ id }, i) => locals.set(id, { kind: "value", value: values[i] }));
+    const inner = { ...scope, locals };
+    return { value: lifter.value(lambda.body, inner), fails: () => failures(lifter, lambda.body, inner) };
+  };
 
 /** Applies SelectSeq or a fold. Null for other operators. */
 export function applyHigherOrder(lifter: Lifter, e: Builtin, scope: FirstOrderScope): Result | null {
@@ -28,12 +39,7 @@ export function applyHigherOrder(lifter: Lifter, e: Builtin, scope: FirstOrderSc
   const lambda = e.arguments.find((a) => a.kind === "lambda");
   if (lambda === undefined) return null;
   const value = (i: number): Lifted => lifter.value(operand(e.arguments[i]), scope);
-  const apply: Operator = (...values) => {
-    const locals = new Map(scope.locals);
-    lambda.parameters.forEach(({ id }, i) => locals.set(id, { kind: "value", value: values[i] }));
-    const inner = { ...scope, locals };
-    return { value: lifter.value(lambda.body, inner), fails: () => failures(lifter, lambda.body, inner) };
-  };
+  const apply = operatorOf(lifter, lambda, scope);
   switch (e.operator) {
     case "SelectSeq":
       return selection(sequenceOf(value(0)), apply, vocabulary);
@@ -46,7 +52,7 @@ export function applyHigherOrder(lifter: Lifter, e: Builtin, scope: FirstOrderSc
       const set = lifter.set(operand(e.arguments[2]), scope);
       const elements = ascending(set, lifter);
       return elements === null
-        ? extremeFold(set, value(1), apply, vocabulary)
+        ? unorderedFold(set, value(1), apply, vocabulary)
         : fold(elements, value(1), apply, vocabulary);
     }
     default:
@@ -88,33 +94,6 @@ function compact(value: Lifted, vocabulary: Vocabulary): Lifted {
 
 /** The maximum number of cases of an accumulator. Each element that may be absent doubles them. */
 const maxCases = 64;
-
-/** Encodes a fold over a finite set of integers of any size, if its step is the maximum or the minimum of its
- *  arguments. To find out, the step is applied to two fresh constants, and its term is compared with the known
- *  spellings. */
-function extremeFold(set: LiftedSet, base: Lifted, step: Operator, vocabulary: Vocabulary): Result {
-  const unsupported = (): never => notEncodable("a fold other than Max or Min ranges over a set of unbounded size");
-  if (set.isFinite !== true || !hasOnlyIntegers(set) || isInteger(base) !== yes) unsupported();
-  const [x, y] = [0, 1].map(() => vocabulary.declare([], "Int")([]));
-  const generic = step(integer(x), integer(y));
-  // whether the step is a spelling of `IF low <= high THEN x ELSE y`
-  const yieldsXIfAtMost = (low: Formula, high: Formula): boolean => {
-    const spellings = [
-      choose(atMost(low, high), x, y),
-      choose(not(atMost(high, low)), x, y),
-      choose(not(atMost(low, high)), y, x),
-      choose(atMost(high, low), y, x),
-    ];
-    return generic.value.kind === "integer" && spellings.includes(generic.value.term);
-  };
-  if (generic.fails() !== no) unsupported();
-  const isMax = yieldsXIfAtMost(y, x);
-  if (!isMax && !yieldsXIfAtMost(x, y)) unsupported();
-  const which = isMax ? "greatest" : "least";
-  const result = step(integer(extremum(set, which, vocabulary)), base).value;
-  const isNonEmpty = set.some(() => yes);
-  return { value: integer(choose(isNonEmpty, integerOf(result), integerOf(base))), fails: () => no };
-}
 
 /** Encodes SelectSeq. A sequence of constant length is filtered item by item. */
 function selection(whole: Sequence, test: Operator, vocabulary: Vocabulary): Result {

@@ -40,6 +40,7 @@ import {
 } from "./lifted.ts";
 import { type IntegerConstant, integersAmong, type OpenConstant, setsAmong } from "./open-constants.ts";
 import { ScopeCache } from "./scope-cache.ts";
+import { foldOfCall } from "./set-recursion.ts";
 import { filtered, image, product } from "./sets.ts";
 import { truthsUntil } from "./short-circuit.ts";
 import type { Vocabulary } from "./sorts.ts";
@@ -187,6 +188,7 @@ export class Lifter {
       case "apply":
         return (
           this.#parameterSet(e.definition) ??
+          foldOfCall(this, e, scope)?.value ??
           this.value(this.evaluator.program.definitions[e.definition].body, this.applied(e, scope))
         );
       case "let":

@@ -84,7 +84,6 @@ test("a set counts as finite only if it is", async () => {
 
 test.each([
   "Cardinality(s \\union (1..n))",
-  "Cardinality((1..n) \\ UNION {s})",
   "Cardinality(IF b THEN 1..n ELSE {v + 1 : v \\in s})",
   "FoldSet(LAMBDA v, w : v + w, 0, s)",
   "FoldSet(LAMBDA v, w : w, 0, {<<n>>, <<k>>})",

@@ -304,6 +304,8 @@ const mixedSpec = (nodes: string, facts: readonly string[]): fc.Arbitrary<string
     "(x \\in a => t[x] > 0)",
     "Cardinality(a) <= 2",
     "Cardinality(a) <= top",
+    "Cardinality({y \\in Node : t[y] > 0}) <= top",
+    "Cardinality({y \\in Node : t[y] > 0}) + 1 < 5",
     "(2 * Cardinality(a) > Cardinality(Node) => top > 0)",
     "(Cardinality(a) = Cardinality(Node) => x \\in a)",
     "(\\A P, Q \\in Majority : P \\intersect Q # {})",

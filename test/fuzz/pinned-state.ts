@@ -54,7 +54,8 @@ Assign(v, w) == v' = w
 Keep(v) == UNCHANGED v
 Alias == y
 Pairs == {1, 2} \X {1}
-RECURSIVE Down(_, _)
+RECURSIVE Down(_, _), Total(_, _)
+Total(F, S) == IF S = {} THEN 0 ELSE LET z == CHOOSE z \in S : TRUE IN F[z] + Total(F, S \ {z})
 Down(v, w) == IF v = 0 THEN w ELSE Down(v - 1, w) + 1`;
 
 const config = "INIT Init NEXT Next CONSTANTS None = None Node = {n1, n2, n3} Key = {k1} A = n1 B = n2 C = n3";

@@ -49,7 +49,7 @@ export const exact = {
       Cardinality((1..n) \ {k, 7}) ;; Cardinality(IF b THEN 1..n ELSE 0..n) ;; Cardinality(IF ~b THEN 1..n ELSE 0..n)
       Cardinality(s) > 0 ;; Cardinality({v \in n..n : v > k}) ;; Cardinality({v \in n..n : v < k})
       Cardinality({v \in n..k : v > 0}) ;; \A w \in {1, 2} \ {k} : Cardinality((w + 1)..4) = 2
-      Cardinality(SUBSET u) ;; Cardinality(u \X {k, 1}) ;; Cardinality({1, 2, n, 7})
+      Cardinality(SUBSET u) ;; Cardinality(u \X {k, 1}) ;; Cardinality({1, 2, n, 7}) ;; Cardinality((1..n) \ UNION {s})
       Down(3, n) ;; LET h[v \in 0..2] == IF v = 0 THEN n ELSE 2 * h[v - 1] IN h[2]
       \A v \in {[a |-> n]} : ("c" \in DOMAIN v => v.c + 1 > 0) /\ ("c" \notin DOMAIN v \/ v.c)
       <<n, 3>> \in {<<v, v + 1>> : v \in 1..n} ;; <<n, 4>> \in {<<v, v + 1>> : v \in 1..n}
