@@ -63,14 +63,17 @@ export class ValueFlow {
 
   #scan(root: Node, owner: FunctionSymbol | null, uses: readonly Uses[]): void {
     const slots = new Map<Node, Slot | null>();
+    const equations: Node[] = [];
     const visit = (node: Node): Slot | null => {
       if (slots.has(node)) return slots.get(node) ?? null;
       const slot = this.#flow(node, node.operands.map(visit), owner);
       if (!isGround(node)) this.#noteUses(node, uses);
+      if (node.operator === "=" && node.operands.every(({ operator }) => operator === "variable")) equations.push(node);
       slots.set(node, slot);
       return slot;
     };
     visit(root);
+    for (const { operands } of equations) shareOccurrences(operands.map(({ number }) => uses[number]));
   }
 
   /** Unites the slots that the node connects, and returns its own. */
@@ -142,6 +145,12 @@ export class ValueFlow {
     if (a !== null && b !== null && this.#root(a) !== this.#root(b)) this.#parents.set(this.#root(a), this.#root(b));
     return a ?? b;
   }
+}
+
+/** In `\E m \in msgs : m.bal = b`, only the field is an argument of a function, but its values are those for b. */
+function shareOccurrences(equated: readonly Uses[]): void {
+  const shared = equated.flatMap(({ occurrences }) => occurrences.filter(({ offset }) => isGround(offset)));
+  for (const uses of equated) for (const occurrence of shared) addOccurrence(uses, occurrence);
 }
 
 function addOccurrence({ occurrences }: Uses, added: Occurrence): void {
