@@ -58,6 +58,8 @@ interface Posed {
   readonly proves: Goal["proves"];
   readonly hypothesis: Hypothesis;
   readonly open: readonly OpenConstant[];
+  /** The solver is called only if the encoding matches this. */
+  readonly onlyIf?: RegExp;
 }
 
 /** A predicate whose conjunction with the others is the goal's, and what is known of it. */
@@ -68,8 +70,8 @@ interface Part {
   readonly saturated: { readonly open: readonly OpenConstant[]; readonly attempt: Instances }[];
 }
 
-/** Returns the attempts of a round. Z3's own instantiation comes last: it is the better one for arithmetic. Selectors keep
- *  it from simplifying with a lemma, so its long attempt has none. */
+/** Returns the attempts of a round. Those of Z3 are only for `hardArithmetic`. Selectors keep it from simplifying with a
+ *  lemma, so its long attempt has none. */
 function attemptsOf(round: Round, hasCore: boolean): readonly Attempt[] {
   const { shortQuery, shortInstanceQuery, usualInstanceQuery, longQuery } = tuning.integerProofs;
   const instances = (seed: number, seconds: number): Attempt => ({ method: "instances", seed, seconds, hasCore });
@@ -82,6 +84,9 @@ function attemptsOf(round: Round, hasCore: boolean): readonly Attempt[] {
   if (round === "long") return [instances(2, longQuery), instances(3, longQuery)];
   return [instances(1, usualInstanceQuery), { method: "z3", seconds: tuning.z3.quantifiedQuery, hasCore: false }];
 }
+
+/** Matches a query with a product, a quotient or an integer near 2^53, which instantiation handles poorly or not at all. */
+const hardArithmetic = /\((?:\*|div|mod) |\d{16}/;
 
 const briefly = (): Attempt => ({ method: "z3", seconds: tuning.integerProofs.shortQuery, hasCore: false });
 
@@ -123,7 +128,8 @@ export class QuantifiedProver {
         const proofs = await this.#byInstances(task, attempt, solver);
         if (proofs !== null) return proofs;
       } else if (attempt.seconds > briefly().seconds || likely.lemmas.length < hypothesis.lemmas.length) {
-        const proof = await this.#query({ proves: goal.proves, hypothesis, open }, attempt, solver);
+        const posed = { proves: goal.proves, hypothesis, open, onlyIf: hardArithmetic };
+        const proof = await this.#query(posed, attempt, solver);
         if (typeof proof !== "string") return [proof];
       }
     }
@@ -197,6 +203,8 @@ export class QuantifiedProver {
           throw error;
         });
         if (result === "saturated" && assumed === hypothesis) part.saturated.push({ open, attempt });
+        // more lemmas seldom make a goal easier, so the first attempt adds them only if the support is too weak
+        if (result === "unknown" && attempt.seed === 0) break;
         if (typeof result === "string") continue;
         part.proofs.push(result);
         return result;
@@ -205,13 +213,14 @@ export class QuantifiedProver {
   }
 
   async #query(posed: Posed, attempt: Attempt, solver: GoalSolver): Promise<GoalProof | "saturated" | "unknown"> {
-    const { proves, hypothesis, open } = posed;
+    const { proves, hypothesis, open, onlyIf } = posed;
     const { lemmas } = hypothesis;
     const selectors = attempt.hasCore ? lemmas.map((_, i) => `lemma${i}`) : [];
     // the formula may be false without any query
     let core: readonly string[] = [];
     let failure: "saturated" | "unknown" = "unknown";
     const refutes: Refuted = async (encoded) => {
+      if (onlyIf !== undefined && !encoded.some((line) => onlyIf.test(line))) return false;
       const lines = [...selectors.map((name) => `(declare-const ${name} Bool)`), ...encoded];
       if (attempt.method === "instances") {
         const found = await solver.instantiate(lines, selectors, attempt.seconds, attempt.seed);

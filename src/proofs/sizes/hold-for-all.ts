@@ -28,7 +28,7 @@ import {
 import { splitClaim } from "../induction/split-claim.ts";
 
 /** How hard a goal is tried. */
-export type Effort = "usual" | "long";
+export type Effort = "short" | "usual" | "long";
 
 /** The obligations Init => P, P /\ Next => P' and P => Safety, for all values of the open constants that each method is
  *  given. It ignores the ASSUMEs, and assumes no CONSTRAINT. Each method throws NotLifted for a formula without an
@@ -101,7 +101,7 @@ export class SizeObligations {
   /** Whether the goal is proved. */
   async proves(goal: Goal, open: readonly OpenConstant[], effort: Effort): Promise<boolean> {
     const task = this.#taskFor(goal, open);
-    let proofs = await this.#prover.prove(task, effort === "usual" ? ["short", "usual"] : ["long"], this.#solver);
+    let proofs = await this.#prover.prove(task, effort === "usual" ? ["short", "usual"] : [effort], this.#solver);
     for (const round of effort === "long" && this.#persists ? restarts : [])
       if (proofs === "unknown" && !this.#isOver()) proofs = await this.#prover.prove(task, [round], this.#solver);
     if (typeof proofs !== "string") this.#record(proofs);

@@ -129,16 +129,18 @@ export class SizeProof {
     const strong = open.map((c) => strongest(c, goal.isAssumption === true));
     const isStronger = strong.some((c, i) => c !== open[i]);
     // closing a constant loses less than a long query that uses up the budget
-    const kept = isStronger && (await holds(strong)) ? strong : await greedySubset(strong, holds);
+    const kept = isStronger && (await holds(strong, "short")) ? strong : await greedySubset(strong, holds);
     const closed = open.filter((c) => !kept.some(({ definition }) => definition === c.definition));
     const unrefused = closed.filter((c) => !refusals.has(c.definition));
     const findings = unrefused.length === 0 || this.#isOver() ? undefined : await goal.examine?.(unrefused);
     const isFalse = findings?.values().some(({ kind }) => kind === "not-inductive") ?? false;
-    const mayBeHard = closed.includes(open[0]) && goal.isAssumption !== true && refusals.size === 0 && !isFalse;
-    if (mayBeHard && (await holds(open, "long"))) return;
+    const mayBeHard = closed.length > 0 && goal.isAssumption !== true && refusals.size === 0;
+    if (mayBeHard && !isFalse && closed.includes(open[0]) && (await holds(open, "long"))) return;
+    // stronger conditions seldom make a hard goal easier, so their usual attempt comes last
+    const best = mayBeHard && isStronger && (await holds(strong)) ? strong : kept;
     const failureOf = ({ definition }: OpenConstant): Failure =>
       findings?.get(definition) ?? refusals.get(definition) ?? goal.failure;
-    this.#keep(await weakened(kept, open, holds), failureOf);
+    this.#keep(await weakened(best, open, holds), failureOf);
   }
 
   #keep(kept: readonly OpenConstant[], failureOf: (closed: OpenConstant) => Failure): void {
