@@ -1,5 +1,6 @@
 ---------------------------- MODULE RaftNetProof ----------------------------
-(* Inductive invariants of RaftNet. Each extends the one before it.          *)
+(* LogInv and Inv are inductive invariants of RaftNet. ElectionInv is not by *)
+(* itself, since LeadersAreRecorded needs WinnersMoveOn.                     *)
 EXTENDS RaftNet
 
 \* Election safety
