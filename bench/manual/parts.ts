@@ -61,7 +61,7 @@ export function partsOf(root: string): readonly Part[] {
     );
     return part(name, minutes, `compiled ${options} --checkouts $DIR --only ${only}`, repositories);
   };
-  const invariants = Object.values(groups).flatMap((rows) => rows.map(({ folder }) => folder));
+  const invariants = [...groups.protocols, ...groups.further, ...groups.raft].map(({ folder }) => folder);
   return [
     speed("tlc", 8, "tlc --chart --tlc $TLC"),
     withApalache(speed("users", 4, "users"), 5, "--chart --peer-below 40 --apalache"),
@@ -70,7 +70,7 @@ export function partsOf(root: string): readonly Part[] {
     part("paxos", 4, "consensus --checkouts $DIR --without-lemmas", ["tlaplus+Examples", "will62794+scimitar"]),
     compiled("long", 54, "^(membership|Bosco|Dijkstra|Ceph1|ONOS)$", "peers tlc explore --tlc $TLC --seconds 2400"),
     part("best-engine", 8, "policy measure --checkouts $DIR --held-out", policyRepositories),
-    part("invariants", 8, "invariants --checkouts $DIR", invariants),
+    part("invariants", 8, "invariants --checkouts $DIR --only ^(protocols|further|raft)", invariants),
     part("temporal", 8, "liveness resume --checkouts $DIR", ["tlaplus+Examples"]),
     compiled("unseen", 9, "^blind$", "--workers 2 --seconds 45 --alone"),
     deep("deep-held-out", 5, "held-out", "guided"),

@@ -65,7 +65,8 @@ export async function main(args: readonly string[], root: string): Promise<numbe
       const out = join(root, "bench/results/invariants", `${row.name}-${column}`.replaceAll(/\W+/g, "-"));
       const file = join(out, "report.json");
       if (fresh || !existsSync(file)) {
-        prepare(row, join(checkouts, row.folder), out, [...(row.edit === undefined ? [] : [row.edit]), ...mutants]);
+        const from = join(row.isBundled === true ? join(root, "specs") : checkouts, row.folder);
+        prepare(row, from, out, [...(row.edit === undefined ? [] : [row.edit]), ...mutants]);
         if (row.lemmas !== undefined)
           cpSync(join(root, "bench/proofs/invariants", row.lemmas), out, { recursive: true });
         const input = [`${row.module}.tla`, "--config", "Induct.cfg", ...row.options];

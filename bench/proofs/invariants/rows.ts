@@ -4,8 +4,9 @@ export type Edit = readonly [module: string, from: string | RegExp, to: string];
 /** A public spec with an inductive invariant: that of its authors, unless it has `lemmas`. */
 export interface Row {
   readonly name: string;
-  /** OWNER+NAME/FOLDER, under the folder of checkouts. */
+  /** OWNER+NAME/FOLDER, under the folder of checkouts; or a folder of `specs`, if it `isBundled`. */
   readonly folder: string;
+  readonly isBundled?: true;
   readonly module: string;
   /** A folder beside this file, with modules of ours that extend the spec. */
   readonly lemmas?: string;
@@ -30,6 +31,11 @@ export const revisions = {
   "nano-o+tetrabft-tla": "4ab459f",
   "apalache-mc+apalache": "4943c45",
   "ongardie+raft.tla": "6ecbdbc",
+  "fpaxos+fpaxos-tlaplus": "ca5e524",
+  "visualzhou+mongo-repl-tla": "7ea53f7",
+  "etcfs+etcfs-tla-specs": "72ccfc8",
+  "Alexander-N+tla-specs": "e17070a",
+  "muratdem+PlusCal-examples": "559f4b1",
 };
 
 const examples = "tlaplus+Examples/specifications";
@@ -270,5 +276,86 @@ const raft: readonly Row[] = [
   },
 ];
 
+const blind: readonly Row[] = [
+  {
+    name: "FPaxos",
+    folder: "fpaxos+fpaxos-tlaplus",
+    lemmas: "blind",
+    module: "FPaxosLemmas",
+    options: ["--inv", "Inv", "--safety", "SafeValue"],
+    constants: "Acceptor Value Quorum1 Quorum2 Ballot".replaceAll(/\w+/g, "$& <- MC$&"),
+    mutant: ["FPaxos", "m.bal \\geq maxBal[a]", "TRUE"],
+  },
+  {
+    name: "RaftMongo",
+    folder: "visualzhou+mongo-repl-tla",
+    lemmas: "blind",
+    module: "RaftMongoLemmas",
+    options: ["--inv", "Inv", "--safety", "NeverRollbackCommitted"],
+    constants: `Server = {s1, s2, s3} ${modelValues("Follower Candidate Leader Nil")}`,
+    mutant: ["RaftMongo", "LastTerm(log[i]) = LogTerm(j, Len(log[i]))", "TRUE"],
+  },
+  {
+    name: "Fencing",
+    folder: "etcfs+etcfs-tla-specs",
+    lemmas: "blind",
+    module: "FencingLemmas",
+    options: ["--inv", "Inv", "--safety", "NoDoubleWriter,NoWedgedNode"],
+    constants: `Nodes = {n1, n2, n3} Arenas = {a1, a2} NoNode = none MaxGen = 2 FencerMode = "reliable"
+      GuardEnabled = TRUE ReleaseNeedsFencer = TRUE FenceChecksIncarnation = TRUE HonorDeparture = TRUE
+      DepartureIsQuiescent = TRUE`,
+    mutant: ["Fencing", /(\nClaimArena\(n, a\) ==[\s\S]*?)owner\[a\] = NoNode/, "$1TRUE"],
+  },
+  {
+    name: "aiorwlock",
+    folder: "Alexander-N+tla-specs/aiorwlock",
+    lemmas: "blind",
+    module: "RwLockLemmas",
+    options: ["--inv", "Inv", "--safety", "TypeOK"],
+    behaviour: "INIT LockInit NEXT Next",
+    constants: "Task = {t1, t2, t3}",
+    mutant: ["aiorwlock", "/\\ Unlocked", "/\\ TRUE"],
+  },
+  {
+    name: "diningRound1",
+    folder: "muratdem+PlusCal-examples/DiningPhil",
+    lemmas: "blind",
+    module: "DiningLemmas",
+    options: ["--inv", "Inv", "--safety", "ME"],
+    constants: "N = 5",
+    mutant: ["diningRound1", /(forkAvailable\(i\) ==) fork\[i\]=N/g, "$1 TRUE"],
+  },
+];
+
+const ofRaftNet = {
+  folder: "consensus",
+  module: "RaftNetReworded",
+  constants: "Server = {s1, s2, s3} Value = {v1, v2} None = None",
+};
+
+/** The bundled invariants, each with the property that it implies. */
+const bundled = [
+  {
+    folder: "multi-paxos",
+    module: "MultiPaxosReworded",
+    constants: `Acceptors = {a1, a2, a3} Proposers = {1, 2} Values = {v1, v2} Rounds = {1} MaxAttempts = 2 NONE = NONE
+      Defect = "none"`,
+    invariant: "Inv",
+    safety: "Agreement",
+  },
+  { ...ofRaftNet, invariant: "LogInv", safety: "LogMatching" },
+  { ...ofRaftNet, invariant: "Inv", safety: "LeaderCompleteness" },
+];
+
+const reworded: readonly Row[] = bundled.flatMap(({ invariant, safety, ...model }) =>
+  ["Reordered", "Split", "Rephrased"].map((wording) => ({
+    ...model,
+    name: `${safety}, ${wording.toLowerCase()}`,
+    isBundled: true,
+    lemmas: "reworded",
+    options: ["--inv", wording + invariant, "--safety", safety],
+  })),
+);
+
 /** The rows, in groups that are reported separately. */
-export const groups: Readonly<Record<string, readonly Row[]>> = { protocols, further, raft };
+export const groups: Readonly<Record<string, readonly Row[]>> = { protocols, further, raft, blind, reworded };
