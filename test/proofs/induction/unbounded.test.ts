@@ -141,6 +141,28 @@ const specs = [
       "Inv == x \\subseteq Nat /\\ y \\in Nat /\\ (\\A i \\in x : i < y) /\\ Cardinality(x) = y",
     ],
   },
+  // instantiation proves neither of these two, and each needs a second lemma
+  {
+    name: "a log of huge integers",
+    guard: "y < 2^64",
+    lines: [
+      "Init == x = <<>> /\\ y = 0",
+      "Next == (y < 2^64 /\\ y' = y + 1 /\\ x' = x) \\/ (x' = Append(x, y) /\\ y' = y)",
+      "Inv == x \\in Seq(Nat) /\\ y \\in Nat /\\ y <= 2^64 /\\ \\A i \\in DOMAIN x : x[i] <= 2^64",
+    ],
+  },
+  {
+    name: "a log of quotients",
+    guard: "y[2] + d",
+    mutant: "y[2]",
+    lines: [
+      "Init == x = <<>> /\\ y = <<1, 1>>",
+      "Grow == \\E d \\in Nat : y' = <<y[1] + d, y[2] + d>> /\\ x' = x",
+      "Next == Grow \\/ \\E n \\in Nat : x' = Append(x, <<n, (n * y[1]) \\div y[2]>>) /\\ y' = y",
+      "Inv == /\\ x \\in Seq(Nat \\X Int) /\\ y \\in Nat \\X Nat /\\ 0 < y[1] /\\ y[1] <= y[2]",
+      "       /\\ \\A i \\in DOMAIN x : x[i][2] <= x[i][1]",
+    ],
+  },
 ];
 
 test.each(specs)("$name is proved, and its mutant is not", async (spec) => {
