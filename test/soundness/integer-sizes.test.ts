@@ -313,7 +313,7 @@ test.each([
 ] as const)("in %s with %s advice and the type %s, twenty seconds are too long for '%s'", async (...row) => {
   const [command, advice, type, constants] = row;
   const onProgress = ({ phase }: { readonly phase?: string }): void => {
-    if (phase?.startsWith("other sizes, part 1 ") === true) spend(20 * ticksPerSecond);
+    if (/^other sizes, part 1 of \d+$/.test(phase ?? "")) spend(20 * ticksPerSecond);
   };
   const options = { candidate: ["Inv"], workers: 1, timeoutSeconds: 600, advice, onProgress };
   const model = modelOf({ Root: mixed.replace("-> 1..N]", `-> ${type}]`) }, "Node = {a, b} N = 2");
