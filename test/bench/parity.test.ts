@@ -27,7 +27,7 @@ function run(table: readonly (readonly [name: string, parsed: string, resolved: 
     table.map(([name, parsed, resolved]) => `${path(name)}\t${parsed}\t${resolved}\tmessage\n`).join(""),
   );
   const log = vi.spyOn(console, "log").mockImplementation(() => undefined);
-  const code = parity([join(folder, "specs"), "--sany", file]);
+  const code = parity([join(folder, "specs"), "--sany", file], process.cwd());
   const text = log.mock.calls.map(([line]) => String(line)).join("\n");
   log.mockRestore();
   return { code, text };

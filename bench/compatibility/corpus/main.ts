@@ -59,7 +59,7 @@ const options = {
 
 /** The command line. Returns the exit code: 0, or 1 if a verdict is wrong or missing; 64 for wrong usage. */
 export async function main(args: readonly string[], root: string): Promise<number> {
-  if (args[0] === "parse") return parity(args.slice(1));
+  if (args[0] === "parse") return parity(args.slice(1), root);
   const { values } = parseArgs({ args: [...args], options });
   if (values.help === true || (values.examples ?? values.apalache ?? values.tlc) === undefined) {
     console.log(usage);

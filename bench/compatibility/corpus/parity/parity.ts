@@ -1,6 +1,5 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
-import { dirname, resolve } from "node:path";
-import { fileURLToPath } from "node:url";
+import { dirname, join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { modulesOf } from "../../../modules-of.ts";
 import { askSany, readAnswers, type SanyAnswer, writeAnswer } from "./ask-sany.ts";
@@ -20,7 +19,7 @@ interface Row {
 
 /** `npm run corpus -- parse`: whether Talus accepts what SANY accepts, and rejects what SANY rejects, file by file.
  *  Returns the exit code: 0 when they agree on all files, else 1; 64 for wrong usage. */
-export function parity(args: readonly string[]): number {
+export function parity(args: readonly string[], root: string): number {
   const text = { type: "string" } as const;
   const { values, positionals } = parseArgs({
     args: [...args],
@@ -40,7 +39,7 @@ export function parity(args: readonly string[]): number {
     .flatMap((path) => modulesOf(resolve(path)))
     .filter((path) => only.test(path))
     .sort();
-  const answers = answersOf(files, values.jar, values.sany, libraries);
+  const answers = answersOf(files, values.jar, values.sany, libraries, root);
   const rows = files
     .map((file): Row | null => {
       const sany = answers.get(file);
@@ -56,22 +55,19 @@ function answersOf(
   jar: string | undefined,
   table: string | undefined,
   libraries: readonly string[],
+  root: string,
 ): ReadonlyMap<string, SanyAnswer> {
   const known = table !== undefined && existsSync(table) ? readAnswers(readFileSync(table, "utf8")) : [];
   const answers = new Map(known.map((answer) => [answer.file, answer]));
   const missing = files.filter((file) => !answers.has(file));
   if (jar === undefined || missing.length === 0) return answers;
-  for (const answer of askSany(missing, jar, javaProgram(), libraries)) answers.set(answer.file, answer);
+  const program = join(root, "bench/compatibility/corpus/parity/SanyAnswers.java");
+  for (const answer of askSany(missing, jar, program, libraries)) answers.set(answer.file, answer);
   if (table !== undefined) {
     mkdirSync(dirname(resolve(table)), { recursive: true });
     writeFileSync(table, [...answers.values()].map((answer) => `${writeAnswer(answer)}\n`).join(""));
   }
   return answers;
-}
-
-/** The Java source lies beside this file; the runner is bundled into another folder. */
-function javaProgram(): string {
-  return fileURLToPath(new URL("./SanyAnswers.java", import.meta.url));
 }
 
 function report(rows: readonly Row[], files: number, all: boolean): number {
