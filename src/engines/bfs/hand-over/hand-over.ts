@@ -5,7 +5,8 @@
 //       +--- it goes on --------+                                   |
 //       +--- a new one starts from Init, after a failure -----------+
 //
-// Only one search runs at a time. The compiled one prints, reports and saves nothing until it is alone.
+// Only one search runs at a time. Until it is alone, the compiled one prints nothing, saves nothing and reports no level. It
+// does report a new warning or violation, since those come from the explicit evaluator.
 import { InternalError, invariant } from "../../../base/invariant.ts";
 import { noSpan } from "../../../base/span.ts";
 import { mayHave } from "../../../core/ir/effects.ts";
@@ -333,6 +334,7 @@ export class HandOver {
       this.#transcript.release();
       return { search: compiled, verdict: limit };
     }
+    this.#checked = furthest(this.#checked, compiled.checked);
     await compiled.abandon();
     const verdict = await interpreter.stop(limit);
     this.#interpreter = null;
@@ -382,11 +384,11 @@ export class HandOver {
       this.#saved = { expanded: 0, isCompiled: false };
       this.#settings.checkpoints?.keepUntilPassed();
     }
-    if (wasAlone && compiled !== null) this.#checked = furthest(this.#checked, compiled.search.checked);
-    if (wasAlone && failure instanceof Disagreement) {
+    if (compiled !== null) this.#checked = furthest(this.#checked, compiled.search.checked);
+    if (failure instanceof Disagreement) {
       // only its violations were replayed
       this.#checked &&= { ...this.#checked, depth: -1 };
-      this.#reports.forget();
+      if (wasAlone) this.#reports.forget();
     }
     this.#transcript.discard();
     this.#plan = next;
