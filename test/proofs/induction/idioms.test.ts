@@ -5,6 +5,7 @@ import { toJson, toText } from "../../../src/commands/report/index.ts";
 import { placeOf } from "../../../src/commands/report/place-of.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
 import { induct, memoryHost } from "../../../src/index.ts";
+import { spend, ticksPerSecond } from "../../../src/runtime/index.ts";
 import { withTuning } from "../../override-tuning.ts";
 
 const r = String.raw;
@@ -220,6 +221,20 @@ Next == n' = n + 1 /\ UNCHANGED net
 Inv == net \subseteq [log : Seq(STRING)] /\ n \in Nat /\ n < 2`;
   const text = textOf(await inductionOf(spec, { advice: "none" }));
   expect(text).toMatch(/is not an inductive.*cannot prove this for unbounded values:.*Instead, .* list the strings/s);
+});
+
+test("after a refusal, only a chosen --max-size extends the short search", async () => {
+  const spec = r`VARIABLE log
+Init == log = <<>>
+Next == log' = Append(log, 2)
+Inv == log \in Seq(1..2) /\ SortSeq(log, <) = log`;
+  // each report uses up the work of a short search
+  const onProgress = (): void => spend(10 * ticksPerSecond);
+  const sizeWith = async (options: object): Promise<number> => {
+    const { details } = await inductionOf(spec, { ...options, onProgress });
+    return Math.max(...(details.induction?.obligations.flatMap(({ size }) => size ?? []) ?? []));
+  };
+  expect([await sizeWith({}), await sizeWith({ maxSize: 3 })]).toEqual([1, 3]);
 });
 
 /** The first step of a composition may undo the lemma, and the second has to restore it, with a log of any length. */

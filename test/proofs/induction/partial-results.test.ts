@@ -41,7 +41,7 @@ test("each partial result has all obligations, and the count of the progress lin
   const counts = new Set<string>();
   const last = await run({
     onDraft: (draft) => void (draft.details.induction?.awaits === undefined && drafts.push(draft)),
-    onProgress: ({ phase = "" }) => void counts.add(phase.split(" decided")[0]),
+    onProgress: ({ phase = "" }) => void (phase !== "finding the supports" && counts.add(phase.split(" decided")[0])),
   });
   expect(countOf(last)).toBe("45 of 45 obligations");
   expect([...new Set(drafts.map(countOf))]).toEqual([...counts]);

@@ -221,3 +221,15 @@ test("the store drops the oldest results, and never takes one that would displac
   store.add("e", "1234567890");
   expect([...store.entries.keys()]).toEqual(["c", "a", "d"]);
 });
+
+test("once all obligations have held, the next run starts without the cache, also if the recheck was interrupted", async () => {
+  const store = new ResultStore();
+  const inductive: Edit = [" /\\ Weak", ""];
+  await check(store, []);
+  const stop = new AbortController();
+  const first = await check(store, [inductive], { signal: stop.signal, onNote: () => stop.abort() });
+  const notes: string[] = [];
+  const second = await check(store, [inductive], { onNote: (note) => notes.push(note) });
+  expect([first.verdict.kind, second.verdict.kind]).toEqual(["unknown", "proved"]);
+  expect(notes).toEqual([expect.stringContaining("held in an earlier run")]);
+});
