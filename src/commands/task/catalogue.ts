@@ -92,11 +92,6 @@ export const runCatalogue = {
       `the logs were merged by their field '${p.field}', which assumes synchronized clocks`,
     hint: "--field NAME=clock confirms this; --field NAME=ignore allows any interleaving",
   },
-  W776: {
-    kind: "advice",
-    text: (p: { field: string }) => `FromLog computes with '${p.field}', so it was truncated to an integer`,
-    hint: "TLA+ has only integers: log the value in a smaller unit",
-  },
   W777: {
     kind: "housekeeping",
     text: (p: { name: string }) =>

@@ -80,11 +80,12 @@ describe("clocks", () => {
     await check(door, visits("2", "1").slice(0, 1), "0 W774");
   });
 
-  test("FromLog may compute with a fraction, unless the clock depends on it", async () => {
+  test("FromLog may pass a fraction on, but not compute with it", async () => {
     const logs = visits("1.1", "1.3", "1.2", "1.4");
-    await check(translated("e.clock * 1000"), logs, "64 E716", "loses the fraction of its clock");
+    await check(translated("e.clock * 1000"), logs, "64 E716", "has a fraction in 'clock'");
     const loaded = logs.map((log) => String(log).replaceAll("{", '{"load":0.5,'));
-    await check(translated("IF e.load < 9 THEN e.clock ELSE 0"), loaded, "21 W776", "computes with 'load'");
+    await check(translated("IF e.load < 9 THEN e.clock ELSE 0"), loaded, "64 E716", "has a fraction in 'load'");
+    await check(translated("e.clock"), loaded, "21");
   });
 
   test.each([true, false])("an early choice of order is revised after many lines (clocks: %s)", async (hasClocks) => {

@@ -11,27 +11,22 @@ type Rounded = ReadonlyMap<string, bigint>;
 class LargeInteger extends Error {}
 
 /** Applies the spec's operator `FromLog(line)`, which translates a logger's record to a line for trace validation.
- *  TLA+ has neither null nor fractions, so they pass through the operator as opaque values. If it computes with a
- *  fraction, that fraction is truncated, as by `ndJsonDeserialize`. This is an error if the line's clock depends on
- *  it. */
+ *  TLA+ has neither null nor fractions, so they pass through the operator as opaque values. To compute with a
+ *  fraction is an error. */
 export class FromLog {
-  /** The paths of the fractions that were truncated. */
-  readonly truncated = new Set<string>();
   /** The strings in the operator, which include the fields that it reads by name. */
   readonly mentioned: ReadonlySet<Value>;
   readonly #isConstant: boolean;
   readonly #call: Expr;
   readonly #evaluator: Evaluator;
-  readonly #clockFields: readonly string[];
 
-  constructor(program: Program, operator: Definition, clockFields: readonly string[]) {
+  constructor(program: Program, operator: Definition) {
     // the line is passed as the only variable of a state, so that the call is compiled once
     const { id, level, span } = operator;
     const variable = 0 as VariableId; // ids are indices
     this.#isConstant = level === 0;
     this.#call = { kind: "apply", definition: id, arguments: [{ kind: "variable", variable, span }], span };
     this.#evaluator = createEvaluator({ ...program, variables: [{ id: variable, name: "line", span }] });
-    this.#clockFields = clockFields;
     const parts = [...reachable(operator.body, (e) => evaluatedParts(e, program))];
     this.mentioned = new Set(parts.flatMap((e) => (e.kind === "literal" ? [e.value] : [])));
   }
@@ -41,46 +36,25 @@ export class FromLog {
     if (!this.#isConstant) return new Error("cannot be translated, because FromLog reads a variable");
     try {
       const exact = this.#evaluate(json, new Map());
-      return exact instanceof Error ? this.#applyTruncated(json) : exact;
+      return exact instanceof Error ? this.#whyFailing(json) : exact;
     } catch (error) {
       if (error instanceof LargeInteger) return error;
       throw error;
     }
   }
 
-  /** Translates a line with as few of its fractions truncated as possible. */
-  #applyTruncated(json: Json): Json | Error {
-    let rounded: Rounded = new Map(
+  /** Returns the error of a line. It names a fraction that is to blame, since an integer in its place would do. */
+  #whyFailing(json: Json): Error {
+    const rounded: Rounded = new Map(
       leavesOf(json).flatMap(([path, leaf]) => (isFraction(leaf) ? [[path, truncate(leaf)] as const] : [])),
     );
-    let result = this.#evaluate(json, rounded);
+    const result = this.#evaluate(json, rounded);
     if (result instanceof Error) return result;
-    // Starting with all fractions truncated, restore each one that the operator does not compute with.
-    for (const path of [...rounded.keys()]) {
-      const fewer: Rounded = new Map([...rounded].filter(([other]) => other !== path));
-      const better = this.#evaluate(json, fewer);
-      if (better instanceof Error) continue;
-      rounded = fewer;
-      result = better;
-    }
-    // The clock depends on a truncated number if adding 1 to that number changes it.
-    for (const [path, whole] of rounded) {
-      const shifted = this.#clockOf(this.#evaluate(json, new Map(rounded).set(path, whole + 1n)));
-      const clock = this.#clockOf(result);
-      if (clock !== null && shifted !== null && shifted !== clock)
-        return new Error(
-          `loses the fraction of its clock, because FromLog computes with '${path}': pass it on unchanged`,
-        );
-      this.truncated.add(path);
-    }
-    return result;
-  }
-
-  /** Returns the clock fields of a translated line as text, for comparison; null if the translation failed. */
-  #clockOf(line: Json | Error): string | null {
-    return line instanceof Error || !isObject(line)
-      ? null
-      : JSON.stringify(this.#clockFields.map((field) => line[field]));
+    const paths = [...rounded.keys()];
+    const isNeeded = (path: string): boolean =>
+      this.#evaluate(json, new Map([...rounded].filter(([other]) => other !== path))) instanceof Error;
+    const remedy = "pass it on unchanged, or log an integer in a smaller unit";
+    return new Error(`has a fraction in '${paths.find(isNeeded) ?? paths[0]}', with which FromLog computes: ${remedy}`);
   }
 
   #evaluate(json: Json, rounded: Rounded): Json | Error {

@@ -29,10 +29,7 @@ export class StepReader {
     );
     this.#required = Object.keys(fields).filter((field) => fields[field] !== "ignore" && fields[field] !== "variable");
     const operator = model.lowered?.find("FromLog") ?? null;
-    const clocks = Object.entries({ clock: "clock", ...fields }).flatMap(([field, role]) =>
-      role === "clock" ? [field] : [],
-    );
-    this.#fromLog = operator?.parameters.length === 1 ? new FromLog(program, operator, needsClock ? clocks : []) : null;
+    this.#fromLog = operator?.parameters.length === 1 ? new FromLog(program, operator) : null;
   }
 
   /** Returns the line for a record, a `problem` if it is malformed, or null if it is not a step. `isState` says that
@@ -74,7 +71,6 @@ export class StepReader {
           : runDiagnostic("W772", { action, parameters }, noSpan),
       ),
       ...[...this.fields.inferredClocks].map((field) => runDiagnostic("W775", { field }, noSpan)),
-      ...[...(this.#fromLog?.truncated ?? [])].map((field) => runDiagnostic("W776", { field }, noSpan)),
     ];
   }
 }
