@@ -80,7 +80,7 @@ test("models that are left out are named", async () => {
   });
   symlinkSync(".old/specs", join(root, "linked"));
   expect(await check(root)).toEqual([
-    0,
+    20,
     "a/Tank.cfg passed",
     expect.stringContaining("'.old' was skipped: hidden folders"),
     expect.stringContaining("'linked' was skipped: symbolic links"),

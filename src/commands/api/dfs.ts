@@ -13,11 +13,13 @@ import { refutedIn } from "../../semantics/verdict/evidence.ts";
 import { skipChecks } from "../task/skip-checks.ts";
 import { plans } from "../runner/plans.ts";
 import { runPlan } from "../runner/run-plan.ts";
+import { needingAllStates } from "../runner/answer/needing-all-states.ts";
 
 export type DfsOptions = OptionsOf<"length" | "trustView">;
 
 /** Runs a depth-first search of up to `length` steps. Traces are minimized, but are not always shortest. If the model
- *  has checks that this search does not support, such as temporal properties, a success is reported as `unknown`. */
+ *  has checks that this search does not support, such as temporal properties, a success is reported as `unknown`.
+ *  Without a `length`, it gives up after 100 steps. */
 export async function dfs(model: Model, options: DfsOptions = {}): Promise<Checked> {
   return runPlan(plans.dfs, { name: "dfs", search }, model, options);
 }
@@ -38,7 +40,7 @@ async function search(model: Model, options: DfsOptions): Promise<Checked> {
   const evidence = skipChecks(report, decided === undefined ? problem : { ...problem, postcondition: null });
   const isOutdated = ({ code, message }: Diagnostic): boolean =>
     decided !== undefined && code === "W304" && message.includes("POSTCONDITION");
-  return checked(
+  const answer = checked(
     "dfs",
     model,
     problem,
@@ -46,4 +48,5 @@ async function search(model: Model, options: DfsOptions): Promise<Checked> {
     diagnostics.filter((one) => !isOutdated(one)),
     run,
   );
+  return options.length === undefined ? needingAllStates(answer) : answer;
 }

@@ -39,6 +39,8 @@ export interface FoundCases {
   readonly diagnostics: readonly Diagnostic[];
   /** Models that were left out (W740). */
   readonly warnings: readonly Diagnostic[];
+  /** Those among them that are configurations of their own, and that no entry excludes. */
+  readonly unchecked?: readonly string[];
 }
 
 export interface Discovery extends Reading {
@@ -81,7 +83,7 @@ export function findCases(paths: readonly string[], host: FileHost, reading: Dis
   const found = [...readings.flatMap((one) => one.diagnostics), ...diagnostics.filter(isError)];
   const unknownLabels = given.filter((path) => fileOf(path) !== path && !cases.some(({ config }) => config === path));
   if (unknownLabels.length > 0) found.push(suiteDiagnostic("E740", { paths: unknownLabels }, noSpan));
-  const { kept, warnings } = completeCases({ selected, cases, given, files }, host, reading);
+  const { kept, warnings, unchecked } = completeCases({ selected, cases, given, files }, host, reading);
   if (kept.length === 0 && found.length === 0) found.push(suiteDiagnostic("E740", { paths }, noSpan));
   const traces = unrequestedTraces(kept, given, host);
   const ofTraces = traces.map(({ config }) => leftOut(config, "it replays a saved trace"));
@@ -92,6 +94,7 @@ export function findCases(paths: readonly string[], host: FileHost, reading: Dis
     sources,
     diagnostics: found,
     warnings: [...ofManifests, ...warnings, ...ofTraces],
+    unchecked,
   };
 }
 
@@ -118,7 +121,7 @@ function completeCases(
   { selected, cases, given, files }: Selection,
   host: FileHost,
   { adoptsConfigs = false, ...reading }: Discovery,
-): { readonly kept: readonly Case[]; readonly warnings: readonly Diagnostic[] } {
+): { readonly kept: readonly Case[]; readonly warnings: readonly Diagnostic[]; readonly unchecked: readonly string[] } {
   const configs = selected.map(({ config }) => config);
   const copies = new Map(
     selected.flatMap(({ config, expected }) => {
@@ -150,19 +153,18 @@ function completeCases(
       return { config, spec: module, isInferred: true, expected: null, span: null, seconds: null };
     });
   const adopted = orphans.filter(({ spec }) => adoptsConfigs && spec !== null);
-  const ofOrphans = orphans
-    .filter((one) => !adopted.includes(one))
-    .map(({ config, spec }) => {
-      const remedy = spec === null ? `; ${howToAssign}` : `, but it fits ${spec}; talus test --update adds it`;
-      return leftOut(config, `its folder has no module${remedy}`);
-    });
+  const stranded = orphans.filter((one) => !adopted.includes(one));
+  const ofOrphans = stranded.map(({ config, spec }) => {
+    const remedy = spec === null ? `; ${howToAssign}` : `, but it fits ${spec}; talus test --update adds it`;
+    return leftOut(config, `its folder has no module${remedy}`);
+  });
   const listed = new Set(cases.map(({ config }) => config));
   // beside a module, only a manifest keeps a configuration from being a model
   const unlisted = [...files]
     .filter((config) => config.endsWith(".cfg") && !listed.has(config) && hasModules(config, files))
     .filter((config) => given.some((path) => contains(path, config) || path === moduleOf(config, files)))
-    .filter((config) => isTlaConfig(config, host))
-    .map((config) => leftOut(config, "manifest.json does not list it"));
+    .filter((config) => isTlaConfig(config, host));
+  const ofUnlisted = unlisted.map((config) => leftOut(config, "manifest.json does not list it"));
   const withModule = (model: Case): Case => {
     // `--update` pins an inferred module, so a recorded entry without one has lost the module that it was named after
     const { skip, checked } = model.expected ?? {};
@@ -175,7 +177,8 @@ function completeCases(
   const folders = given.flatMap((path) => (kindOf(path) === "folder" ? leftOutFolders(path, new Set(configs)) : []));
   return {
     kept: [...selected.filter(({ config }) => !copies.has(config)).map(withModule), ...adopted].sort(byConfig),
-    warnings: [...folders, ...ofOrphans, ...unlisted, ...skipped, ...copies.values()],
+    warnings: [...folders, ...ofOrphans, ...ofUnlisted, ...skipped, ...copies.values()],
+    unchecked: [...stranded.map(({ config }) => config), ...unlisted],
   };
 }
 

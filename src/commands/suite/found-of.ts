@@ -45,6 +45,7 @@ export function foundOf(answer: Checked): Found {
     property: report.property,
     steps: isExhaustive ? "all" : depth,
     states: isHolding && details.search?.whole === true ? details.search.distinct : null,
+    ...(verdict.kind === "holds" && verdict.sampled !== undefined && { sampled: verdict.sampled }),
     symmetric: details.search?.usesSymmetry === true,
     ...(details.search?.addedToView && { addedToView: details.search.addedToView }),
     actions: isHolding && takenNames !== undefined ? [...new Set(takenNames)].sort() : null,

@@ -11,6 +11,8 @@ export interface Found {
   readonly steps: number | "all" | null;
   /** The number of distinct states; null if the search did not finish. */
   readonly states: number | null;
+  /** The hidden input, such as "random values", that makes a search without an error only a sample. */
+  readonly sampled?: string;
   /** Whether `states` counts up to SYMMETRY. */
   readonly symmetric?: boolean;
   /** The variables with which the VIEW was completed for that count; absent if there are none. */

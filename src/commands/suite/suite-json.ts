@@ -5,14 +5,14 @@ import { errorReport, reportOf } from "../report/report.ts";
 import { diagnosticToJson } from "../../core/diagnostic/index.ts";
 import type { Found } from "./found.ts";
 import { allWarnings, type Suite } from "./suite.ts";
-import { countsText, failsRun } from "./suite-text.ts";
+import { countsText, failsRun, uncheckedText } from "./suite-text.ts";
 
 /** Returns 0 if every model is as expected. Otherwise, invalid expectations take precedence over a failed model, and
- *  that over an undecided one. */
-export function exitCodeOfSuite({ models, diagnostics }: Suite): number {
+ *  that over an undecided or unchecked one. */
+export function exitCodeOfSuite({ models, diagnostics, unchecked = [] }: Suite): number {
   if (diagnostics.length > 0) return exitCodeOfErrors(diagnostics);
   if (models.some(({ status }) => status === "failed")) return exitCodes.disagree.code;
-  return models.some(failsRun) ? exitCodes.unknown.code : exitCodes.ok.code;
+  return models.some(failsRun) || unchecked.length > 0 ? exitCodes.unknown.code : exitCodes.ok.code;
 }
 
 /** Returns the object that `--json` prints, with an entry for each model. */
@@ -25,7 +25,7 @@ export function suiteJson(suite: Suite): Report {
   return {
     ...reportOf("test", ""),
     verdict: code === 0 ? "accepted" : failureVerdict,
-    reason: code === 0 ? null : countsText(models),
+    reason: code === 0 ? null : [countsText(models), ...uncheckedText(suite)].join(". "),
     warnings,
     models: models.map(({ config, spec, status, engine, found, differences, seconds, isKnown, withoutDeadlock }) => ({
       config,

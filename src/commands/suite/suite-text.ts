@@ -14,7 +14,7 @@ export interface SuiteTextOptions {
 }
 
 /** Renders a table of the models, the details of each failure, and the counts. The text ends with a line break. */
-export function suiteText({ models }: Suite, { color, brief }: SuiteTextOptions): string {
+export function suiteText({ models, unchecked }: Suite, { color, brief }: SuiteTextOptions): string {
   const paint = paintFor(color);
   const shown = brief ? models.filter(failsRun) : models;
   const width = (textOf: (model: Tested) => string): number =>
@@ -28,7 +28,9 @@ export function suiteText({ models }: Suite, { color, brief }: SuiteTextOptions)
     return `${marks(paint)[status](status.padEnd(7))}  ${row}`.trimEnd();
   });
   const details = models.filter(failsRun).map((model) => detailsOf(model, paint));
-  const parts = [rows.join("\n"), ...details, countsText(models)].filter((part) => part !== "");
+  const parts = [rows.join("\n"), ...details, countsText(models), ...uncheckedText({ unchecked })].filter(
+    (part) => part !== "",
+  );
   return `${parts.join("\n\n")}\n`;
 }
 
@@ -56,10 +58,11 @@ export function outcomeWords({ found, withoutDeadlock, spec, isInferred }: Teste
 }
 
 /** Summarizes a result in a few words. */
-function resultWords({ verdict, property, steps, states, headline, text }: Found): string {
+function resultWords({ verdict, property, steps, states, sampled, headline, text }: Found): string {
   const after = steps === 0 ? "in the initial state" : `after ${steps} ${steps === 1 ? "step" : "steps"}`;
   switch (verdict) {
     case "holds":
+      if (sampled !== undefined) return `no error in a sample of the states, since the spec depends on ${sampled}`;
       if (states !== null) return `no error in ${states.toLocaleString("en")} ${states === 1 ? "state" : "states"}`;
       if (steps === "all") return "no error";
       return `no error up to ${plural(steps ?? 0, "step")}${text === "" ? "" : `. ${text}`}`;
@@ -144,4 +147,11 @@ export function countsText(models: readonly Tested[]): string {
   const known = models.filter(({ isKnown }) => isKnown).length;
   const total = `${models.length} ${models.length === 1 ? "model" : "models"}`;
   return `${total}: ${parts.join(", ")}${known === 0 ? "" : `; ${known} cached`}`;
+}
+
+/** Returns a sentence about the configurations that were neither run nor excluded; none if there are none. */
+export function uncheckedText({ unchecked = [] }: Pick<Suite, "unchecked">): readonly string[] {
+  const remedy =
+    'Give each an entry in talus.json: {"spec": "MODULE.tla"} runs it, and {"skip": "REASON"} excludes it.';
+  return unchecked.length === 0 ? [] : [`Not checked: ${unchecked.join(", ")}. ${remedy}`];
 }

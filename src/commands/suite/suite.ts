@@ -36,6 +36,8 @@ export interface Suite {
   readonly diagnostics: readonly Diagnostic[];
   /** Models that were left out. */
   readonly warnings?: readonly Diagnostic[];
+  /** The configurations that were found, but neither run nor excluded by an entry. They prevent a success. */
+  readonly unchecked?: readonly string[];
   readonly sources: Sources;
 }
 
