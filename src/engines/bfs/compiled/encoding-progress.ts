@@ -11,6 +11,8 @@ export class EncodingProgress {
   last = 0;
   /** Why the set-up makes no progress; null while it does. */
   stall: Obstacle | null = null;
+  /** Whether an encoding has got through a third of the instances of Next. */
+  isAdvanced = false;
   readonly #worked: () => number;
   /** The start of the running encoding, and that of its instances of Next; its instances left, and its features. */
   #started: number | null = null;
@@ -60,6 +62,7 @@ export class EncodingProgress {
     if (done === 0 && left !== this.#left) this.#nextStarted = this.#worked();
     this.#left = left;
     if (done === 0) return;
+    this.isAdvanced ||= 2 * done >= left;
     const forecast = ((this.#worked() - this.#nextStarted) * left) / done;
     this.#detectStall(tuning.compiled.encoding.stall.forecastShare * forecast);
   }

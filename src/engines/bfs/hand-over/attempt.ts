@@ -33,8 +33,8 @@ export class Attempt {
   /** For tests, it may have no limit and take over in any case; see NOTE(interruptions). */
   readonly #isForced = interrupts("takeOver");
   #budget: number;
-  /** The milliseconds that are left of the time limit when the attempt has used its share. */
-  readonly #clockEnd: number;
+  /** The milliseconds that were left of the time limit at its start; 0 if the clock does not count. */
+  readonly #timeLeft: number;
 
   constructor(budget: number, interpreter: InterpreterWork, settings: BreadthFirstSettings) {
     const left = settings.budget.millisecondsLeft();
@@ -42,7 +42,7 @@ export class Attempt {
     this.#interpreter = interpreter;
     this.#budget = this.#isForced ? Infinity : budget;
     // in a portfolio, the clock would also count the turns of other engines
-    this.#clockEnd = settings.grant === undefined && left < Infinity ? (1 - tuning.compiled.attempt.share) * left : 0;
+    this.#timeLeft = settings.grant === undefined && left < Infinity ? left : 0;
   }
 
   /** Returns the work that a search which catches up may still take. */
@@ -55,9 +55,10 @@ export class Attempt {
   /** Throws `NoCircuit` if a search that catches up has spent its work or its time. */
   checkCatchingUp(compiled: Compiled): void {
     if (this.leftToCatchUp(compiled) < 0 || interrupts("discard")) throw new OverBudget();
-    // counted work underrates code that has not run before
-    const isLate = compiled.expansion.isSettingUp && this.#settings.budget.millisecondsLeft() < this.#clockEnd;
-    if (isLate) throw new Exhausted("time");
+    // counted work underrates code that has not run before, so the clock bounds the set-up too
+    const { isSettingUp, isPromising } = compiled.expansion;
+    const end = this.#timeLeft * (1 - tuning.compiled.attempt.share) ** (isPromising ? 2 : 1);
+    if (isSettingUp && this.#settings.budget.millisecondsLeft() < end) throw new Exhausted("time");
   }
 
   /** Whether a search that has caught up was faster than the interpreter, apart from compiling. One that has finished Init

@@ -1,5 +1,6 @@
 import { expect, onTestFinished, test, vi } from "vitest";
 import { BreadthFirstSearch } from "../../../../src/engines/bfs/breadth-first-search.ts";
+import { StepEncoder } from "../../../../src/engines/bfs/compiled/circuit/encode-steps.ts";
 import { Compiler } from "../../../../src/engines/bfs/compiled/compiler.ts";
 import { AttemptSchedule } from "../../../../src/engines/bfs/hand-over/attempt-schedule.ts";
 import { DiskFolder } from "../../../../src/engines/bfs/disk/disk-folder.node.ts";
@@ -116,6 +117,19 @@ test("a compiled search that is still behind after its share of the time limit i
     [{ remedy: expect.stringContaining("time limit") }],
   ]);
   expect(visible(givenUp.result)).toEqual(visible(compiled.result));
+});
+
+test("a set-up that has come far gets a second share of the time limit", async () => {
+  // a quarter of the time passes when the last of the six instances of Next is encoded
+  const encode = vi.spyOn(StepEncoder.prototype, "encode");
+  vi.spyOn(Budget.prototype, "millisecondsLeft").mockImplementation(() => (encode.mock.calls.length > 5 ? 7.5e5 : 1e6));
+  onTestFinished(() => void vi.restoreAllMocks());
+  const problem = counters(
+    String.raw`Next == \E i \in 1..6 : c[i] < 5 /\ c' = [c EXCEPT ![i] = @ + 1] /\ n' = n`,
+    "NEXT Next",
+  );
+  const { byKernel } = await search(problem, { budget: new Budget({ timeoutSeconds: 1000 }) });
+  expect([encode.mock.calls.length > 5, byKernel]).toEqual([true, expect.any(Number)]);
 });
 
 test("the interpreter pauses within a long level", async () => {
