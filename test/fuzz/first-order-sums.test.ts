@@ -77,3 +77,20 @@ test.each([
   await fc.assert(property, { numRuns: isLong ? 300 : 15 });
   expect(exact).toBeGreaterThan(0);
 });
+
+test("the true values are refuted if the axiom for the difference of two sums is off by one", async () => {
+  const [text, faulty] = ["(+ 0 (- (let", "(+ 1 (- (let"];
+  const sums = ["Total(q, DOMAIN q)", "Total([q EXCEPT ![k] = 0, ![n] = 5], DOMAIN q)"];
+  const isRefuted = (change: (line: string) => string) => {
+    const refutes = (lines: readonly string[]): Promise<boolean> => solver.refutes(lines.map(change));
+    const { formulas, proves } = pinnedState("arithmetic", [`~(${sums[0]} = 6 /\\ ${sums[1]} = 7)`], {
+      ...z3,
+      refutes,
+    });
+    return proves(formulas[0], 1);
+  };
+  expect([await isRefuted((line) => line), await isRefuted((line) => line.replaceAll(text, faulty))]).toEqual([
+    false,
+    true,
+  ]);
+});
