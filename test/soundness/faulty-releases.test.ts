@@ -44,6 +44,21 @@ test("a checkpoint starts again if the meaning of an operator in its model has c
     reasonFor(`(CHOOSE s \\in ${set} : TRUE) \\in x`),
   );
   expect(choices).toEqual(["the meaning of a choice among strings has changed", null, null]);
+  const functions = "a set of functions over a filter or a difference";
+  const rows = [
+    [String.raw`[Nat \ Int -> x] = {}`, functions],
+    [String.raw`<<1>> \notin [{n \in Nat : n = 1} -> {1}]`, functions],
+    [String.raw`LET Maps(S) == [S -> x] IN Maps({n \in 1..20000 : n < 0}) = {}`, functions],
+    [String.raw`[1..9 -> Nat \ Int] # [1..8 -> x]`, functions],
+    [String.raw`<<1>> \in [{1, 2} \ {2} -> Nat \ {0}]`, null],
+    [
+      String.raw`[<<x>> EXCEPT ![1] = ENABLED ((x' = {1}) \cdot (x' = @))][1]`,
+      String.raw`@ under a prime, \cdot or ENABLED`,
+    ],
+    [String.raw`(CHOOSE s \in {a \o a : a \in {"p", "q"}} \cup {"z"} : TRUE) \in x`, "a choice among strings"],
+  ] as const;
+  for (const [invariant, construct] of rows)
+    expect(reasonFor(invariant), invariant).toBe(construct && `the meaning of ${construct} has changed`);
 });
 
 test("so does one whose configuration has an escape", () => {

@@ -2,10 +2,13 @@
 // error is not resumed. The faults are those of the explicit search in the changelog's tables of results to run again.
 import { mayHave } from "../../../core/ir/effects.ts";
 import type { Argument, Problem, Program } from "../../../core/ir/ir.ts";
+import { buildsLazySet } from "../../../core/ir/builds-lazy-set.ts";
 import { children } from "../../../core/ir/children.ts";
 import { freeLocals } from "../../../core/ir/free-locals.ts";
 import { mentionedVariables } from "../../../core/ir/mentioned-variables.ts";
 import { reaches } from "../../../core/ir/reaches.ts";
+import { formulasOf } from "../../../frontend/config/assemble.ts";
+import { mayOrderJoinedStrings } from "../../../frontend/value-flow/ordered-strings.ts";
 import type { Model } from "../../../frontend/model/index.ts";
 import { stringOrderOf } from "../../../semantics/problem/string-order.ts";
 import { searchedExpressions } from "../../shared/states/aspect.ts";
@@ -83,13 +86,39 @@ const searchesNonstandardAlgorithm = ({ algorithms, divergences = [] }: Model): 
   algorithms.filter(({ isNonstandard }) => isNonstandard).length >
   divergences.filter(({ status, text }) => status === "standard" && text === "translation").length;
 
+/** Whether it is a filter, a difference or an intersection that may be lazy, so that its size is only a bound. */
+function isInexact(e: Argument, program: Program): boolean {
+  const base = e.kind === "filter" ? e.binding.set : isBuiltin(e, "\\", "\\intersect") ? e.arguments[0] : null;
+  return base !== null && (buildsLazySet(program, base) || freeLocals(base).size > 0);
+}
+
+const buildsInexact = reaches(isInexact);
+const buildsFunctionSet = reaches((e) => isBuiltin(e, "->"));
+
+/** Whether a set of functions may have such a domain, or such a range in an equality. A local may stand for any set. */
+function hasInexactFunctionSet({ has }: Stored): boolean {
+  const isAnywhere = has(isInexact);
+  return has((e, program) => {
+    if (e.kind !== "builtin") return false;
+    if (e.operator === "=" || e.operator === "#")
+      return e.arguments.every((side) => buildsFunctionSet(program, side)) && buildsInexact(program, e);
+    const [domain] = e.arguments;
+    return e.operator === "->" && (buildsInexact(program, domain) || (isAnywhere && freeLocals(domain).size > 0));
+  });
+}
+
+const choosesAmongStrings = ({ problem }: Stored): boolean =>
+  stringOrderOf(problem) !== null ||
+  (problem.program.stringOrder !== undefined && mayOrderJoinedStrings(problem, formulasOf(problem)));
+
 /** The constructs whose meaning has changed since format 5, which is the last without a salt. */
 const changedMeanings: readonly (readonly [construct: string, isUsed: (stored: Stored) => boolean])[] = [
   ["IsFiniteSet", ({ has }) => has((e) => isBuiltin(e, "IsFiniteSet"))],
   ["BagIn", ({ has }) => has((e) => isBuiltin(e, "BagIn"))],
-  ["a choice among strings", ({ problem }) => stringOrderOf(problem) !== null],
+  ["a choice among strings", choosesAmongStrings],
   ["a division or a repeated key", ({ problem }) => problem.program.dependsOnDialect === true],
-  ["a primed @", ({ model }) => model.lowered?.primesAt === true],
+  ["@ under a prime, \\cdot or ENABLED", ({ model }) => model.lowered?.primesAt === true],
+  ["a set of functions over a filter or a difference", hasInexactFunctionSet],
   ["an escape in the configuration", ({ model }) => configTexts(model).some((text) => /"[^"\n]*\\/.test(text))],
   ["its PlusCal algorithm", ({ model }) => searchesNonstandardAlgorithm(model)],
   [
@@ -122,7 +151,7 @@ export function whyStartAgain(manifest: MigratedManifest, model: Model, problem:
     const build = builds.find((one) => isBefore(one, fixedIn));
     if (build !== undefined && applies(stored)) return `Talus ${build.split("+")[0]} ${text}`;
   }
-  // NOTE(confirmed errors) came with format 6; a search with twins always looked for such errors
+  // NOTE(confirmed errors) and the test of lazy constant sets came with format 6; a search with twins always had both
   if (usesSymmetry && manifest.model.salt === undefined && search.usesTwins !== true)
     return "its SYMMETRY may have hidden an evaluation error";
   return null;

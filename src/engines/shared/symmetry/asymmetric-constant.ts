@@ -2,7 +2,7 @@ import { absurd } from "../../../base/invariant.ts";
 import { noSpan } from "../../../base/span.ts";
 import { Analysis } from "../../../semantics/evaluator/compile/analysis.ts";
 import { typeOf } from "../../../semantics/evaluator/compile/static-type.ts";
-import type { BuiltinName } from "../../../core/ir/builtins.ts";
+import { buildsLazySet } from "../../../core/ir/builds-lazy-set.ts";
 import { Asymmetry, EvaluationError, type Evaluator } from "../../../semantics/evaluator/index.ts";
 import { children } from "../../../core/ir/children.ts";
 import type { Argument, DefId, Expr, Problem } from "../../../core/ir/ir.ts";
@@ -65,14 +65,6 @@ export function asymmetricConstant(
   }
   return null;
 }
-
-/** The operators whose results may be lazy, apart from those that pass on a lazy operand. */
-const lazyOperators: readonly BuiltinName[] = ["SUBSET", "->", "Seq", "..", "Nat", "Int", "Real", "STRING", "Any"];
-
-const buildsLazySet = reaches(
-  (e) =>
-    e.kind === "product" || e.kind === "record-set" || (e.kind === "builtin" && lazyOperators.includes(e.operator)),
-);
 
 /** An enumeration of lazy sets counts too, since `UNION {S, T}` keeps them lazy. */
 const mayBeLazy = (analysis: Analysis, e: Expr): boolean =>
