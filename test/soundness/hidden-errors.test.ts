@@ -34,6 +34,8 @@ const ways = [{ compile: "never" }, { compile: "always" }] as const;
 test.each([
   ["TRUE", "SomeJob"],
   ["SomeJob", "TRUE"],
+  ["TRUE", r`IsIdle \/ \E n \in Node : \A k \in {1} : inbox[n][k] = "job"`],
+  ["TRUE", r`IsIdle \/ ~\A p \in {1, 2} \X Node : \E k \in {1} : p[1] = 1 \/ inbox[p[2]][k] # "job"`],
   ["TRUE", r`TLCGet(1) = 0 /\ SomeJob`],
   [r`PrintT(1) /\ SomeJob`, "TRUE"],
   ["TRUE", r`IsIdle \/ \E n \in Node : Assert(inbox[n] # <<>>, "empty")`],

@@ -53,6 +53,7 @@ function expandsSymmetrically({ program, liveness, fairness }: Problem, group: I
   if (liveness.length === 0) return true;
   const interchange: Interchange = {
     comparedOrders: null,
+    mayPrecede: () => true,
     moves: (value) => group.moves(value),
     changes: (value) => group.changes(value),
     firsts: (values) => ({ all: [...values.keys()], indexes: [] }),

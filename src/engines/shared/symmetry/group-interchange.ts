@@ -2,6 +2,7 @@ import { LRUCache } from "lru-cache";
 import type { Interchange, Variants } from "../../../semantics/evaluator/index.ts";
 import type { Comparison } from "../../../semantics/evaluator/runtime/asymmetry.ts";
 import type { ModelValue, Value } from "../../../core/value/value.ts";
+import { compareValues } from "../../../core/value/compare.ts";
 import { modelValue } from "../../../core/value/construct.ts";
 import { hashOf, sameState } from "../../../core/value/state-map.ts";
 import { spend, ticks, tuning } from "../../../runtime/index.ts";
@@ -25,6 +26,9 @@ export function interchangeOf(
 ): Interchange | undefined {
   return group.length === 0 ? undefined : new GroupInterchange(group, comparesOrders, findsHiddenErrors, swaps);
 }
+
+/** In a larger group, the images of an element may cost more than its evaluation, and few elements could be skipped. */
+const maxSkippingGroup = 24;
 
 /** Implements `Interchange` for an explicit list of permutations. Results are cached per value. */
 class GroupInterchange implements Interchange {
@@ -63,6 +67,13 @@ class GroupInterchange implements Interchange {
 
   changes(value: Value): boolean {
     return this.moves(value) && !isFixedBy(this.#group, value);
+  }
+
+  mayPrecede(value: Value, earlier: readonly Value[]): boolean {
+    if (earlier.length === 0 || this.#group.length > maxSkippingGroup) return true;
+    spend(earlier.length * ticks.element);
+    const others = earlier.map((other) => this.#imagesOf(other));
+    return this.#imagesOf(value).some((image, g) => others.every((images) => compareValues(image, images[g]) < 0));
   }
 
   firsts(values: readonly Value[], order: Comparison): Variants<number> {

@@ -1,9 +1,10 @@
 import type { Expr } from "../../../core/ir/ir.ts";
 import { mentionsPrime } from "../../../core/ir/mentions-prime.ts";
-import { call, type CompileContext, type Piece, type PieceType, within } from "./context.ts";
+import { call, type CompileContext, keep, type Piece, type PieceType, within } from "./context.ts";
 import { compile, condition, fail } from "./expr.ts";
 import { compileWatchedChoose } from "./choice.ts";
-import { bindVariable, compileBounds, loopOver } from "./loops.ts";
+import { bindVariable, type Bound, compileBounds, loopOver } from "./loops.ts";
+import { reachesCostly } from "./memoize.ts";
 import { narrowBounds } from "./narrow-bounds.ts";
 import { operandsIn, skipsUndefined } from "./undefined-values.ts";
 
@@ -84,16 +85,21 @@ export function compileQuantifier(e: Extract<Expr, { kind: "forall" | "exists" }
   const selects = isForall ? premiseOf(e.body) : e.body;
   const bounds = narrowBounds(compileBounds(e.bindings, context, operator), selects, context);
   context.block.line(`let ${result} = ${isForall};`);
+  const deciders = skipsByOrder(e, bounds, context) ? keep(context, "[]", "any").code : null;
   const outer = context.block.braced(`${label}:`);
   let inner: CompileContext = { ...context, block: outer };
   const operands = operandsIn(inner);
   // TLC's order: the first variable changes fastest
   for (const bound of bounds.toReversed()) inner = loopOver(bound, inner, isForall ? "infinite" : true);
+  const bound = inner.environment.get(bounds[0].variable.id);
+  const element = deciders !== null && bound?.kind === "value" ? bound.piece.code : null;
+  if (element !== null) inner.block.line(`if (!R.interchange.mayPrecede(${element}, ${deciders})) continue;`);
   inner = operands.open(inner);
   const test = condition(e.body, inner, operator);
   const isFixed = bounds.map(({ set }) => `hasFixedOrder(${set})`).join(" && ");
   const stop = `${context.unit.base.findsHiddenErrors ? `if (${isFixed}) ` : ""}break ${label};`;
-  inner.block.line(`if (${isForall ? `!${test}` : test}) { ${result} = ${!isForall}; ${stop} }`);
+  const record = element === null ? "" : `${deciders}.push(${element});`;
+  inner.block.line(`if (${isForall ? `!${test}` : test}) { ${result} = ${!isForall}; ${stop} ${record} }`);
   // witnesses can decide a quantifier over an infinite set, but cannot exhaust it
   const isAction = !isForall && mentionsPrime(context.unit.analysis.program, e.body);
   for (const { set, variable, span } of bounds.filter(({ listed }) => !listed)) {
@@ -102,6 +108,13 @@ export function compileQuantifier(e: Extract<Expr, { kind: "forall" | "exists" }
   }
   operands.undecided(outer);
   return { code: result, type: "bool" };
+}
+
+/** Whether a quantifier that continues by NOTE(hidden-errors) skips the elements that follow a deciding one in every
+ *  order. That test costs more than a simple body. */
+function skipsByOrder({ body }: { readonly body: Expr }, bounds: readonly Bound[], { unit }: CompileContext): boolean {
+  const isOverOneSet = bounds.length === 1 && bounds[0].interval === null;
+  return unit.base.findsHiddenErrors && isOverOneSet && reachesCostly(unit.analysis.program, body);
 }
 
 function premiseOf(e: Expr): Expr | null {

@@ -13,7 +13,8 @@ import { type CompileContext, keep, type Piece } from "./context.ts";
  *  invariant is keyed by its own variables. */
 const costly: ReadonlySet<Expr["kind"]> = new Set(["forall", "exists", "choose", "filter", "map", "let", "box-action"]);
 
-const reachesCostly = reaches((e) => e.kind !== "lambda" && costly.has(e.kind));
+/** Whether evaluating the expression may evaluate one of those kinds. */
+export const reachesCostly = reaches((e) => e.kind !== "lambda" && costly.has(e.kind));
 
 /** Under NOTE(hidden-errors), quantifiers do not stop early. There a call such as `Serializable(Range(log))` gets a memo
  *  too, whose key includes the free locals of its arguments. */

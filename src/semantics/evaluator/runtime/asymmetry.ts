@@ -37,6 +37,8 @@ export interface Interchange {
   moves(value: Value): boolean;
   /** Whether some permutation changes the value as a whole. None changes the set of all permuted values. */
   changes(value: Value): boolean;
+  /** False only if, in every order, one of `earlier` precedes the value. They all do in the real order. */
+  mayPrecede(value: Value, earlier: readonly Value[]): boolean;
   /** Returns, for each order, the position of the value that comes first. `values` is in the real order. */
   firsts(values: readonly Value[], compare: Comparison): Variants<number>;
   /** Returns, for each order, the positions of the values when they are sorted. `values` is in the real order. */

@@ -1,6 +1,7 @@
 // NOTE(hidden-errors): `\E p \in P : 1 \div f[p] = 1` may be TRUE in a state, and an error in its image under a
 // permutation of P. With `Interchange.findsHiddenErrors`, an evaluation succeeds only if it does so in all images:
-// - quantifiers, ENABLED and membership tests continue after the element that decides them;
+// - quantifiers, ENABLED and membership tests continue after the element that decides them, though a quantifier may
+//   skip an element that follows some deciding one in every order, since no image evaluates it;
 // - comparisons follow NOTE(every-order);
 // - CHOOSE and folds follow NOTE(orders);
 // - a function that hides an error by NOTE(demand) is rejected, since its first use in an image may not apply it;
