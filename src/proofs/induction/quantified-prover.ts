@@ -15,8 +15,9 @@ import { splitClaim } from "./split-claim.ts";
 
 export type GoalSolver = Pick<QuantifiedSolver, "refutes" | "unsatCore" | "instantiate">;
 
-/** A later round retries a goal that is still open, with more work and new seeds. A number is one of the `restarts`. */
-export type Round = "short" | "usual" | "long" | number;
+/** A later round retries a goal that is still open, with more work and new seeds. A number is one of the `restarts`.
+ *  "brief" replaces them all where no proof is at stake, and has only Z3's short queries. */
+export type Round = "brief" | "short" | "usual" | "long" | number;
 
 /** The rounds after "long", for a user who waits for a few goals. Each has twice the work of the one before. */
 export const restarts: readonly Round[] = [1, 2, 3, 4, 5, 6, 7, 8];
@@ -70,11 +71,12 @@ interface Part {
   readonly saturated: { readonly open: readonly OpenConstant[]; readonly attempt: Instances }[];
 }
 
-/** Returns the attempts of a round. Those of Z3 are only for `hardArithmetic`. Selectors keep it from simplifying with a
- *  lemma, so its long attempt has none. */
+/** Returns the attempts of a round. After instantiation, Z3 gets only `hardArithmetic`. Selectors keep it from
+ *  simplifying with a lemma, so its long attempt has none. */
 function attemptsOf(round: Round, hasCore: boolean): readonly Attempt[] {
   const { shortQuery, shortInstanceQuery, usualInstanceQuery, longQuery } = tuning.integerProofs;
   const instances = (seed: number, seconds: number): Attempt => ({ method: "instances", seed, seconds, hasCore });
+  if (round === "brief") return [{ method: "z3", seconds: shortQuery, hasCore }];
   if (round === "short") return [instances(0, shortInstanceQuery), { method: "z3", seconds: shortQuery, hasCore }];
   if (typeof round === "number")
     return [
@@ -116,7 +118,8 @@ export class QuantifiedProver {
   async prove(task: GoalTask, rounds: readonly Round[], solver: GoalSolver): Promise<GoalResult> {
     const { goal, hypothesis, open } = task;
     const likely = likelyHypothesis(task);
-    if (rounds.includes("short")) {
+    const isBrief = rounds.includes("brief");
+    if (isBrief || rounds.includes("short")) {
       const proof = await this.together({ proves: goal.proves, hypothesis: likely, open }, solver);
       if (proof !== null) return [proof];
     }
@@ -128,7 +131,7 @@ export class QuantifiedProver {
         const proofs = await this.#byInstances(task, attempt, solver);
         if (proofs !== null) return proofs;
       } else if (attempt.seconds > briefly().seconds || likely.lemmas.length < hypothesis.lemmas.length) {
-        const posed = { proves: goal.proves, hypothesis, open, onlyIf: hardArithmetic };
+        const posed = { proves: goal.proves, hypothesis, open, ...(!isBrief && { onlyIf: hardArithmetic }) };
         const proof = await this.#query(posed, attempt, solver);
         if (typeof proof !== "string") return [proof];
       }

@@ -125,7 +125,8 @@ async function proveOrRefute(
   };
   const onProgress = (): void => onDecided?.(joined());
   if (triesAll === true) {
-    await prover.round("short", onProgress);
+    // after a counterexample, the round only gives the other obligations a status, and must not delay the verdict
+    await prover.round(search.isRefuted() ? "brief" : "short", onProgress);
     const { earlySearch, earlyConflicts } = tuning.integerProofs;
     const isUndecided = (): boolean => !prover.isComplete() && !search.isRefuted();
     if (isUndecided()) await search.withSmallIntegers(earlySearch, earlyConflicts, provedSteps(joined()));
