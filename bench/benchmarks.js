@@ -35,6 +35,7 @@ export const benchmarks = {
     about: "the scheduling policy of check, replayed on recordings or measured",
     library: true,
   },
+  ablation: { subject: "performance", about: "counted work with each heuristic and without it", library: true },
   load: { subject: "performance", about: "the portfolio's answers and times, idle and under load" },
   scaling: {
     subject: "performance",

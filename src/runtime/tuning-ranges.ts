@@ -36,6 +36,7 @@ const rows: readonly (readonly [names: RegExp, range: (usual: number) => TuningR
   [/^prove\.errors\.seconds$/, (usual) => real(0, headroom * usual)],
   [/^bounded\.(testsAtOnce|trustsInit|split\.depth)$/, (usual) => integer(0, 2 * usual)],
   [/^bounded\.expansions\./, () => real(0, never)],
+  [/^bounded\.maxRecords\.base$|^quantifiers\.minCellsByFields$/, () => integer(1, never)],
   // A larger value would exceed a buffer, the memory budget or the range of exact integers.
   [
     /^bfs\.maxOverfill$|^guided\.sampleRange\.bits$|^logs\.maxRecordCharacters$|MemoBits$/,
