@@ -72,6 +72,7 @@ export function partsOf(root: string): readonly Part[] {
     part("best-engine", 8, "policy measure --checkouts $DIR --held-out", policyRepositories),
     part("invariants", 8, "invariants --checkouts $DIR --only ^(protocols|further|raft)", invariants),
     part("temporal", 8, "liveness resume --checkouts $DIR", ["tlaplus+Examples"]),
+    part("jobs", 2, "jobs gain"),
     compiled("unseen", 9, "^blind$", "--workers 2 --seconds 45 --alone"),
     deep("deep-held-out", 5, "held-out", "guided"),
     deep("deep-hard", 12, "hard-blind", "guided"),
