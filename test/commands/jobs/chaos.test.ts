@@ -87,7 +87,8 @@ test.skipIf(!hasRedis).each(seeds)(
           options: { seed: i + 1, timeoutSeconds: 60 },
         }),
     );
-    const expected = jobs.map((job): Answered => ({ job, answer: lightAnswer(job) }));
+    // a stored answer always lists its facts, which tells it from one of an earlier release
+    const expected = jobs.map((job): Answered => ({ job, answer: { ...lightAnswer(job), facts: [] } }));
     const file = await buildWorker();
     const server = await startRedis([], seed % 2 === 0); // with an odd seed, the restart loses all data
     const workers = await Promise.all(Array.from({ length: workerCount }, () => startWorker(file, server.url)));
