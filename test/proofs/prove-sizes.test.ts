@@ -57,10 +57,10 @@ test("strings that the spec names nowhere else are like model values", async () 
   expect(sizesOf(await proofOf(listed, 0))).toEqual({ sets: ["Node"], quorums: [] });
   const named = await proofOf([...listed, 'Other == has # {"n3"}'], 0, "INVARIANT Other");
   expect(named.verdict.kind).toBe("violated");
-  expect(sizesOf(await proofOf([...listed, 'Other == has # {"n13"}'], 0, "INVARIANT Other"))).toEqual({
-    sets: [],
-    quorums: [],
-  });
+  // this one fails exactly for the sets with "n13"
+  const other = await proofOf([...listed, 'Other == has # {"n13"}'], 0, "INVARIANT Other");
+  expect(toJson(other)).toMatchObject({ sizeClaim: { sets: [{ name: "Node", excludes: ['"n13"'] }] } });
+  expect(toText(other, { color: false, width: 200 })).toContain('as long as Node does not contain "n13"');
 });
 
 /** A node with the votes of a majority may lead. */
