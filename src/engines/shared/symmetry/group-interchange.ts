@@ -16,7 +16,8 @@ import { somePart } from "../../../core/value/apply.ts";
  * unsound.
  *
  * If `comparesOrders` is true, such an operation is accepted if the evaluation around it has the same result in all
- * orders. `group` must then be a whole group, and not only its generators. With its `swaps`, NOTE(twins) applies.
+ * orders. With that or `findsHiddenErrors`, `group` must be a whole group, and not only its generators. With its
+ * `swaps`, NOTE(twins) applies.
  */
 export function interchangeOf(
   group: readonly Permutation[],
