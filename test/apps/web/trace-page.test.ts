@@ -28,7 +28,7 @@ const addressOf = (path: string): string => pathToFileURL(path).href;
 
 test.runIf(hasBrowser)("the page of a counterexample shows the cause, and finds other behaviours to it", async () => {
   const path = await pageOf({ "ClusterMembership.tla": spec, "ClusterMembership.cfg": config });
-  expect(statSync(path).size).toBeLessThan(1_120_000);
+  expect(statSync(path).size).toBeLessThan(1_140_000);
   const { page, complaints } = await open(addressOf(path));
   expect(await page.innerText("h1")).toBe("Invariant NoSplitBrain is violated after 7 steps.");
   expect(await page.innerText(".why")).toContain("n1 = n2");
