@@ -1,6 +1,6 @@
 // Builds the outcome of a run that a time limit, a memory limit or Ctrl-C has killed.
 import { type CommandName, type Checked, unconfirmedError, type Verdict } from "../../commands/answer/index.ts";
-import { essential, plain } from "../../commands/report/index.ts";
+import { essential, plain, withCauseOfEnd } from "../../commands/report/index.ts";
 import { type Outcome, withSections, outcomeOf } from "./outcome.ts";
 import type { ProfileForms, RunOrder } from "./run-order.ts";
 import { diagnosticToJson, renderDiagnostics, type Diagnostic } from "../../core/diagnostic/index.ts";
@@ -116,8 +116,16 @@ function outcomeOfPartial(reason: CutReason, partial: Outcome, order: RunOrder, 
   const { json } = partial;
   const isUnknown = json.verdict === "unknown";
   const advice = { timeout: partial.next, memory: memoryAdvice, interrupted: "", incomplete: "", killed: "" };
+  const named = (text: string): string =>
+    reason === "interrupted" || reason === "timeout" ? withCauseOfEnd(text, reason) : text;
   return {
     ...partial,
+    text: named(partial.text),
+    sections: partial.sections.map((section) => ({
+      ...section,
+      text: named(section.text),
+      ...(section.headline !== undefined && { headline: named(section.headline) }),
+    })),
     messages: `${partial.messages}${renderDiagnostics([warning], new Map(), { color, width })}\n\n`,
     json: {
       ...json,

@@ -26,3 +26,4 @@ export { type TextOptions, toText, sectionsOf } from "./text/to-text.ts";
 export { essential, plain, type Section, textOf, withLead } from "./text/section.ts";
 export { verdictsText } from "./text/verdict-text.ts";
 export { version } from "./version.ts";
+export { withCauseOfEnd } from "./text/induction-text.ts";
