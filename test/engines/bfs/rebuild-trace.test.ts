@@ -17,7 +17,7 @@ const model = (init: string, next: string, config = "") =>
 EXTENDS Integers
 VARIABLE x
 Pick(n, S) == n \\in S /\\ x' = n
-Huge == x = 5 => {1..(5000000 + x), {}} # {}
+Huge == x = 5 => [n \\in 1..(5000000 + x) |-> n] # <<>>
 Jump(n) == x' = n
 Init == ${init}
 Next == ${next}
@@ -36,7 +36,12 @@ test.each([
   ["x = 0", flood, "VIEW Inverse", ["0", "5 Jump 5"]],
   [String.raw`x \in 0..100000000`, "Jump(x)", "INVARIANT Inv", ["5"]],
   ["x = 0", String.raw`\E n \in 5..7 : Jump(5 \div (6 - n))`, "INVARIANT Inv", ["0", "5 Jump 5"]],
-  ["x = 0", String.raw`\E n \in 0..2000000000 : Pick(n, x..2000000000)`, "INVARIANT Inv", ["0", "5 Pick"]],
+  [
+    "x = 0",
+    String.raw`\E n \in 0..2000000000 : Pick(n, x..2000000000)`,
+    "INVARIANT Inv",
+    ["0", "5 Pick 5 0..2000000000"],
+  ],
 ])("the trace needs no later state: %s, %s, %s", async (init, next, config, expected) => {
   const result = await abandonAfter({ taskSeconds: 0.2 }, () =>
     explore(model(init, next, config), plainOptions, silentReporter),
@@ -44,7 +49,9 @@ test.each([
   const [finding] = result?.findings ?? [];
   const states = finding !== undefined && "trace" in finding ? finding.trace.states : [];
   const texts = states.map(({ values, action }) =>
-    [printValue(values[0]), action?.name, ...(action?.arguments ?? []).map(({ value }) => value)].join(" ").trim(),
+    [printValue(values[0]), action?.name, ...(action?.arguments ?? []).map(({ value }) => printValue(value))]
+      .join(" ")
+      .trim(),
   );
   expect(texts).toEqual(expected);
 });
