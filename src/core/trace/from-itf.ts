@@ -1,6 +1,5 @@
 import { environmentValue } from "../outside/index.ts";
 import { makeFunction, makeInteger, makeRecord, makeSet, makeTuple, modelValue } from "../value/index.ts";
-import { integerWithinLimit, isTooLong, largeInteger, longString } from "../value/input-limits.ts";
 import { isSummaryName } from "../value/summary.ts";
 import type { Value } from "../value/value.ts";
 import type { Hypothesis, Trace } from "./trace.ts";
@@ -84,7 +83,6 @@ function readHypothesis(json: unknown): Hypothesis {
 
 function readValue(json: unknown, reader: Reader): Value {
   if (typeof json === "boolean") return json;
-  if (typeof json === "string" && isTooLong(json)) throw new Malformed(`has ${longString}`);
   if (typeof json === "string") return reader.plain.has(json) ? modelValue(json) : json;
   if (typeof json === "number") {
     if (!Number.isSafeInteger(json)) throw new Malformed(`has a number that is not an exact integer: ${json}`);
@@ -92,7 +90,6 @@ function readValue(json: unknown, reader: Reader): Value {
   }
   if (Array.isArray(json)) return makeTuple(json.map((e) => readValue(e, reader)));
   const fields = object(json, `has a value that TLA+ does not have: ${JSON.stringify(json)}`);
-  if (Object.keys(fields).some(isTooLong)) throw new Malformed(`has ${longString}`);
   const special = Object.keys(fields).filter((key) => key.startsWith("#"));
   if (special.length === 0)
     return makeRecord(Object.entries(fields).map(([name, value]): [string, Value] => [name, readValue(value, reader)]));
@@ -104,9 +101,7 @@ function readSpecial(key: string, content: unknown, reader: Reader): Value {
     case "#bigint": {
       const digits = text(content, "has a '#bigint' that is not a string");
       if (!/^-?[0-9]+$/.test(digits)) throw new Malformed(`has a '#bigint' that is not an integer: ${digits}`);
-      const value = integerWithinLimit(digits);
-      if (value === null) throw new Malformed(`has ${largeInteger}`);
-      return makeInteger(value);
+      return makeInteger(BigInt(digits));
     }
     case "#tup":
       return makeTuple(list(content, "has a '#tup' that is not a list").map((e) => readValue(e, reader)));

@@ -53,8 +53,6 @@ test.each<[name: string, run: () => Answer | Promise<Answer>, exitCode: number, 
   ["an integer in JSON", () => json(`[${digits}]`), 10, bits],
   ["a string in JSON", () => json(`[${string}]`), 10, characters],
   ["a key in JSON", () => json(`{${string}: 1}`), 10, characters],
-  ["an integer in a trace", () => itf(`{"#bigint": "${digits}"}`), 64, bits],
-  ["a string in a trace", () => itf(string), 64, characters],
   ["an integer for FromLog", () => log(`{"x": ${digits}}`, "FromLog(line) == line"), 64, bits],
   ["a clock", () => log(`{"x": 0, "clock": ${digits}}`), 64, more],
   ["an integer in a log", () => log(`{"x": ${digits}}`), 21, more],
@@ -66,6 +64,13 @@ test.each<[name: string, run: () => Answer | Promise<Answer>, exitCode: number, 
   const text = [toText(answer, { color: false, width: 1000 }), ...answer.warnings.map((one) => one.message)].join("\n");
   expect([exitCodeOf(answer), text.slice(0, 3000)]).toEqual([exitCode, expect.stringContaining(message)]);
   expect(text.length).toBeLessThan(3000);
+});
+
+test.each([
+  ["an integer", `{"#bigint": "${digits}"}`],
+  ["a string", string],
+])("a stored trace with %s beyond the limit still opens", async (_, value) => {
+  expect(exitCodeOf(await itf(value))).not.toBe(64);
 });
 
 test("a compiled Quint spec has the same limit", () => {
