@@ -2,7 +2,7 @@
 // linear time, so its numeral is measured first.
 import { isTooLarge, mostBits, mostCharacters } from "./sizes.ts";
 
-/** What an input must not contain, as phrases for messages. */
+/** Descriptions of values beyond the limits, for messages. */
 export const largeInteger = `an integer of more than ${mostBits} bits`;
 export const longString = `a string of more than ${mostCharacters} characters`;
 

@@ -61,7 +61,7 @@ export class Vacuity {
     return this.#expanded === "none" ? [noStates(this.#problem, "expanded")] : [];
   }
 
-  /** What is worth saying after a search of `depth` steps that found nothing. */
+  /** The diagnostics for a search of `depth` steps that found no error. */
   findings(depth: number, complete: boolean): readonly Diagnostic[] {
     const { init, next } = this.#problem;
     if (init === null || next === null || this.facts().length > 0) return [];

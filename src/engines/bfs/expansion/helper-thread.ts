@@ -17,7 +17,7 @@ export interface HelperThread {
 /** Makes the thread for a helper; null where a search is to stay in one thread. */
 export type StartHelper = (start: HelperStart) => HelperThread;
 
-/** What a helper thread begins with, besides the problem. */
+/** The initial data of a helper thread, besides the problem. */
 export interface HelperStart {
   readonly thread: number;
   readonly threads: number;
