@@ -143,9 +143,12 @@ describe.runIf(hasBrowser)("the playground", () => {
     expect(await page.innerText("[role=alert]")).toContain("allows no storage");
     await page.click(".cm-content");
     await paste(page, bank);
-    const [dialog] = await Promise.all([page.waitForEvent("dialog"), page.close({ runBeforeUnload: true })]);
-    expect(dialog.type()).toBe("beforeunload");
-    await dialog.dismiss();
+    // Leaves by a navigation: Chromium may crash if a context is closed just after a page has refused to close.
+    const [question] = await Promise.all([
+      page.waitForEvent("dialog").then((dialog) => dialog.accept().then(() => dialog.type())),
+      page.goto("about:blank"),
+    ]);
+    expect(question).toBe("beforeunload");
   });
 
   test("a violation beyond the length is shown, and another length or a repair outdates it", async () => {
