@@ -20,6 +20,7 @@ const integer = (min: number, max: number): TuningRange => ({ min, max, kind: "i
 
 /** The first row whose pattern matches the name applies. Null: the constant cannot be set. */
 const rows: readonly (readonly [names: RegExp, range: (usual: number) => TuningRange | null])[] = [
+  [/^use\./, () => integer(0, 1)],
   // These describe the machine or a protocol, not a search.
   [/^(memory|supervisor|pool|queue|tlcProgress)\.|Milliseconds$|Megabytes$|\.graceSeconds$/, () => null],
   [/[dD]elays?\b|[wW]armUp$|[aA]lone$|^bounded\.minConeVariables$/, () => real(0, never)],

@@ -5,8 +5,8 @@ export interface Run {
   readonly outcome: "error" | "no error" | "undecided";
   /** In work seconds. */
   readonly work: number;
-  /** The characters of its certificate, if it has one. */
-  readonly certificate?: number | undefined;
+  /** The characters of its certificate, or the states of its minimized trace. */
+  readonly size?: number | undefined;
 }
 
 /** The runs of one model with a heuristic and without it. */
@@ -22,13 +22,21 @@ export interface Comparison {
   readonly gain: { readonly mean: number; readonly max: number } | null;
   readonly onlyWith: readonly string[];
   readonly onlyWithout: readonly string[];
-  readonly shorterCertificate: readonly string[];
+  readonly shorter: readonly string[];
   /** Any of these is a bug in Talus. */
   readonly contradictions: readonly string[];
 }
 
+const isDecided = ({ outcome }: Run): boolean => outcome !== "undecided";
+
+/** Returns the cheapest of the runs that decide a model, with the least size of any; or else the first run. */
+export function bestOf(runs: readonly Run[]): Run {
+  const decided = runs.filter(isDecided).toSorted((a, b) => a.work - b.work);
+  const sizes = decided.flatMap(({ size }) => size ?? []);
+  return { ...(decided.at(0) ?? runs[0]), size: sizes.length === 0 ? undefined : Math.min(...sizes) };
+}
+
 export function compareRuns(pairs: readonly Pair[]): Comparison {
-  const isDecided = ({ outcome }: Run): boolean => outcome !== "undecided";
   const namesOf = (some: readonly Pair[], test: (pair: Pair) => boolean): readonly string[] =>
     some.filter(test).map(({ model }) => model);
   const decided = pairs.filter(({ on, off }) => isDecided(on) && isDecided(off));
@@ -37,7 +45,7 @@ export function compareRuns(pairs: readonly Pair[]): Comparison {
     gain: gains.length === 0 ? null : { mean: geometricMean(gains), max: Math.max(...gains) },
     onlyWith: namesOf(pairs, ({ on, off }) => isDecided(on) && !isDecided(off)),
     onlyWithout: namesOf(pairs, ({ on, off }) => !isDecided(on) && isDecided(off)),
-    shorterCertificate: namesOf(decided, ({ on, off }) => (on.certificate ?? Infinity) < (off.certificate ?? Infinity)),
+    shorter: namesOf(decided, ({ on, off }) => (on.size ?? Infinity) < (off.size ?? Infinity)),
     contradictions: namesOf(decided, ({ on, off }) => on.outcome !== off.outcome),
   };
 }

@@ -25,6 +25,7 @@ export function twinsMayPrevent(problem: Problem, { span: { file, start } }: Asy
  *  that ends within the probe's budget is short either way, and keeps its SYMMETRY. Throws `Asymmetry` if one of those
  *  states breaks the symmetry despite the rule. */
 export function twinsPay(problem: Problem, group: PermutationGroup, { seed, now, depth }: ProbeOptions): boolean {
+  if (tuning.use.twins === 0) return false;
   const settings = { seed, now, symmetry: group.elements, usesTwins: true };
   const tools = searchTools(problem, { mode: "bfs", shared: new SharedSearch(1), ...settings });
   if (tools.swaps === null || tools.swaps.all.length === 0) return false;

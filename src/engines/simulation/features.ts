@@ -67,6 +67,7 @@ export class Features {
 
   /** Keeps the projections to the properties that are still open. */
   focus(isOpen: (check: Check) => boolean): void {
+    if (tuning.use.projections === 0) return;
     for (const { id } of this.#projections.focus(isOpen)) this.#archive.forgetFeature(families.projection, id);
   }
 

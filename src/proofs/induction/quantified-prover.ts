@@ -75,7 +75,10 @@ interface Part {
  *  simplifying with a lemma, so its long attempt has none. */
 function attemptsOf(round: Round, hasCore: boolean): readonly Attempt[] {
   const { shortQuery, shortInstanceQuery, usualInstanceQuery, longQuery } = tuning.integerProofs;
-  const instances = (seed: number, seconds: number): Attempt => ({ method: "instances", seed, seconds, hasCore });
+  const instances = (seed: number, seconds: number): Attempt =>
+    tuning.use.instantiation === 1
+      ? { method: "instances", seed, seconds, hasCore }
+      : { method: "z3", seconds, hasCore };
   if (round === "brief") return [{ method: "z3", seconds: shortQuery, hasCore }];
   if (round === "short") return [instances(0, shortInstanceQuery), { method: "z3", seconds: shortQuery, hasCore }];
   if (typeof round === "number")
@@ -131,7 +134,8 @@ export class QuantifiedProver {
         const proofs = await this.#byInstances(task, attempt, solver);
         if (proofs !== null) return proofs;
       } else if (attempt.seconds > briefly().seconds || likely.lemmas.length < hypothesis.lemmas.length) {
-        const posed = { proves: goal.proves, hypothesis, open, ...(!isBrief && { onlyIf: hardArithmetic }) };
+        const isInstantiated = !isBrief && tuning.use.instantiation === 1;
+        const posed = { proves: goal.proves, hypothesis, open, ...(isInstantiated && { onlyIf: hardArithmetic }) };
         const proof = await this.#query(posed, attempt, solver);
         if (typeof proof !== "string") return [proof];
       }

@@ -25,7 +25,8 @@ export const exploreEitherOrder: Strategy = {
  *  again. */
 async function search(task: Task): Promise<Result> {
   const { problem, options, emit } = task;
-  if (options.profile === true || !asksIfLogMatches(problem)) return explore.run(task);
+  if (tuning.use.depthFirstLogs === 0 || options.profile === true || !asksIfLogMatches(problem))
+    return explore.run(task);
   const { breadthFirst, depthFirst } = tuning.check.untilExit;
   const first = await limited(task, breadthFirst);
   const isCut = first.result.findings.some((one) => one.kind === "unknown" && one.reason === "interrupted");

@@ -36,7 +36,8 @@ export class StateIdentity {
   ) {
     this.seed = seed;
     this.#seeded = seed === 0 ? null : new SeededValues(seed);
-    const sorts = saved?.startsWith("sorted") ?? symmetry.length >= tuning.symmetry.maxEnumerated;
+    const isLarge = tuning.use.sortedOrbits === 1 && symmetry.length >= tuning.symmetry.maxEnumerated;
+    const sorts = saved?.startsWith("sorted") ?? isLarge;
     const orbits = sorts ? sortableOrbits(symmetry) : null;
     this.fingerprints = saved ?? (orbits === null ? "enumerated sum" : "sorted sum");
     this.#evaluator = evaluator;

@@ -184,7 +184,7 @@ export class FiniteProof {
     const { seconds, share } = tuning.clauses.minimizing;
     const workSeconds = Math.max(seconds, share * this.#clocks.worked());
     const limits = { hasTime, workSeconds, areShortest: this.#search.hasShortestClauses };
-    for (const isReadable of [true, false]) {
+    for (const isReadable of tuning.use.foldedCertificates === 1 ? [true, false] : [false]) {
       this.options.onCertifying?.(true);
       this.step(0, "certificate");
       const { program, definitions: named } = this.#spoken;

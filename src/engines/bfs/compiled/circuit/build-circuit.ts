@@ -7,6 +7,7 @@ import type { Check, Problem, VariableId } from "../../../../core/ir/ir.ts";
 import { reaches } from "../../../../core/ir/reaches.ts";
 import { abandonAfter, tuning } from "../../../../runtime/index.ts";
 import type { Obstacle } from "../../../shared/states/counters.ts";
+import { NoCircuit } from "../failures.ts";
 import { exactDifference, wordsOf } from "../feature-hash.ts";
 import type { Row } from "../features.ts";
 import * as format from "../format.ts";
@@ -142,6 +143,7 @@ function* encodeStateChecks(request: CircuitRequest): Generator<Instances, Progr
     const encoded =
       maxInvariant > 0 ? unlessRefused(() => abandonAfter(maxInvariant, () => encode([invariant], []))) : undefined;
     if (encoded === undefined) {
+      if (tuning.use.interpretedInvariants === 0) throw new NoCircuit(interpretedObstacle(invariant).reason);
       interpreted.add(invariant);
       return yield* encodeStateChecks(request);
     }
