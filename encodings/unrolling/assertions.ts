@@ -1,4 +1,4 @@
-import { tuning } from "../../src/runtime/index.ts";
+import { uses } from "../../src/runtime/index.ts";
 import { role } from "../../src/solver/cnf.ts";
 import type { SatOptions } from "../../src/solver/sat-solver.ts";
 import type { Solver } from "../../src/solver/solver.ts";
@@ -24,7 +24,7 @@ export class Assertions {
     this.#solver = solver;
     this.#feasibility = new Feasibility(machine.m.terms, options);
     this.#window = new StepWindow(machine.m.terms);
-    if (tuning.use.pruning === 0) return;
+    if (!uses("pruning")) return;
     machine.feasible = (conditions, matters) => this.#feasibility.feasible(conditions, matters);
     machine.example = (conditions) => this.#feasibility.example(conditions);
   }

@@ -1,7 +1,9 @@
 // Redundant clauses about the structure of a symbolic state, which speed up bounded model checking.
-import { tuning } from "../../src/runtime/index.ts";
 import { not, type Term, type TermTable, TRUE } from "../../src/solver/term/term-table.ts";
 import type { StateSym, Sym } from "../tla/index.ts";
+
+/** The most alternatives of a choice that get pairwise exclusion clauses, whose number is quadratic. */
+const maxExclusive = 40;
 
 /** Returns the representation invariant of a state: exactly one alternative of each choice holds, and a sequence has no
  *  gaps. A solver would otherwise derive this from all earlier steps, again for each query. A nested value is
@@ -14,7 +16,7 @@ export function choiceLemmas(terms: TermTable, state: StateSym): readonly Term[]
   const exactlyOne = (guards: readonly Term[], present: Term): void => {
     lemmas.add(terms.implies(present, terms.any(guards)));
     // "at most one" takes a clause for each pair
-    if (guards.length > tuning.bounded.maxExclusive) return;
+    if (guards.length > maxExclusive) return;
     for (const [i, a] of guards.entries())
       for (const b of guards.slice(0, i)) lemmas.add(not(terms.and(present, terms.and(a, b))));
   };

@@ -3,6 +3,9 @@ import { CnfWriter } from "../../src/solver/cnf.ts";
 import { Sat } from "../../src/solver/sat/index.ts";
 import { FALSE, not, type Term, type TermTable, TRUE } from "../../src/solver/term/term-table.ts";
 
+/** Depths in a row at which a query of the window may fail: later states only have more values. */
+const windowFailures = 2;
+
 /** The assertions from one state of an unrolling to the next. `firstNode` is the first term that was created after that
  *  state. */
 interface Frame {
@@ -44,8 +47,7 @@ export class StepWindow {
   /** True only if `term` contradicts the assertions. A topic that keeps failing is not tried again. */
   refutes(term: Term, topic: string): boolean {
     const failures = this.#failures.get(topic) ?? 0;
-    if (this.#frames.length < 3 || term === TRUE || term === FALSE || failures >= tuning.bounded.windowFailures)
-      return false;
+    if (this.#frames.length < 3 || term === TRUE || term === FALSE || failures >= windowFailures) return false;
     if (this.#solver === null) {
       const sat = new Sat({ stableFirst: true });
       const cnf = new CnfWriter(this.#table, sat, true, this.#frames[0].firstNode);

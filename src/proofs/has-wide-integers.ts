@@ -9,6 +9,12 @@ import { reaches } from "../core/ir/reaches.ts";
 import { isFunction, isInteger, rangeList, type Value } from "../core/value/index.ts";
 import { spend, ticks, tuning } from "../runtime/index.ts";
 
+/** The walk that tells growing integers from bounded ones: long enough for a small counter to reach its bound. */
+const walkLength = 1200;
+
+/** Wide choices show up within this many steps. */
+const shortWalkLength = 60;
+
 const mentions = (...operators: readonly string[]): ReturnType<typeof reaches> =>
   reaches((e) => e.kind === "builtin" && operators.includes(e.operator));
 
@@ -28,13 +34,12 @@ const minDistinct = 24;
  * reads do not count. The guess needs no solver, and only decides which proof strategies run.
  */
 export const hasWideIntegers: (problem: Problem) => boolean = remember(
-  (problem: Problem) => classifyIntegers(problem, tuning.integerProofs.walk) !== "narrow",
+  (problem: Problem) => classifyIntegers(problem, walkLength) !== "narrow",
   new WeakMap<Problem, boolean>(),
 );
 
 /** Whether the first steps of that walk already have wide integers. */
-export const startsWide = (problem: Problem): boolean =>
-  classifyIntegers(problem, tuning.integerProofs.shortWalk) === "wide";
+export const startsWide = (problem: Problem): boolean => classifyIntegers(problem, shortWalkLength) === "wide";
 
 /** Statistics of the integers in the states of a walk. */
 class IntegerTally {

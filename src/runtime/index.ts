@@ -9,6 +9,6 @@ export { evaluationSecondsLeft, overdueTest, watchEvaluation, withEvaluationLimi
 export { interrupts, mayLoseThread } from "./interruptions.ts";
 export { type CutShort, type Limit, LimitReached } from "./limit-reached.ts";
 export { ThreadGrant, threadGrant } from "./thread-grant.ts";
-export { ticks, tuning } from "./tuning.ts";
+export { ticks, tuning, uses } from "./tuning.ts";
 export { abandonAfter, giveUp, optionalBytes, type WorkLimit } from "./work-limit.ts";
 export { muteWork, observeWork, spend, spendSeconds, ticksPerSecond, ticksSpent, uncounted } from "./work.ts";

@@ -4,6 +4,18 @@ import { getEnvironmentData, resourceLimits, setEnvironmentData } from "node:wor
 import { memoryLimit } from "../base/platform.node.ts";
 import { tuning } from "./tuning.ts";
 
+/** The default budget, as a fraction of the machine's or container's memory. The rest is for Z3 and other programs. */
+const defaultMemoryShare = 0.6;
+
+/** The minimum per process: its overhead and about 512 to work in. With less, fewer models are checked at a time. */
+const megabytesPerProcess = 700;
+
+/** The share of its heap at which a thread gives up compiling. V8 ends one that stays above 0.8. */
+const fullHeapShare = 0.7;
+
+/** V8 collects a larger heap too slowly. */
+const maxHeapMegabytes = 8192;
+
 // One memory budget serves a run; all amounts are megabytes. Workers get shares of it as heap limits, so that one of
 // them can run out alone. Heap limits cover neither typed arrays nor one huge allocation. Those are caught by the
 // watchdog of `supervise.node.ts`, which limits the resident memory of the whole process.
@@ -20,15 +32,15 @@ function availableMegabytes(
 
 /** Returns the budget of a run without `--memory`. */
 export function defaultMegabytes(...limits: Parameters<typeof availableMegabytes>): number {
-  const { defaultShare, overhead, minHeap } = tuning.memory;
+  const { overhead, minHeap } = tuning.memory;
   const available = availableMegabytes(...limits);
-  return Math.max(minHeap, Math.floor(Math.min(available * defaultShare, available - overhead)));
+  return Math.max(minHeap, Math.floor(Math.min(available * defaultMemoryShare, available - overhead)));
 }
 
 /** Returns the heap limit of one of `workers` workers that share a budget; undefined: the default budget. */
 export function heapOfWorker(budget: number | undefined, workers: number): number {
-  const { minHeap, maxHeap } = tuning.memory;
-  return Math.max(minHeap, Math.min(maxHeap, Math.floor((budget ?? defaultMegabytes()) / workers)));
+  const { minHeap } = tuning.memory;
+  return Math.max(minHeap, Math.min(maxHeapMegabytes, Math.floor((budget ?? defaultMegabytes()) / workers)));
 }
 
 /** Returns the heap limit of a worker that helps the calling thread: half of that thread's own. */
@@ -46,7 +58,7 @@ export function megabytesOfProcess(budget: number | undefined, processes: number
 
 /** Returns how many supervised processes a budget has room for; at least one. */
 export function processesWithin(budget: number = defaultMegabytes()): number {
-  return Math.max(1, Math.floor(budget / tuning.memory.perProcess));
+  return Math.max(1, Math.floor(budget / megabytesPerProcess));
 }
 
 /** The key of a flag in shared memory, which is 1 once any thread of a supervised process has loaded Z3. */
@@ -83,12 +95,12 @@ export function residentHeadroom(): number {
 /** Whether optional work should end before it fills this thread's heap, or the memory of the process. Garbage counts too,
  *  but V8 collects it when it has taken half of the room that the live objects leave. */
 export function isShortOfMemory(): boolean {
-  const { fullHeap, minHeadroom } = tuning.memory;
+  const { minHeadroom } = tuning.memory;
   const limit = Math.min(
     resourceLimits.maxOldGenerationSizeMb ?? Infinity,
     getHeapStatistics().heap_size_limit / 2 ** 20,
   );
   const old = getHeapSpaceStatistics().filter(({ space_name }) => !space_name.startsWith("new"));
   const used = old.reduce((sum, { space_used_size }) => sum + space_used_size, 0) / 2 ** 20;
-  return used > fullHeap * limit || residentHeadroom() < 2 * minHeadroom;
+  return used > fullHeapShare * limit || residentHeadroom() < 2 * minHeadroom;
 }

@@ -22,11 +22,11 @@ const integer = (min: number, max: number): TuningRange => ({ min, max, kind: "i
 const rows: readonly (readonly [names: RegExp, range: (usual: number) => TuningRange | null])[] = [
   [/^use\./, () => integer(0, 1)],
   // These describe the machine or a protocol, not a search.
-  [/^(memory|supervisor|pool|queue|tlcProgress)\.|Milliseconds$|Megabytes$|\.graceSeconds$/, () => null],
+  [/^(memory|supervisor|queue|tlcProgress)\.|Megabytes$|\.graceSeconds$/, () => null],
   [/[dD]elays?\b|[wW]armUp$|[aA]lone$|^bounded\.minConeVariables$/, () => real(0, never)],
   // The provers share a thread, in which a weight of 0 is a pause.
   [/^prove\.strategies\..*\.weight$/, () => real(0.01, 100)],
-  [/^(check|mutation|counterexamplesToInduction|prove)\..*[wW]eights\./, () => real(1e-9, 100)],
+  [/^(check|counterexamplesToInduction|prove)\..*[wW]eights\./, () => real(1e-9, 100)],
   [/^memo\.members$/, (usual) => ({ min: 1, max: headroom * usual, kind: "power of two" })],
   [/^prove\.(encodingTurn\.(first|max)|candidate\.)|^lemmas\.encoding$/, (usual) => real(0.001, headroom * usual)],
   [/^compiled\.rounds\.(s|minS)hardSlots$/, () => ({ min: 16, max: 2 ** 18, kind: "power of two" })],

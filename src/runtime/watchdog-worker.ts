@@ -5,7 +5,12 @@ import { heapOfWorker, residentLimit } from "./memory.node.ts";
 import { startWorker } from "./start-worker.node.ts";
 import { isOutOfMemory } from "./is-out-of-memory.ts";
 import type { Crash, LeftoverMessage, ParentMessage } from "./supervised-messages.ts";
-import { tuning } from "./tuning.ts";
+
+/** Faster than a few threads can touch new pages, so the next sample comes before the limit is reached. */
+const megabytesPerMillisecond = 8;
+
+/** At that rate, the growth between two samples stays within `tuning.memory.reserve`. */
+const minSampleMilliseconds = 4;
 
 // Main thread of a supervised child process. The work runs in a worker, which has a deep stack; this thread stays idle,
 // so it can always kill the process: when the parent is gone, or resident memory exceeds the budget.
@@ -31,7 +36,6 @@ process.on("message", (message: ParentMessage) => {
 
 /** Kills the process when its resident memory exceeds the limit. Samples more often as the limit comes nearer. */
 function watchMemory(limit: () => number): void {
-  const { megabytesPerMillisecond, minSampleMilliseconds } = tuning.supervisor;
   const headroom = (megabytes: number): number => limit() - megabytes;
   // The peak is read first, because that needs no file descriptor. But it may be inherited from the parent process, so
   // only the current size can show that the limit is exceeded.

@@ -3,8 +3,12 @@
 import { shortened } from "./interruptions.ts";
 import { isOutOfMemory } from "./is-out-of-memory.ts";
 import { LimitReached } from "./limit-reached.ts";
-import { tuning } from "./tuning.ts";
 import { type Account, capWork, currentAccount, quantum, ticksOf, ticksPerSecond, ticksSpent } from "./work.ts";
+
+/** An evaluation counts the values that it builds, and builds at most about this many bytes in a work second. Optional
+ *  ones get `optionalShare` of the budget. */
+const bytesPerWorkSecond = 1e9;
+const optionalShare = 0.25;
 
 /** The most that an optional computation may take. */
 export interface WorkLimit {
@@ -57,10 +61,10 @@ export function giveUp(): never {
 }
 
 /** Returns the bytes that an optional computation may build, within a budget of memory. */
-export const optionalBytes = (memoryBytes: number): number => tuning.memory.optionalShare * memoryBytes;
+export const optionalBytes = (memoryBytes: number): number => optionalShare * memoryBytes;
 
 function runWithin<T>({ seconds, bytes, onAbandoned }: WorkLimit, run: () => T): T | undefined {
-  const maxTicks = Math.min(seconds, (bytes ?? Infinity) / tuning.memory.bytesPerWorkSecond) * ticksPerSecond;
+  const maxTicks = Math.min(seconds, (bytes ?? Infinity) / bytesPerWorkSecond) * ticksPerSecond;
   const started = ticksSpent();
   const rounded = Math.max(1, Math.ceil(maxTicks / quantum)) * quantum;
   const lift: () => void = capWork(seconds < Infinity ? shortened("work", rounded) : rounded, () => abandon(lift));

@@ -6,8 +6,17 @@ import { invariant } from "../base/invariant.ts";
 import { IdlePool } from "./idle-pool.ts";
 import { saveCode } from "./save-code.ts";
 import { startWorker } from "./start-worker.node.ts";
-import { tuning } from "./tuning.ts";
 import { Account, switchTo, ticksPerSecond } from "./work.ts";
+
+/** Each idle worker holds about 30 MB. */
+const maxIdleWorkers = 16;
+const idleSeconds = 10;
+
+/** The wait for a cancelled task to end: less than the start of a new worker. */
+const graceSeconds = 0.1;
+
+/** A worker is kept only after a task of at most this work. After a longer one, a new start hardly matters. */
+const maxWorkSeconds = 2;
 
 /** The message with which a worker ends a task. A long task leaves a large heap, which an idle thread never collects. */
 interface Idle {
@@ -22,7 +31,7 @@ export interface Lease {
   readonly events: Pick<EventEmitter, "on">;
   /** Sends a task. Precondition: the worker has finished the previous one. */
   readonly send: (task: unknown, ports?: Parameters<Worker["postMessage"]>[1]) => void;
-  /** Returns the worker to the pool if its task ends within `tuning.pool.graceSeconds`, and terminates it otherwise. */
+  /** Returns the worker to the pool if its task ends within `graceSeconds`, and terminates it otherwise. */
   readonly release: () => Promise<void>;
 }
 
@@ -37,7 +46,7 @@ export function keepNoWorkers(): void {
 /** Whether `release` may keep a worker. If not, its task need not be asked to stop. */
 export const keepsWorkers = (): boolean => getEnvironmentData(oneRunKey) !== true;
 
-const pool = new IdlePool<Worker>(tuning.pool.workers, tuning.pool.idleSeconds, (worker) => void worker.terminate());
+const pool = new IdlePool<Worker>(maxIdleWorkers, idleSeconds, (worker) => void worker.terminate());
 
 /** Returns an idle worker of the bundle `name` with this heap limit, or starts one. */
 export function leaseWorker(name: string, megabytes: number): Lease {
@@ -65,7 +74,7 @@ export function leaseWorker(name: string, megabytes: number): Lease {
       worker.postMessage(task, ports);
     },
     async release() {
-      const timer = setTimeout(finish, tuning.pool.graceSeconds * 1000, false);
+      const timer = setTimeout(finish, graceSeconds * 1000, false);
       const isKept = keepsWorkers() && (await isReusable) && worker.threadId >= 0;
       clearTimeout(timer);
       if (!isKept) return void (await worker.terminate());
@@ -89,7 +98,7 @@ export function serveTasks<Task>(serve: (task: Task) => Promise<void>): void {
     switchTo(account);
     await serve(task);
     saveCode();
-    const isSmall = account.ticks + account.mutedTicks <= tuning.pool.maxWorkSeconds * ticksPerSecond;
+    const isSmall = account.ticks + account.mutedTicks <= maxWorkSeconds * ticksPerSecond;
     port.postMessage({ kind: "idle", isSmall } satisfies Idle);
     serveTasks(serve);
   });

@@ -1,5 +1,8 @@
 import { checkpoint, every, spendSeconds, tuning } from "../runtime/index.ts";
 
+/** Z3 repeats some work in each slice, so slices grow quickly. */
+const sliceGrowth = 3;
+
 /** Charges the calling task for a solver that cannot count its work as it goes, such as Z3. A query runs in growing
  *  slices. A long slice is charged in advance, so that other tasks need not wait for it; its unused part is credited to
  *  later slices. */
@@ -10,7 +13,7 @@ export class Slices {
   #credit = 0;
 
   /** `growth` is the ratio of the lengths of two consecutive slices. */
-  constructor(growth: number = tuning.z3.growth) {
+  constructor(growth: number = sliceGrowth) {
     this.#growth = growth;
   }
 

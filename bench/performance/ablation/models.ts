@@ -49,7 +49,7 @@ export const methods = {
     run: explore,
     options: {},
     samples: [
-      sample("Bakery", `${examples}/Bakery-Boulangerie/MCBakery`),
+      sample("Bakery", `${examples}/Bakery-Boulangerie/MCBakery`, { options: { depth: 0 } }),
       sample("bcastByz", `${examples}/bcastByz/bcastByz`),
       sample("LamportMutex", `${examples}/lamport_mutex/MCLamportMutex`),
       sample("Sailfish", `${examples}/dag-consensus/TLCSailfish1`),
@@ -117,14 +117,14 @@ export const methods = {
     ],
   },
   induct: {
-    run: induct,
+    run: (model, options) => induct(model, { ...options, candidate: ["Inv"] }),
     options: { advice: "none" },
     samples: [
-      sample("Multi-Paxos", "specs/multi-paxos/MultiPaxosProof", { options: { candidate: ["Inv"] } }),
-      sample("Synod", "specs/consensus/SynodProof", { options: { candidate: ["Inv"] } }),
+      sample("Multi-Paxos", "specs/multi-paxos/MultiPaxosProof"),
+      sample("Synod", "specs/consensus/SynodProof"),
       sample("Synod, buggy", "specs/consensus/SynodProof", {
         config: "SynodProof_Buggy.cfg",
-        options: { candidate: ["Inv"], advice: "basic" },
+        options: { advice: "basic" },
       }),
     ],
   },

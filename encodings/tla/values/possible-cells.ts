@@ -1,10 +1,13 @@
 // Prunes a symbolic set before a quantifier visits it. A set consists of cells: possible elements, each with a guard. A
 // cell whose guard contradicts the current path condition need not be encoded.
 import type { Span } from "../../../src/base/span.ts";
-import { tuning, workwatch } from "../../../src/runtime/index.ts";
+import { workwatch } from "../../../src/runtime/index.ts";
 import { TRUE } from "../../../src/solver/term/term-table.ts";
 import { type Context, under } from "../context.ts";
 import type { Guarded, Sym } from "./sym.ts";
+
+/** The budget `filtering` of NOTE(expansions) grows by this share of the work of the quantifier's body. */
+const filteringShare = 0.125;
 
 /** Sets with fewer conditional cells are not filtered. */
 const minCells = 8;
@@ -41,7 +44,7 @@ export function forEachPossibleCell(
   const ofQueries = worked();
   visitAll(possible);
   const inVain = possible.length === cells.length ? ofQueries : 0;
-  expansions.waste("filtering", span, inVain - tuning.bounded.filteringShare * (worked() - ofQueries));
+  expansions.waste("filtering", span, inVain - filteringShare * (worked() - ofQueries));
 }
 
 /** Each query after the first asks for a behaviour with any cell that no example has shown yet; if there is none, all of

@@ -11,7 +11,6 @@ import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import type { Program } from "../../core/ir/ir.ts";
 import { perProgram } from "../../core/ir/per-program.ts";
 import type { UnwindingLimits } from "../../engines/bmc/raise-limits.ts";
-import { tuning } from "../../runtime/index.ts";
 import { isUnlistable } from "../../semantics/evaluator/index.ts";
 import { constantValues } from "../../semantics/problem/constant-values.ts";
 import { FALSE, not, type Term, TRUE } from "../../solver/term/term-table.ts";
@@ -23,6 +22,9 @@ import { satisfy } from "./satisfy.ts";
 import { copied, type Frontier } from "./simplify.ts";
 import type { Decision, Solving } from "./solving.ts";
 import { type Appended, decoded, evaluatorOf, replayFrom } from "./witness.ts";
+
+/** The elements of a set or sequence that is chosen from infinitely many, as in the bounded search. */
+const maxChosenElements = 4;
 
 /** The reason why a path may lack behaviours. `error` is an evaluation error that the explicit evaluator has confirmed. */
 export interface Doubt {
@@ -62,8 +64,11 @@ export class Extension {
 
   /** `moves` and `length` count the moves and the states so far. */
   constructor({ program, frontier, model, guesses }: Start, moves: number, length: number, limits: UnwindingLimits) {
-    const size = tuning.paths.maxChosenElements;
-    this.machine = createMachine(program, "integers", { ...limits, size, composites: mostComposites });
+    this.machine = createMachine(program, "integers", {
+      ...limits,
+      size: maxChosenElements,
+      composites: mostComposites,
+    });
     this.machine.constantValue = constantsOf(program);
     this.machine.feasible = (conditions, matters) => this.#isFeasible(conditions, matters);
     this.circuit = new Circuit(this.machine.m, moves);

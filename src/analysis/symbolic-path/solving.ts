@@ -9,6 +9,9 @@ import { Circuit, type Input, type InputValue, type Valuation } from "./circuit.
 import { Copier } from "./copier.ts";
 import { supportOf } from "./slice.ts";
 
+/** The default solver is renewed when its table has this many nodes. */
+const maxSolverNodes = 20_000;
+
 /** A conjunction that bit-blasting has not decided quickly. */
 export interface HardQuery {
   readonly circuit: Circuit;
@@ -77,7 +80,7 @@ export class PathSolver {
 
   async #decide({ circuit: from, conjuncts, workSeconds }: HardQuery, budget: Budget | undefined): Promise<Decision> {
     // the definitions of old queries slow a solver down
-    if ((this.#backend?.circuit.m.terms.size ?? 0) > tuning.paths.maxSolverNodes) this.dispose();
+    if ((this.#backend?.circuit.m.terms.size ?? 0) > maxSolverNodes) this.dispose();
     const { circuit, solver } = this.#backend ?? (await this.#start());
     const copier = new Copier(from, circuit);
     const copies = conjuncts.map((term) => copier.term(term));

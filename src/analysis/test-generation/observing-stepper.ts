@@ -28,6 +28,9 @@ import {
 } from "./state-graph.ts";
 import type { Target } from "./target-steps.ts";
 
+/** The elements that a random step tries. */
+const maxChoices = 4096;
+
 /** A successor, before it is observed. */
 interface Found {
   readonly values: readonly Value[];
@@ -80,7 +83,7 @@ export class ObservingStepper {
 
   /** Takes a random step. Half of those with a wide choice are then moved to the boundary of a comparison. */
   random(from: StateNode | null): ObservedNode | null {
-    this.#sampler.begin(tuning.tests.maxChoices);
+    this.#sampler.begin(maxChoices);
     const node = this.#step(from, () => true);
     return (node !== null && this.#sampler.below(2) === 0 && this.#toBoundary(from, node)) || node;
   }

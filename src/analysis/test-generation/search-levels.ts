@@ -6,6 +6,9 @@ import { isLimitOfEvaluation, throwError } from "./evaluation-limits.ts";
 import type { Generation } from "./generation.ts";
 import { type Edge, newNode, type StateNode } from "./state-graph.ts";
 
+/** The work that each stored successor counts for. */
+const successorTicks = 200;
+
 export interface Levels {
   /** The limit that ended the search; null if no state or no goal is left. */
   readonly cut: "length" | "states" | Limit | null;
@@ -32,7 +35,7 @@ export async function searchLevels(
   let depth = 0;
   let generated = 0;
   // a successor costs far more to store than to compute
-  const levelled = createAfterAssumptions(problem.program, { onStored: () => spend(tuning.tests.successorTicks) });
+  const levelled = createAfterAssumptions(problem.program, { onStored: () => spend(successorTicks) });
   // Each round has the successors (`arrivals`) of one `source` state. Without a source, they are the initial states.
   for (const { source, arrivals } of traverseGraph(problem, throwError, levelled)) {
     const from = source === null ? null : states[source.index];

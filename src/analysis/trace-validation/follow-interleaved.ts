@@ -3,12 +3,14 @@
 // and restores its snapshots.
 import { type Clock, isBefore, type LogLine } from "../../core/log/index.ts";
 import { StateMap } from "../../core/value/state-map.ts";
-import { tuning } from "../../runtime/index.ts";
 import type { PossiblePath } from "../symbolic-path/index.ts";
 import { addNew } from "./candidate.ts";
 import type { LineAnswer } from "./follower.ts";
 import type { HybridFollower, Position } from "./hybrid-follower.ts";
 import { type LineStream, LogBuffer } from "./log-buffer.ts";
+
+/** Freeing old lines scans all open alternatives, so it is done in batches. */
+const linesPerRelease = 50;
 
 /** The result of validating several logs. */
 export interface InterleavingResult {
@@ -135,7 +137,7 @@ class Frontier {
   dropBefore(lines: number): boolean {
     const { length } = this.#open;
     while (this.#open.length > 0 && this.#open[0].lines < lines) this.#open.shift();
-    if ((this.#open.at(0)?.lines ?? 0) >= this.#freed + tuning.logs.linesPerRelease) this.#release();
+    if ((this.#open.at(0)?.lines ?? 0) >= this.#freed + linesPerRelease) this.#release();
     return this.#open.length < length;
   }
 

@@ -1,5 +1,7 @@
 import { WarmChild } from "../../runtime/warm-child.node.ts";
-import { tuning } from "../../runtime/tuning.ts";
+
+/** All kept results are copied to each run, which takes a few milliseconds per megabyte. */
+const defaultMaxCharacters = 16_000_000;
 
 /** The state that an editor, an MCP server or `--watch` keeps between runs. The results are stored in the
  *  parent process, because the child may be killed at any time. */
@@ -25,7 +27,7 @@ export class ResultStore {
   readonly #maxCharacters: number;
   #characters = 0;
 
-  constructor(maxCharacters: number = tuning.keptResults.characters) {
+  constructor(maxCharacters: number = defaultMaxCharacters) {
     this.#maxCharacters = maxCharacters;
   }
 

@@ -1,7 +1,9 @@
 import { fileURLToPath } from "node:url";
 import type * as Protocol from "@modelcontextprotocol/server";
-import { tuning } from "../../runtime/tuning.ts";
 import { isObject } from "../../commands/suite/read-expectations.ts";
+
+/** A client that announces roots and does not list them delays each call by this much. */
+const rootsMilliseconds = 5_000;
 
 /**
  * Returns the MCP client's roots, the folders of the user's project. The protocol has two ways to ask for them:
@@ -19,7 +21,7 @@ export async function clientRoots(
   const isOldRevision = !isObject(capabilities); // the new one sends the capabilities with every request
   if (isOldRevision) {
     if (server.getClientCapabilities()?.roots === undefined) return [];
-    const limits = { timeout: tuning.mcpRootsMilliseconds, signal: mcpReq.signal };
+    const limits = { timeout: rootsMilliseconds, signal: mcpReq.signal };
     return server.listRoots(undefined, limits).then(foldersOf, () => []);
   }
   if (capabilities["roots"] !== undefined && mcpReq.inputResponses === undefined)

@@ -14,9 +14,11 @@ import { boundOf, type Options } from "../task/options.ts";
 import type { InternalOptions } from "../task/internal-options.ts";
 import type { OptionsOf, BoundedOptionName } from "./options.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
-import { tuning } from "../../runtime/index.ts";
 import { plans } from "../runner/plans.ts";
 import { runPlan } from "../runner/run-plan.ts";
+
+/** The default time limit of `fit`, in seconds. */
+const defaultFitSeconds = 60;
 
 export type CheckOptions = OptionsOf<
   | BoundedOptionName
@@ -43,7 +45,7 @@ export type CheckOptions = OptionsOf<
  *  reachable state, or no error up to `length` steps. `details.engines` has the result of each engine. The policy
  *  decides when the run ends. */
 export async function check(model: Model, options: CheckOptions & InternalOptions = {}): Promise<Checked> {
-  const timeoutSeconds = options.timeoutSeconds ?? (options.fit === true ? tuning.fit.timeout : undefined);
+  const timeoutSeconds = options.timeoutSeconds ?? (options.fit === true ? defaultFitSeconds : undefined);
   return runPlan(plans.check, { name: "check", search, loadEngine: loadStrategy }, model, {
     ...options,
     timeoutSeconds,

@@ -27,6 +27,15 @@ import { verdictOf } from "../../semantics/verdict/conclude.ts";
 import type { Coverage } from "../../semantics/verdict/coverage.ts";
 import { answerOf } from "../runner/answer/answer-of.ts";
 
+/** A retry starts from scratch, so its budget is much larger. */
+const retryGrowth = 4;
+
+/** The retries of a mutant, with a time limit. The last budget is about an hour. */
+const maxRetries = 5;
+
+/** Partial reports in a run, in case it is killed. Each holds all traces so far. */
+const maxDrafts = 20;
+
 export type MutateOptions = OptionsOf<
   "seed" | "trustView" | "workers" | "memoryMegabytes" | "onDraft" | "mutant" | "threshold"
 >;
@@ -85,7 +94,7 @@ export async function mutateWith(
     const counts = `${count("killed")}, ${count("survived")}, ${count("undecided")}`;
     const phase = `${decided} of ${mutants.length} mutants: ${counts}`;
     run.reporter.step({ unit: "mutant", depth: decided, phase, seconds: elapsed(), terms: 0 });
-    const mutantsPerDraft = Math.ceil(mutants.length / tuning.mutation.drafts);
+    const mutantsPerDraft = Math.ceil(mutants.length / maxDrafts);
     const isScoreReady = decided === mutants.filter(isScored).length;
     if (decided % mutantsPerDraft === 0 || isScoreReady) options.onDraft?.(answer(), run.budget.millisecondsLeft());
   };
@@ -164,7 +173,7 @@ interface Campaign {
  *  that completed the original leads for each mutant, with twice the time that it took. The mutants of IF
  *  conditions come after all that, so that neither their traces nor their time affect the score. */
 async function checkInRounds(campaign: Campaign, original: Checked, hasTimeLimit: boolean): Promise<void> {
-  const { minBudget, growth, maxRetries } = tuning.mutation;
+  const { minBudget } = tuning.mutation;
   const winner = original.details.engines?.find(({ verdict }) => verdict && strengthOf(verdict) === "complete");
   const lead = winner?.engine ?? "walks";
   const budget = Math.max(minBudget, 2 * (winner?.seconds ?? 0));
@@ -174,7 +183,7 @@ async function checkInRounds(campaign: Campaign, original: Checked, hasTimeLimit
     await round(({ operator }) => operator !== "drop-guard", budget);
     await round(({ status }) => status === "pending", budget);
     for (let retry = 1; retry <= (hasTimeLimit ? maxRetries : 1); retry++)
-      await round(({ status }) => status === "undecided", budget * growth ** retry);
+      await round(({ status }) => status === "undecided", budget * retryGrowth ** retry);
   }
 }
 

@@ -1,4 +1,5 @@
-import { tuning } from "../../runtime/tuning.ts";
+/** Failed polls in a row that make an outage: workers need a poll of their own to return after a server restart. */
+const maxFailedPolls = 3;
 
 /** Tracks whether a queue can answer jobs. An outage begins after several failed polls in a row, and ends with the next
  *  successful one; both are reported once. */
@@ -33,7 +34,7 @@ export class Availability {
 
   /** Records a failed poll. */
   fail(reason: string): void {
-    if (++this.#failures !== tuning.queue.failedPolls) return;
+    if (++this.#failures !== maxFailedPolls) return;
     this.#outage = reason;
     this.#note(`The queue is unavailable: ${reason}.`);
     for (const resolve of this.#waiting.splice(0)) resolve(reason);

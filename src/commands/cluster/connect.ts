@@ -3,8 +3,14 @@ import { isIP } from "node:net";
 import type { Redis } from "ioredis";
 import { within } from "../../runtime/within.ts";
 import { buildId } from "../../base/build-id.ts";
-import { tuning } from "../../runtime/tuning.ts";
 import { parseAddress } from "./address.ts";
+
+/**
+ * A server counts as unresponsive after this many timers of this length. One long timer would also expire while
+ * this process is busy and has not read the reply.
+ */
+const replyTimers = 10;
+const replyTimerMilliseconds = 500;
 
 /** Each build of Talus has its own queue, so workers never take the jobs of another build. */
 export const queueName = `jobs-${buildId}`;
@@ -88,8 +94,8 @@ export const noReply = "the server is not responding";
 /** Returns the result of a request. Throws `NoQueue` if the server is silent for some seconds. */
 export async function replyTo<T>(request: Promise<T>): Promise<T> {
   const replying = request.then((value) => ({ value }));
-  for (let i = 0; i < tuning.queue.replyTimers; i++) {
-    const reply = await within(tuning.queue.replyTimerMilliseconds, replying, null);
+  for (let i = 0; i < replyTimers; i++) {
+    const reply = await within(replyTimerMilliseconds, replying, null);
     if (reply !== null) return reply.value;
   }
   throw new NoQueue(noReply);

@@ -4,9 +4,11 @@ import type { Problem } from "../../core/ir/ir.ts";
 import type { ActionLabel, TraceState } from "../../core/trace/trace.ts";
 import { equalValues, type Value } from "../../core/value/index.ts";
 import type { Entry, ResultCache } from "../../proofs/induction/result-cache.ts";
-import { tuning } from "../../runtime/index.ts";
 import { labelActions } from "../../semantics/actions/index.ts";
 import { falseLemmas, type LemmaTest } from "../answer/lemma-test.ts";
+
+/** So many of the latest states are kept of the behaviours that have refuted a lemma. */
+const maxRefutingStates = 500;
 
 /** It has no spans, since an edit moves the text. */
 type Behaviour = readonly { readonly values: readonly Value[]; readonly action: Omit<ActionLabel, "span"> | null }[];
@@ -27,7 +29,7 @@ export function keepRefutations(tests: readonly LemmaTest[], cache: ResultCache)
   const entry = entryIn(cache);
   const earlier = (entry.latest() ?? []).filter((old) => !added.some((one) => isSame(old, one)));
   if (added.length === 0) return earlier;
-  let room = tuning.keptResults.refutingStates - added.flat().length;
+  let room = maxRefutingStates - added.flat().length;
   const fitting = earlier.toReversed().filter(({ length }) => (room -= length) >= 0);
   const kept = [...fitting.toReversed(), ...added];
   entry.set(kept);

@@ -15,7 +15,9 @@ import { proofModule } from "../../proofs/inference/proof-module.ts";
 import { splitVariants } from "./split-variants.ts";
 import { unlessUnsupported } from "../../proofs/inference/unless-unsupported.ts";
 import { Probe } from "../../engines/shared/cross-check/index.ts";
-import { tuning } from "../../runtime/index.ts";
+
+/** The walks for each variable that tell a counter from a process number: enough to count past five processes. */
+const restarts = { count: 8, length: 15 } as const;
 
 /** Returns type conjuncts for these variables that hold in a sample of the reachable states, except those that cannot
  *  be written in the spec. Unlike finite domains, they exist for counters. */
@@ -96,7 +98,7 @@ function conjunctsFor(variable: Expr, type: StateType, values: readonly Value[],
 function restartedWalks(problem: Problem, candidate: NamedExpr, initial: Row): readonly Row[] {
   const { next } = problem;
   if (next === null) return [];
-  const { count, length } = tuning.lemmas.restarts;
+  const { count, length } = restarts;
   const probe = new Probe(problem);
   const mayHold = (state: Row): boolean => (probe.truth(candidate, 1, state) ?? true) === true;
   const walkFrom = (start: Row): readonly Row[] => {

@@ -21,6 +21,9 @@ import { splitJob } from "./split-job.ts";
 import { tuning } from "../../runtime/tuning.ts";
 import { type Evidence, unanswered } from "../../semantics/verdict/evidence.ts";
 
+/** The share of the remaining time for a job's second attempt: its result must still reach the run. */
+const lastJobShare = 0.98;
+
 /** Runs jobs, locally or on a queue. */
 export interface Runner {
   /** The number of jobs that it can run in parallel. */
@@ -99,7 +102,7 @@ async function runUntilDecided(
 ): Promise<Evidence<Details>> {
   const answer = await runPart(job);
   if (signal.aborted || !hasTimedOut(answer)) return answer;
-  const timeoutSeconds = (left() ?? tuning.queue.unlimitedSeconds) * tuning.queue.lastJobShare;
+  const timeoutSeconds = (left() ?? tuning.queue.unlimitedSeconds) * lastJobShare;
   if (timeoutSeconds <= job.options.timeoutSeconds) return answer;
   return strongerOf(answer, await runPart({ ...job, options: { ...job.options, timeoutSeconds } }));
 }

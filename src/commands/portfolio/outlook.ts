@@ -5,6 +5,14 @@ import { asksForAll, defaultLength, type Options } from "../task/options.ts";
 import type { Outlook } from "../task/strategy-events.ts";
 import { tuning } from "../../runtime/index.ts";
 
+/** An explicit search is in reach if it is forecast to need at most this much more work. */
+const searchInReach = 600;
+
+/** The work of a bounded search grows about as this power of its depth, from `minDepth` on. It is promising if it is
+ *  forecast to cover the default bound with `inReach` in all, and finishing if at most `soon` of that is left.
+ *  That earns it nothing before the second `evenStart`. */
+const boundedForecast = { exponent: 4, minDepth: 4, inReach: 3, soon: 1, evenStart: 2 } as const;
+
 /** Returns the outlook after a report at `spent` work seconds; undefined if the report says nothing new. `options` are
  *  those of the strategy. */
 export type OutlookEstimator = (
@@ -19,7 +27,7 @@ export type OutlookEstimator = (
 export const outlookOfSearch: OutlookEstimator = ({ forecast, depth }) => {
   if (forecast === undefined) return undefined;
   const { seconds = Infinity, threads = 1, trend = "growing" } = forecast ?? {};
-  const isInReach = seconds <= tuning.policy.searchInReach;
+  const isInReach = seconds <= searchInReach;
   const until = isInReach ? patienceFor(trend, depth) : undefined;
   return { trend: isInReach && trend !== "growing" ? "finishing" : "open", until, threads };
 };
@@ -35,7 +43,7 @@ function patienceFor(trend: Trend, depth: number): number | undefined {
 /** The bounded search is promising if it is about to cover the default bound: the run then has an answer, and the search
  *  frees its share. With a given length, its weight is high anyway. */
 export const outlookOfBounded: OutlookEstimator = ({ depth, done }, spent, _, options = {}) => {
-  const { inReach, soon, exponent, minDepth, evenStart } = tuning.policy.bounded;
+  const { inReach, soon, exponent, minDepth, evenStart } = boundedForecast;
   const isAmidCheapStep = done !== true && spent <= inReach;
   if (!asksForAll(options) || depth < minDepth || isAmidCheapStep) return undefined;
   const total = spent * Math.max(1, defaultLength / depth) ** exponent;

@@ -12,6 +12,12 @@ import type { Objective } from "./check-termination.ts";
 import { mainEngines, type SpecialOption, strategies } from "./strategies.ts";
 import { isExplicitSearch } from "./roles.ts";
 
+/** If only the bound matters, the bounded search starts alone, and keeps a thread whatever the others' outlooks. */
+const boundOnlyWeights = { bounded: 100, walks: 2 } as const;
+
+/** A smaller memory budget cannot spare the workers of the auxiliary strategies. */
+const auxiliaryMegabytes = 1500;
+
 /** Each option that only some engines honour, with its command-line flag and its default. */
 const special: readonly { readonly name: SpecialOption; readonly flag: string; readonly default?: unknown }[] = [
   { name: "maxErrors", flag: "max-error", default: 1 },
@@ -37,7 +43,7 @@ export function chooseEngines(options: Options): { names: readonly EngineName[];
   const { engines, memoryMegabytes = Infinity, elsewhere } = options;
   const given = givenOptions(options);
   const exclusive = given.find(({ name }) => engines === undefined && (name === "solver" || name === "profile"));
-  const hasRoom = elsewhere === undefined && memoryMegabytes >= tuning.check.auxiliaryMegabytes;
+  const hasRoom = elsewhere === undefined && memoryMegabytes >= auxiliaryMegabytes;
   const names = engines ?? (exclusive ? ["bounded"] : hasRoom ? engineNames : mainEngines);
   const ignored = given
     .filter(({ name }) => !names.some((engine) => honours(engine, name, names.length > 1)))
@@ -75,7 +81,7 @@ export function requestWith(name: EngineName, options: Options, allotment: Allot
 /** Returns the request for an engine of `check`, in a worker. The provers decide few temporal properties, the bounded
  *  search decides most queries up to a given length, and walks that keep going must look for all errors at once. */
 export function requestOf(name: EngineName, { options, obligations = [] }: Objective, threads = 1): Request {
-  const { weights, temporalWeights, lengthWeights, keepGoingWeights, boundOnlyWeights, warmUp } = tuning.check;
+  const { weights, temporalWeights, lengthWeights, keepGoingWeights, warmUp } = tuning.check;
   const temporal = obligations.some(({ kind }) => kind === "temporal") && temporalWeights;
   const isBoundOnly = options.looksBeyond === false && !asksForAll(options);
   const all = {

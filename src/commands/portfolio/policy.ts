@@ -3,6 +3,13 @@
 import { tuning } from "../../runtime/index.ts";
 import type { Outlook } from "../task/strategy-events.ts";
 
+/** The factor by which the trend of its outlook scales a strategy's weight. */
+const factors = { stalled: 0.25, promising: 5, finishing: 24 } as const;
+
+/** If guided search has to guess integers, chained layers get this share of its weight and of the explicit search's.
+ *  They find most of their errors early, so after the second `until` it falls in inverse proportion to the time. */
+const exactData = { share: 0.6, until: 3 } as const;
+
 /** The place of a strategy in the schedule of one run. */
 export interface Allotment {
   /** Its share of the threads, relative to the others. */
@@ -68,7 +75,6 @@ const sum = (numbers: readonly number[]): number => numbers.reduce((total, numbe
 
 /** Returns the weight of a runner's allotment, scaled by its outlook. */
 function weightOf(runner: Runner, runners: readonly Runner[], seconds: number): number {
-  const { factors } = tuning.policy;
   const { weight, outlook, yieldsTo, isRelative, isFavoured, headStart = 0 } = runner;
   const rivals = runners.filter((other) => other !== runner && other.heap === undefined);
   if (isRelative) return weight * Math.max(1, sum(rivals.map((rival) => weightOf(rival, runners, seconds))));
@@ -84,7 +90,7 @@ function weightOf(runner: Runner, runners: readonly Runner[], seconds: number): 
 function favouringSolver(runners: readonly Runner[], weights: readonly number[], seconds: number): readonly number[] {
   const solver = runners.findIndex(({ data }) => data === "solves");
   if (solver < 0 || !runners.some(({ outlook }) => outlook.guessesIntegers)) return weights;
-  const { share, until } = tuning.policy.exactData;
+  const { share, until } = exactData;
   const part = seconds > until ? (share * until) / seconds : share;
   const given = runners.map(({ data, outlook }, i) =>
     data === "tries" && outlook.trend !== "finishing" ? part * weights[i] : 0,

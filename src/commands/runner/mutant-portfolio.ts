@@ -12,6 +12,10 @@ import { skipsStates, strengthOf } from "../portfolio/rank.ts";
 import { begin, inlineOptions } from "../task/run.ts";
 import { refused } from "./answer/refused.ts";
 
+/** The weights of the engines other than the one that decided the original. A mutant may have infinitely many
+ *  states, or a deep bug. */
+const otherWeights = { proof: 0.5, walks: 0.15, explore: 0.1, bounded: 0.1 } as const;
+
 export interface MutantOptions extends Options {
   /** The engine that decided the original. It is the most likely to decide a survivor. */
   readonly lead: EngineName;
@@ -36,7 +40,7 @@ export async function checkMutant(model: Model, options: MutantOptions): Promise
 /** Runs the strategies that are not auxiliary. The concrete searches go first, since they kill most mutants at once. */
 async function runPortfolio(model: Model, options: MutantOptions): Promise<Checked> {
   const { lead, workSeconds, memoryMegabytes } = options;
-  const { headStart, otherWeights } = tuning.mutation;
+  const { headStart } = tuning.mutation;
   const run = begin(options);
   const posed = pose(model, checkAbilities);
   const { problem } = posed;

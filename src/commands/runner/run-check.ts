@@ -32,6 +32,9 @@ import { strategies } from "../portfolio/strategies.ts";
 import type { Subject } from "../portfolio/strategy.ts";
 import { softLimitOf } from "./soft-limit.ts";
 
+/** An incomplete answer recommends the explicit search if it is forecast to end within this time, a day. */
+const maxAdvisedSeconds = 86_400;
+
 type Plan = Pick<CheckPortfolio, "requests" | "executor">;
 type Input = Subject & { readonly posed: Posed; readonly copy?: ModelCopy };
 
@@ -127,7 +130,7 @@ function completionOf({ verdict }: Checked, attempts: readonly Attempt[], worker
     return undefined;
   const { forecast: latest, answer, spent = 0 } = attempts.find(isExplicitSearch) ?? {};
   const forecast = answer?.details.search?.whole === true ? null : latest;
-  if (forecast == null || forecast.trend === "growing" || forecast.seconds > tuning.check.maxAdvisedSeconds)
+  if (forecast == null || forecast.trend === "growing" || forecast.seconds > maxAdvisedSeconds)
     return { command: attempts.some(({ command, isRunning }) => command === "prove" && isRunning) ? "prove" : "check" };
   // the forecast does not apply to `explore`, which detects no symmetry
   if (attempts.some(({ progress }) => progress?.states?.detectedPermutations)) return { command: "check" };

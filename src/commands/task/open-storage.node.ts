@@ -7,7 +7,7 @@ import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { runDiagnostic } from "./catalogue.ts";
 import type { Model } from "../../frontend/model/index.ts";
-import { deadlineIn, interrupts, tuning } from "../../runtime/index.ts";
+import { deadlineIn, interrupts } from "../../runtime/index.ts";
 import { CannotResume, type Checkpoint, type Checkpoints, totalsOf } from "../../engines/bfs/checkpoint/checkpoint.ts";
 import { canSpill, DiskFolder } from "../../engines/bfs/disk/disk-folder.node.ts";
 import { DiskFailure } from "../../engines/bfs/disk/disk.ts";
@@ -23,6 +23,9 @@ import {
 } from "../../engines/bfs/checkpoint/model-identity.node.ts";
 import { whyStartAgain } from "../../engines/bfs/checkpoint/why-start-again.ts";
 import type { CheckpointEvent, Storage, StorageOptions, StorageRequest } from "../../engines/bfs/checkpoint/storage.ts";
+
+/** Wall-clock time. A checkpoint writes only the states since the last one, so it can be more frequent than TLC's. */
+const defaultCheckpointSeconds = 600;
 
 /** A search that saves checkpoints in a folder. */
 type Search = Readonly<{ model: Model; problem: Problem; request: StorageRequest; folder: string; disk: DiskFolder }>;
@@ -115,7 +118,7 @@ function checkpointsIn(
   stored: Manifest | null,
   startsAgain: boolean,
 ): Checkpoints {
-  const { checkpointSeconds = tuning.disk.checkpointSeconds } = request;
+  const { checkpointSeconds = defaultCheckpointSeconds } = request;
   disk.adopt(stored === null ? [] : filesOf(stored.search));
   const manifest = startsAgain ? null : stored;
   const dataFiles = new Map(manifest?.model.dataFiles);

@@ -1,6 +1,12 @@
 import type { DefId, Definition, Expr, Program } from "./ir.ts";
 import { mentionsPrime } from "./mentions-prime.ts";
-import { tuning } from "../../runtime/index.ts";
+
+/**
+ * Next is split below at most `maxNesting` conjunctions, into at most `maxActions`: each action repeats the guards
+ * above it.
+ */
+const maxNesting = 3;
+const maxActions = 512;
 
 /**
  * Splits `next` into actions whose disjunction it is, for guided search, which gives each action its own weight. Unlike
@@ -18,8 +24,8 @@ export function splitActions(
 
   /** Returns the parts of `e`, or `e` alone. `nesting` counts the conjunctions and conditionals around it. */
   const split = (e: Expr, nesting: number): readonly Expr[] => {
-    const parts = nesting <= tuning.guided.maxNesting && mentionsPrime(program, e) ? partsOf(e, nesting) : [];
-    return parts.length < 2 || parts.length > tuning.guided.maxActions ? [e] : parts;
+    const parts = nesting <= maxNesting && mentionsPrime(program, e) ? partsOf(e, nesting) : [];
+    return parts.length < 2 || parts.length > maxActions ? [e] : parts;
   };
 
   /**

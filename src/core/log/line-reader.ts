@@ -1,7 +1,9 @@
 import { nearest } from "../../base/nearest.ts";
-import { tuning } from "../../runtime/index.ts";
 import { isList, isObject, type Json } from "./json.ts";
 import { type FieldRole, isCheckable, type LogLine, ownKeys, stepRoles } from "./log-line.ts";
+
+/** Ignored fields that are listed by name: a logger may use ids as keys. */
+const maxFieldNames = 100;
 
 /** The names under which loggers write the time, the more precise first. */
 const timeFields = ["timestamp", "@timestamp", "time", "ts", "created", "asctime"];
@@ -116,7 +118,7 @@ export class LineReader {
 
   /** Records an ignored field. */
   ignore(field: string): void {
-    this.ignored.add(this.ignored.size < tuning.logs.maxFieldNames || this.ignored.has(field) ? field : "...");
+    this.ignored.add(this.ignored.size < maxFieldNames || this.ignored.has(field) ? field : "...");
   }
 
   /** The user's assignment wins, then a reserved name, then the name of a variable. Null if the field is unknown. */

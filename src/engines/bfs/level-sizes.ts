@@ -1,6 +1,18 @@
 import type { Trend } from "../../semantics/verdict/report.ts";
 import { tuning } from "../../runtime/index.ts";
 
+/** The fraction of all levels that is averaged in one window. */
+const windowShare = 1 / 6;
+
+/** Windows whose sizes differ by less than this fraction count as equal. */
+const tolerance = 0.05;
+
+/** Wider steady levels may belong to a large finite model, and are forecast to go on for as long again. */
+const tinyLevel = 100;
+
+/** The growth of an infinite model slows down too: by twice the least rate, if it is polynomial. */
+const slowing = 3;
+
 /** Records the sizes of the levels of a breadth-first search, and forecasts the total number of states from them. */
 export class LevelSizes {
   /** The number of states in the first 0, 1, 2, ... levels. */
@@ -33,7 +45,7 @@ export class LevelSizes {
   }
 
   #forecast(): ReturnType<LevelSizes["forecast"]> {
-    const { steadyLevels, tinyLevel, tolerance, slowing } = tuning.forecast;
+    const { steadyLevels } = tuning.forecast;
     const [count, width, recentMean] = [this.#levelCount, this.#windowWidth, this.#windowMean(this.#levelCount)];
     if (count < 2) return null;
     const { last } = this;
@@ -84,7 +96,7 @@ export class LevelSizes {
 
   /** Levels are averaged in windows, since neighbours can differ severalfold. */
   get #windowWidth(): number {
-    return Math.max(1, Math.round(this.#levelCount * tuning.forecast.window));
+    return Math.max(1, Math.round(this.#levelCount * windowShare));
   }
 
   /** Returns the mean size of the window that ends after `end` levels. */

@@ -1,9 +1,11 @@
-import { tuning } from "../../runtime/index.ts";
 import type { Forecast } from "../../semantics/verdict/report.ts";
 import type { Checkpoint } from "./checkpoint/checkpoint.ts";
 import type { Expansion } from "./expansion/expansion.ts";
 import { LevelSizes } from "./level-sizes.ts";
 import type { StateStore } from "./store/state-store.ts";
+
+/** Within a level, the next one is extrapolated from at least this part of it. */
+const minPart = 0.25;
 
 /** Forecasts the rest of a breadth-first search from the sizes of its levels. A checkpoint loses the earlier ones. */
 export class SearchForecast {
@@ -58,7 +60,7 @@ export class SearchForecast {
     const { total, last } = this.#levels;
     const inLevel = expanded - (total - last);
     const isFirst = steps === 0 && inLevel > 0 && this.#expansion.rate === null;
-    const isFarEnough = this.#expansion.compiled !== undefined && inLevel >= tuning.forecast.minPart * last;
+    const isFarEnough = this.#expansion.compiled !== undefined && inLevel >= minPart * last;
     if (this.#saved !== null || !(isLevelDone || isFirst || (isFarEnough && inLevel > 0))) return undefined;
     const size = isLevelDone ? this.#store.queued : last;
     const atStart = isFirst && !isLevelDone ? null : this.#levels.forecast();

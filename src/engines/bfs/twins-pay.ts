@@ -2,7 +2,7 @@
 // be unreachable, and the group then costs time without saving a state.
 import type { Problem } from "../../core/ir/ir.ts";
 import { reaches } from "../../core/ir/reaches.ts";
-import { abandonAfter, spend, ticks, tuning } from "../../runtime/index.ts";
+import { abandonAfter, spend, ticks, tuning, uses } from "../../runtime/index.ts";
 import { type Asymmetry, EvaluationError } from "../../semantics/evaluator/index.ts";
 import { checkAssumptions } from "../../semantics/verdict/check-assumptions.ts";
 import { mayUseTwins, type SearchTools, searchTools, type ToolSettings } from "../shared/states/search-tools.ts";
@@ -25,7 +25,7 @@ export function twinsMayPrevent(problem: Problem, { span: { file, start } }: Asy
  *  that ends within the probe's budget is short either way, and keeps its SYMMETRY. Throws `Asymmetry` if one of those
  *  states breaks the symmetry despite the rule. */
 export function twinsPay(problem: Problem, group: PermutationGroup, { seed, now, depth }: ProbeOptions): boolean {
-  if (tuning.use.twins === 0) return false;
+  if (!uses("twins")) return false;
   const settings = { seed, now, symmetry: group.elements, usesTwins: true };
   const tools = searchTools(problem, { mode: "bfs", shared: new SharedSearch(1), ...settings });
   if (tools.swaps === null || tools.swaps.all.length === 0) return false;

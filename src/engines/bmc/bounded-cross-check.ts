@@ -27,6 +27,9 @@ import { not, type Term, TRUE } from "../../solver/term/term-table.ts";
 import { behaviourOf, uncoveredGoals } from "./supply-behaviours.ts";
 import type { Unrolling } from "./target-search.ts";
 
+/** States in the walks that continue one behaviour that the solver has supplied. */
+const suppliedStates = 24;
+
 /** The cross-check of one bounded search. A random walk is tested against the unrolling when both have the same length,
  *  because later steps would exclude behaviours that end earlier. A disagreement is held back until the search claims
  *  success, because the search may still find a violation, or restart without symmetry breaking. */
@@ -93,7 +96,7 @@ export class BoundedCrossCheck {
   /** Adds walks that begin with a behaviour in which `goal` holds, if the solver finds one. */
   async #supply(unrolling: Unrolling, goal: Term): Promise<void> {
     const { budget, length } = this.#options;
-    const { suppliedSeconds, suppliedStates, states } = tuning.crossCheck;
+    const { suppliedSeconds, states } = tuning.crossCheck;
     const answer = await this.#solver.check([goal], { budget, workSeconds: suppliedSeconds });
     if (answer.kind !== "sat") return;
     this.#add(() => {

@@ -20,6 +20,9 @@ import { orderActions } from "./order-actions.ts";
 import { type Actions, splitInstances } from "./split-instances.ts";
 import { noBehaviours } from "../../semantics/verdict/coverage.ts";
 
+/** The greatest factor by which the layers grow between two queries. */
+const maxLayerGrowth = 1.5;
+
 export interface ChainedOptions {
   /** The maximum number of steps of a counterexample; Infinity for no bound. */
   readonly maxSteps: number;
@@ -133,7 +136,7 @@ class LayerSearch {
   /** Returns a counterexample, or the reason for giving up. */
   async #search(): Promise<Hit | string> {
     const { init, chain, machine, worked } = this.#parts;
-    const { maxLayers, growth } = tuning.chained;
+    const { maxLayers } = tuning.chained;
     const { targets, enter } = this.#encode(() => chain.begin(init));
     const initError = await this.#query(targets);
     if (initError !== null) return initError;
@@ -148,7 +151,10 @@ class LayerSearch {
       if (found !== null) return found;
       if (stopReason !== null) return stopReason;
       // a refutation proves little, so layers are added for as much work as the last query took
-      const [layerGoal, workDeadline] = [Math.min(layerLimit, growth * this.#layers), 2 * worked() - workBeforeQuery];
+      const [layerGoal, workDeadline] = [
+        Math.min(layerLimit, maxLayerGrowth * this.#layers),
+        2 * worked() - workBeforeQuery,
+      ];
       do stopReason = await this.#addLayer();
       while (stopReason === null && this.#layers < layerGoal && worked() < workDeadline);
       if (needsUnwinding(machine)) return "an interval has no static bound";

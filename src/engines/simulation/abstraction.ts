@@ -8,6 +8,9 @@ import { abandonAfter, spend, ticks, ticksPerSecond, tuning } from "../../runtim
 import type { State } from "../shared/states/expander.ts";
 import { mix } from "./mix.ts";
 
+/** More keys are rather data than nodes, and a projection costs a step for each node. */
+const maxNodes = 64;
+
 /** Hashes values without the names of nodes (processes), so that symmetric states get the same hash. The nodes are
  *  guessed, by the first rule that finds any:
  *  - the model values and strings that index the functions of the initial state;
@@ -31,7 +34,7 @@ export class Abstraction {
     this.#numberedNodes = mostCommon(numeric);
     const named = domains.filter((keys) => keys.every((key) => this.#namedNodes.has(key)));
     const nodes = named.length > 0 ? mostCommon(named) : this.#numberedNodes;
-    this.nodes = nodes.length <= tuning.guided.maxNodes ? nodes : none;
+    this.nodes = nodes.length <= maxNodes ? nodes : none;
     if (this.#namedNodes.size > 0 || this.#numberedNodes.length > 0) return;
     // model values that belong to the same constant sets get the same hash
     for (const { id, body } of problem.program.definitions)

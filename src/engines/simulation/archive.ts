@@ -4,6 +4,12 @@
 // - A group holds the cells of one feature.
 import { spend, ticks, tuning } from "../../runtime/index.ts";
 
+/** Groups, and cells of each, that compete for a restart. */
+const tournament = 16;
+
+/** Added to the depth in a cell's score, so that the first few steps do not dominate it. */
+const depthOffset = 10;
+
 /** The states in which a feature has the value `key`. `depth` is that of `entry`. */
 export interface Cell<Entry> {
   readonly family: number;
@@ -83,7 +89,6 @@ export class Archive<Entry extends { readonly depth: number }> {
    *  A tournament prefers rarely visited cells, small groups and shallow states. Without the last two, a growing log
    *  would be novel forever. The main family ignores the depth, so that it pursues long scenarios. */
   draw(below: (limit: number) => number, maxDepth: number, isOpen?: (entry: Entry) => boolean): Cell<Entry> | null {
-    const { tournament, depthOffset } = tuning.guided;
     const main = this.#families.at(mainFamily) ?? [];
     const others = this.#families.filter((groups) => groups !== main && groups.length > 0);
     const isMain = others.length === 0 || (main.length > 0 && below(2) === 0);

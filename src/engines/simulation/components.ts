@@ -1,8 +1,11 @@
 import type { Value } from "../../core/value/index.ts";
-import { spend, ticks, tuning } from "../../runtime/index.ts";
+import { spend, ticks } from "../../runtime/index.ts";
 import type { State } from "../shared/states/expander.ts";
 import { type Abstraction, partsOf } from "./abstraction.ts";
 import { mix } from "./mix.ts";
+
+/** Fields count as variables up to this many in all: each is hashed at each change of its variable. */
+const maxComponents = 32;
 
 /** A variable, or one field of the records in it. A local one is indexed by the nodes. */
 export interface Component {
@@ -109,5 +112,5 @@ function componentsOf(initial: State, abstraction: Abstraction): readonly Compon
     }),
   );
   const fields = variables.flatMap((whole) => fieldsOf(initial[whole.variable]).map((field) => ({ ...whole, field })));
-  return [...variables, ...fields.slice(0, Math.max(0, tuning.guided.components - variables.length))];
+  return [...variables, ...fields.slice(0, Math.max(0, maxComponents - variables.length))];
 }

@@ -8,7 +8,7 @@
 //   novel again (as in best-first width search).
 import type { Check, Problem } from "../../core/ir/ir.ts";
 import type { Value } from "../../core/value/index.ts";
-import { spend, ticks, tuning } from "../../runtime/index.ts";
+import { spend, ticks, tuning, uses } from "../../runtime/index.ts";
 import type { State } from "../shared/states/expander.ts";
 import { Abstraction, partsOf } from "./abstraction.ts";
 import { type Archive, type Cell, mainFamily } from "./archive.ts";
@@ -67,7 +67,7 @@ export class Features {
 
   /** Keeps the projections to the properties that are still open. */
   focus(isOpen: (check: Check) => boolean): void {
-    if (tuning.use.projections === 0) return;
+    if (!uses("projections")) return;
     for (const { id } of this.#projections.focus(isOpen)) this.#archive.forgetFeature(families.projection, id);
   }
 

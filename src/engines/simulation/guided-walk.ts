@@ -8,6 +8,16 @@ import { randomRenaming, renameNodes } from "./rename-nodes.ts";
 import { shrinkPath } from "./shrink-path.ts";
 import type { Stepped, Stepper } from "./stepper.ts";
 
+/** A restart redraws one in this many weights, and keeps the others, which led to a rare state. */
+const redrawEvery = 5;
+
+/** Full-length walks from an initial state seed the archive, and later bring in new weights and initial states. */
+const firstFresh = 5;
+const freshEvery = 32;
+
+/** One restart in `every` splices, and then takes `span` random steps. One splice in `ownEvery` uses its own path. */
+const splicing = { every: 2, ownEvery: 3, span: 4 } as const;
+
 /** Takes short walks from rare states of its archive. Each walk has random action weights (swarm testing), most of them
  *  inherited from the walk that found its first state. Some first replay the steps of another path (splicing). See
  *  docs/internals/explicit-search.md. */
@@ -53,7 +63,7 @@ export class GuidedWalker {
   /** Takes one walk that ends at most `length` steps from an initial state, and returns its error, if any. A fresh walk
    *  starts in an initial state. Any other starts from the archive and is short, but each breakthrough extends it. */
   walk(length: number): Violation | null {
-    const { freshEvery, firstFresh, span, growth, splice } = tuning.guided;
+    const { span, growth } = tuning.guided;
     if (this.#walks > this.#history[this.#history.length - 1].walks * growth.resolution)
       this.#history.push({ walks: this.#walks, cells: this.archive.discovered, coarse: this.archive.coarseCells });
     const isFresh = ++this.#walks <= firstFresh || this.#walks % freshEvery === 0;
@@ -61,9 +71,13 @@ export class GuidedWalker {
     const origin = isFresh ? null : this.#draw(length);
     if (origin !== null && "claim" in origin) return origin;
     const weights = this.#weights(origin);
-    const splices = origin !== null && this.#below(splice.every) === 0;
+    const splices = origin !== null && this.#below(splicing.every) === 0;
     let current = splices ? this.#splice(origin, weights, length) : (origin ?? this.#initial(weights));
-    for (let stepsLeft = origin === null ? length : splices ? splice.span : span; !("claim" in current); stepsLeft--) {
+    for (
+      let stepsLeft = origin === null ? length : splices ? splicing.span : span;
+      !("claim" in current);
+      stepsLeft--
+    ) {
       if (stepsLeft <= 0 || current.depth >= length) return null;
       this.#poll();
       const stepped = this.#step(current.path, weights);
@@ -126,7 +140,7 @@ export class GuidedWalker {
   /** Extends the entry by the steps of an archived path, or of a suffix of it, with the nodes permuted. Disabled steps
    *  are skipped. So a scenario that was hard to find, such as an election, is repeated by other nodes. */
   #splice(origin: Entry, weights: Uint16Array, length: number): Entry | Violation {
-    const donor = this.#below(tuning.guided.splice.ownEvery) === 0 ? origin : (this.#draw(length) ?? origin);
+    const donor = this.#below(splicing.ownEvery) === 0 ? origin : (this.#draw(length) ?? origin);
     if ("claim" in donor) return donor;
     const names = randomRenaming(this.#features.nodes, this.#below);
     const skipped = donor.depth === 0 || this.#below(2) === 0 ? 0 : this.#below(donor.depth);
@@ -143,7 +157,7 @@ export class GuidedWalker {
 
   /** Draws the action weights of a walk. Most are inherited from its origin, if it has one. */
   #weights(origin: Entry | null): Uint16Array {
-    const { weights, redrawEvery } = tuning.guided;
+    const { weights } = tuning.guided;
     spend(this.#untried.length);
     return this.#untried.map((_, action) =>
       origin !== null && this.#below(redrawEvery) > 0 ? origin.weights[action] : weights[this.#below(weights.length)],

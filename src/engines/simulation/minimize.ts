@@ -7,6 +7,9 @@ import { mix } from "./mix.ts";
 import { type Path, prefixesOf, type Step, type Violation } from "./path.ts";
 import type { Stepper } from "./stepper.ts";
 
+/** The search ends after this many consecutive failures per step of the trace: a short trace has little to gain. */
+const attemptsPerStep = 30;
+
 /** A computation that yields between small pieces of work, so that the caller can check its limits. */
 type Pieces = Generator<void, void>;
 
@@ -73,7 +76,7 @@ export class Minimizer {
   *#search(walker: GuidedWalker): Pieces {
     // a deadlock or an error of Next shows only when the last state is expanded
     const extraStep = Number(this.best.claim.kind === "deadlock" || this.best.failing !== undefined);
-    for (let failures = 0; failures < tuning.minimize.attemptsPerStep * depthOf(this.best); failures++) {
+    for (let failures = 0; failures < attemptsPerStep * depthOf(this.best); failures++) {
       const depth = depthOf(this.best);
       const found = walker.walk(depth - 1 + extraStep);
       if (this.#accept(found) && depthOf(found) < depth) yield* this.#reduce(found);

@@ -1,8 +1,14 @@
 import { checksOf } from "../../core/ir/checks-of.ts";
 import type { Check, Problem } from "../../core/ir/ir.ts";
 import { mentionedVariables } from "../../core/ir/mentioned-variables.ts";
-import { spend, ticks, tuning } from "../../runtime/index.ts";
+import { spend, ticks } from "../../runtime/index.ts";
 import type { Component } from "./components.ts";
+
+/**
+ * Up to `max` projections are drawn from the components that the properties read: `size` of them, or all if they are
+ * at most `maxSize`. If `attempts` draws give fewer than `min`, other components join in.
+ */
+const sampling = { max: 32, min: 16, size: 3, maxSize: 6, attempts: 400 } as const;
 
 /** A few components, in ascending order, that were chosen for a property; `check` is null if no property is open. */
 export interface Projection {
@@ -50,7 +56,7 @@ export class Projections {
     this.#openTargets = open.length;
     const dropped = this.#current.filter(({ check }) => check === null || !isOpen(check));
     this.#current = this.#current.filter((projection) => !dropped.includes(projection));
-    const { max, min, size, maxSize } = tuning.guided.projections;
+    const { max, min, size, maxSize } = sampling;
     // in random order, since there may be more properties than projections
     const targets: Target[] = [];
     for (const target of open) targets.splice(this.#below(targets.length + 1), 0, target);
@@ -72,7 +78,7 @@ export class Projections {
     draw: (target: Target, isFirst: boolean) => readonly number[],
   ): void {
     const known = new Set(this.#current.map(({ components }) => components.join()));
-    const attempts = targets.length === 0 ? 0 : tuning.guided.projections.attempts;
+    const attempts = targets.length === 0 ? 0 : sampling.attempts;
     for (let i = 0; i < attempts && this.#current.length < count; i++) {
       spend(ticks.state);
       const target = targets[i % targets.length];

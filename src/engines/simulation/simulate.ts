@@ -18,6 +18,9 @@ import { guidedSimulation, type Minimization, type Simulation, uniformSimulation
 import { takeWalks } from "./take-walks.ts";
 import { allStates, cover, noBehaviours, safetyOf } from "../../semantics/verdict/coverage.ts";
 
+/** Guided search reports its paths whenever its work has grown by this factor. */
+const reportGrowth = 2;
+
 export interface SimulateOptions {
   /** Walks to take; absent: see `tuning.simulate`. */
   readonly walks?: number;
@@ -139,7 +142,7 @@ function progressReporter(
   const worked = workwatch();
   let due = 0;
   const reportPaths = (): void => {
-    due = worked() * tuning.hints.reportGrowth;
+    due = worked() * reportGrowth;
     // uncounted, so that a run takes the same walks with and without hints
     reporter.step({ ...current(), rarePaths: uncounted(hints) });
   };

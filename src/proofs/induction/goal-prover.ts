@@ -4,7 +4,7 @@ import { freeSets } from "../../../encodings/first-order/free-sets.ts";
 import { NotLifted, tooLarge } from "../../../encodings/first-order/lifted.ts";
 import type { OpenConstant } from "../../../encodings/first-order/open-constants.ts";
 import { SizeQuestions } from "../../../encodings/first-order/size-questions.ts";
-import { every, stopwatch, tuning } from "../../runtime/index.ts";
+import { every, stopwatch } from "../../runtime/index.ts";
 import type { QuantifiedPool, QuantifiedSolver } from "../../solver/index.ts";
 import { assumedBy } from "./candidate-states.ts";
 import type { InductOptions } from "./check-inductive.ts";
@@ -29,6 +29,9 @@ import {
   supportOf,
   undecided,
 } from "./obligation.ts";
+
+/** The work between two partial results of a first-order proof. */
+const progressSeconds = 1;
 
 /** The inputs of a `GoalProver`. */
 export interface GoalContext {
@@ -88,7 +91,7 @@ export class GoalProver {
   /** Tries all open goals in parallel, and calls `onProgress` periodically. */
   async round(name: Round, onProgress: () => void): Promise<void> {
     const { groups, pool, options } = this.#cx;
-    const isDue = every(tuning.integerProofs.progress);
+    const isDue = every(progressSeconds);
     const attempt = ++this.#rounds;
     const tryAll = (goals: readonly Goal[]): Promise<void> =>
       pool.each(

@@ -1,11 +1,13 @@
 import type { Expr, NamedExpr, Program } from "../../core/ir/ir.ts";
 import type { Value } from "../../core/value/index.ts";
 import { splitConjuncts } from "../../semantics/problem/split-conjuncts.ts";
-import { tuning } from "../../runtime/index.ts";
 import { assignmentsAndTests, assumedBy } from "./candidate-states.ts";
 import type { InductOptions } from "./check-inductive.ts";
 import { keyOf, type Question, supportOf } from "./obligation.ts";
 import type { Entry, ResultCache } from "./result-cache.ts";
+
+/** The kept proofs of one obligation, which differ in their support or size. */
+const maxProofs = 4;
 
 /**
  * The identity of an obligation in the cache: its description, and the formulas that it reads besides the candidate.
@@ -86,7 +88,7 @@ export class ProofCache {
       const known = entry.latest() ?? [];
       const hasUncacheableConjunct = proof.needs.length < used.length;
       if (hasUncacheableConjunct || known.some((other) => subsumes(other, proof))) continue;
-      entry.set([...known.filter((other) => !subsumes(proof, other)), proof].slice(-tuning.keptResults.proofs));
+      entry.set([...known.filter((other) => !subsumes(proof, other)), proof].slice(-maxProofs));
     }
   }
 

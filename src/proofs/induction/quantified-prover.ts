@@ -6,7 +6,7 @@ import { type SizePremises, SizeQuestions } from "../../../encodings/first-order
 import type { StateSketch } from "../../../encodings/first-order/state-sketch.ts";
 import { remember } from "../../base/remember.ts";
 import type { Problem } from "../../core/ir/ir.ts";
-import { tuning } from "../../runtime/index.ts";
+import { tuning, uses } from "../../runtime/index.ts";
 import type { Evaluator } from "../../semantics/evaluator/index.ts";
 import type { QuantifiedSolver } from "../../solver/index.ts";
 import type { Goal, Hypothesis, Lemma } from "./first-order-obligations.ts";
@@ -76,9 +76,7 @@ interface Part {
 function attemptsOf(round: Round, hasCore: boolean): readonly Attempt[] {
   const { shortQuery, shortInstanceQuery, usualInstanceQuery, longQuery } = tuning.integerProofs;
   const instances = (seed: number, seconds: number): Attempt =>
-    tuning.use.instantiation === 1
-      ? { method: "instances", seed, seconds, hasCore }
-      : { method: "z3", seconds, hasCore };
+    uses("instantiation") ? { method: "instances", seed, seconds, hasCore } : { method: "z3", seconds, hasCore };
   if (round === "brief") return [{ method: "z3", seconds: shortQuery, hasCore }];
   if (round === "short") return [instances(0, shortInstanceQuery), { method: "z3", seconds: shortQuery, hasCore }];
   if (typeof round === "number")
@@ -134,7 +132,7 @@ export class QuantifiedProver {
         const proofs = await this.#byInstances(task, attempt, solver);
         if (proofs !== null) return proofs;
       } else if (attempt.seconds > briefly().seconds || likely.lemmas.length < hypothesis.lemmas.length) {
-        const isInstantiated = !isBrief && tuning.use.instantiation === 1;
+        const isInstantiated = !isBrief && uses("instantiation");
         const posed = { proves: goal.proves, hypothesis, open, ...(isInstantiated && { onlyIf: hardArithmetic }) };
         const proof = await this.#query(posed, attempt, solver);
         if (typeof proof !== "string") return [proof];

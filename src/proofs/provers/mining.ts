@@ -17,6 +17,9 @@ import { untilStopped } from "../../semantics/verdict/coverage.ts";
 import { errorIn } from "../../semantics/verdict/evidence.ts";
 import { unknownVerdict } from "../../semantics/verdict/verdict.ts";
 
+/** Mined candidates are reported before Spacer only if they are this few: pruning them takes a query for each. */
+const maxReported = 40;
+
 /**
  * Proves a problem over unbounded integers, or finds a counterexample. It runs Houdini with each of the `stages` of
  * templates in turn, and then Spacer with Houdini's lemmas. If neither succeeds, a bounded search looks for an error.
@@ -91,7 +94,7 @@ class IntegerProof {
       found = stronger ?? found;
       const report = stronger === null ? null : await this.#certify(stronger, "houdini");
       if (report !== null) return report;
-      if (stronger !== null && templates === 0 && stronger.lemmas.length <= tuning.lemmas.maxReported)
+      if (stronger !== null && templates === 0 && stronger.lemmas.length <= maxReported)
         await this.#reportLemmas(stronger);
       const isSearchDue = templates === 0 && this.#options.besideOthers !== true;
       const shallow = isSearchDue ? await this.#boundedSearch(tuning.integerProofs.shallowSearch) : null;

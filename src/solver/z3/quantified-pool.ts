@@ -1,7 +1,10 @@
-import { tuning, workwatch } from "../../runtime/index.ts";
+import { workwatch } from "../../runtime/index.ts";
 import { threadsAtOnce } from "../../runtime/threads-at-once.node.ts";
 import { quantifiedSolver } from "./quantified.node.ts";
 import type { QuantifiedSolver } from "./quantified.ts";
+
+/** Starting another Z3 for first-order obligations costs this much, so the first one works alone for that long. */
+const poolStart = 0.3;
 
 /** Solvers for quantified formulas, each in its own thread. A query runs in a fresh context under a step limit, so its
  *  answer depends neither on the solver that gets it nor on the size of the pool. */
@@ -16,7 +19,7 @@ export class QuantifiedPool {
   constructor(signal: AbortSignal, size: number, secondsAlone: number) {
     this.#signal = signal;
     this.#size = threadsAtOnce(size);
-    this.#secondsAlone = Math.max(secondsAlone, tuning.solvers.poolStart);
+    this.#secondsAlone = Math.max(secondsAlone, poolStart);
   }
 
   /** Calls `run` with each task and a solver that is reserved for it meanwhile. Calls of `each` must not overlap. */

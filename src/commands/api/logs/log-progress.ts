@@ -1,5 +1,8 @@
-import { checkpoint, tuning } from "../../../runtime/index.ts";
+import { checkpoint } from "../../../runtime/index.ts";
 import type { Run } from "../../task/run.ts";
+
+/** A line takes microseconds to milliseconds, so this keeps Ctrl-C prompt. */
+const linesPerCheckpoint = 20;
 
 /** The most lines that any pass over the logs has accepted. A later pass starts again, and a limit may end it sooner. */
 export class LogProgress {
@@ -19,7 +22,7 @@ export class LogProgress {
   /** Takes the lines that this pass has accepted, and returns whether to stop. Between checkpoints it makes no promise. */
   pause(lines: number): false | Promise<boolean> {
     this.#lines = Math.max(this.#lines, lines);
-    const isDue = ++this.#pauses % tuning.logs.linesPerCheckpoint === 0 || this.#run.budget.deadline.expired();
+    const isDue = ++this.#pauses % linesPerCheckpoint === 0 || this.#run.budget.deadline.expired();
     return isDue && this.#checkpoint();
   }
 

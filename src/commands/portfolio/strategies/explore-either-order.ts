@@ -5,7 +5,7 @@ import { mayHave } from "../../../core/ir/effects.ts";
 import { narrowed } from "../../../semantics/verdict/coverage.ts";
 import { withdrawn } from "../../../semantics/verdict/evidence.ts";
 import { isCounterexample } from "../../../semantics/verdict/verdict.ts";
-import { tuning } from "../../../runtime/index.ts";
+import { tuning, uses } from "../../../runtime/index.ts";
 import { asksOnlyPostcondition } from "../../../engines/shared/states/after-search.ts";
 import { searchedExpressions } from "../../../engines/shared/states/aspect.ts";
 import { asksIfLogMatches } from "../../../engines/shared/states/asks-if-log-matches.ts";
@@ -25,8 +25,7 @@ export const exploreEitherOrder: Strategy = {
  *  again. */
 async function search(task: Task): Promise<Result> {
   const { problem, options, emit } = task;
-  if (tuning.use.depthFirstLogs === 0 || options.profile === true || !asksIfLogMatches(problem))
-    return explore.run(task);
+  if (!uses("depthFirstLogs") || options.profile === true || !asksIfLogMatches(problem)) return explore.run(task);
   const { breadthFirst, depthFirst } = tuning.check.untilExit;
   const first = await limited(task, breadthFirst);
   const isCut = first.result.findings.some((one) => one.kind === "unknown" && one.reason === "interrupted");

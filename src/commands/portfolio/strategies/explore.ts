@@ -28,6 +28,9 @@ import type { Result } from "../../task/strategy-events.ts";
 import { mayInfluenceSearch } from "../../../engines/shared/states/hidden-input.ts";
 import { skipChecks } from "../../task/skip-checks.ts";
 
+/** Traces of a search that continues after violations: each is rebuilt by running the spec, and kept in memory. */
+const defaultMaxViolations = 100;
+
 /** An explicit-state breadth-first search, as in TLC. `details.search` has TLC's counts. With `continue`, it emits the
  *  violations so far. */
 export const explore = {
@@ -130,7 +133,7 @@ async function searchWithStorage({ problem, diagnostics, disk, checkpoints }: St
       workers: common.profiler === undefined && startHelper !== undefined ? workers : 1,
       budget: run.budget.child({ memoryBytes: bytes(grant === undefined ? 1 : converging) }),
       detectsSymmetry: options.detectsSymmetry === true ? "late" : undefined,
-      maxViolations: options.continue === true ? (options.maxErrors ?? tuning.bfs.maxViolations) : undefined,
+      maxViolations: options.continue === true ? (options.maxErrors ?? defaultMaxViolations) : undefined,
       onViolations: (partial) => emit(reported(partial)),
       ...(reportsBound && { bound: { steps, tell: (seen) => emit(reported(skipChecks(seen, skipped))) } }),
     };

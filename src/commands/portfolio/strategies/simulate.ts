@@ -11,6 +11,9 @@ import type { Strategy, Task } from "../strategy.ts";
 import type { Result } from "../../task/strategy-events.ts";
 import { withinBound, withOptions } from "./length-bound.ts";
 
+/** Fewer walks do not repay the start of a worker and a second archive. */
+const walksPerThread = 50_000;
+
 /** Searches for a violation with guided random walks, and minimizes its trace. Walks cover no obligation, and
  *  `details.coverage` says how much they have seen. It emits the counterexamples so far before minimizing each. */
 export const simulate: Strategy = { run: (task) => walk(task, false) };
@@ -56,6 +59,6 @@ async function walk(task: Task, replacesSearch: boolean): Promise<Result> {
 /** Returns the number of threads. Unless the user sets it, each thread must have enough walks to repay its start. */
 function threadsFor({ workers, memoryMegabytes, walks, uniform, profile }: Options): number {
   const totalWalks = walks ?? (uniform === true ? tuning.simulate.uniformWalks : Infinity);
-  const usefulThreads = workers === undefined ? Math.ceil(totalWalks / tuning.simulate.walksPerThread) : totalWalks;
+  const usefulThreads = workers === undefined ? Math.ceil(totalWalks / walksPerThread) : totalWalks;
   return profile === true ? 1 : Math.min(workersFor(workers, memoryMegabytes), usefulThreads);
 }

@@ -13,6 +13,9 @@ import { type Budget, tuning } from "../../../runtime/index.ts";
 import { checkAbilities } from "../../runner/answer/merge-attempts.ts";
 import type { SizeSpace, Sizes } from "./size-space.ts";
 
+/** The most that a constraint lets a number or a length grow. */
+const maxRoom = 1_000_000;
+
 export type Instance = Pick<FitInstance, "constants" | "constraint" | "sizes" | "request">;
 
 /** The instances of a model. The last dimension is the room that the constraint leaves to whatever grows. */
@@ -62,7 +65,7 @@ export function instancesOf(
     if (isImplied && budget.spent() === null) bounded.splice(bounded.indexOf(one), 1);
   }
   return {
-    largest: [...constants.sizes, bounded.length === 0 ? 1 : tuning.fit.maxRoom],
+    largest: [...constants.sizes, bounded.length === 0 ? 1 : maxRoom],
     allows: (sizes) => budget.spent() === null && constants.allows(sizes),
     at: (sizes) => at(sizes),
   };

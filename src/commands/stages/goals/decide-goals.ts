@@ -13,6 +13,9 @@ import type { Command, Query, Search, Turn } from "../../runner/stage.ts";
 import { sideQuery } from "../side-query.ts";
 import { factsIn, type NoState } from "../../../semantics/verdict/fact.ts";
 
+/** The explicit search's part of the time that the run has left. */
+const searchShare = 0.75;
+
 /** The goals of a finished run. `model` poses the problem of the table. */
 export interface GoalTask extends Omit<Query, "search">, Pick<Command, "loadEngine"> {
   readonly table: GoalTable;
@@ -24,7 +27,7 @@ export interface GoalTask extends Omit<Query, "search">, Pick<Command, "loadEngi
 /** Searches for the open goals explicitly, and then by `askAnsweringEngine`. */
 export async function decideGoals(task: GoalTask, turn: Turn): Promise<void> {
   const { table, answer, options, isThorough } = task;
-  const budget = turn.budget.child({ timeShare: tuning.goals.searchShare });
+  const budget = turn.budget.child({ timeShare: searchShare });
   const workSeconds = workFor(answer, isThorough).search;
   const walkSeconds = isThorough ? workSeconds : Math.min(workSeconds, worthOfWalks(task));
   const effort = { workSeconds, walkSeconds, shortens: isThorough, isBrief: !isThorough };

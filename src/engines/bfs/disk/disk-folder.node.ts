@@ -6,10 +6,12 @@ import { join } from "node:path";
 import { replaceFile } from "../../../base/platform.node.ts";
 import { formatCount } from "../../../base/format-count.ts";
 import { noteLeftover } from "../../../base/leftover.ts";
-import { tuning } from "../../../runtime/index.ts";
 import { Deletions } from "./deletions.node.ts";
 import { type Disk, DiskFailure, type FileKind, type StoredFile } from "./disk.ts";
 import { withDiskErrors, digestOf, fillFile, newHash, openFile, systemCode, withFile } from "./file-access.node.ts";
+
+/** The default limit, as a fraction of the free space: an infinite model must not fill the disk. */
+const defaultDiskShare = 0.5;
 
 /** The file that describes a checkpoint and lists its other files. */
 export const manifestName = "talus-checkpoint.json";
@@ -167,7 +169,7 @@ export class DiskFolder implements Disk {
     const folder = this.#folder;
     // blocks are counted in `frsize`; `bsize` is the preferred size of a transfer, 1 MiB in a folder that Docker shares
     const { bavail, frsize } = withDiskErrors(folder, () => fs.statfsSync(folder));
-    this.#maxBytes = (this.#bytes + bavail * frsize) * tuning.disk.defaultShare;
+    this.#maxBytes = (this.#bytes + bavail * frsize) * defaultDiskShare;
     return this.#maxBytes;
   }
 

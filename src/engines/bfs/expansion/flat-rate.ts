@@ -1,5 +1,8 @@
 // Talus measures effort in counted work (ticks) instead of time, so that results do not depend on the machine's load.
-import { muteWork, spendSeconds, ticksPerSecond, tuning } from "../../../runtime/index.ts";
+import { muteWork, spendSeconds, ticksPerSecond } from "../../../runtime/index.ts";
+
+/** The searches for cycles cost about this fraction of building the graph. */
+const graphPass = 0.5;
 
 /** The totals of a search. */
 export interface Totals {
@@ -47,7 +50,7 @@ export class FlatRate {
 
   /** Runs a pass over the whole graph, and charges it a fraction of the search. */
   async pass<T>(work: () => Promise<T>): Promise<T> {
-    this.#charge((1 + tuning.bfs.graphPass) * this.#paid);
+    this.#charge((1 + graphPass) * this.#paid);
     // the pass is paid for, so the work inside it is not counted
     const unmute = muteWork();
     return work().finally(unmute);

@@ -19,6 +19,14 @@ import { Matcher, type StandIns } from "./matcher.ts";
 import { type Sample, statesWithin } from "./sample.ts";
 import { hashable } from "./walker.ts";
 
+/** Paths that an encoding must admit: each costs a model of the whole formula. More are taken only for new
+ *  actions. */
+const minPaths = 6;
+const maxPaths = 16;
+
+/** Paths on which temporal atoms and constraints are compared too, at the cost of a second query. */
+const observedPaths = 4;
+
 /** An unrolling to test: its consecutive symbolic states, and the solver that holds the steps between them. */
 export interface Encoding {
   readonly machine: Machine;
@@ -90,7 +98,7 @@ export async function lostPath(encoding: Encoding, paths: readonly Trace[]): Pro
     if (kind === "unknown" && encoding.hasIntegers) break;
     if (kind === "unknown") continue;
     states += path.states.length;
-    if (observe === undefined || index >= tuning.crossCheck.observedPaths) continue;
+    if (observe === undefined || index >= observedPaths) continue;
     if (groups.length > 0 && model === undefined) continue;
     // an atom may name a symmetric value, so it is evaluated on the permutation that the solver has found
     const pairs = [...groups.map((group) => ({ sources: group, images: group })), ...names.renamings].flatMap(
@@ -157,11 +165,11 @@ export function coveringPaths(paths: readonly Trace[]): readonly Trace[] {
   for (const path of distinct.toReversed()) {
     const { size } = actions;
     for (const { action } of path.states.slice(1)) if (action !== null) actions.add(keyOf(action));
-    if (actions.size > size && chosen.size < tuning.crossCheck.maxPaths) chosen.add(path);
+    if (actions.size > size && chosen.size < maxPaths) chosen.add(path);
   }
   // add evenly spaced paths until there are enough
-  const stride = Math.max(1, Math.floor(distinct.length / tuning.crossCheck.minPaths));
-  for (let i = 0; i < distinct.length && chosen.size < tuning.crossCheck.minPaths; i += stride) chosen.add(distinct[i]);
+  const stride = Math.max(1, Math.floor(distinct.length / minPaths));
+  for (let i = 0; i < distinct.length && chosen.size < minPaths; i += stride) chosen.add(distinct[i]);
   return [...chosen];
 }
 

@@ -10,6 +10,9 @@ import { Probe } from "./probe.ts";
 import type { Walk } from "./probe-walk.ts";
 import { Walker } from "./walker.ts";
 
+/** Initial states that the solver supplies for a proof, if random choices find none. */
+const suppliedInitialStates = 4;
+
 /** Real behaviours of a problem. */
 export interface Sample {
   readonly walks: readonly Walk[];
@@ -52,7 +55,7 @@ export async function seededSampleOf(problem: Problem, budget: Budget): Promise<
 
 /** Returns a few initial states of the symbolic encoding; none if the solver cannot tell. */
 async function initialStatesOf(problem: Problem, budget: Budget): Promise<Layer["states"]> {
-  const { suppliedInitialStates, suppliedSeconds } = tuning.crossCheck;
+  const { suppliedSeconds } = tuning.crossCheck;
   try {
     const settings = { budget, querySeconds: suppliedSeconds };
     return (await symbolicLayers(problem, 0, suppliedInitialStates, settings)).at(0)?.states ?? [];

@@ -25,6 +25,11 @@ import { PartialEvaluator } from "./partial-evaluator.ts";
 import type { Probe } from "./probe.ts";
 import { RandomInputs, type Requirements, requirementsIn } from "./random-inputs.ts";
 
+/** Random states in which the formulas of one part of an induction are evaluated: few for a small proof, since
+ *  cold code costs about a millisecond for each, and one more for so many terms. */
+const randomStates = 12;
+const termsPerState = 1000;
+
 /**
  * The formulas that a part of an induction gave to its solver.
  *
@@ -59,7 +64,7 @@ export function testFormulas(problem: Problem, formulas: Formulas, probe: Probe)
   let states = 0;
   if (next === null || !steps.every(({ state }) => state.every(decodability(machine))))
     return { states, disagreement: null };
-  const { randomStates, termsPerState, formulaTicks, ticksPerTerm } = tuning.crossCheck;
+  const { formulaTicks, ticksPerTerm } = tuning.crossCheck;
   const wanted = randomStates + Math.floor(machine.m.terms.size / termsPerState);
   try {
     abandonAfter((formulaTicks + ticksPerTerm * machine.m.terms.size) / ticksPerSecond, () => {

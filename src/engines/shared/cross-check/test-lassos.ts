@@ -2,11 +2,13 @@ import type { Expr, NamedExpr, Problem } from "../../../core/ir/ir.ts";
 import type { Trace } from "../../../core/trace/trace.ts";
 import { lassoEvaluator, NoMeaning } from "../../../semantics/lasso/evaluate-lasso.ts";
 import { hashOf, sameState } from "../../../core/value/state-map.ts";
-import { tuning } from "../../../runtime/index.ts";
 import { Disagreement } from "./disagreement.ts";
 import { Probe } from "./probe.ts";
 import type { Walk } from "./probe-walk.ts";
 import { type Sample, statesWithin } from "./sample.ts";
+
+/** Lassos on which temporal properties are evaluated. */
+const maxLassos = 48;
 
 type Lasso = Trace & { readonly loop: number };
 
@@ -24,7 +26,7 @@ export function testLassos(problem: Problem, { walks }: Sample, property: NamedE
   const stutteringIfAllowed = (walk: Walk): readonly Lasso[] => (stutters ? stutteringLassos(walk) : []);
   const likeliest = walks.flatMap((walk) => [...cyclesOf(walk), ...stutteringIfAllowed(walk).slice(-1)]);
   const lassos = [likeliest, walks.flatMap(stutteringIfAllowed)].flatMap((all) =>
-    [...probe.sampler.shuffled(all)].slice(0, tuning.crossCheck.lassos / 2),
+    [...probe.sampler.shuffled(all)].slice(0, maxLassos / 2),
   );
   try {
     for (const lasso of lassos)

@@ -10,6 +10,9 @@ import { tuning } from "../../../runtime/index.ts";
 import type { Probe } from "./probe.ts";
 import { isWithin, probeWalk, type Walk } from "./probe-walk.ts";
 
+/** Steps of one walk: deep enough for a round of most protocols, and short enough for several walks. */
+const walkLength = 40;
+
 /** A walk counts as at least this many states, since Init is often the costliest part. */
 const minWalkCost = 4;
 
@@ -44,7 +47,7 @@ export class Walker {
     const walks: Walk[] = [];
     if (init === null || next === null || prefixes.length === 0) return walks;
     for (let [statesLeft, turn] = [states, 0]; statesLeft > 0; turn++) {
-      const walk = this.#walk(init, Math.min(length, tuning.crossCheck.length), prefixes[turn % prefixes.length]);
+      const walk = this.#walk(init, Math.min(length, walkLength), prefixes[turn % prefixes.length]);
       statesLeft -= Math.max(minWalkCost, walk.states.length);
       if (walk.states.length > 0 || walk.end instanceof EvaluationError) walks.push(walk);
     }

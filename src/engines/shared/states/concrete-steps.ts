@@ -15,6 +15,9 @@ import { Unsupported } from "../../../../encodings/tla/index.ts";
 import { noSpan } from "../../../base/span.ts";
 import type { Domains } from "../../../../encodings/finite-domains/domains.ts";
 
+/** One state of a walk may take the work of all walks. A state whose successors are needed gets this many times more. */
+const sourceFactor = 20;
+
 /** The initial states or the successors of a state that satisfy the constraints, up to the first error. */
 export interface Expansion {
   readonly states: readonly State[];
@@ -114,7 +117,7 @@ export class ConcreteSteps implements Visitor {
         weights = new Map();
       }
       state = unexpanded.pop() ?? state;
-      const seconds = needed.delete(state) ? tuning.domains.sourceFactor * max : max;
+      const seconds = needed.delete(state) ? sourceFactor * max : max;
       const limit = { seconds, bytes: optionalBytes(memoryBytes) };
       const expansion = this.#speculate(state, false, limit);
       if (expansion === undefined) return null;

@@ -2,7 +2,7 @@ import type { Evaluator } from "../../../semantics/evaluator/index.ts";
 import type { NamedExpr } from "../../../core/ir/ir.ts";
 import { StateHasher } from "../../../core/value/hash.ts";
 import type { Value } from "../../../core/value/value.ts";
-import { tuning } from "../../../runtime/index.ts";
+import { tuning, uses } from "../../../runtime/index.ts";
 import { SortedHash, sortableOrbits } from "../symmetry/sorted-hash.ts";
 import { SymmetricHash } from "../symmetry/symmetric-hash.ts";
 import type { Permutation } from "../symmetry/symmetry.ts";
@@ -36,7 +36,7 @@ export class StateIdentity {
   ) {
     this.seed = seed;
     this.#seeded = seed === 0 ? null : new SeededValues(seed);
-    const isLarge = tuning.use.sortedOrbits === 1 && symmetry.length >= tuning.symmetry.maxEnumerated;
+    const isLarge = uses("sortedOrbits") && symmetry.length >= tuning.symmetry.maxEnumerated;
     const sorts = saved?.startsWith("sorted") ?? isLarge;
     const orbits = sorts ? sortableOrbits(symmetry) : null;
     this.fingerprints = saved ?? (orbits === null ? "enumerated sum" : "sorted sum");

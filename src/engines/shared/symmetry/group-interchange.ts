@@ -10,6 +10,9 @@ import { isFixedBy, type Permutation, permute } from "./symmetry.ts";
 import { type Swaps, twinsIn } from "./twins.ts";
 import { somePart } from "../../../core/value/apply.ts";
 
+/** The cache of the orders of candidates, in permutations times lists: some megabytes. */
+const orderCacheSize = 2 ** 21;
+
 /**
  * Returns the `Interchange` of a symmetry group; undefined for an empty group. With it, the evaluator detects
  * operations such as CHOOSE whose result depends on the order of permuted values, which would make symmetry reduction
@@ -127,7 +130,7 @@ class GroupInterchange implements Interchange {
 /** Caches variants by their list of values: a search meets the same candidates in many states. */
 class VariantCache<T> {
   readonly #entries = new LRUCache<number, { readonly values: readonly Value[]; readonly variants: Variants<T> }>({
-    maxSize: tuning.symmetry.cacheSize,
+    maxSize: orderCacheSize,
     sizeCalculation: ({ values, variants }) =>
       variants.indexes.length + values.length * (variants.all.length + tuning.memo.maxKeySize),
   });

@@ -1,4 +1,3 @@
-import { tuning } from "../../../runtime/index.ts";
 import type { Term } from "../../../solver/term/term-table.ts";
 import { Clauses } from "../../../../encodings/finite-domains/clauses.ts";
 import {
@@ -10,6 +9,9 @@ import {
 } from "../../../../encodings/finite-domains/cube.ts";
 import type { BadTerm, TransitionSystem } from "../../../../encodings/finite-domains/transition-system.ts";
 import type { Moves } from "./moves.ts";
+
+/** Attempts to prove a lemma without one of the open lemmas in its unsat core. */
+const maxTrims = 2;
 
 /** The conjecture that no reachable state is in one of some cubes. That of the property has no cubes. */
 export interface Lemma {
@@ -82,7 +84,7 @@ export class Lemmas {
     // each open lemma of the support is a further goal, so try to do without the longest
     const isSettled = (lemma: Lemma): boolean => lemma === goal || lemma.support !== null;
     const open = support.filter((lemma) => !isSettled(lemma));
-    for (const doubtful of open.reverse().slice(0, tuning.samples.trims)) {
+    for (const doubtful of open.reverse().slice(0, maxTrims)) {
       const others: Set<Lemma> = new Set(support);
       if (!others.delete(doubtful)) continue;
       const fewer = this.all.filter((lemma) => isSettled(lemma) || others.has(lemma));

@@ -19,6 +19,16 @@ import { Separator, type Witness } from "./separator.ts";
 import { StateTable } from "./state-table.ts";
 import { Walks } from "./walks.ts";
 
+/** The share of the later work that goes to further moves. */
+const movesShare = 0.25;
+
+/** For each literal of a new clause: the starts of the walks that test it, and the windows of the sample that are searched for
+ *  them. */
+const nearMisses = { states: 32, attempts: 24, window: 50_000 } as const;
+
+/** The states with an overflow that are passed on to widen the domains. */
+const maxSources = 200;
+
 export type SampleGuidedResult =
   /** If the symmetries are real, the negations of the cubes are inductive together and exclude everything bad.
    *  `isSymmetric`: all images of each cube are among them. */
@@ -98,7 +108,7 @@ export class SampleGuided {
       while (isOpen() && this.#walks.suspects.size === 0 && !(yield* lemmas.prove(goal))) {
         const witness = yield* this.#exclude(lemmas.source(), lemmas.lift(goal.cubes[0]));
         if (witness !== null && !(yield* this.#refute(goal, witness))) return { kind: "asymmetric" };
-        yield* this.#enumerate(tuning.samples.movesShare * worked());
+        yield* this.#enumerate(movesShare * worked());
         yield;
       }
       yield;
@@ -151,7 +161,7 @@ export class SampleGuided {
   /** Returns sampled states that miss one of the cubes by one literal. If it is reachable, then likely from these. */
   #nearMisses(cubes: readonly Cube[]): readonly number[] {
     const { size } = this.#sample;
-    const { attempts, window, states } = tuning.samples.nearMisses;
+    const { attempts, window, states } = nearMisses;
     const below = (count: number): number => Math.floor(this.#random() * count);
     return cubes[0].flatMap((_, missed) => {
       const found: number[] = [];
@@ -193,7 +203,7 @@ export class SampleGuided {
     const sample = this.#sample;
     // the oldest comes first, since what follows an evaluation error need not be a state
     const suspects = [...this.#walks.suspects].sort((a, b) => a - b);
-    const count = Math.min(suspects.length, tuning.samples.maxSources);
+    const count = Math.min(suspects.length, maxSources);
     const sources = Array.from({ length: count }, (_, i) => suspects[Math.floor((i * suspects.length) / count)]);
     for (const state of sources) {
       const isBad = yield* this.#lemmas.hasStep(sample.cubeOf(state), undefined);

@@ -4,6 +4,11 @@ import type { Move, Moves } from "./moves.ts";
 import type { StateTable } from "./state-table.ts";
 import { lowestBit } from "../../../base/words.ts";
 
+/** For `phase` rounds, each action has the weight 1, `skew` or its square. A lane restarts after `patience` without
+ *  a new state, where a move that no lane can take counts 1 and any other 8. `rareShare` of the restarts are at
+ *  states that were among the first `rareCount` with some pair of literals. */
+const walking = { skew: 6, phase: 300, patience: 300, rareShare: 0.35, rareCount: 15 } as const;
+
 const lanes = 32;
 /** Pairs of bits are counted in a table of this size, modulo which they may collide. */
 const pairSlots = 1 << 22;
@@ -47,7 +52,7 @@ export class Walks {
    *  of `starts`, or without these anywhere in the sample. */
   run(rounds: number, wanted: number, starts: readonly number[] = []): void {
     const sample = this.#sample;
-    const { skew, phase, patience } = tuning.samples.walks;
+    const { skew, phase, patience } = walking;
     const end = Math.min(sample.size + wanted, tuning.samples.maxBits / Math.max(64, sample.bitCount));
     const { byAction } = this.#moves;
     let actions: readonly (readonly Move[])[] = [];
@@ -76,7 +81,7 @@ export class Walks {
   #restartIdle(patience: number, starts: readonly number[]): void {
     for (let lane = 0; lane < lanes; lane++) {
       if (this.#time - this.#foundAt[lane] <= patience) continue;
-      const pool = starts.length === 0 && this.#random() < tuning.samples.walks.rareShare ? this.#rare : starts;
+      const pool = starts.length === 0 && this.#random() < walking.rareShare ? this.#rare : starts;
       // the square favours the early states, which are close to the initial ones
       const anyState = (): number => Math.floor(this.#random() ** 2 * this.#sample.size);
       this.#load(lane, pool.length === 0 ? anyState() : pool[this.#below(pool.length)]);
@@ -131,7 +136,7 @@ export class Walks {
   /** Counts the pairs of a literal that the step has made true and a bit that is set. Returns whether one is rare. */
   #countPairs(state: number, parent: number): boolean {
     const { rows, width, bitCount } = this.#sample;
-    const { rareCount } = tuning.samples.walks;
+    const { rareCount } = walking;
     const pairs = this.#pairs;
     let isRare = false;
     let count = 0;

@@ -9,7 +9,7 @@ import {
   negated,
   sortCube,
 } from "../../../../encodings/finite-domains/cube.ts";
-import { tuning } from "../../../runtime/index.ts";
+import { uses } from "../../../runtime/index.ts";
 import { stringSets } from "../../../semantics/problem/string-sets.ts";
 import { interchangeable } from "../../../engines/shared/symmetry/interchangeable.ts";
 import { type Image, imageUnder, Renamer } from "./rename.ts";
@@ -67,7 +67,7 @@ export function guessedSymmetries(
   integers: readonly Candidate[] = [],
   most = mostImages,
 ): readonly Symmetry[] {
-  if (tuning.use.clauseSymmetry === 0) return [noSymmetry];
+  if (!uses("clauseSymmetry")) return [noSymmetry];
   const renamer = new Renamer(system);
   const alike = [...interchangeable(program), ...stringSets(program).map(({ elements }) => elements)];
   const named = alike.map(

@@ -13,6 +13,9 @@ import type { Constants, Opaque } from "../logic/node.ts";
 import { maxParameters } from "../logic/opaque.ts";
 import { cutChoices, cutProblem, cutSet } from "./cut-integers.ts";
 
+/** The values of an opaque term that are remembered. */
+const maxMemo = 50_000;
+
 type Row = readonly Value[];
 
 /** The code of an opaque term, which reads its parameters from further state variables, and its values so far. */
@@ -96,7 +99,7 @@ export class Instance implements Constants {
     let value = computed.memo.get(args);
     if (value === undefined) {
       value = this.#evaluate(opaque, computed.expr, args) ?? null;
-      if (computed.memo.size >= tuning.inference.maxMemo) computed.memo = new StateMap();
+      if (computed.memo.size >= maxMemo) computed.memo = new StateMap();
       computed.memo.set(args, value);
     }
     if (value === null) this.failures++;

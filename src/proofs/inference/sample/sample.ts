@@ -1,9 +1,15 @@
 import { hashValue, type Value } from "../../../core/value/index.ts";
-import { spend, ticks, tuning } from "../../../runtime/index.ts";
+import { spend, ticks } from "../../../runtime/index.ts";
 import { Sampler } from "../../../semantics/evaluator/index.ts";
 import { codeOf } from "../logic/evaluate.ts";
 import { type Frame, mix, type Node } from "../logic/node.ts";
 import type { Instance } from "./instance.ts";
+
+/** The states that have lately refuted a candidate, and are tried first. */
+const maxRefuters = 300;
+
+/** The states that stand for the whole sample in quick tests. A refuter that is not among them is rare. */
+const spreadSize = 4000;
 
 /** A reachable state of an instance. */
 export interface State extends Frame {
@@ -73,7 +79,7 @@ export class Sample {
     this.#added.push(state);
     const spread = this.#spread;
     const place = this.random.below(this.#states.push(state));
-    if (spread.length < tuning.inference.spread) spread.push(spread[place] ?? state);
+    if (spread.length < spreadSize) spread.push(spread[place] ?? state);
     if (place < spread.length) spread[place] = state;
     return true;
   }
@@ -99,7 +105,7 @@ export class Sample {
   noteRefuter(state: State): void {
     const index = this.#refuters.indexOf(state);
     if (index >= 0) this.#refuters.splice(index, 1);
-    if (this.#refuters.unshift(state) > tuning.inference.refuters) this.#refuters.pop();
+    if (this.#refuters.unshift(state) > maxRefuters) this.#refuters.pop();
   }
 
   /** Returns a recent refuter that satisfies the formula. The variables of its \E then have their witnesses. */

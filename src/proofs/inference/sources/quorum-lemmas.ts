@@ -2,7 +2,7 @@
 // The lemma says that each such trace still has a quorum behind it, with as much of the guard as stays true in the sample:
 // `\A n \in Node : role[n] = "leader" => \E Q \in Quorum : \A q \in Q : term[q] >= term[n]`.
 import { domainList, isFunction, type Value } from "../../../core/value/index.ts";
-import { tuning } from "../../../runtime/index.ts";
+import { uses } from "../../../runtime/index.ts";
 import { canonicalKey } from "../logic/canonical-key.ts";
 import { and, not } from "../logic/connectives.ts";
 import { holds, isIn, isScalar, isSet, valueOf } from "../logic/evaluate.ts";
@@ -48,7 +48,7 @@ export const violationOf = ({ variables, trigger, conclusion }: Rule): Node =>
   variables.reduceRight((body, [x, set]) => binder("some", x, set, body), and(trigger, not(conclusion)));
 
 export function quorumRules(next: Node, sample: Sample, survey: Survey): readonly Rule[] {
-  if (tuning.use.quorumLemmas === 0 || !contains(next, choosesSet)) return [];
+  if (!uses("quorumLemmas") || !contains(next, choosesSet)) return [];
   const rules = new Map<string, Rule>();
   const counts = new Map<string, number>();
   const configured = sample.spread.filter(({ constants }) => constants === sample.configured);

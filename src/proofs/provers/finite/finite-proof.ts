@@ -1,5 +1,5 @@
 import { reportOf } from "../../certify.ts";
-import { checkpoint, every, stopwatch, tuning } from "../../../runtime/index.ts";
+import { checkpoint, every, stopwatch, tuning, uses } from "../../../runtime/index.ts";
 import { plural } from "../../../base/format-count.ts";
 import { InternalError } from "../../../base/invariant.ts";
 import { checksOf } from "../../../core/ir/checks-of.ts";
@@ -184,7 +184,7 @@ export class FiniteProof {
     const { seconds, share } = tuning.clauses.minimizing;
     const workSeconds = Math.max(seconds, share * this.#clocks.worked());
     const limits = { hasTime, workSeconds, areShortest: this.#search.hasShortestClauses };
-    for (const isReadable of tuning.use.foldedCertificates === 1 ? [true, false] : [false]) {
+    for (const isReadable of uses("foldedCertificates") ? [true, false] : [false]) {
       this.options.onCertifying?.(true);
       this.step(0, "certificate");
       const { program, definitions: named } = this.#spoken;

@@ -15,6 +15,9 @@ import { DomainSample } from "./domain-sample.ts";
 import type { FiniteProof, Overflow } from "./finite-proof.ts";
 import { symmetricShapes } from "./symmetric-shapes.ts";
 
+/** The successors that the solver supplies for one widening, if a step has too many values to enumerate. */
+const examplesPerWidening = 32;
+
 /** Why there are no finite domains. */
 export interface Obstacle {
   readonly reason: string;
@@ -133,7 +136,7 @@ export class Widening {
     this.#adopt(this.#shapes);
     // walks need not find the overflow of a search that knows no sources
     if (sources.length === 0 || this.#shapes === system.shapes)
-      this.#adopt(await widen(from, sample.isTooLarge ? 0 : tuning.domains.examples));
+      this.#adopt(await widen(from, sample.isTooLarge ? 0 : examplesPerWidening));
     const grown = grownVariables(system.shapes, this.#shapes);
     invariant(grown.length > 0, "domains that a step overflows grow");
     this.#history.push(grown);

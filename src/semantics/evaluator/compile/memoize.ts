@@ -5,7 +5,7 @@ import { freeLocals } from "../../../core/ir/free-locals.ts";
 import type { Expr } from "../../../core/ir/ir.ts";
 import { mentionedVariables } from "../../../core/ir/mentioned-variables.ts";
 import { reaches } from "../../../core/ir/reaches.ts";
-import { tuning } from "../../../runtime/index.ts";
+import { uses } from "../../../runtime/index.ts";
 import { createMemoTable, Memo } from "../runtime/memo.ts";
 import { localKeys } from "./cache-by-locals.ts";
 import { type CompileContext, keep, type Piece } from "./context.ts";
@@ -33,7 +33,7 @@ export function isMemoizable(e: Expr, context: CompileContext): boolean {
   const { unit, frame } = context;
   const { analysis, base } = unit;
   if (
-    tuning.use.memos === 0 ||
+    !uses("memos") ||
     !isCandidate(e, context) ||
     unit.traced ||
     frame.open ||

@@ -9,6 +9,11 @@ import { demand } from "./demand.ts";
 import type { Outcome } from "./lazy.ts";
 import { Thunk } from "./thunk.ts";
 
+/** Ticks that hits must save for each lookup and each miss. The loops of invariants are faster than they are
+ *  counted. */
+const lookupTicks = 40;
+const missTicks = 200;
+
 /** One evaluation of a memoized expression. `keys` are the values of its variables. */
 interface Entry {
   readonly owner: Memo;
@@ -101,13 +106,13 @@ export class Memo {
     // a lazy set does its work after it is returned
     if (typeof result === "object" && result.kind === "lazy-set") entry.ticks += result.size;
     entry.result = result;
-    this.#savedTicks -= tuning.memo.missTicks;
+    this.#savedTicks -= missTicks;
     this.#table.entries.set(entry.hash, entry);
   }
 
   /** Ends a trial period, and pauses the memo if its hits have saved too little. */
   #review(): void {
-    const pays = this.#savedTicks >= this.#lookups * tuning.memo.lookupTicks;
+    const pays = this.#savedTicks >= this.#lookups * lookupTicks;
     if (!pays) this.pause = this.#nextPause;
     this.#nextPause = pays ? tuning.memo.firstPause : Math.min(this.#nextPause * 4, 2 ** 28);
     this.#lookups = 0;

@@ -2,8 +2,11 @@ import { isFunction, rangeList } from "../../../core/value/apply.ts";
 import { hashValue, knownHash } from "../../../core/value/hash.ts";
 import { anyUnlisted } from "../../../core/value/unlisted.ts";
 import type { Value } from "../../../core/value/value.ts";
-import { resetBetweenCalls, tuning } from "../../../runtime/index.ts";
+import { resetBetweenCalls } from "../../../runtime/index.ts";
 import type { Outcome } from "./lazy.ts";
+
+/** The most values, at any depth, in a set that is cached by its locals. The cache holds thousands of sets. */
+const maxCachedSize = 128;
 
 /** An operation on two values (and a place), whose results are kept; negative numbers are operators of specs. */
 export type CachedOperation = 1 | 2 | 3 | 4 | 5 | 6;
@@ -98,7 +101,7 @@ export function keepListed<T extends Value>(slot: number, tag: number, left: Val
 }
 
 /** Whether the cache may keep `value` alive: it has few enough parts, counted at every depth. */
-export const isSmall = (value: Value): boolean => roomAfter(value, tuning.memo.maxCachedSize) >= 0;
+export const isSmall = (value: Value): boolean => roomAfter(value, maxCachedSize) >= 0;
 
 /** Subtracts the number of values in `value`, at any depth, from `room`. Stops counting once that is negative. */
 function roomAfter(value: Value, room: number): number {

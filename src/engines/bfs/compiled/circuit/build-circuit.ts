@@ -5,7 +5,7 @@ import { checksOf } from "../../../../core/ir/checks-of.ts";
 import { unsupportedConstruct, valueConjuncts } from "../../../../semantics/evaluator/index.ts";
 import type { Check, Problem, VariableId } from "../../../../core/ir/ir.ts";
 import { reaches } from "../../../../core/ir/reaches.ts";
-import { abandonAfter, tuning } from "../../../../runtime/index.ts";
+import { abandonAfter, tuning, uses } from "../../../../runtime/index.ts";
 import type { Obstacle } from "../../../shared/states/counters.ts";
 import { NoCircuit } from "../failures.ts";
 import { exactDifference, wordsOf } from "../feature-hash.ts";
@@ -143,7 +143,7 @@ function* encodeStateChecks(request: CircuitRequest): Generator<Instances, Progr
     const encoded =
       maxInvariant > 0 ? unlessRefused(() => abandonAfter(maxInvariant, () => encode([invariant], []))) : undefined;
     if (encoded === undefined) {
-      if (tuning.use.interpretedInvariants === 0) throw new NoCircuit(interpretedObstacle(invariant).reason);
+      if (!uses("interpretedInvariants")) throw new NoCircuit(interpretedObstacle(invariant).reason);
       interpreted.add(invariant);
       return yield* encodeStateChecks(request);
     }

@@ -20,6 +20,9 @@ import type { SlotMemory, Slots } from "./slots.ts";
 import { done, open, TaskBoard } from "./task-board.ts";
 import { type Phase, Tasks } from "./tasks.ts";
 
+/** The resident memory of a helper that has no spec, without its kernel. */
+const megabytesPerKernelThread = 24;
+
 /** A phase for a helper, with the circuit, the table and the invariants if they are new to it. */
 export interface PhaseRequest {
   readonly phase: Phase;
@@ -55,7 +58,7 @@ interface Overhead {
   readonly free: number;
 }
 
-const kernelOverhead = (): Overhead => ({ bytes: tuning.memory.perKernelThread * 2 ** 20, free: 1 });
+const kernelOverhead = (): Overhead => ({ bytes: megabytesPerKernelThread * 2 ** 20, free: 1 });
 const specOverhead = (): Overhead => ({ bytes: tuning.memory.perSearchThread * 2 ** 20, free: 0 });
 
 /** Helpers have the numbers after it. */

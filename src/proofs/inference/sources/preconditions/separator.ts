@@ -8,6 +8,9 @@ import { costs } from "../cost.ts";
 import type { Cube, Literal } from "./cube.ts";
 import { HittingSets, type Item } from "./hitting-set.ts";
 
+/** The candidates for one lemma, and the nodes of a quick and of a thorough search for the cheapest. */
+const separation = { rounds: 1500, quickNodes: 30, nodes: 1500 } as const;
+
 /** Some literals of a cube that no sampled state satisfies. */
 export interface Separation {
   readonly literals: readonly Node[];
@@ -81,7 +84,7 @@ export class Separator {
 
   /** Yields separations in about the order of their cost. */
   async *separations(budget: Budget): AsyncGenerator<Separation, void, void> {
-    const { rounds, quickNodes, nodes } = tuning.inference.separation;
+    const { rounds, quickNodes, nodes } = separation;
     const isPauseDue = every();
     let effort: number = quickNodes;
     for (let round = 0; round < rounds && budget.spent() === null; round++) {
