@@ -1,9 +1,13 @@
+import { noSpan } from "../../base/span.ts";
+import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import type { Model } from "../../frontend/model/index.ts";
 import { withNeighbouringSizes } from "../../proofs/sizes/neighbouring-sizes.ts";
 import { notTried } from "../../proofs/sizes/obstacles.ts";
 import { type ProvedSizes, provedSizes, type SizeOptions } from "../../proofs/sizes/proved-sizes.ts";
+import { typeObstacles } from "../../proofs/sizes/type-obstacles.ts";
 import type { ProofRun } from "../../proofs/task.ts";
 import type { Induction } from "../answer/index.ts";
+import { runDiagnostic } from "../task/catalogue.ts";
 import type { InductionTask } from "./pose-induction.ts";
 
 /** Returns the other sizes for which a proved induction holds, and why it covers no more. The task's problem has only the
@@ -24,6 +28,23 @@ export async function otherSizes(
   const options = { proved: induction.obligations, examinesGoals: true, only, generalized };
   const sizes = await provedSizes(lowered, problem, candidate, { ...run, crossCheck }, options);
   return { ...sizes, anySize: await withNeighbouringSizes(sizes.anySize, { lowered, problem, candidate, run, only }) };
+}
+
+/** Returns W792 for each type of a failed induction that rules out other sizes, so that the user learns of it before
+ *  writing the lemmas. `generalized` names the constants of interest; default: all. */
+export async function typeWarnings(
+  task: InductionTask,
+  induction: Induction,
+  { budget }: ProofRun,
+  generalized: readonly string[] | undefined,
+): Promise<readonly Diagnostic[]> {
+  // a refusal says the same of the configured sizes
+  const isRefused = induction.obligations.some(({ refusal }) => refusal !== undefined);
+  if (isRefused || whyNotTried(task, induction) !== null) return [];
+  return (await typeObstacles(task.problem, task.candidate, budget)).flatMap(({ constants, reason, span = noSpan }) => {
+    const sets = constants.filter((name) => generalized?.includes(name) ?? true);
+    return sets.length === 0 ? [] : runDiagnostic("W792", { sets: sets.join(", "), reason }, span);
+  });
 }
 
 function whyNotTried({ constantInit, isEquivalent }: InductionTask, induction: Induction): string | null {

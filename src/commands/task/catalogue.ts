@@ -259,6 +259,12 @@ export const runCatalogue = {
     text: (p: { name: string }) => `${p.name} ran out of its budget, and might have given a proof`,
     hint: "name a type invariant after --inv that gives each variable its smallest set",
   },
+  W792: {
+    kind: "advice",
+    text: (p: { sets: string; reason: string }) =>
+      `this type rules out a proof for other sizes of ${p.sets}: ${p.reason}`,
+    hint: "give the variable a wider type, and state the rest as a lemma; a proof for the configured sizes is unaffected",
+  },
 } as const satisfies Catalogue;
 
 export const runDiagnostic = diagnosticsOf(runCatalogue);

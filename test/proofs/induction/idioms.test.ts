@@ -223,6 +223,22 @@ Inv == net \subseteq [log : Seq(STRING)] /\ n \in Nat /\ n < 2`;
   expect(text).toMatch(/is not an inductive.*cannot prove this for unbounded values:.*Instead, .* list the strings/s);
 });
 
+test.each([
+  ["Permutations(Node)", {}, ["Permutations(Node)"]],
+  ["Permutations(Node)", { advice: "none" }, []],
+  ["[Node -> Node]", {}, []],
+])("a failed round with order \\in %s and %o warns that %j rules out other sizes", async (type, options, expected) => {
+  const spec = r`VARIABLES order, n
+Init == order = [a \in Node |-> a] /\ n = 0
+Next == n' = (n + 1) % 3 /\ UNCHANGED order
+Inv == order \in ${type} /\ n \in 0..2 /\ n < 2`;
+  const answer = await inductionOf(spec, options);
+  const text = answer.model.sources.get("Spec.tla") ?? "";
+  const warnings = answer.warnings.filter(({ code }) => code === "W792");
+  expect(answer.verdict.kind).toBe("violated");
+  expect(warnings.map(({ span }) => text.slice(span.start, span.end))).toEqual(expected);
+});
+
 test("after a refusal, only a chosen --max-size extends the short search", async () => {
   const spec = r`VARIABLE log
 Init == log = <<>>
