@@ -7,13 +7,13 @@ import { Measurements } from "./measure.ts";
 import { methodNamed } from "./models.ts";
 import { recordedPairs } from "./recorded-provers.ts";
 
-const usage = `usage: npm run bench -- ablation --checkouts DIR [--only REGEX] [--work SECONDS (20)]
+const usage = `usage: npm run bench -- ablation --checkouts DIR [--only REGEX] [--work SECONDS (10)]
   Repositories are cloned as OWNER+NAME.`;
 
 /** The command line. Returns the exit code: 0, 1 if a switch changes a verdict, or 64 for wrong usage. */
 export async function main(args: readonly string[], root: string): Promise<number> {
   const text = { type: "string" } as const;
-  const options = { checkouts: text, only: { ...text, default: "" }, work: { ...text, default: "20" } };
+  const options = { checkouts: text, only: { ...text, default: "" }, work: { ...text, default: "10" } };
   const { checkouts, only, work } = parseArgs({ args: [...args], options }).values;
   if (checkouts === undefined || !(Number(work) > 0)) {
     console.error(usage);

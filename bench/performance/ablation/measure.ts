@@ -64,9 +64,9 @@ export class Measurements {
       const size = method === "minimize" && "trace" in verdict ? verdict.trace.states.length : undefined;
       return { outcome: "error", work: worked(), size };
     }
-    // a run that the limit has ended may still claim a depth
-    const isPartial = verdict.kind === "holds" && !verdict.complete && (options.length ?? options.depth) === undefined;
-    const isOpen = verdict.kind === "unknown" || isPartial || signal?.aborted === true;
+    // an engine of `check` must cover all states, and a run that the limit has ended may still claim a depth
+    const isShallow = method === "check" && verdict.kind === "holds" && !verdict.complete;
+    const isOpen = verdict.kind === "unknown" || isShallow || signal?.aborted === true;
     return {
       outcome: isOpen ? "undecided" : "no error",
       work: worked(),

@@ -51,6 +51,7 @@ export const methods = {
     samples: [
       sample("Bakery", `${examples}/Bakery-Boulangerie/MCBakery`, { options: { depth: 0 } }),
       sample("bcastByz", `${examples}/bcastByz/bcastByz`),
+      sample("KVsnap", `${examples}/KeyValueStore/MCKVsnap`, withoutProperties),
       sample("LamportMutex", `${examples}/lamport_mutex/MCLamportMutex`),
       sample("Sailfish", `${examples}/dag-consensus/TLCSailfish1`),
       sample("MultiPaxos-SMR", `${examples}/MultiPaxos-SMR/MultiPaxos_MC`, { config: "MultiPaxos_MC_small.cfg" }),
