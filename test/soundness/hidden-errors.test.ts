@@ -75,3 +75,26 @@ test.each(["n1", "n3"])("a lazy constant set that fails only for %s is not taken
   const config = `CONSTANTS ${nodes(3)} Special = ${node} INIT Init NEXT Next INVARIANT Inv SYMMETRY Swaps`;
   expect((await explore(modelOfLines(lines, config), { workers: 1 })).verdict.kind).toBe("evaluation-error");
 });
+
+/** Each node posts an entry, whose second part has the kind that the first one gives. */
+async function searchEntries(entries: string, symmetry: string) {
+  const lines = [
+    "CONSTANT Node",
+    "VARIABLE posted",
+    "Init == posted = {}",
+    r`Next == \E n \in Node : posted' = posted \union {n}`,
+    r`Inv == Cardinality(UNION {${entries} : n \in posted}) >= 0`,
+    "Swaps == Permutations(Node)",
+  ];
+  const model = modelOfLines(lines, `CONSTANT ${nodes(3)} INIT Init NEXT Next INVARIANT Inv ${symmetry}`);
+  return explore(model, { workers: 1, compile: "always" });
+}
+
+test.each([r`{<<"count", n, 1>>, <<"name", n, "a">>}`, r`{[kind |-> 1, value |-> 1], [kind |-> 2, value |-> {n}]}`])(
+  "a circuit decides the states with %s",
+  async (entries) => {
+    const { verdict, details } = await searchEntries(entries, "SYMMETRY Swaps");
+    expect(verdict.kind).toBe("holds");
+    expect(details.search).toMatchObject({ usesSymmetry: true, compiled: { states: 4, trapped: 0 } });
+  },
+);

@@ -20,7 +20,7 @@ export function doubtComparison(cx: Context, a: Guarded<Ground>, b: Guarded<Grou
 
 /** False only if the values are comparable in every order of their elements and keys. The fields of a record keep their
  *  order. So do the indices of a tuple, unless `movesIndices`: a function of integer names may be a tuple. */
-function failsInSomeOrder(a: Value, b: Value, movesIndices: boolean): boolean {
+export function failsInSomeOrder(a: Value, b: Value, movesIndices: boolean): boolean {
   if (!comparable(sortOf(a), sortOf(b))) return true;
   if (typeof a !== "object" || typeof b !== "object" || a.kind === "model" || b.kind === "model") return false;
   if (a === b || !mayMismatch(a, b)) return false;

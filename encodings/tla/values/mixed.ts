@@ -1,12 +1,12 @@
 import { FALSE, TRUE, type Term, not } from "../../../src/solver/term/term-table.ts";
 import { compareValues } from "../../../src/core/value/compare.ts";
-import { everyOrder } from "../../../src/core/value/every-order.ts";
+import { everyOrder, inEveryOrder } from "../../../src/core/value/every-order.ts";
 import { KindMismatch, strictCompare } from "../../../src/core/value/strict.ts";
 import type { Value } from "../../../src/core/value/value.ts";
 import { countTrue } from "../operators/cardinality.ts";
 import { type Context, type Failure, fail, under } from "../context.ts";
 import { equal } from "./equal.ts";
-import { doubtComparison } from "./hidden-mismatch.ts";
+import { doubtComparison, failsInSomeOrder } from "./hidden-mismatch.ts";
 import { unlistedIn } from "./infinite.ts";
 import { sortOf } from "./parts.ts";
 import { IncomparableRecords, shapeOf } from "./rich-records.ts";
@@ -334,9 +334,12 @@ function adds(shape: SortTree, value: Value): boolean {
   }
 }
 
+/** Whether the comparison fails; under NOTE(every-order), whether it may in some order. There `strictCompare` would also
+ *  reject `<<"count", 1>>` and `<<"name", "a">>`, and a circuit would trap every state that has both. */
 function refuses(a: Value, b: Value): boolean {
+  if (everyOrder.isOn && failsInSomeOrder(a, b, false)) return true;
   try {
-    strictCompare(a, b);
+    inEveryOrder(false, () => strictCompare(a, b));
     return false;
   } catch (error) {
     if (error instanceof KindMismatch) return true;
