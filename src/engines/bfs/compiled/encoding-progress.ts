@@ -13,12 +13,13 @@ export class EncodingProgress {
   stall: Obstacle | null = null;
   /** Whether an encoding has got through a third of the instances of Next. */
   isAdvanced = false;
+  /** The number of features at the start of the last encoding. */
+  features = 0;
   readonly #worked: () => number;
-  /** The start of the running encoding, and that of its instances of Next; its instances left, and its features. */
+  /** The start of the running encoding, and that of its instances of Next; and its instances left. */
   #started: number | null = null;
   #nextStarted = 0;
   #left = 0;
-  #features = 0;
   /** The work of the encodings that were abandoned since the last circuit. */
   #abandoned = 0;
   /** Describes the variable whose values were still growing fast when the last walks ended. */
@@ -40,7 +41,7 @@ export class EncodingProgress {
   /** `halfway` is the number of features in the middle of the walks. After an encoding that was abandoned or has
    *  stalled, all features count that are newer than it. */
   noteWalks(all: readonly Feature[], halfway: number): void {
-    const late = all.slice(this.#abandoned > 0 || this.stall !== null ? this.#features : halfway);
+    const late = all.slice(this.#abandoned > 0 || this.stall !== null ? this.features : halfway);
     if (late.length <= tuning.compiled.encoding.stall.newFeatures * all.length) {
       this.#growth = this.stall = null;
       return;
@@ -52,7 +53,7 @@ export class EncodingProgress {
   }
 
   begin(features: number): void {
-    this.#features = features;
+    this.features = features;
     this.#started = this.#nextStarted = this.#worked();
     this.#left = 0;
   }
