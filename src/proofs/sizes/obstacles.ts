@@ -1,7 +1,8 @@
 // The reasons why a proof makes no claim about other sizes of some constants.
 import { freeSets, givenValues, hasCopy, mentions } from "../../../encodings/first-order/free-sets.ts";
-import { standsForConstant } from "../../../encodings/first-order/open-constants.ts";
+import { changedWith, type OpenConstant, standsForConstant } from "../../../encodings/first-order/open-constants.ts";
 import type { Expr, NamedExpr, Problem } from "../../core/ir/ir.ts";
+import { reaches } from "../../core/ir/reaches.ts";
 import { modelType, type Value } from "../../core/value/index.ts";
 import { stringSets } from "../../semantics/problem/string-sets.ts";
 import type { AnySize, SizeObstacle } from "../../semantics/verdict/verdict.ts";
@@ -27,6 +28,13 @@ export const notTried = (reason: string): AnySize => ({
 /** Returns the formulas that a proof is about. */
 export const formulasOf = ({ init, next, checks }: Problem, candidate?: NamedExpr): readonly Expr[] =>
   [init, next, candidate?.expr ?? null, ...checks.map(({ expr }) => expr)].filter((e) => e !== null);
+
+/** Whether one of those formulas may depend on the constant. */
+export function dependsOn(c: OpenConstant, problem: Problem, candidate: NamedExpr): boolean {
+  const changed = changedWith(problem.program, [c]);
+  const uses = reaches((e) => e.kind === "apply" && changed.has(e.definition));
+  return formulasOf(problem, candidate).some((e) => uses(problem.program, e));
+}
 
 /** Returns an obstacle for each set of model values or strings that looks like a parameter, but cannot change by itself. */
 export function tiedConstants({ program }: Problem, tried: readonly string[]): readonly SizeObstacle[] {

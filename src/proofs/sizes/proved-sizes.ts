@@ -1,6 +1,5 @@
 import { choosesQuorums, counterpartIn, freeSets } from "../../../encodings/first-order/free-sets.ts";
 import {
-  changedWith,
   integerConstants,
   integerSizes,
   type OpenConstant,
@@ -22,7 +21,7 @@ import { crossCheckAnySize } from "./cross-check-any-size.ts";
 import { examineGoal } from "./examine-goal.ts";
 import { fixedConstants } from "./fixed-constants.ts";
 import { SizeObligations } from "./hold-for-all.ts";
-import { formulasOf, groupedObstacles, noSize, reusedByAssumption, tiedConstants } from "./obstacles.ts";
+import { dependsOn, formulasOf, groupedObstacles, noSize, reusedByAssumption, tiedConstants } from "./obstacles.ts";
 import { assumptionProblem, assumptionsAbout } from "./size-assumptions.ts";
 import { SizeProof, spent } from "./size-proof.ts";
 
@@ -112,7 +111,9 @@ export async function provedSizes(
   };
   if (proof.open.length === 0) return sizesWith(noClaim, []);
   try {
-    proof.setAside(proof.open.filter((c) => !isUsed(c, problem, candidate, assumed)));
+    const isUsed = (c: OpenConstant): boolean =>
+      dependsOn(c, problem, candidate) || assumptionsAbout(assumed, [c]).length > 0;
+    proof.setAside(proof.open.filter((c) => !isUsed(c)));
     await proof.encode(obligationsOf(types));
     if (options.provesNothing === true) return sizesWith(noClaim, proof.claimed);
     const obligations = obligationsOf(candidate);
@@ -155,15 +156,6 @@ function solverOnDemand(signal: AbortSignal, maxSeconds: number): GoalSolver & P
       (await started()).instantiate(lines, assumed, limit(seconds), seed),
     dispose: () => solver?.dispose(),
   };
-}
-
-/** Whether the problem, the candidate or an assumption may depend on the constant. */
-function isUsed(c: OpenConstant, problem: Problem, candidate: NamedExpr, assumed: Problem): boolean {
-  const changed = changedWith(problem.program, [c]);
-  const uses = reaches((e) => e.kind === "apply" && changed.has(e.definition));
-  return (
-    formulasOf(problem, candidate).some((e) => uses(problem.program, e)) || assumptionsAbout(assumed, [c]).length > 0
-  );
 }
 
 const mentionsInfiniteSet = reaches((e) => e.kind === "builtin" && ["Nat", "Int", "Seq"].includes(e.operator));

@@ -156,7 +156,6 @@ export class SizeProof {
 export const spent: Failure = { kind: "limit", reason: "the attempt was cut short" };
 
 /** A rejection handler that returns the failure for NotLifted. */
-/** Returns the failure for a NotLifted, and throws any other error. */
 export function asFailure(error: unknown): Failure {
   if (!(error instanceof NotLifted)) throw error;
   const { span } = error;

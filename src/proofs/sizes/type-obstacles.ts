@@ -7,7 +7,7 @@ import type { Budget } from "../../runtime/index.ts";
 import { createEvaluator } from "../../semantics/evaluator/index.ts";
 import type { SizeObstacle } from "../../semantics/verdict/verdict.ts";
 import { assignmentsAndTests, untypedVariables } from "../induction/candidate-states.ts";
-import { groupedObstacles } from "./obstacles.ts";
+import { dependsOn, groupedObstacles } from "./obstacles.ts";
 import { asFailure } from "./size-proof.ts";
 
 /** Returns the sets for whose other sizes the types of the candidate have no first-order encoding, as with
@@ -27,7 +27,7 @@ export async function typeObstacles(
   const evaluator = createEvaluator(program);
   const isOver = (): boolean => budget.spent() !== null;
   const obstacles: SizeObstacle[] = [];
-  for (const set of freeSets(program)) {
+  for (const set of freeSets(program).filter((one) => dependsOn(one, problem, candidate))) {
     try {
       const dryRun = new SizeQuestions(problem, [set], evaluator, async () => true, isOver);
       await dryRun.follows(types, { ...candidate, expr: literal(true) });

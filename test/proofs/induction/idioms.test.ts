@@ -239,6 +239,15 @@ Inv == order \in ${type} /\ n \in 0..2 /\ n < 2`;
   expect(warnings.map(({ span }) => text.slice(span.start, span.end))).toEqual(expected);
 });
 
+test("that warning leaves out a set that no formula uses", async () => {
+  const spec = r`VARIABLES ids, order, n
+Init == ids = {} /\ order = <<>> /\ n = 0
+Next == n' = (n + 1) % 3 /\ UNCHANGED <<ids, order>>
+Inv == ids \subseteq 1..3 /\ order \in Permutations(ids) /\ n \in 0..2 /\ n < 2`;
+  const { verdict, warnings } = await inductionOf(spec);
+  expect([verdict.kind, warnings.filter(({ code }) => code === "W792")]).toEqual(["violated", []]);
+});
+
 test("after a refusal, only a chosen --max-size extends the short search", async () => {
   const spec = r`VARIABLE log
 Init == log = <<>>
