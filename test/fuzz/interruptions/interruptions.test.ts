@@ -1,6 +1,6 @@
 // Fuzzes `explore`, `check`, `prove` and `induct` under NOTE(interruptions). CONTRIBUTING.md says how to repeat a case.
 import { join } from "node:path";
-import { expect, test } from "vitest";
+import { afterAll, expect, test } from "vitest";
 import { isLong, seed } from "../../long-checks.ts";
 import { drawCase, type Scope } from "./draw-case.ts";
 import { modelsBelow } from "./models.ts";
@@ -24,6 +24,8 @@ test.for(Array.from({ length: cases }, (_, i) => i))("case %i", async (i, { anno
   await annotate(`${one.command}: ${outcomes.at(-1)}`);
 });
 
-test("most cases are decided", () => {
-  expect(outcomes.filter((outcome) => outcome === "decided").length).toBeGreaterThan(cases / 2);
+// This is no test of its own, since the long checks shuffle those.
+afterAll(() => {
+  if (outcomes.length < cases) return;
+  expect(outcomes.filter((outcome) => outcome === "decided").length, "decided cases").toBeGreaterThan(cases / 2);
 });
