@@ -52,9 +52,9 @@ export class Measurements {
       spec,
       config: request.config && resolve(dirname(spec), request.config),
     });
-    const { run, options: usual } = methodNamed(method);
+    const { run, options: usual, workFactor = 1 } = methodNamed(method);
     const worked = workwatch();
-    const { signal } = new Budget().child({ workSeconds: work });
+    const { signal } = new Budget().child({ workSeconds: workFactor * work });
     const options = { ...usual, ...ofSample, ...changed, findVacuous: false, workers: 1, signal };
     const answer = await run(model, options);
     const { verdict } = answer;

@@ -24,6 +24,8 @@ interface MethodRow {
   readonly options: Options;
   /** Each of these engines runs alone, and the first to decide the model counts. */
   readonly engines?: readonly EngineName[];
+  /** Multiplies the limit of work. Default 1. */
+  readonly workFactor?: number;
   readonly samples: readonly Sample[];
 }
 
@@ -40,8 +42,8 @@ const withSeeds = (one: Sample): readonly Sample[] =>
 
 const withoutProperties = { properties: [], deadlock: false } as const;
 const steps = (length: number): Pick<Sample, "options" | "deadlock"> => ({ options: { length }, deadlock: false });
-const exactData = (name: string, invariant: string): Sample =>
-  sample(name, `bench/bugs/deep/data/${name}`, { invariants: [invariant], deadlock: false });
+
+const inductOnInv: MethodRow["run"] = (model, options) => induct(model, { candidate: ["Inv"], ...options });
 
 /** Each method runs in one thread, so that all its work is counted. */
 export const methods = {
@@ -49,7 +51,16 @@ export const methods = {
     run: explore,
     options: {},
     samples: [
-      sample("Bakery", `${examples}/Bakery-Boulangerie/MCBakery`, { options: { depth: 0 } }),
+      sample("EWD840", `${examples}/ewd840/EWD840`, {
+        ...withoutProperties,
+        constants: ["N = 8"],
+        options: { depth: 0 },
+      }),
+      sample("2PL", "cwi-swat+tla-ci/ClientCentric2PL_MC", {
+        ...withoutProperties,
+        constants: ["transactions = {t1, t2, t3}"],
+        options: { depth: 16 },
+      }),
       sample("bcastByz", `${examples}/bcastByz/bcastByz`),
       sample("KVsnap", `${examples}/KeyValueStore/MCKVsnap`, withoutProperties),
       sample("LamportMutex", `${examples}/lamport_mutex/MCLamportMutex`),
@@ -85,16 +96,20 @@ export const methods = {
     options: { engines: ["bounded"] },
     samples: [
       sample("Ledger", "specs/integers/Ledger", { config: "Ledger_Buggy.cfg" }),
+      sample("Tank", "bench/cases/symbolic/Tank", { invariants: ["HasRoom"] }),
       sample("Lease", "specs/integers/Lease", { config: "Lease_Buggy.cfg" }),
-      sample("Stripes", "bench/cases/symbolic/Stripes", { invariants: ["Fresh"], ...steps(10) }),
     ],
   },
   simulate: {
     run: simulate,
     options: { walks: Number.MAX_SAFE_INTEGER, minimize: "none" },
     samples: [
-      sample("membership", "specs/cluster-membership/ClusterMembership", { config: "ClusterMembership_Buggy.cfg" }),
-      sample("Multi-Paxos", "specs/multi-paxos/MultiPaxos", { config: "MultiPaxos_FreeValue.cfg" }),
+      sample("BlockingQueue", "lemmy+BlockingQueue/BlockingQueue", { deadlock: false }),
+      sample(
+        "etcd-7280",
+        `${studies}/etcd-raft/scenarios/snapshot/spec/bugs/reproduce/7280_async_apply_confchange/MCetcdraft`,
+        { deadlock: false },
+      ),
       sample("ONOS", "specs/onos-config/Config", { config: "Config_UnorderedCommit.cfg" }),
     ].flatMap(withSeeds),
   },
@@ -111,21 +126,34 @@ export const methods = {
     options: {},
     engines: engineNames,
     samples: [
-      exactData("Stream", "InOrder"),
+      sample("Stream", "bench/bugs/deep/data/Stream", { invariants: ["InOrder"], deadlock: false }),
       sample("Elevator", `${examples}/MultiCarElevator/Elevator`, { config: "ElevatorSafetyMedium.cfg" }),
       sample("Ledger", "specs/integers/Ledger"),
       sample("ONOS", "specs/onos-config/Config", { config: "Config_UnorderedCommit.cfg" }),
     ],
   },
   induct: {
-    run: (model, options) => induct(model, { ...options, candidate: ["Inv"] }),
+    run: inductOnInv,
     options: { advice: "none" },
+    workFactor: 3,
     samples: [
       sample("Multi-Paxos", "specs/multi-paxos/MultiPaxosProof"),
+      sample("Synod", "specs/consensus/SynodProof", { config: "SynodProof_Small.cfg" }),
+      sample("LogShip", "bench/proofs/invariants/LogShipProof", {
+        config: "LogShip.cfg",
+        options: { candidate: ["TypeOK", "StartSafe", "LogsFollow", "OneEntry", "AckKept", "OwnerStarted"] },
+      }),
+    ],
+  },
+  unbounded: {
+    run: inductOnInv,
+    options: { advice: "none" },
+    workFactor: 4,
+    samples: [
       sample("Synod", "specs/consensus/SynodProof"),
-      sample("Synod, buggy", "specs/consensus/SynodProof", {
-        config: "SynodProof_Buggy.cfg",
-        options: { advice: "basic" },
+      sample("RaftNet", "specs/consensus/RaftNetProof", {
+        config: "RaftNetProof_Logs.cfg",
+        options: { candidate: ["LogInv"] },
       }),
     ],
   },
@@ -141,9 +169,15 @@ export const methods = {
   lemmas: {
     run: prove,
     options: { strategies: ["lemmas"], advice: "none" },
+    workFactor: 3,
     samples: [
       sample("AbstractRaft", "will62794+scimitar/benchmarks/AbstractRaft", { deadlock: false }),
       sample("Synod", "specs/consensus/SynodProof", { config: "SynodProof_Small.cfg" }),
+      sample("leader election", "will62794+endive/benchmarks/quorum_leader_election", {
+        constants: ["Node = {n1, n2, n3, n4}", "Nil = Nil", "n1 = n1", "n2 = n2", "n3 = n3", "n4 = n4"],
+        invariants: ["Inv"],
+        deadlock: false,
+      }),
     ],
   },
 } satisfies Record<string, MethodRow>;

@@ -8,7 +8,7 @@ import { models as integerModels } from "../integer-proofs/models.ts";
 import { protocolsIn } from "../protocols/models.ts";
 
 /** The work seconds that a prover gets for one model of each group. */
-export const workLimits = { protocols: 5, integers: 10, consensus: 20 } as const;
+export const workLimits = { protocols: 5, integers: 10, consensus: 20, special: 10 } as const;
 
 export interface ProverModel {
   readonly group: keyof typeof workLimits;
@@ -16,12 +16,30 @@ export interface ProverModel {
   readonly request: ModelRequest;
 }
 
-/** Returns the models of `protocols` on Endive, of `integer-proofs` and of `consensus`. */
+/** Returns the models of `protocols` on Endive, of `integer-proofs` and of `consensus`, and two special ones. */
 export const proverModels = (root: string, checkouts: string): readonly ProverModel[] => [
   ...protocols(root, checkouts),
   ...integers(root),
   ...consensus(root, checkouts),
+  ...special(root, checkouts),
 ];
+
+/** A model with 40 nodes, and one over Nat that starts in any state of its inductive invariant. */
+function special(root: string, checkouts: string): readonly ProverModel[] {
+  const nodes = Array.from({ length: 40 }, (_, i) => `r${i}`);
+  const twoPhase = {
+    spec: resolve(checkouts, "tlaplus+Examples/specifications/transaction_commit/TwoPhase.tla"),
+    constants: [`RM = {${nodes.join(", ")}}`],
+    invariants: ["TC!TCConsistent"],
+    deadlock: false,
+  };
+  const spec = join(root, "specs/consensus/SynodProof.tla");
+  const synod = { spec, init: "Inv", invariants: ["Inv"], deadlock: false };
+  return [
+    { group: "special", name: "TwoPhase-40", request: twoPhase },
+    { group: "special", name: "Synod", request: synod },
+  ];
+}
 
 function protocols(root: string, checkouts: string): readonly ProverModel[] {
   const out = join(root, "bench/results/provers");
