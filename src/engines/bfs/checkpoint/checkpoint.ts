@@ -127,7 +127,9 @@ export function saveStore({ store, queue, sample, graph }: Stored, registers: Re
   const features = queue && disk.write("values", [valueToBytes(queue.features())]);
   const drawn =
     sample === null ? undefined : { file: disk.write("queue", partsOf(sample.states)), stride: sample.stride };
-  const [links, current, next] = [store.predecessors.files, store.current.files, store.next.files];
+  // a copy, since a later checkpoint may list this one when the store has spilled further links
+  const links = [...store.predecessors.files];
+  const [current, next] = [store.current.files, store.next.files];
   return { links, current, next, values, features, sample: drawn, graph: graph ? saveGraph(graph, disk) : undefined };
 }
 
