@@ -34,6 +34,11 @@ export class EncodingProgress {
     return this.#abandoned > 0 ? 2 * this.last : this.last;
   }
 
+  /** Whether the features were still growing fast when the last walks ended. */
+  get isGrowing(): boolean {
+    return this.#growth !== null;
+  }
+
   get #spent(): number {
     return this.#started === null ? 0 : this.#worked() - this.#started;
   }

@@ -5,9 +5,6 @@ import type { CompiledExpansion } from "../compiled/compiled-expansion.ts";
 import { Disagreement, isLackOfResources, type NoCircuit, OverBudget } from "../compiled/failures.ts";
 import type { BreadthFirstSettings } from "../explore-options.ts";
 
-/** Attempts that have only run out of their budgets say why after this much work in all. */
-const behindDelay = 15;
-
 /** Returns the reporter of an interpreter that tells the user once why it is not compiled: as soon as there are
  *  `obstacles`, and the search has done the work `delay`. Partial ones may precede the others. */
 export function announcingObstacles(
@@ -42,5 +39,5 @@ export function obstaclesAfter(
   if (hopeless.length > 0) return hopeless;
   if (!(failure instanceof OverBudget) || expansion === undefined) return [failure.obstacle];
   if (expansion.stall !== null) return [expansion.stall];
-  return expansion.traps.length === 0 && wasted >= behindDelay ? expansion.delays : expansion.traps;
+  return expansion.traps.length === 0 && wasted >= tuning.compiled.behindDelay ? expansion.delays : expansion.traps;
 }

@@ -47,9 +47,12 @@ export class Attempt {
 
   /** Returns the work that a search which catches up may still take. */
   leftToCatchUp({ expansion }: Compiled): number {
-    const stalled = expansion.stall === null ? Infinity : budgetFor(this.#interpreter.done, 0, this.#settings, true);
-    const free = expansion.freeSeconds + this.#priceOfKernel(expansion, this.#interpreter.perState);
-    return Math.min(this.#budget, stalled) + free - this.worked();
+    const { done, perState } = this.#interpreter;
+    const growing =
+      expansion.hasGrowingFeatures && !this.#isForced ? tuning.compiled.attempt.growingFactor * done : Infinity;
+    const stalled = expansion.stall === null ? Infinity : budgetFor(done, 0, this.#settings, true);
+    const free = expansion.freeSeconds + this.#priceOfKernel(expansion, perState);
+    return Math.min(this.#budget, growing, stalled) + free - this.worked();
   }
 
   /** Throws `NoCircuit` if a search that catches up has spent its work or its time. */
