@@ -119,7 +119,7 @@ test("a search that is interrupted again and again, within batches, loses nothin
   for (let runs = 0; ; runs++) {
     const stop = new AbortController();
     spy.mockClear().mockImplementation(function (this: CrossCheck, ...parts) {
-      if (spy.mock.calls.length === 150 + 31 * runs) stop.abort();
+      if (spy.mock.calls.length === 50 + 31 * runs) stop.abort();
       compare.apply(this, parts);
     });
     const options = { checkpointFolder, signal: stop.signal, workers: 1 + (runs % 3), eagerThreads: true };
