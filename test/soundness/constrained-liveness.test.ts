@@ -119,6 +119,17 @@ test("a search for bad prefixes that gives up does not pass", async () => {
   expect([exitCodeOf(answer), headline(answer.verdict)]).toEqual([20, expect.stringContaining("--length K")]);
 });
 
+test.each([
+  ["Long", 13],
+  ["Safe", 0],
+])("after a compiled search, the diagrams decide whether %s has a bad prefix", async (property, exitCode) => {
+  const spy = vi.spyOn(explicitSearch, "run");
+  onTestFinished(() => spy.mockRestore());
+  const answer = await explore(modelOfLines(laps, config(property)), { workers: 1, compile: "always" });
+  const forPrefixes = spy.mock.calls.filter(([{ model }]) => model.problem?.fairness.length === 0);
+  expect([exitCodeOf(answer), forPrefixes.length]).toEqual([exitCode, 0]);
+});
+
 test.each(commands)("%s needs a behaviour with the fairness that a property assumes", async (_, run) => {
   const exitCode = async (property: string): Promise<number> => {
     const model = modelOfLines([...latch(3), `P == ${property}`], "INIT Init NEXT Next CONSTRAINT Small PROPERTY P");

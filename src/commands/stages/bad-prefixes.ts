@@ -74,7 +74,7 @@ async function search(problem: Problem, main: Checked, options: Options, turn: T
   const { stutters, seed, length = main.bound ?? defaultLength } = options;
   const ask: Ask = (own, engine, workSeconds, settings) => {
     const [model, share] = [{ ...main.model, problem: own }, turn.budget.child({ workSeconds })];
-    return turn.ask(sideQuery(model, options, engine, share, { ...settings, seed, crossCheck: false }));
+    return turn.ask(sideQuery(model, options, engine, share, { crossCheck: false, ...settings, seed }));
   };
   /** Records a counterexample, and returns whether there is one. */
   const record = (answer: Checked, verdict: Verdict | null): boolean => {
@@ -140,7 +140,10 @@ async function searchAll(
   // if the explicit search has been through these states once, it needs no limit
   const workSeconds = main.engine === "explicit" ? undefined : workFor(main, true).engine;
   const { diagrams } = await import("../portfolio/strategies/diagrams.ts");
-  const symbolic = workSeconds === undefined ? null : await ask(query, diagrams, workSeconds);
+  // a compiled search is long, and trusts the symbolic evaluator anyway, so the diagrams get a short try after it
+  const isCompiled = main.details.search?.compiled !== undefined;
+  const forDiagrams = workSeconds ?? (isCompiled ? workFor(main, false).search : undefined);
+  const symbolic = forDiagrams === undefined ? null : await ask(query, diagrams, forDiagrams, { crossCheck: true });
   const isDecided = symbolic !== null && (isComplete(symbolic.verdict) || symbolic.verdict.kind === "violated");
   const answer = isDecided ? symbolic : await ask(query, explore, workSeconds);
   const { verdict } = answer;
