@@ -58,7 +58,9 @@ export class ArithmeticSolver implements Solver {
     if (assumptions.includes(FALSE)) return { kind: "unsat", core: [FALSE] };
     const solvers = this.#isWide ? [this.#z3, ...this.#approximations] : [this.#exactBits, this.#z3];
     solvers.sort((a, b) => Number(b === this.#leader) - Number(a === this.#leader));
-    const { winner, answer } = await takeTurns(solvers, assumptions, limits, this.#z3);
+    // Z3 leads only after it has overtaken bit-blasting, which deeper queries make slower still
+    const favoured = !this.#isWide && this.#leader === this.#z3 ? this.#z3 : undefined;
+    const { winner, answer } = await takeTurns(solvers, assumptions, limits, { main: this.#z3, favoured });
     this.#leader = winner ?? this.#leader;
     this.#trustsZ3 ||= winner === this.#z3;
     const gaveUp = answer.kind === "unknown" && answer.reason === "incomplete" && answer.detail !== budgetSpent.detail;

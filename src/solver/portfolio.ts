@@ -40,19 +40,28 @@ interface Result {
   readonly answer: Answer;
 }
 
-/** Runs one query on the solvers in turn. If all give up, the reason is that of `main`, or else the last one. */
+/** The solvers that are treated differently from the others. */
+interface Roles {
+  /** If all give up, the reason is its own, and not the last one. */
+  readonly main?: Solver;
+  /** Its turns are longer. */
+  readonly favoured?: Solver | undefined;
+}
+
+/** Runs one query on the solvers in turn. */
 export async function takeTurns(
   solvers: readonly Solver[],
   assumptions: readonly Term[],
   { conflicts: _, ...limits }: CheckLimits,
-  main?: Solver,
+  { main, favoured }: Roles = {},
 ): Promise<Result> {
   const worked = workwatch();
   const open = new Set(solvers);
   let reason: Answer | undefined;
   for (let turn: number = tuning.solvers.firstTurn; ; turn *= 2) {
     for (const solver of open) {
-      const workSeconds = Math.min(open.size === 1 ? Infinity : turn, (limits.workSeconds ?? Infinity) - worked());
+      const own = solver === favoured ? tuning.solvers.favouredTurns * turn : turn;
+      const workSeconds = Math.min(open.size === 1 ? Infinity : own, (limits.workSeconds ?? Infinity) - worked());
       if (workSeconds <= 0) return { winner: null, answer: budgetSpent };
       const answer = await solver.check(assumptions, { ...limits, workSeconds });
       if (answer.kind !== "unknown") return { winner: solver, answer };

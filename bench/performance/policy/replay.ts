@@ -25,8 +25,10 @@ const machine = {
   start: 0.8,
   /** Seconds that an abandoned trial of the explicit search costs. */
   trial: 0.15,
-  /** The processors that one thread occupies, with V8's compiler and collector, and those of each further thread. */
-  first: 1.3,
+  /** The processors that one thread occupies with V8's compiler and collector: for its first processor seconds, in which
+   *  its code is cold, and later. Each further thread of a strategy occupies `further`. */
+  cold: { seconds: 5, processors: 1.6 },
+  warm: 1.15,
   further: 0.7,
   /** A parallel search is faster by this power of its threads. */
   scaling: 0.42,
@@ -66,6 +68,15 @@ function along(costs: Stream["costs"], from: 0 | 1, x: number): number {
   return a[1 - from] + ((x - a[from]) * (b[1 - from] - a[1 - from])) / Math.max(1e-9, b[from] - a[from]);
 }
 
+const processorsOf = ({ processorSeconds }: Worker): number =>
+  processorSeconds < machine.cold.seconds ? machine.cold.processors : machine.warm;
+
+/** Returns the wall time of the first processor seconds of a strategy, on one thread of an idle machine. */
+function wallTimeOf(processorSeconds: number): number {
+  const cold = Math.min(processorSeconds, machine.cold.seconds);
+  return cold / machine.cold.processors + (processorSeconds - cold) / machine.warm;
+}
+
 const decides = (event: StrategyEvent): boolean =>
   "answer" in event && ["violated", "complete"].includes(strengthOf(verdictOf(event.answer)));
 
@@ -79,8 +90,8 @@ export function bestAlone({ streams }: Recording, cores: number): Replayed {
     // a search gets further threads once its outlook asks for them
     const isWide = (event: StrategyEvent): boolean => event.kind === "outlook" && (event.outlook.threads ?? 1) > 1;
     const [wide] = events.find((entry) => isWide(eventOf(entry, cores))) ?? last;
-    const [serial, all] = [wide, last[0]].map((work) => along(costs, 0, work));
-    return machine.start + (serial + (all - serial) / cores ** machine.scaling) / machine.first;
+    const [serial, all] = [wide, last[0]].map((work) => wallTimeOf(along(costs, 0, work)));
+    return machine.start + serial + (all - serial) / cores ** machine.scaling;
   });
   const seconds = Math.min(...times);
   return { seconds, winner: seconds < Infinity ? engineNames[times.indexOf(seconds)] : undefined };
@@ -102,9 +113,9 @@ export async function replay(
     isTickDue = false;
     seconds += machine.tick;
     const busy = [...workers].filter(({ threads }) => threads > 0);
-    const load = busy.reduce((sum, { threads }) => sum + machine.first + machine.further * (threads - 1), 0);
+    const load = busy.reduce((sum, worker) => sum + processorsOf(worker) + machine.further * (worker.threads - 1), 0);
     for (const worker of busy) {
-      const speed = machine.first * worker.threads ** machine.scaling * Math.min(1, cores / load);
+      const speed = processorsOf(worker) * worker.threads ** machine.scaling * Math.min(1, cores / load);
       if (advance(worker, machine.tick * speed, cores)) workers.delete(worker);
     }
     if (seconds > limit) stop.abort();

@@ -8,6 +8,9 @@ import { tuning } from "../../runtime/index.ts";
 /** An explicit search is in reach if it is forecast to need at most this much more work. */
 const searchInReach = 600;
 
+/** One that is not in reach is too wide if its states have this many distinct successors on average. */
+const wideBranching = 1000;
+
 /** The work of a bounded search grows about as this power of its depth, from `minDepth` on. It is promising if it is
  *  forecast to cover the default bound with `inReach` in all, and finishing if at most `soon` of that is left.
  *  That earns it nothing before the second `evenStart`. */
@@ -24,12 +27,20 @@ export type OutlookEstimator = (
 
 /** The explicit search is finishing if the growth of its levels has slowed or ended, and its forecast is in reach. Until
  *  then a finite model looks like an infinite one, so the search keeps its weight. */
-export const outlookOfSearch: OutlookEstimator = ({ forecast, depth }) => {
+export const outlookOfSearch: OutlookEstimator = ({ forecast, depth, states }) => {
   if (forecast === undefined) return undefined;
   const { seconds = Infinity, threads = 1, trend = "growing" } = forecast ?? {};
   const isInReach = seconds <= searchInReach;
   const until = isInReach ? patienceFor(trend, depth) : undefined;
-  return { trend: isInReach && trend !== "growing" ? "finishing" : "open", until, threads };
+  const { distinct = 0, queue = 0 } = states ?? {};
+  const expanded = distinct - queue;
+  return {
+    trend: isInReach && trend !== "growing" ? "finishing" : "open",
+    until,
+    secondsLeft: seconds,
+    isTooWide: (!isInReach && expanded > 0 && queue >= wideBranching * expanded) || undefined,
+    threads,
+  };
 };
 
 /** Returns the second up to which an undecided run waits for an explicit search in reach. */

@@ -10,6 +10,10 @@ const factors = { stalled: 0.25, promising: 5, finishing: 24 } as const;
  *  They find most of their errors early, so after the second `until` it falls in inverse proportion to the time. */
 const exactData = { share: 0.6, until: 3 } as const;
 
+/** If the explicit search is too wide, only the bounded search can cover the bound, and it has this factor until that second.
+ *  Z3 counts several work seconds in one of wall time, so the factor is higher than that of a finishing strategy. */
+const wideChoice = { factor: 60, until: 30 } as const;
+
 /** The place of a strategy in the schedule of one run. */
 export interface Allotment {
   /** Its share of the threads, relative to the others. */
@@ -18,10 +22,13 @@ export interface Allotment {
   readonly delay?: number;
   /** The second until which its weight is raised, since it has decided an earlier version of the model. */
   readonly headStart?: number;
+  /** On few threads, the others do not start while its end is in sight; see `endOfSolo`. */
+  readonly startsAlone?: boolean;
   /** The second from which it may run ahead of its delay, in a worker on an idle thread. That changes no result. */
   readonly runsAheadFrom?: number;
-  /** Whether it tries the values of a choice one by one, or solves for them; see `favouringSolver`. */
-  readonly data?: "tries" | "solves" | undefined;
+  /** Whether it tries the values of a choice one by one, solves for them in some behaviours, or does so in all; see
+   *  `favouringSolver` and `beyondWideChoice`. */
+  readonly data?: "tries" | "solves" | "solves all" | undefined;
   /** It counts as stalled while this strategy is running, whose answer is preferred. */
   readonly yieldsTo?: string;
   /** Its weight is relative to all others of its thread together. */
@@ -55,10 +62,14 @@ export interface Decision {
 /** Decides the next round of a run on `threads` threads, at this second of its schedule. */
 export function decide(runners: readonly Runner[], seconds: number, threads: number): Decision {
   const own = runners.map((runner) => weightOf(runner, runners, seconds));
-  const wanted = favouringSolver(runners, own, seconds);
-  const starts = runners.map(({ hasStarted, delay = 0, warmUp = 0 }, i) =>
-    hasStarted ? 0 : Math.max(delay, (warmUp * sum(wanted)) / (wanted[i] * threads)),
-  );
+  const wanted = beyondWideChoice(runners, favouringSolver(runners, own, seconds), seconds);
+  const solo = threads <= tuning.policy.solo.maxThreads ? runners.find(({ startsAlone }) => startsAlone) : undefined;
+  const starts = runners.map((runner, i) => {
+    const { hasStarted, delay = 0, warmUp = 0, isFavoured, headStart } = runner;
+    const waitsForSolo = solo !== undefined && runner !== solo && isFavoured !== true && headStart === undefined;
+    const earned = (warmUp * sum(wanted)) / (wanted[i] * threads);
+    return hasStarted ? 0 : Math.max(delay, earned, waitsForSolo ? endOfSolo(solo) : 0);
+  });
   const now = Math.max(seconds, Math.min(...starts)); // if none is due, the earliest go ahead
   const concluding = runners.find((runner) => seconds < endOfPause(runner));
   const isPaused = (runner: Runner): boolean => (concluding ?? runner) !== runner && runner.heap === undefined;
@@ -96,6 +107,24 @@ function favouringSolver(runners: readonly Runner[], weights: readonly number[],
     data === "tries" && outlook.trend !== "finishing" ? part * weights[i] : 0,
   );
   return weights.map((weight, i) => (i === solver ? weight + sum(given) : weight - given[i]));
+}
+
+/** Raises the weights of the strategies that solve for data, if the explicit search is too wide. */
+function beyondWideChoice(runners: readonly Runner[], weights: readonly number[], seconds: number): readonly number[] {
+  if (seconds >= wideChoice.until || !runners.some(({ outlook }) => outlook.isTooWide)) return weights;
+  return runners.map(({ data, weight }, i) => {
+    if (data === "solves all") return weight * wideChoice.factor;
+    return data === "solves" ? weights[i] * factors.promising : weights[i];
+  });
+}
+
+/** Returns the second up to which a strategy runs alone. V8 needs most of a further processor for each strategy whose code
+ *  is cold, so the others would delay one that is about to finish. */
+function endOfSolo({ outlook: { secondsLeft }, outlookAt }: Runner): number {
+  const { first, setUp, speedUp, inSight, max } = tuning.policy.solo;
+  if (secondsLeft === undefined) return first;
+  if (secondsLeft <= inSight) return Math.min(max, outlookAt + inSight);
+  return secondsLeft <= speedUp * inSight ? setUp : 0;
 }
 
 /** While a prover certifies its invariant, the others pause. They resume at this second, since Z3 may never finish. */

@@ -67,6 +67,7 @@ export const strategies: Readonly<Table> = {
     command: "check",
     honours: ["maxErrors", "view", "solver", "encoding", "profile", "undefinedValues"],
     splitsBy: "invariant",
+    data: "solves all",
   },
   explore: {
     load: async () => (await import("./strategies/explore-either-order.ts")).exploreEitherOrder,

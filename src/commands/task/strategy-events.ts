@@ -16,6 +16,10 @@ export interface Outlook {
   readonly renewsWait?: true;
   /** It guesses integers from wide ranges, so it is unlikely to find an error that needs exact data. */
   readonly guessesIntegers?: true | undefined;
+  /** Its states have so many successors that it is unlikely to finish more than a few steps. */
+  readonly isTooWide?: true | undefined;
+  /** The work seconds that it is forecast to need until its end; Infinity if it has no forecast. */
+  readonly secondsLeft?: number;
   /** The threads that it can keep busy, if that number changes as it runs. */
   readonly threads?: number;
 }

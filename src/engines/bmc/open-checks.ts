@@ -5,7 +5,7 @@ import type { Wrong } from "../../core/ir/wrong.ts";
 import { isUnsupported, locationOf, type Target } from "../../../encodings/tla/index.ts";
 import type { Omission } from "../../semantics/verdict/omission.ts";
 import { subjectOf } from "./subject.ts";
-import { tuning } from "../../runtime/index.ts";
+import { tuning, workwatch } from "../../runtime/index.ts";
 import type { IntegerTable } from "../../solver/term/integer-table.ts";
 
 /** The checks that a search has left undecided so that it can continue with the others. Once a check is open, the
@@ -21,6 +21,9 @@ export class OpenChecks {
   /** The descriptions of the queries that ran out of budget. */
   readonly #postponed = new Set<string>();
   readonly #attempt: number;
+  readonly #worked = workwatch();
+  /** The work of the search when it postponed its first query. */
+  #workBeforePostponing: number | undefined;
   /** How often a query without nonlinear arithmetic was postponed. */
   #linearPostponed = 0;
   /** Whether the search has left out the behaviours that exceed a limit. */
@@ -53,15 +56,17 @@ export class OpenChecks {
   }
 
   /** Returns the work seconds after which a query is postponed, or undefined for no limit. Only integer queries have a
-   *  limit, and linear ones only in the first attempt. */
+   *  limit, and linear ones only in the first attempt. Postponing makes the search start again, so a query may take as
+   *  long as that would. */
   budget({ variables, isNonlinear }: IntegerTable): number | undefined {
     const { firstAttempt, nonlinearGrowth } = tuning.integers;
     if (variables === 0 || (this.#attempt > 0 && !isNonlinear)) return undefined;
-    return firstAttempt * nonlinearGrowth ** this.#attempt;
+    return Math.max(firstAttempt * nonlinearGrowth ** this.#attempt, this.#workBeforePostponing ?? this.#worked());
   }
 
   /** Skips a query that has spent its budget; the check is tried again at the next depth. */
   postpone(claim: Wrong, { isNonlinear }: IntegerTable): void {
+    this.#workBeforePostponing ??= this.#worked();
     if (!isNonlinear) this.#linearPostponed++;
     this.#postponed.add(subjectOf(claim).about);
     this.#reasons.push({ reason: "undecided", detail: `the solver did not decide ${subjectOf(claim).about}` });
