@@ -9,3 +9,4 @@ export { type GoalSearch, searchGoals } from "./search-goals.ts";
 export { switchedOff } from "./switched-off.ts";
 export { lackOfStates } from "./lack-of-states.ts";
 export { hidingConstraints } from "./hiding-constraints.ts";
+export { watchedPremises } from "./watched-premises.ts";

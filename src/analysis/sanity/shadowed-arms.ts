@@ -6,7 +6,7 @@ import { evaluatedParts, reachable } from "../../core/ir/reachable.ts";
 import { sameExpression } from "../../core/ir/same-expression.ts";
 import { equalValues, type Value } from "../../core/value/index.ts";
 import { placeOf } from "../../frontend/value-flow/index.ts";
-import { spend, ticks } from "../../runtime/index.ts";
+import { spend, ticks, workwatch } from "../../runtime/index.ts";
 import { createLevelled, EvaluationError, type Levelled } from "../../semantics/evaluator/index.ts";
 import { sampleWithin } from "../growth/sampling.ts";
 import { type Effort, type State, visitStates } from "./visit-states.ts";
@@ -17,14 +17,17 @@ export interface ShadowedArm {
   readonly span: Span;
 }
 
+/** All states are out of reach if so many of them forecast this multiple of the work that the search may take. */
+const outOfReach = { sample: 200, factor: 4 } as const;
+
 type Case = Extract<Expr, { kind: "case" }>;
 
 /**
  * Returns the shadowed arms of the CASE expressions that Next evaluates. An arm counts only if it is never taken: a
  * search of all states has not taken it, or it repeats an earlier guard. So a CASE that lists its guards by priority is
- * not reported. The instances of a module share their arms.
+ * not reported. The instances of a module share their arms. `minStates` are known to be reachable.
  */
-export function shadowedArms(problem: Problem, effort: Effort): readonly ShadowedArm[] {
+export function shadowedArms(problem: Problem, effort: Effort, minStates = 0): readonly ShadowedArm[] {
   const { program, next } = problem;
   if (next === null) return [];
   const cases = [...reachable(next, (e) => evaluatedParts(e, program))].filter(
@@ -39,9 +42,13 @@ export function shadowedArms(problem: Problem, effort: Effort): readonly Shadowe
   const isTaken = ({ span }: Expr): boolean => taken.has(placeOf(span));
   const states: State[] = [];
   const watching = recording(program, new Set(arms.map(({ guard }) => guard)), taken);
+  const repeating = new Set(suspects.filter(({ guard, earlier }) => earlier.some((one) => isSame(one, guard))));
+  const worked = workwatch();
   const isComplete = visitStates(problem, watching, effort, (state) => {
     states.push(state);
-    return !suspects.every(({ guard }) => isTaken(guard));
+    const forecast = states.length < outOfReach.sample ? 0 : (worked() * minStates) / states.length;
+    const mayFinish = forecast <= outOfReach.factor * effort.workSeconds;
+    return suspects.some((arm) => !isTaken(arm.guard) && (mayFinish || repeating.has(arm)));
   });
   const untaken = suspects.filter(({ guard, earlier }) => !isTaken(guard) && earlier.some(isTaken));
   const repeated = untaken.filter(({ guard, earlier }) => earlier.some((one) => isTaken(one) && isSame(one, guard)));

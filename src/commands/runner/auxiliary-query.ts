@@ -23,6 +23,8 @@ export function auxiliaryQuery(model: Model, options: Options): Query {
       diagnoses: false,
       reportsRarePaths: undefined,
       keepsSample: undefined,
+      watchesPremises: undefined,
+      watchesDisputes: undefined,
     },
   };
 }

@@ -1,6 +1,6 @@
 // After a run, says what it has exercised. The goals cannot change how the checks are searched: every reduction stays on,
 // and an error in a premise is not an error of the run. Those that the run has not decided get a search of their own.
-import { lackOfStates, GoalTable } from "../../analysis/goals/index.ts";
+import { type Goal, GoalTable, lackOfStates, watchedPremises } from "../../analysis/goals/index.ts";
 import type { Checked } from "../answer/index.ts";
 import { isEmpty, isExact, type QueryScope, scopeOf } from "../answer/scope.ts";
 import { errorIn, isAboutSearch, isPastAssumptions } from "../../semantics/verdict/evidence.ts";
@@ -55,19 +55,28 @@ export const coverage = advisory("goals", (query, { name, loadEngine }) => {
     return async (turn) => {
       if (mayBeEmpty && reportsEmpty(await askForEmptiness(task, turn))) return;
       watched.addTo(table, goals, depth);
+      excludeUnseen(table, goals, answer);
       if (goals.length > 0) await decideGoals(task, turn);
       addReports();
     };
   };
   const { share, max } = tuning.stages.coverage;
   return {
-    hints: { watchGoals: (problem) => watched.watch(problem), keepsSample: true },
+    hints: { watchGoals: (problem) => watched.watch(problem), watchesPremises: true, keepsSample: true },
     reserve: listsAll ? { share } : { share, max },
     after,
     advise: () => advice,
     statistic: "goalSeconds",
   };
 });
+
+/** Records the premises that the main search has never seen true. */
+function excludeUnseen(table: GoalTable, goals: readonly Goal[], answer: Checked): void {
+  const unseen = answer.details.search?.unseen?.premises ?? [];
+  if (unseen.length === 0 || coveredDepth(answer) < Infinity) return;
+  for (const [premise, { name }] of watchedPremises(table.problem))
+    if (unseen.includes(name) && goals.includes(premise)) table.exclude(table.checksOf(premise)[0].name, Infinity);
+}
 
 /** An answer with errors keeps the problem with sorted folds, even if its other checks have passed in every order. */
 function scopeOfGoals(query: Query, answer: Checked): QueryScope {

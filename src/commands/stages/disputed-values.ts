@@ -39,8 +39,9 @@ export const disputedValues = advisory("disputed values", (query) => {
       const confirmed = new Set(inCounterexamplesToInduction(disputes, problem, answer));
       const isConfirmed = ({ expr }: Dispute): boolean => confirmed.has(placeOf(expr.span));
       const open = new Set<Dispute>();
+      const unseen = unseenDisputes(disputes, problem, answer);
       for (const scope of [fromInit(problem, answer, query), ...fromCandidate(problem, answer)]) {
-        const unconfirmed = disputes.filter((one) => !isConfirmed(one));
+        const unconfirmed = disputes.filter((one) => !isConfirmed(one) && !unseen.includes(one));
         const found = await searchDisputes(unconfirmed, scope, answer, query, turn);
         for (const place of found.confirmed) confirmed.add(place);
         for (const one of found.open) open.add(one);
@@ -49,8 +50,16 @@ export const disputedValues = advisory("disputed values", (query) => {
       advice = { warnings: disputeWarnings([...kept, ...ofWitnesses(answer, query)], confirmed), renews: disputeCodes };
     };
   };
-  return { after, advise: () => advice };
+  return { hints: { watchesDisputes: true }, after, advise: () => advice };
 });
+
+/** Returns the disputes that the main search has never met, and that no other part of the problem has. */
+function unseenDisputes(disputes: readonly Dispute[], problem: Problem, answer: Checked): readonly Dispute[] {
+  const places = answer.details.search?.unseen?.disputes ?? [];
+  if (places.length === 0 || !isSuccess(answer.verdict)) return [];
+  const unsearched = unsearchedParts(problem, true);
+  return disputes.filter(({ expr }) => places.includes(placeOf(expr.span)) && !unsearched.has(expr));
+}
 
 /** The search does not evaluate the witnesses, so their warnings stay. */
 function ofWitnesses({ model, details }: Checked, { options }: Query): readonly Dispute[] {

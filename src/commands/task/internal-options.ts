@@ -32,6 +32,9 @@ export interface PlainInternalOptions {
   /** Set by stages: the sample of an earlier compiled search, and whether `details.search` should have a new one. */
   readonly circuitSample?: CircuitSample | undefined;
   readonly keepsSample?: boolean | undefined;
+  /** Set by the stages that warn of them: the compiled search tests these too; see NOTE(watch). */
+  readonly watchesPremises?: boolean | undefined;
+  readonly watchesDisputes?: boolean | undefined;
   /** False: `check` does not extend its budget for an explicit search that is forecast to end. Default true. */
   readonly waitsForSearch?: boolean;
   /** The explicit search may use a symmetry that the model does not declare. Default: only in the portfolio of `check`. */

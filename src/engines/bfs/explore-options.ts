@@ -1,5 +1,7 @@
 import type { Periodic } from "../shared/states/periodic-check.ts";
 import type { Budget, ThreadGrant } from "../../runtime/index.ts";
+import type { Check } from "../../core/ir/ir.ts";
+import type { Dispute } from "../../frontend/value-flow/index.ts";
 import type { Profiler } from "../../core/profile/index.ts";
 import type { Value } from "../../core/value/value.ts";
 import type { Verdict } from "../../semantics/verdict/verdict.ts";
@@ -40,6 +42,8 @@ export interface ExploreOptions {
   /** The sample of an earlier search, which is not trusted; and whether the result should have one. See NOTE(sample). */
   readonly sample?: CircuitSample | undefined;
   readonly keepsSample?: boolean | undefined;
+  /** Returns what the compiled search is to test too; see NOTE(watch). */
+  readonly watched?: (() => Watched) | undefined;
   /** Like `startHelper`, for the compiled search. */
   readonly startKernelThread?: () => HelperThread;
   /** Like `startKernelThread`, for a helper that reads the spec, to check the invariants that have no circuit. */
@@ -92,6 +96,13 @@ export interface ExploreOptions {
   readonly goesOn?: GoesOn | undefined;
   /** Takes the violations so far, each time that their number has doubled. */
   readonly onViolations?: (report: ExploreResult) => void;
+}
+
+/** Events on which only a warning depends. Their expressions are those of the search's problem. */
+export interface Watched {
+  /** State predicates with distinct names, each of which is false where a premise is true. */
+  readonly premises?: readonly Check[];
+  readonly disputes?: readonly Dispute[];
 }
 
 /** Who wants to know as soon as nothing is wrong within so many steps; the search goes on. Not told with a trusted VIEW, nor where

@@ -4,7 +4,6 @@ import { checksOf } from "../../core/ir/checks-of.ts";
 import { writesRegister } from "../../core/ir/effects.ts";
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import { Asymmetry, EvaluationError } from "../../semantics/evaluator/index.ts";
-import type { CircuitSample } from "../../core/trace/hint-path.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { LivenessSearch } from "./liveness/index.ts";
 import { trueOfAll } from "../../semantics/temporal/true-of-all.ts";
@@ -197,7 +196,7 @@ async function searchStates(
     const searched = wantsGraph
       ? await searchBehaviours(tools, settings, reporter)
       : await searchSafety(tools, settings, reporter, warnings);
-    const { search, sample } = searched;
+    const { search, sample, unseen } = searched;
     let { ended } = searched;
     if (search.isDone && problem.liveness.length > 0) {
       const second = checkpoints?.second((disk) => search.writeCheckpoint(disk));
@@ -205,17 +204,13 @@ async function searchStates(
       ended = openBeyondDepth(ended);
     }
     const result = finalReport({ ...search.tools, facts: withTotals(tools, search) }, search, ended, warnings);
-    return sample === undefined ? result : withSample(result, sample);
+    const statistics = { ...result.details.search, ...(sample && { sample }), ...(unseen && { unseen }) };
+    return { ...result, details: { ...result.details, search: statistics } };
   } catch (error) {
     if (!(error instanceof EvaluationError)) throw error;
     return report([...violations, limitOrError(error.diagnostic, -1)], warnings, nothing);
   }
 }
-
-const withSample = (result: ExploreResult, sample: CircuitSample): ExploreResult => ({
-  ...result,
-  details: { ...result.details, search: { ...result.details.search, sample } },
-});
 
 /** A search that has ended. `ended` has the findings that have ended it, or else the coverage of its temporal properties. */
 interface Searched extends Omit<Finished, "verdict"> {
@@ -254,14 +249,14 @@ async function searchSafety(
   warnings: readonly Diagnostic[],
 ): Promise<Searched> {
   const [{ problem }, { bound }] = [tools, settings];
-  const { search, verdict, sample } = await runSearch(tools, settings, reporter, (one, isNew) => {
+  const { verdict, ...finished } = await runSearch(tools, settings, reporter, (one, isNew) => {
     if (isNew && one.steps === bound?.steps && decidesBound(problem, one)) {
       one.audit.checkSample();
       bound.tell(reportOfBound(problem, one, warnings));
     }
     return Promise.resolve(null);
   });
-  return { search, sample, ended: evidenceOf(verdict === null ? [] : [verdict]) };
+  return { ...finished, ended: evidenceOf(verdict === null ? [] : [verdict]) };
 }
 
 /** Gives the facts that the evaluator reads for a POSTCONDITION the totals of the search that has ended. */
@@ -377,20 +372,21 @@ async function searchBehaviours(
     reason: "incomplete",
     detail: `${names.join(", ")}: liveness is checked without the VIEW, which gives more than ${most} states`,
   });
-  const { search, verdict, sample } = await runSearch(tools, settings, reporter, async (one) => {
+  const { verdict, ...finished } = await runSearch(tools, settings, reporter, async (one) => {
     const found = await livenessOf(one).look(most < Infinity ? Infinity : one.expectedStates);
     one.hasLasso = livenessOf(one).found !== null;
     return found ?? (one.graph.size > most ? tooMany(livenessOf(one)) : null);
   });
+  const { search } = finished;
   const liveness = livenessOf(search);
   if (verdict === null) {
     const ended = await search.onGraph(() => liveness.finish(search.reach, search.isCut));
     const failure = ended.findings.some(isLimit) ? search.saveComplete() : null;
-    return { search, sample, ended: failure === null ? ended : evidenceOf([failure]) };
+    return { ...finished, ended: failure === null ? ended : evidenceOf([failure]) };
   }
   if (isExitVerdict(verdict) && search.isDepthFirst)
     return { search, ended: await liveness.finishAtExit(verdict, search.reach) };
-  return { search, sample, ended: evidenceOf([verdict.kind === "unknown" ? (liveness.found ?? verdict) : verdict]) };
+  return { ...finished, ended: evidenceOf([verdict.kind === "unknown" ? (liveness.found ?? verdict) : verdict]) };
 }
 
 /** Properties of whole behaviours are judged by whole states, of which a VIEW may leave no end. The search for them is
@@ -442,6 +438,7 @@ export async function checkLiveness(problem: Problem, options: ExploreOptions, m
     onInitialStates: undefined,
     periodic: undefined,
     keepsSample: false,
+    watched: undefined,
     aspect,
     wantsGraph: true,
     warnings,

@@ -85,7 +85,7 @@ export function disputeWarnings(
 }
 
 /** Returns the problem in which each of these expressions fails an assertion, at its own span, where its value is disputed. */
-export function failingOnDisputes(problem: Problem, disputes: readonly Dispute[]): Problem {
+export function failingOnDisputes<P extends Problem>(problem: P, disputes: readonly Dispute[]): P {
   const { program, init, next, checks, liveness, fairness } = problem;
   const byExpr = new Map<Expr, Dispute>(disputes.map((dispute) => [dispute.expr, dispute]));
   let nextId = localLimit(program, formulasOf(problem));

@@ -1,6 +1,8 @@
 // The explicit engine as a strategy: sets up storage, threads and memory, and qualifies the search's report.
 import { threadGrant, tuning } from "../../../runtime/index.ts";
 import { withoutChecks } from "../../../core/ir/checks-of.ts";
+import { watchedPremises } from "../../../analysis/goals/index.ts";
+import { disputesIn } from "../../../frontend/value-flow/index.ts";
 import type { Details } from "../../answer/index.ts";
 import { explore as exploreProblem } from "../../../engines/bfs/explore.ts";
 import { openStorage } from "../../task/open-storage.node.ts";
@@ -126,6 +128,10 @@ async function searchWithStorage({ problem, diagnostics, disk, checkpoints }: St
       onObstacles: notes.add,
       sample: options.circuitSample,
       keepsSample: options.keepsSample,
+      watched: () => ({
+        premises: options.watchesPremises === true ? [...watchedPremises(problem).values()] : [],
+        disputes: options.watchesDisputes === true ? disputesIn(problem) : [],
+      }),
       startKernelThread,
       startInvariantThread: startHelper,
       maxInterpreters: maxInterpreters(memoryMegabytes),

@@ -21,12 +21,14 @@ import type { Expanded } from "./kernel.ts";
 import { queueNew } from "./queue-new.ts";
 import type { Written } from "./threads/slots.ts";
 import { differencesOf, RowReader, RowWriter } from "./row-batches.ts";
+import type { Watch } from "./watch.ts";
 
 export interface CommitParts {
   readonly tools: SearchTools;
   readonly store: StateStore;
   readonly features: Features;
   readonly hash: FeatureHash;
+  readonly watch: Watch;
   /** Null unless the search builds a state graph. */
   readonly edges: EdgeWriter | null;
   /** It appends to the `trappedBits` of `edges`. */
@@ -200,7 +202,10 @@ export class Commit {
     const state = features.decode(row);
     this.#source = { state, row: new Set(row), hashes: hash.of(row) };
     const finding = this.#finding(() => this.#expander.expand(features.view.restrict(state), level));
-    if (finding === null) this.#parts.atoms?.addPredicates(features.view.restrict(state));
+    if (finding === null) {
+      this.#parts.atoms?.addPredicates(features.view.restrict(state));
+      this.#parts.watch.testSteps(features.view.restrict(state));
+    }
     this.index++;
     return finding;
   }

@@ -17,7 +17,7 @@ import { engineDiagnostic } from "../../../semantics/verdict/catalogue.ts";
 import type { Reporter } from "../../../semantics/verdict/report.ts";
 import type { Unknown, Verdict } from "../../../semantics/verdict/verdict.ts";
 import { searchedExpressions } from "../../shared/states/aspect.ts";
-import type { Obstacle } from "../../shared/states/counters.ts";
+import type { Obstacle, Unseen } from "../../shared/states/counters.ts";
 import { PausingInit } from "../../shared/states/initial-states.ts";
 import type { SearchTools } from "../../shared/states/search-tools.ts";
 import { BreadthFirstSearch, type Observe, type PausePoint } from "../breadth-first-search.ts";
@@ -56,6 +56,7 @@ export interface Finished {
   readonly search: BreadthFirstSearch;
   readonly verdict: Verdict | null;
   readonly sample?: CircuitSample | undefined;
+  readonly unseen?: Unseen | undefined;
 }
 
 /** A search, with the receiver of its output. */
@@ -120,7 +121,9 @@ export class HandOver {
       while (finished === null) finished = (await this.#interpret()) ?? (await this.#compile(this.#beginAttempt()));
       const { search, verdict } = finished;
       const sample = keepsSample === true ? (this.#compiled?.expansion.sample() ?? this.#sample) : undefined;
-      return { search, verdict: verdict?.kind === "unknown" ? search.join(verdict, this.#checked) : verdict, sample };
+      if (verdict?.kind === "unknown") return { search, verdict: search.join(verdict, this.#checked), sample };
+      const isComplete = verdict === null && search === this.#compiled?.search && search.reach.extent === "all";
+      return { search, verdict, sample, unseen: isComplete ? this.#compiled?.expansion.watch.finish() : undefined };
     } finally {
       await this.#interpreter?.search.abandon();
     }
@@ -204,18 +207,17 @@ export class HandOver {
   #newInterpreter(isFirst: boolean): Interpreter {
     const { init: predicate, program } = this.#tools.problem;
     const { workers, eagerThreads } = this.#settings;
-    const { seconds, minWorkers } = tuning.compiled.alone;
     const mayPause = isFirst && predicate !== null && !prints(program, predicate);
     const init = mayPause ? new PausingInit(this.#tools.evaluator, predicate, isWideInit) : undefined;
     const printedStates = this.#transcript.states;
     // each helper has to warm up an evaluator, in vain if the compiled search takes over
-    const mayWait = workers >= minWorkers && eagerThreads !== true;
+    const awaitsCircuit = (): boolean =>
+      eagerThreads !== true && this.#plan !== null && search.expansion.seconds < tuning.compiled.alone;
     const settings: BreadthFirstSettings = {
       ...this.#settings,
       checkpoints: this.#checkpointsOf(() => search, isFirst),
       pausingInit: init,
-      staysAlone: () =>
-        search.expanded < printedStates || (mayWait && this.#plan !== null && search.expansion.seconds < seconds),
+      staysAlone: () => search.expanded < printedStates || awaitsCircuit(),
     };
     const reporter = this.#reports.reporterFor(() => this.#isNew(search));
     const search: BreadthFirstSearch = new BreadthFirstSearch(

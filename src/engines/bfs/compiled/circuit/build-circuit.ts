@@ -59,8 +59,8 @@ export function* buildCircuit(request: CircuitRequest): Generator<Instances, Cir
 
   const ofNext = new PruningEncoder(request);
   // the doubt of a shared value has no path, so it would also trap the states that make no choice
-  for (const definition of problem.program.definitions)
-    if (!definition.recursive && request.hasDependedOnOrder(definition.body)) ofNext.machine.unshared.add(definition);
+  for (const [i, definition] of problem.program.definitions.entries())
+    if (!definition.recursive && request.hasDependedOnOrder(i)) ofNext.machine.unshared.add(definition);
   const encoder = new StepEncoder(problem, ofNext, features);
   encoder.keepsSuccessors = (request.atoms?.actions.length ?? 0) > 0;
   const instances = encoder.instancesOf(problem.next, valueConjuncts(problem.program, problem.next));
@@ -91,7 +91,7 @@ export function* buildCircuit(request: CircuitRequest): Generator<Instances, Cir
 export function buildInvariantCircuit(given: CircuitRequest): Int32Array | Obstacle {
   const problem = { ...given.problem, checks: checksOf(given.problem, "required", "state"), checkDeadlock: false };
   if (unsupportedConstruct(problem) !== null) return { reason: "the interpreter could not cross-check an invariant" };
-  const request = { ...given, problem, atoms: null, interpreted: new Set<Check>() };
+  const request = { ...given, problem, watched: [], atoms: null, interpreted: new Set<Check>() };
   for (const parts = encodeStateChecks(request); request.interpreted.size === 0;) {
     const part = parts.next();
     if (part.done === true && request.interpreted.size === 0)
@@ -125,9 +125,9 @@ function constrainsHidden(problem: Problem, hidden: ReadonlySet<VariableId>): bo
 }
 
 /** Encodes the constraints and the invariants. It adds an invariant that has no encoding, or a costly one, to `interpreted`,
- *  and then starts again, since the attempt may have left doubts. */
+ *  or gives up such a watched predicate, and then starts again, since the attempt may have left doubts. */
 function* encodeStateChecks(request: CircuitRequest): Generator<Instances, Program> {
-  const { problem, interpreted } = request;
+  const { problem, interpreted, watched } = request;
   const { maxInvariant } = tuning.compiled.encoding;
   const encoder = new Encoder(request);
   const { machine, state } = encoder;
@@ -138,10 +138,15 @@ function* encodeStateChecks(request: CircuitRequest): Generator<Instances, Progr
   };
   const { isExcluded, isWrong } = encode([], checksOf(problem, "restriction", "state"));
   const wrong = [isWrong];
-  for (const invariant of checksOf(problem, "required", "state").filter((check) => !interpreted.has(check))) {
+  const invariants = checksOf(problem, "required", "state").filter((check) => !interpreted.has(check));
+  for (const invariant of [...invariants, ...watched]) {
     yield noInstances;
     const encoded =
       maxInvariant > 0 ? unlessRefused(() => abandonAfter(maxInvariant, () => encode([invariant], []))) : undefined;
+    if (encoded === undefined && watched.includes(invariant)) {
+      request.unwatch(invariant);
+      return yield* encodeStateChecks({ ...request, watched: watched.filter((other) => other !== invariant) });
+    }
     if (encoded === undefined) {
       if (!uses("interpretedInvariants")) throw new NoCircuit(interpretedObstacle(invariant).reason);
       interpreted.add(invariant);

@@ -9,6 +9,9 @@ import type { Features, Row } from "../features.ts";
 export interface CircuitRequest {
   /** With the checks that are still evaluated. */
   readonly problem: Problem & { readonly next: Expr };
+  /** Further state predicates that trap where they fail, and the function that gives one up; see NOTE(watch). */
+  readonly watched: readonly Check[];
+  readonly unwatch: (check: Check) => void;
   readonly features: Features;
   readonly hash: FeatureHash;
   /** Null unless the search builds a state graph. */
@@ -17,8 +20,8 @@ export interface CircuitRequest {
   readonly exchanges: readonly Exchange[];
   /** Null unless NOTE(twins) applies. */
   readonly swaps: Swaps | null;
-  /** Whether the explicit evaluator has met a choice among those values in an expression. */
-  readonly hasDependedOnOrder: (e: Expr) => boolean;
+  /** Whether the explicit evaluator has met a choice among those values in the definition with this index. */
+  readonly hasDependedOnOrder: (definition: number) => boolean;
   /** Whether an EXCEPT has yet to warn of a key outside the domain. */
   readonly mayWarn: (except: Span) => boolean;
   /** Only the values that these states need are encoded; and only the branches that they take, unless `hasAllBranches`. */
