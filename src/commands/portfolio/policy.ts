@@ -61,9 +61,12 @@ export interface Decision {
 
 /** Decides the next round of a run on `threads` threads, at this second of its schedule. */
 export function decide(runners: readonly Runner[], seconds: number, threads: number): Decision {
-  const own = runners.map((runner) => weightOf(runner, runners, seconds));
-  const wanted = beyondWideChoice(runners, favouringSolver(runners, own, seconds), seconds);
   const solo = threads <= tuning.policy.solo.maxThreads ? runners.find(({ startsAlone }) => startsAlone) : undefined;
+  const isCatchingUp = solo !== undefined && seconds >= endOfSolo(solo) && seconds < tuning.policy.solo.catchUp;
+  const own = runners.map((runner) =>
+    runner === solo && isCatchingUp ? runner.weight : weightOf(runner, runners, seconds),
+  );
+  const wanted = beyondWideChoice(runners, favouringSolver(runners, own, seconds), seconds);
   const starts = runners.map((runner, i) => {
     const { hasStarted, delay = 0, warmUp = 0, isFavoured, headStart } = runner;
     const waitsForSolo = solo !== undefined && runner !== solo && isFavoured !== true && headStart === undefined;
