@@ -55,7 +55,8 @@ export class PruningEncoder extends Encoder {
     super(request);
     const witnesses = new Witnesses(this.machine.m.terms, this.state, request.features, request.sample);
     this.machine.feasible = witnesses.feasibility(this.machine.feasible);
-    this.isWanted = ({ term }) => request.hasAllBranches || witnesses.isPossible(term);
+    // the witnesses are recorded in any case, for a later encoding that prunes
+    this.isWanted = ({ term }) => witnesses.isPossible(term) || request.hasAllBranches;
     this.#witnesses = witnesses;
   }
 
