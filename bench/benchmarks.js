@@ -36,6 +36,11 @@ export const benchmarks = {
     library: true,
   },
   ablation: { subject: "performance", about: "counted work with each heuristic and without it", library: true },
+  growth: {
+    subject: "performance",
+    about: "each command through each interface, on a usual and on a tenfold input",
+    files: ["growth/main.ts", "growth/call-library.ts"],
+  },
   load: { subject: "performance", about: "the portfolio's answers and times, idle and under load" },
   scaling: {
     subject: "performance",
