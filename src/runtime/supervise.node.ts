@@ -32,6 +32,8 @@ export interface Supervision<Event> {
   readonly onEvent: (event: Event) => void;
   /** Reuses its child, and keeps the child for the next run if the work ends by itself, within its limits. */
   readonly warm?: WarmChild | undefined;
+  /** Settings that outlive the work in its child, which is therefore reused only for equal ones. */
+  readonly settings?: unknown;
 }
 
 /**
@@ -47,7 +49,7 @@ export async function supervise<Event, Result>(
   if (options.soon.aborted) return { kind: "cut", reason: "interrupted" };
   const { warm = sharedChildren, megabytes: given, timeoutSeconds, soon } = options;
   const megabytes = given ?? defaultMegabytes();
-  const key = JSON.stringify([name, megabytes, process.env]);
+  const key = JSON.stringify([name, megabytes, process.env, options.settings]);
   const idle = warm?.take(key);
   const { child, pipe } = idle ?? (await takeChild());
   const leftovers = new Leftovers();

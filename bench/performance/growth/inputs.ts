@@ -58,13 +58,23 @@ function manyLemmas(gates: number): Files {
 function manyModules(count: number): Files {
   const parts = upTo(count).map((i) => {
     const earlier = [...new Set([i - 1, Math.floor(i / 2)])].map((other) => `Part${other}`);
-    return [`Part${i}.tla`, module(`Part${i}`, `EXTENDS ${earlier}`, `Step${i} == at = ${i - 1} /\\ at' = ${i % count}`)];
+    return [
+      `Part${i}.tla`,
+      module(`Part${i}`, `EXTENDS ${earlier}`, `Step${i} == at = ${i - 1} /\\ at' = ${i % count}`),
+    ];
   });
   const steps = upTo(count).map((i) => `  \\/ Step${i}`);
   return {
     ...Object.fromEntries(parts),
     "Part0.tla": module("Part0", "EXTENDS Naturals", "VARIABLE at"),
-    "Spec.tla": module("Spec", `EXTENDS Part${count}`, "Init == at = 0", "Next ==", ...steps, `Within == at < ${count}`),
+    "Spec.tla": module(
+      "Spec",
+      `EXTENDS Part${count}`,
+      "Init == at = 0",
+      "Next ==",
+      ...steps,
+      `Within == at < ${count}`,
+    ),
     "Spec.cfg": "INIT Init NEXT Next INVARIANT Within\n",
   };
 }
@@ -80,7 +90,10 @@ function manyLabels(labels: number): Files {
 
 /** One small module with many configurations. */
 function manyModels(count: number): Files {
-  const configs = upTo(count).map((i) => [`Spec_${i}.cfg`, `INIT Init NEXT Next CONSTANT Top = ${i} INVARIANT Within\n`]);
+  const configs = upTo(count).map((i) => [
+    `Spec_${i}.cfg`,
+    `INIT Init NEXT Next CONSTANT Top = ${i} INVARIANT Within\n`,
+  ]);
   return {
     ...Object.fromEntries(configs),
     "Spec.cfg": "INIT Init NEXT Next CONSTANT Top = 1 INVARIANT Within\n",

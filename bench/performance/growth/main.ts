@@ -16,7 +16,9 @@ export async function main(args: readonly string[], root: string): Promise<numbe
   const all = { type: "string", default: "" } as const;
   const { values } = parseArgs({ args: [...args], options: { only: all, via: all } });
   const columns = Object.entries(interfaces).filter(([name]) => new RegExp(values.via).test(name));
-  console.log(`| input, command | ${columns.map(([name]) => name).join(" | ")} |\n|---|${"--:|".repeat(columns.length)}`);
+  console.log(
+    `| input, command | ${columns.map(([name]) => name).join(" | ")} |\n|---|${"--:|".repeat(columns.length)}`,
+  );
   for (const one of cases.filter((candidate) => new RegExp(values.only).test(nameOf(candidate)))) {
     const { size } = inputs[one.input];
     const cells: string[] = [];

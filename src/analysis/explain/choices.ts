@@ -38,6 +38,9 @@ export interface ForcedState {
  *  for each state of the trace. */
 export type Choices = readonly ForcedState[];
 
+/** A fact says that a set lacks an element only if a state within so many steps has it. */
+const nearbySteps = 100;
+
 export type ChoicesResult =
   { readonly kind: "choices"; readonly choices: Choices } | { readonly kind: "unknown"; readonly reason: string };
 
@@ -182,12 +185,13 @@ class Chooser {
   /** The facts of state `k`: those that pass the test, and the others. */
   #facts(k: number, test: (f: Fact) => boolean): readonly [readonly Hypothesis[], readonly Hypothesis[]] {
     const { variables, states } = this.#verdict.trace;
+    const nearby = states.slice(Math.max(0, k - nearbySteps), k + nearbySteps + 1);
     const all = this.#problem.program.variables.flatMap((v) =>
       factsOf(
         v.id,
         variables[v.id],
         states[k].values[v.id],
-        states.map((s) => s.values[v.id]),
+        nearby.map((s) => s.values[v.id]),
       ),
     );
     const hypothesis = (fact: Fact): Hypothesis => {

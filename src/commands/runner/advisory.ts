@@ -26,7 +26,15 @@ export interface AdvisoryPart extends Pick<Part, "before" | "during" | "after" |
   /** Options of the main query that may change its speed, but not its question. */
   readonly hints?: Pick<
     Options,
-    "hints" | "knownHints" | "reportsRarePaths" | "circuitSample" | "keepsSample" | "watchGoals" | "watchesPremises" | "watchesDisputes" | "onProgress"
+    | "hints"
+    | "knownHints"
+    | "reportsRarePaths"
+    | "circuitSample"
+    | "keepsSample"
+    | "watchGoals"
+    | "watchesPremises"
+    | "watchesDisputes"
+    | "onProgress"
   >;
   /** Returns the advice so far for an answer to the main query, partial or final; null if there is none. */
   readonly advise: (main: Checked) => Advice | null;

@@ -2,6 +2,7 @@ import type { DataAccess } from "../../frontend/model/data-access.ts";
 import { invariant } from "../../base/invariant.ts";
 import { supervise } from "../../runtime/supervise.node.ts";
 import type { CutReason } from "../../runtime/supervised-messages.ts";
+import type { WarmChild } from "../../runtime/warm-child.node.ts";
 import { completeEngines, maxRuns, type Method, share } from "./choose-engine.ts";
 import { isLimit, isUnfinished, nothingFound, type Found } from "./found.ts";
 import { whyUnknown } from "../answer/headline.ts";
@@ -16,34 +17,38 @@ import type { Inputs } from "./inputs.ts";
 /** Extra seconds before the process is killed, for reading the model and for the engine to notice its limit. */
 const graceSeconds = 20;
 
+/** What the models of one run share. */
+export interface Session {
+  readonly signal: AbortSignal;
+  readonly onInput: InputListener | undefined;
+  /** Starting a process takes longer than checking a small model. */
+  readonly warm: WarmChild;
+}
+
 /** Returns the headline of a process that was ended early. */
 function cutSentence(reason: CutReason): string {
   return `${whyUnknown(cutCauses[reason]).replace(/^./, (first) => first.toUpperCase())}.`;
 }
 
 /** Checks one model. If the request names no engine and the searches leave the model open, the `completeEngines` get a
- *  turn, each in a process of its own, so that a crash cannot lose the partial result. Returns `caseRequest.earlier` if
+ *  turn, each as supervised work of its own, so that a crash cannot lose the partial result. Returns `caseRequest.earlier` if
  *  its certificate is still valid. */
-export async function runCase(
-  caseRequest: CaseRequest,
-  signal: AbortSignal,
-  onInput?: InputListener,
-): Promise<CaseRun> {
-  const searched = await runSupervised(caseRequest, signal, onInput);
+export async function runCase(caseRequest: CaseRequest, session: Session): Promise<CaseRun> {
+  const searched = await runSupervised(caseRequest, session);
   const hasFailed = searched.isFinal === undefined && !searched.found.isCut;
   if (caseRequest.engine !== null || searched.isFinal === true || hasFailed) return searched;
   const timeoutSeconds = share * caseRequest.timeoutSeconds;
   for (const engine of completeEngines) {
-    const run = await runSupervised({ ...caseRequest, engine, timeoutSeconds, earlier: null }, signal, onInput);
+    const run = await runSupervised({ ...caseRequest, engine, timeoutSeconds, earlier: null }, session);
     if (run.isFinal === true) return { ...run, chosen: { engine } };
-    if (signal.aborted) return run;
+    if (session.signal.aborted) return run;
   }
   return searched;
 }
 
 /** Runs a request in a supervised process. A time or memory limit gives `unknown`, as does a bug in Talus, so that the
  *  other models still run. */
-async function runSupervised(caseRequest: CaseRequest, signal: AbortSignal, onInput?: InputListener): Promise<CaseRun> {
+async function runSupervised(caseRequest: CaseRequest, { signal, onInput, warm }: Session): Promise<CaseRun> {
   const unknownRun = (why: string, isCut: boolean): CaseRun => ({
     found: nothingFound(why, isCut),
     engine: caseRequest.engine ?? "explore",
@@ -62,6 +67,8 @@ async function runSupervised(caseRequest: CaseRequest, signal: AbortSignal, onIn
       timeoutSeconds: caseRequest.timeoutSeconds * attempts + graceSeconds,
       soon: signal,
       now: signal,
+      warm,
+      settings: caseRequest.access, // its idle threads keep their restriction
       onEvent: (event) => {
         if ("input" in event) onInput?.(event.input, event.stamp);
         else partial = event;

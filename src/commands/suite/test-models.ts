@@ -17,6 +17,7 @@ import { depthNotes, warningsOf } from "./warnings-of.ts";
 import { secondCase, withSecondRun } from "./without-deadlock.ts";
 import { stopwatch } from "../../runtime/clock.ts";
 import { megabytesOfProcess, processesWithin } from "../../runtime/memory.node.ts";
+import { WarmChild } from "../../runtime/warm-child.node.ts";
 import type { Options } from "../api/options.ts";
 import { fileOf, requestOf } from "./expectation.ts";
 
@@ -52,8 +53,9 @@ export async function testModels(options: TestOptions = {}): Promise<Suite> {
   const { cases, ...files } = findCases(paths, host, { libraries, pluscal, adoptsConfigs: options.adoptsConfigs });
   if (hasErrors(files.diagnostics)) return { ...files, models: [] };
   const cache = new ResultCache(options.results ?? null, buildId);
+  const warm = new WarmChild(workers);
   const plan = (testCase: Case, isSecond: boolean): Plan =>
-    planOf(testCase, isSecond, { options, workers, cache, host });
+    planOf(testCase, isSecond, { options, workers, cache, host, warm });
   const tested: Tested[] = [];
   const finish = (model: Tested): void => {
     tested.push(model);
@@ -79,7 +81,7 @@ export async function testModels(options: TestOptions = {}): Promise<Suite> {
       finish(model.found.verdict === "deadlock" ? withSecondRun(model, await outcomeOf(plan(testCase, true))) : model);
     }
   };
-  await Promise.all(Array.from({ length: workers }, runQueue));
+  await Promise.all(Array.from({ length: workers }, runQueue)).finally(() => warm.end());
   // These warnings quote the spec, so its text has to be among the sources.
   const quoting = tested.flatMap(({ found }) => [
     ...(found.impossibleTests ?? []),
@@ -99,6 +101,7 @@ interface Context {
   readonly workers: number;
   readonly cache: ResultCache;
   readonly host: FileHost;
+  readonly warm: WarmChild;
 }
 
 /** The name in the cache of a model's run without the deadlock check. */
@@ -106,7 +109,7 @@ const secondKey = (config: string): string => `${config} without deadlock`;
 
 /** Plans the first run of a model, or the second one after a deadlock. A cached proof still runs, to validate its
  *  certificate. */
-function planOf(model: Case, isSecond: boolean, { options, workers, cache, host }: Context): Plan {
+function planOf(model: Case, isSecond: boolean, { options, workers, cache, host, warm }: Context): Plan {
   const [testCase, key] = isSecond ? [secondCase(model), secondKey(model.config)] : [model, model.config];
   const isNew = isSecond ? model.expected?.withoutDeadlock === undefined : model.expected === null;
   const request = requestFor(testCase, isNew, options, workers);
@@ -119,7 +122,7 @@ function planOf(model: Case, isSecond: boolean, { options, workers, cache, host 
   const { signal = new AbortController().signal } = options;
   return async () => {
     const elapsed = stopwatch();
-    const run = await runCase(caseRequest, signal, options.onInput);
+    const run = await runCase(caseRequest, { signal, onInput: options.onInput, warm });
     const seconds = elapsed();
     const compared = compareWithExpectation(testCase, run);
     if (!signal.aborted) {

@@ -5,6 +5,8 @@ import type { CodeBase } from "./compile/unit.ts";
 import { helpers } from "./runtime/helpers.ts";
 import type { Machine } from "./runtime/machine.ts";
 
+const helperByName: ReadonlyMap<string, unknown> = new Map(Object.entries(helpers));
+
 /** Compiled code: works on the states of the machine, returns a value, or reports states to `machine.out`. */
 export type Run = () => Value;
 
@@ -80,10 +82,12 @@ export class CompiledCode {
   }
 
   #instantiate(source: string): Run {
-    const make = new Function(...Object.keys(helpers), "R", "E", "S", "N", "K", "F", "C", `"use strict";\n${source}`);
+    // hundreds of parameters would take longer to compile than a short expression
+    const names = [...new Set(source.match(/\w+/g))].filter((name) => helperByName.has(name));
+    const make = new Function(...names, "R", "E", "S", "N", "K", "F", "C", `"use strict";\n${source}`);
     const { current, next, epoch } = this.#machine;
     return make(
-      ...Object.values(helpers),
+      ...names.map((name) => helperByName.get(name)),
       this.#machine,
       epoch,
       current,

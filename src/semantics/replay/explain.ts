@@ -4,7 +4,9 @@ import { boundTo, close, type Frame, type Part, unfold } from "../../frontend/co
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import { EvaluationError, type Evaluator, isUnlistable } from "../evaluator/index.ts";
 import type { Binding, Expr } from "../../core/ir/ir.ts";
-import { printValue, type Value } from "../../core/value/index.ts";
+import { call, literal } from "../../core/ir/build.ts";
+import { setOfSorted } from "../../core/value/construct.ts";
+import { equalValues, printValue, type Value } from "../../core/value/index.ts";
 import { sidesOf } from "./sides.ts";
 
 /** One conjunct of an action (or of Init) that the states do not satisfy. */
@@ -46,6 +48,9 @@ export interface Situation {
 
 /** Conjuncts that are evaluated for one explanation, at most. */
 const budget = 10_000;
+
+/** Each instance of a conjunct is compiled. So of a \A over more elements, one evaluation selects those that fail. */
+const maxWalked = 200;
 
 /** Walks a predicate and finds the conjuncts that keep it from holding. Cost: every alternative is evaluated, conjunct
  *  by conjunct, up to a limit. */
@@ -170,9 +175,19 @@ class Walk {
     within: readonly string[],
     limit: number,
   ): Explanation {
-    return this.#instances(e.bindings, e, frames, within, (instances) =>
-      all(instances, limit, (i, most) => this.part({ expr: e.body, frames: i.frames }, i.within, most)),
-    );
+    const walk = (bindings: readonly Binding[]): Explanation =>
+      this.#instances(bindings, e, frames, within, (instances) =>
+        all(instances, limit, (i, most) => this.part({ expr: e.body, frames: i.frames }, i.within, most)),
+      );
+    const [binding, ...inner] = e.bindings;
+    const elements = this.#elements(binding.set, frames) ?? [];
+    if (elements.length <= maxWalked) return walk(e.bindings);
+    const body = call("~", inner.length === 0 ? e.body : { ...e, bindings: inner });
+    const failing = this.#elements({ kind: "filter", binding, body, span: e.span }, frames);
+    if (failing === null || failing.length === 0) return this.#leaf(e, frames, within);
+    const found = walk([{ ...binding, set: literal(setOfSorted(failing.slice(0, maxWalked))) }, ...inner]);
+    const passed = found.passed + elements.findIndex((element) => equalValues(element, failing[0]));
+    return { ...found, passed, cut: found.cut || failing.length > maxWalked };
   }
 
   /** All choices of the bound variables, as parts of what they mean. */
@@ -205,9 +220,9 @@ class Walk {
     if (typeof value === "object" && "kind" in value && value.kind === "set") return value.elements;
     if (!(value instanceof EvaluationError) || !isUnlistable(value.diagnostic)) return null;
     return this.#situation.witnesses.filter((w) => {
-      const literal: Expr = { kind: "literal", value: w, span: set.span };
+      const element: Expr = { kind: "literal", value: w, span: set.span };
       return (
-        this.#value({ kind: "builtin", operator: "\\in", arguments: [literal, set], span: set.span }, frames) === true
+        this.#value({ kind: "builtin", operator: "\\in", arguments: [element, set], span: set.span }, frames) === true
       );
     });
   }
