@@ -25,6 +25,7 @@ export class ArithmeticSolver implements Solver {
   readonly #exactBits: Solver;
   readonly #z3: Solver;
   readonly #approximations: readonly Solver[];
+  readonly #prefersZ3: boolean;
   /** The solver that answered last, and so gets the first turn. */
   #leader: Solver;
   /** Whether any answer has come from Z3, which the report must then name. */
@@ -35,7 +36,8 @@ export class ArithmeticSolver implements Solver {
     this.#exactBits = blastingSolver(table, "exact", options.isProving);
     this.#z3 = lazyZ3(table, options);
     this.#approximations = [blastingSolver(table, "skeleton", options.isProving), blastingSolver(table, "small")];
-    this.#leader = this.#isWide || options.prefersZ3 === true ? this.#z3 : this.#exactBits;
+    this.#prefersZ3 = options.prefersZ3 === true;
+    this.#leader = this.#isWide || this.#prefersZ3 ? this.#z3 : this.#exactBits;
   }
 
   get name(): string {
@@ -58,8 +60,9 @@ export class ArithmeticSolver implements Solver {
     if (assumptions.includes(FALSE)) return { kind: "unsat", core: [FALSE] };
     const solvers = this.#isWide ? [this.#z3, ...this.#approximations] : [this.#exactBits, this.#z3];
     solvers.sort((a, b) => Number(b === this.#leader) - Number(a === this.#leader));
-    // Z3 leads only after it has overtaken bit-blasting, which deeper queries make slower still
-    const favoured = !this.#isWide && this.#leader === this.#z3 ? this.#z3 : undefined;
+    // once Z3 has overtaken bit-blasting, deeper queries seldom turn that round
+    const hasOvertaken = this.#leader === this.#z3 && !this.#isWide && !this.#prefersZ3;
+    const favoured = hasOvertaken ? this.#z3 : undefined;
     const { winner, answer } = await takeTurns(solvers, assumptions, limits, { main: this.#z3, favoured });
     this.#leader = winner ?? this.#leader;
     this.#trustsZ3 ||= winner === this.#z3;

@@ -1,5 +1,6 @@
 import { basename, dirname, join } from "node:path";
 import type { Run } from "../../case.ts";
+import { readTable } from "../../read-table.ts";
 import { heldOut, type IndustryModel, messages, models } from "./industry-models.ts";
 import type { Peer } from "./chart-figures.ts";
 import { apalacheLines } from "./apalache-lines.ts";
@@ -138,6 +139,17 @@ export const suites: Readonly<Record<string, Suite>> = {
       `--depth=${heldOutDepths[i]}`,
     ]),
   ),
+  everyday: {
+    about: "plain `check` on 20 models that take seconds, cloned as OWNER+NAME; compare with --build",
+    pairs: (root) =>
+      readTable(join(root, "bench/performance/speed/everyday.tsv")).map(({ repository, config, spec }) => {
+        const args = () => ["check", spec, `--config=${basename(config)}`];
+        const folder = join(repository.replace("/", "+"), dirname(config));
+        return { name: `${repository}/${basename(config)}`, folder, args, peerArgs: args };
+      }),
+    maxSeconds: 60,
+    resultOf: () => undefined,
+  },
   symmetry: explicit("`explore` under SYMMETRY, cloned as OWNER+NAME", () =>
     symmetricModels.map((line) => line.split(" ")),
   ),

@@ -2,6 +2,9 @@
 import { expect, test } from "vitest";
 import { type Checked, exitCodeOf } from "../../../src/commands/answer/index.ts";
 import { check, explore, prove } from "../../../src/commands/api/index.ts";
+import { shadowedArms } from "../../../src/analysis/sanity/index.ts";
+import { pose } from "../../../src/frontend/model/index.ts";
+import { Budget, workwatch } from "../../../src/runtime/index.ts";
 import { withTuning } from "../../override-tuning.ts";
 import { modelOfLines } from "../../soundness/model-of-lines.ts";
 
@@ -123,4 +126,14 @@ test("a disjunction takes the outcome that the CASE has hidden", async () => {
   for (const next of ["CASE TRUE -> x' = 2 [] TRUE -> x' = 1", "x' = 2 \\/ x' = 1"])
     codes.push(exitCodeOf(await explore(counter(next, "INVARIANT Even"), { workers: 1 })));
   expect(codes).toEqual([0, 12]);
+});
+
+test("the search for a shadowed arm ends early if all states are out of reach", () => {
+  const { problem } = pose(counter("CASE x < 10^9 -> x' = x + 1 [] x >= 0 -> x' = 0"));
+  const workOf = (minStates: number): number => {
+    const worked = workwatch();
+    if (problem !== null) shadowedArms(problem, { budget: new Budget(), workSeconds: 0.05 }, minStates);
+    return worked();
+  };
+  expect(workOf(10 ** 9)).toBeLessThan(workOf(0) / 10);
 });

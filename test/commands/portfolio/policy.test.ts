@@ -17,6 +17,10 @@ const runner = (name: string, more: Partial<Runner> = {}): Runner => ({
 const worker = { hasStarted: false, heap: 512, warmUp: 1 };
 const guessing = runner("a", { weight: 5, data: "tries", outlook: { trend: "open", guessesIntegers: true } });
 const solving = runner("b", { data: "solves" });
+const alone = (outlook: Partial<Runner["outlook"]>, outlookAt = 0) =>
+  runner("a", { startsAlone: true, outlook: { trend: "open", ...outlook }, outlookAt });
+const waiting = runner("b", { hasStarted: false });
+const tooWide = runner("a", { data: "tries", outlook: { trend: "open", isTooWide: true } });
 const finishing = runner("c", { data: "tries", outlook: { trend: "finishing" } });
 
 test.each<[string, readonly Runner[], number, readonly number[]]>([
@@ -53,8 +57,36 @@ test.each<[string, readonly Runner[], number, readonly number[]]>([
   ["but none of a finishing one", [guessing, solving, finishing], 1, [2, 4, 24]],
   ["and none while no integer is guessed", [runner("a", { data: "tries" }), solving], 1, [1, 1]],
   ["a head start ends", [runner("a", { headStart: 2 }), runner("b")], 2, [1, 1]],
+  ["a search starts alone", [alone({}), waiting], 0.4, [1, 0]],
+  ["but only briefly without a forecast", [alone({}), waiting], 0.5, [1, 1]],
+  ["and not at all with no end in sight", [alone({ secondsLeft: 100 }), waiting], 0.4, [1, 1]],
+  ["it stays alone while a circuit may bring its end in sight", [alone({ secondsLeft: 30 }), waiting], 0.7, [1, 0]],
+  ["unless that circuit is late", [alone({ secondsLeft: 30 }), waiting], 0.9, [1, 1]],
+  ["it stays alone while it is nearly done", [alone({ secondsLeft: 1 }, 2), waiting], 3, [1, 0]],
+  ["but not forever", [alone({ secondsLeft: 1 }, 3), waiting], 3.4, [1, 1]],
+  ["an earlier winner does not wait for it", [alone({}), { ...waiting, headStart: 2 }], 0, [1, 24]],
+  ["nor does a favoured strategy", [alone({}), { ...waiting, isFavoured: true }], 0, [1, 24]],
+  ["afterwards the others catch up", [alone({ trend: "finishing", secondsLeft: 30 }), runner("b")], 1.5, [1, 1]],
+  ["for a while", [alone({ trend: "finishing", secondsLeft: 30 }), runner("b")], 2, [24, 1]],
+  ["a wide choice favours the solvers", [tooWide, solving, runner("c", { data: "solves all" })], 1, [1, 5, 60]],
+  ["for some time", [tooWide, solving, runner("c", { data: "solves all" })], 30, [1, 1, 1]],
 ])("%s", (_, runners, seconds, weights) => {
   expect([...decide(runners, seconds, 2).weights.values()]).toEqual(weights);
+});
+
+test("on many threads, no search starts alone", () => {
+  expect([...decide([alone({}), waiting], 0, 4).weights.values()]).toEqual([1, 1]);
+});
+
+test.each<[string, distinct: number, queue: number, seconds: number, true | undefined]>([
+  ["too wide with thousands of successors", 60_001, 60_000, 1e6, true],
+  ["not if it is in reach all the same", 60_001, 60_000, 5, undefined],
+  ["nor with many initial states", 60_000, 60_000, 1e6, undefined],
+  ["nor with long levels", 90_000, 60_000, 1e6, undefined],
+])("a search is %s", (_, distinct, queue, seconds, expected) => {
+  const forecast = { states: 1, seconds, trend: "growing", threads: 1 } as const;
+  const progress = { depth: 0, seconds: 0, terms: 0, forecast, states: { generated: distinct, distinct, queue } };
+  expect(outlookOfSearch(progress, 0, { trend: "open" })?.isTooWide).toBe(expected);
 });
 
 test.each<[Trend, seconds: number, depth: number, outlook: string, until: number | undefined]>([
@@ -69,7 +101,12 @@ test.each<[Trend, seconds: number, depth: number, outlook: string, until: number
 ])("levels that are %s with %d work seconds left, at depth %d: %s", (trend, seconds, depth, expected, until) => {
   const progress = { depth, seconds: 0, terms: 0, forecast: { states: 1, seconds, trend, threads: 2 } };
   for (const spent of [0.1, 50])
-    expect(outlookOfSearch(progress, spent, { trend: "open" })).toEqual({ trend: expected, until, threads: 2 });
+    expect(outlookOfSearch(progress, spent, { trend: "open" })).toEqual({
+      trend: expected,
+      until,
+      secondsLeft: seconds,
+      threads: 2,
+    });
 });
 
 test.each<[string, number, boolean, number, number | undefined, string | undefined]>([

@@ -1,6 +1,6 @@
 // Bounded checking with intervals that cannot be enumerated. Most stay within 64 bits, which spares the start of Z3.
 import { expect, onTestFinished, test, vi } from "vitest";
-import { Budget } from "../../../src/runtime/index.ts";
+import { Budget, spendSeconds } from "../../../src/runtime/index.ts";
 import { checkBounded, type WithVerdict } from "../../with-verdict.ts";
 import { createEvaluator, replay } from "../../../src/semantics/evaluator/index.ts";
 import { silentReporter } from "../../../src/semantics/verdict/report.ts";
@@ -188,4 +188,15 @@ Live == <>(~ENABLED Pay)
 ====`;
   const result = await search(problemOf(text, "SPECIFICATION Spec PROPERTY Live"));
   expect(verdictsOf(result)).toMatchObject([{ kind: "violated", of: "liveness" }]);
+});
+
+test("a query may take as long as starting again would, until one is postponed", () => {
+  const open = new OpenChecks(problem("x = 0", "x' = x", "TRUE"), 0);
+  const integers = { variables: 1, isNonlinear: false } as Parameters<OpenChecks["budget"]>[0];
+  const budgets = [open.budget(integers)];
+  spendSeconds(10);
+  budgets.push(open.budget(integers));
+  open.postpone({ kind: "deadlock" }, integers);
+  spendSeconds(10);
+  expect([...budgets, open.budget(integers)]).toEqual([3, expect.closeTo(10), expect.closeTo(10)]);
 });

@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { replayTrace } from "../../../src/semantics/replay/index.ts";
 import type { Trace } from "../../../src/core/trace/index.ts";
 import { makeSet, makeTuple, modelValue, type Value } from "../../../src/core/value/index.ts";
+import { workwatch } from "../../../src/runtime/index.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 
 const text = `---- MODULE Spec ----
@@ -181,4 +182,25 @@ test("an \\E over an infinite set is tried with the values at hand", () => {
   });
   expect(replayTrace(jump, one(0, 400)).kind).toBe("accepted");
   expect(replayTrace(jump, one(0, 401)).kind).not.toBe("accepted");
+});
+
+test.each([
+  [String.raw`\A i \in 1..5000 : i > 10 => i # x`, [["i = 4000"]]],
+  [
+    String.raw`\A i \in 1..5000, j \in 1..2 : i + j # x + 2`,
+    [
+      ["i = 4000", "j = 2"],
+      ["i = 4001", "j = 1"],
+    ],
+  ],
+])("of a wide \\A, only the failing instances are walked: %s", (invariant, within) => {
+  const spec = `---- MODULE Spec ----\nEXTENDS Integers\nVARIABLE x\nInit == x = 4000\nNext == x' = x\nInv == ${invariant}\n====`;
+  const worked = workwatch();
+  const replayed = replayTrace(problemOf(spec, "INIT Init NEXT Next INVARIANT Inv"), {
+    variables: ["x"],
+    states: [{ values: [4000], action: null }],
+  });
+  const failing = within.map((names) => ({ within: expect.arrayContaining(names) }));
+  expect(replayed).toMatchObject({ kind: "accepted", violations: [{ explanation: { failing, cut: false } }] });
+  expect(worked()).toBeLessThan(0.02);
 });

@@ -17,12 +17,16 @@ export interface InterpreterWork {
   readonly perState: number;
 }
 
+/** Returns the interpreter's work that a budget is a multiple of. */
+const credited = (done: number): number =>
+  Math.max(done, tuning.compiled.attempt.minDelays * tuning.compiled.attempt.delay);
+
 /** Returns the work that compiling may take, beside an interpreter that has done so much and has so much left. */
 export function budgetFor(done: number, left: number, { budget }: BreadthFirstSettings, isStalled: boolean): number {
   const { share, maxFactor } = tuning.compiled.attempt;
   if (isStalled) return share * done;
   // the forecast cannot know of an error in the next level
-  return Math.min(maxFactor * done, share * (done + Math.min(left, budget.millisecondsLeft() / 1000)));
+  return Math.min(maxFactor * credited(done), share * (done + Math.min(left, budget.millisecondsLeft() / 1000)));
 }
 
 /** The budget of one attempt to compile. It covers each start from Init, until the interpreter goes on. */
@@ -48,8 +52,8 @@ export class Attempt {
   /** Returns the work that a search which catches up may still take. */
   leftToCatchUp({ expansion }: Compiled): number {
     const { done, perState } = this.#interpreter;
-    const growing =
-      expansion.hasGrowingFeatures && !this.#isForced ? tuning.compiled.attempt.growingFactor * done : Infinity;
+    const { growingFactor } = tuning.compiled.attempt;
+    const growing = expansion.hasGrowingFeatures && !this.#isForced ? growingFactor * credited(done) : Infinity;
     const stalled = expansion.stall === null ? Infinity : budgetFor(done, 0, this.#settings, true);
     const free = expansion.freeSeconds + this.#priceOfKernel(expansion, perState);
     return Math.min(this.#budget, growing, stalled) + free - this.worked();

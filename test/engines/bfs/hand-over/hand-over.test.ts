@@ -57,14 +57,14 @@ test("an attempt that spends its budget is repeated after four times the work, a
 
 test.each([
   [16, true, 0],
-  [2, true, 1],
+  [2, true, 0],
   [4, false, 3],
 ])("with %i workers, and a circuit: %s, the interpreter starts %i helpers", async (workers, hasCircuit, helpers) => {
   vi.stubEnv("TALUS_MAX_THREADS", "16");
   if (!hasCircuit) vi.stubGlobal("WebAssembly", undefined);
   onTestFinished(() => void vi.unstubAllEnvs().unstubAllGlobals());
   const startHelper = vi.fn(startIdleHelper);
-  const overrides = { ...early, "compiled.attempt.delay": 0.1, "compiled.alone.seconds": 16 };
+  const overrides = { ...early, "compiled.attempt.delay": 0.1, "compiled.alone": 16 };
   const { byKernel = 0 } = await search(counters(), { workers, startHelper }, overrides);
   expect([startHelper.mock.calls.length, byKernel > 0]).toEqual([helpers, hasCircuit]);
 });

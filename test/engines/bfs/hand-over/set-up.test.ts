@@ -24,6 +24,7 @@ const problemWith = (definitions: string) =>
 
 const early: Overrides = {
   "compiled.attempt.delay": 0.01,
+  "compiled.attempt.minDelays": 1,
   "compiled.attempt.minBudget": 0.01,
   "compiled.walks.min": 0.005,
   "compiled.noteDelay": 0.02,
