@@ -6,10 +6,10 @@ import { evaluatedParts, reachable } from "../../core/ir/reachable.ts";
 import { sameExpression } from "../../core/ir/same-expression.ts";
 import { equalValues, type Value } from "../../core/value/index.ts";
 import { placeOf } from "../../frontend/value-flow/index.ts";
-import { spend, ticks, workwatch } from "../../runtime/index.ts";
+import { spend, ticks } from "../../runtime/index.ts";
 import { createLevelled, EvaluationError, type Levelled } from "../../semantics/evaluator/index.ts";
 import { sampleWithin } from "../growth/sampling.ts";
-import { type Effort, type State, visitStates } from "./visit-states.ts";
+import { type Effort, mayVisitAll, type State, visitStates } from "./visit-states.ts";
 
 /** An arm of a CASE whose guard is true in some reachable state, but only together with an earlier guard. */
 export interface ShadowedArm {
@@ -17,17 +17,14 @@ export interface ShadowedArm {
   readonly span: Span;
 }
 
-/** All states are out of reach if so many of them forecast this multiple of the work that the search may take. */
-const outOfReach = { sample: 200, factor: 4 } as const;
-
 type Case = Extract<Expr, { kind: "case" }>;
 
 /**
  * Returns the shadowed arms of the CASE expressions that Next evaluates. An arm counts only if it is never taken: a
  * search of all states has not taken it, or it repeats an earlier guard. So a CASE that lists its guards by priority is
- * not reported. The instances of a module share their arms. `minStates` are known to be reachable.
+ * not reported. The instances of a module share their arms. A search of all states generates at least `generated`.
  */
-export function shadowedArms(problem: Problem, effort: Effort, minStates = 0): readonly ShadowedArm[] {
+export function shadowedArms(problem: Problem, effort: Effort, generated = 0): readonly ShadowedArm[] {
   const { program, next } = problem;
   if (next === null) return [];
   const cases = [...reachable(next, (e) => evaluatedParts(e, program))].filter(
@@ -36,19 +33,18 @@ export function shadowedArms(problem: Problem, effort: Effort, minStates = 0): r
   const arms = cases.flatMap(({ arms: all }) =>
     all.map(({ guard }, i) => ({ guard, earlier: all.slice(0, i).map((arm) => arm.guard) })),
   );
-  const suspects = arms.filter(({ guard, earlier }) => !earlier.every((other) => areDisjoint(program, guard, other)));
+  const mayFinish = mayVisitAll(problem, effort, generated);
+  const suspects = arms.filter(({ guard, earlier }) =>
+    earlier.some((other) => (mayFinish ? !areDisjoint(program, guard, other) : isSame(guard, other))),
+  );
   if (suspects.length === 0) return [];
   const taken = new Set<string>();
   const isTaken = ({ span }: Expr): boolean => taken.has(placeOf(span));
   const states: State[] = [];
   const watching = recording(program, new Set(arms.map(({ guard }) => guard)), taken);
-  const repeating = new Set(suspects.filter(({ guard, earlier }) => earlier.some((one) => isSame(one, guard))));
-  const worked = workwatch();
   const isComplete = visitStates(problem, watching, effort, (state) => {
     states.push(state);
-    const forecast = states.length < outOfReach.sample ? 0 : (worked() * minStates) / states.length;
-    const mayFinish = forecast <= outOfReach.factor * effort.workSeconds;
-    return suspects.some((arm) => !isTaken(arm.guard) && (mayFinish || repeating.has(arm)));
+    return !suspects.every(({ guard }) => isTaken(guard));
   });
   const untaken = suspects.filter(({ guard, earlier }) => !isTaken(guard) && earlier.some(isTaken));
   const repeated = untaken.filter(({ guard, earlier }) => earlier.some((one) => isTaken(one) && isSame(one, guard)));

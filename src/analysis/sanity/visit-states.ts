@@ -2,7 +2,7 @@ import type { Problem } from "../../core/ir/ir.ts";
 import type { Value } from "../../core/value/index.ts";
 import { hiddenInput } from "../../engines/shared/states/hidden-input.ts";
 import { traverseGraph } from "../../engines/shared/states/traverse-graph.ts";
-import { type Budget, spend, ticks } from "../../runtime/index.ts";
+import { type Budget, spend, ticks, ticksPerSecond } from "../../runtime/index.ts";
 import type { Levelled, Tell } from "../../semantics/evaluator/index.ts";
 import { createModelValues } from "../../semantics/verdict/check-assumptions.ts";
 import { problemOfGoals } from "../goals/index.ts";
@@ -23,6 +23,10 @@ type Visit = (state: State, successors: readonly State[], depth: number) => bool
 const throwError: Tell = (_, error) => {
   throw error;
 };
+
+/** False if storing so many generated states would take more work than there is. */
+export const mayVisitAll = ({ program }: Problem, { workSeconds }: Effort, generated: number): boolean =>
+  generated * (ticks.state + program.variables.length * ticks.variable) <= workSeconds * ticksPerSecond;
 
 /** Visits the reachable states breadth-first, and returns whether it has visited all. It visits none if the steps
  *  depend on more than the state. */

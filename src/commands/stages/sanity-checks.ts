@@ -32,7 +32,7 @@ export const sanityChecks = advisory("sanity checks", (query) => {
       const stray = restsOnFairness ? strayFairness(problem, model.sources, brief) : [];
       warnings = [
         ...stray.map(({ span, ...words }) => premiseDiagnostic("W621", words, span)),
-        ...shadowedArms(problem, effort, answer.details.search?.distinct).map(({ span }) =>
+        ...shadowedArms(problem, effort, answer.details.search?.generated).map(({ span }) =>
           premiseDiagnostic("W622", undefined, span),
         ),
       ];

@@ -184,7 +184,8 @@ class Walk {
     if (elements.length <= maxWalked) return walk(e.bindings);
     const body = call("~", inner.length === 0 ? e.body : { ...e, bindings: inner });
     const failing = this.#elements({ kind: "filter", binding, body, span: e.span }, frames);
-    if (failing === null || failing.length === 0) return this.#leaf(e, frames, within);
+    if (failing === null) return walk(e.bindings); // to name the element without a value
+    if (failing.length === 0) return { ...holds, passed: elements.length };
     const found = walk([{ ...binding, set: literal(setOfSorted(failing.slice(0, maxWalked))) }, ...inner]);
     const passed = found.passed + elements.findIndex((element) => equalValues(element, failing[0]));
     return { ...found, passed, cut: found.cut || failing.length > maxWalked };

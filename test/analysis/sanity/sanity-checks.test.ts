@@ -128,11 +128,11 @@ test("a disjunction takes the outcome that the CASE has hidden", async () => {
   expect(codes).toEqual([0, 12]);
 });
 
-test("the search for a shadowed arm ends early if all states are out of reach", () => {
+test("the search for a shadowed arm is left out if all states are out of reach", () => {
   const { problem } = pose(counter("CASE x < 10^9 -> x' = x + 1 [] x >= 0 -> x' = 0"));
-  const workOf = (minStates: number): number => {
+  const workOf = (generated: number): number => {
     const worked = workwatch();
-    if (problem !== null) shadowedArms(problem, { budget: new Budget(), workSeconds: 0.05 }, minStates);
+    if (problem !== null) shadowedArms(problem, { budget: new Budget(), workSeconds: 0.05 }, generated);
     return worked();
   };
   expect(workOf(10 ** 9)).toBeLessThan(workOf(0) / 10);

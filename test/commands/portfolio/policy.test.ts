@@ -75,7 +75,7 @@ test.each<[string, readonly Runner[], number, readonly number[]]>([
 });
 
 test("on many threads, no search starts alone", () => {
-  expect([...decide([alone({}), waiting], 0, 4).weights.values()]).toEqual([1, 1]);
+  expect([...decide([alone({}), waiting], 0, 8).weights.values()]).toEqual([1, 1]);
 });
 
 test.each<[string, distinct: number, queue: number, seconds: number, true | undefined]>([
