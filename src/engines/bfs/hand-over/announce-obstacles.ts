@@ -39,5 +39,7 @@ export function obstaclesAfter(
   if (hopeless.length > 0) return hopeless;
   if (!(failure instanceof OverBudget) || expansion === undefined) return [failure.obstacle];
   if (expansion.stall !== null) return [expansion.stall];
-  return expansion.traps.length === 0 && wasted >= tuning.compiled.behindDelay ? expansion.delays : expansion.traps;
+  const { noteDelay, behindDelay } = tuning.compiled;
+  const isLate = wasted >= (expansion.work.circuits === 0 ? noteDelay : behindDelay);
+  return expansion.traps.length === 0 && isLate ? expansion.delays : expansion.traps;
 }
