@@ -145,9 +145,14 @@ interface Failing {
 /** The first conjunct that keeps a part from having a step; null where it has one. */
 function firstFailure(scene: Scene, part: Part, passed: number): Failing | null {
   const { expr, frames } = part;
-  if (isEnabled(scene, [expr], frames) === true) return null;
+  if (expr.kind === "let" || expr.kind === "local" || expr.kind === "apply" || expr.kind === "apply-local") {
+    const unfolded = isOfLibrary(scene, expr) ? null : unfold(scene.program, part);
+    if (unfolded !== null) return firstFailure(scene, unfolded, passed);
+  }
+  const guard = expr.kind === "and" ? falseGuard(scene, expr.items, frames) : null;
+  if (guard === null && isEnabled(scene, [expr], frames) === true) return null;
   if (expr.kind === "and") {
-    const at = expr.items.findIndex((_, i) => isEnabled(scene, expr.items.slice(0, i + 1), frames) !== true);
+    const at = guard ?? expr.items.findIndex((_, i) => isEnabled(scene, expr.items.slice(0, i + 1), frames) !== true);
     if (at < 0) return null;
     const culprit = { expr: expr.items[at], frames };
     const alone = isOpenAlone(scene, culprit) ? null : firstFailure(scene, culprit, passed + at);
@@ -159,10 +164,6 @@ function firstFailure(scene: Scene, part: Part, passed: number): Failing | null 
         culprits: [together],
       }
     );
-  }
-  if (expr.kind === "let" || expr.kind === "local" || expr.kind === "apply" || expr.kind === "apply-local") {
-    const unfolded = isOfLibrary(scene, expr) ? null : unfold(scene.program, part);
-    if (unfolded !== null) return firstFailure(scene, unfolded, passed);
   }
   if (expr.kind === "if") {
     const condition: Part = { expr: expr.condition, frames };
@@ -180,6 +181,15 @@ function firstFailure(scene: Scene, part: Part, passed: number): Failing | null 
     ? (ofAlternatives(scene, part) ?? leaf(scene, part))
     : because(scene, part, false);
   return { passed, reason, culprits: [part] };
+}
+
+/** Returns the index of the first false conjunct, if only true guards precede it. That saves compiling the whole action. */
+function falseGuard(scene: Scene, conjuncts: readonly Expr[], frames: readonly Frame[]): number | null {
+  for (const [i, expr] of conjuncts.entries()) {
+    const truth = speaksOfNext(scene.program, { expr, frames }) ? null : evaluate(scene, { expr, frames });
+    if (truth !== true) return truth === false ? i : null;
+  }
+  return null;
 }
 
 /** Explains a disjunction of actions by all its disjuncts, and an `\E` by the instance that comes nearest. Null for

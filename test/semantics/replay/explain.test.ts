@@ -206,7 +206,10 @@ test.each([
 });
 
 test.each([
-  [String.raw`\A i \in 1..300 : 1 \div (150 - i) < 2`, { passed: 149, failing: [{ within: ["Init", "Inv", "i = 150"] }] }],
+  [
+    String.raw`\A i \in 1..300 : 1 \div (150 - i) < 2`,
+    { passed: 149, failing: [{ within: ["Init", "Inv", "i = 150"] }] },
+  ],
   [String.raw`(\A i \in 1..300 : i > x) /\ x > 0`, { passed: 300 }],
 ])("a wide \\A counts its instances, and names the one without a value: %s", (formula, explanation) => {
   const spec = `---- MODULE Spec ----\nEXTENDS Integers\nVARIABLE x\nInv == ${formula}\nInit == x = 0 /\\ Inv\nNext == x' = x\n====`;

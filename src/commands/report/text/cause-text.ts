@@ -1,5 +1,7 @@
 // The cause of an error, which follows its trace. It shows only what the explicit evaluator finds at once.
 import { leavesOf, type Why, whyDeadlocked, whyViolated } from "../../../analysis/explain/index.ts";
+import { remember } from "../../../base/remember.ts";
+import type { Problem } from "../../../core/ir/ir.ts";
 import type { Counterexample } from "../../../semantics/verdict/verdict.ts";
 import type { Checked } from "../../answer/answer.ts";
 import { fairnessSentences, starvationSentences } from "../fairness.ts";
@@ -20,12 +22,23 @@ const maxLines = 12;
 /** The diagnostic of an evaluation error precedes the trace, and is still in sight after so many states. */
 const maxStatesInSight = 2;
 
+/** A counterexample is printed early, and again with the final answer. */
+const causesIn = remember(
+  (_: Problem) => new WeakMap<Counterexample, Why | null>(),
+  new WeakMap<Problem, WeakMap<Counterexample, Why | null>>(),
+);
+
 /** Returns the false subformulas of a property, the failed guards of a deadlock, or the goal that a lasso misses. */
 export function causeOf(verdict: Counterexample, answer: Checked, style: Style): Cause {
   const { problem, model } = answer;
-  const layout = layoutOf(style.color, style.width, model.sources);
+  const { sources } = model;
+  const layout = layoutOf(style.color, style.width, sources);
   const why =
-    problem && (whyViolated(problem, verdict, model.sources) ?? whyDeadlocked(problem, verdict, model.sources));
+    problem &&
+    causesIn(problem).getOrInsertComputed(
+      verdict,
+      () => whyViolated(problem, verdict, sources) ?? whyDeadlocked(problem, verdict, sources),
+    );
   const [title, lines] = titledLines(verdict, why, answer, layout);
   const isCut = lines.length > maxLines && style.verbose !== true && why !== null;
   const shown = isCut ? firstLines(lines, layout) : lines;

@@ -41,7 +41,7 @@ export class AttemptSchedule {
     this.#minDone = tuning.compiled.attempt.growth * done;
     const budget = init === null ? this.#budgetBeside(interpreter, false) : budgetFor(done, Infinity, settings, false);
     return new Attempt(
-      budget,
+      this.wasted === 0 ? Math.max(budget, tuning.compiled.attempt.firstBudget) : budget,
       { done, perState: init === null ? secondsPerState : init.visiting / init.states },
       settings,
     );

@@ -253,7 +253,8 @@ test.each([
       "compiled.attempt.kernelShare": 0.05,
       "compiled.encoding.maxInvariant": 0,
       "compiled.walks.min": 0.3,
-      "compiled.behindDelay": 0,
+      "compiled.behindDelay": delay < 0.1 ? 15 : 0, // without a circuit, the note does not wait that long
+      "compiled.noteDelay": 0,
     },
   );
   expect(obstacles.map((obstacle) => obstacle.reason)).toEqual([reason]);
