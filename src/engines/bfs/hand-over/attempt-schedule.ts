@@ -38,10 +38,11 @@ export class AttemptSchedule {
   /** `init` is the progress of an interpreter that has paused within Init. */
   begin(interpreter: BreadthFirstSearch, init: InitProgress | null): Attempt {
     const [{ seconds: done, secondsPerState }, settings] = [interpreter.expansion, this.#settings];
-    this.#minDone = tuning.compiled.attempt.growth * done;
+    const { growth, firstBudgets, minBudget } = tuning.compiled.attempt;
+    this.#minDone = growth * done;
     const budget = init === null ? this.#budgetBeside(interpreter, false) : budgetFor(done, Infinity, settings, false);
     return new Attempt(
-      this.wasted === 0 ? Math.max(budget, tuning.compiled.attempt.firstBudget) : budget,
+      this.wasted === 0 ? Math.max(budget, firstBudgets * minBudget) : budget,
       { done, perState: init === null ? secondsPerState : init.visiting / init.states },
       settings,
     );
