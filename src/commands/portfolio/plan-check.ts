@@ -95,7 +95,7 @@ export function requestOf(name: EngineName, { options, obligations = [] }: Objec
   const startsAtOnce = isSearch && !isBoundOnly;
   // up to a given length, the bounded search solves for all data
   const data = asksForAll(options) ? strategies[name].data : undefined;
-  const startsAlone = isSearch && asksForAll(options) && options.keepGoing !== true;
+  const startsAlone = isSearch && asksForAll(options) && options.keepGoing !== true && options.elsewhere === undefined;
   const allotment = { weight: all[name], heap, warmUp: startsAtOnce ? 0 : warmUp, startsAlone, data };
   return requestWith(name, options, allotment, threads);
 }

@@ -26,9 +26,9 @@ export interface Allotment {
   readonly startsAlone?: boolean;
   /** The second from which it may run ahead of its delay, in a worker on an idle thread. That changes no result. */
   readonly runsAheadFrom?: number;
-  /** Whether it tries the values of a choice one by one, solves for them in some behaviours, or does so in all; see
-   *  `favouringSolver` and `beyondWideChoice`. */
-  readonly data?: "tries" | "solves" | "solves all" | undefined;
+  /** Whether it tries the values of a choice one by one, solves for them in some behaviours, in all up to the bound, or in
+   *  a proof; see `favouringSolver` and `beyondWideChoice`. */
+  readonly data?: "tries" | "solves" | "solves all" | "proves" | undefined;
   /** It counts as stalled while this strategy is running, whose answer is preferred. */
   readonly yieldsTo?: string;
   /** Its weight is relative to all others of its thread together. */
@@ -117,6 +117,7 @@ function beyondWideChoice(runners: readonly Runner[], weights: readonly number[]
   if (seconds >= wideChoice.until || !runners.some(({ outlook }) => outlook.isTooWide)) return weights;
   return runners.map(({ data, weight }, i) => {
     if (data === "solves all") return weight * wideChoice.factor;
+    if (data === "proves") return Math.max(weights[i], weight * factors.promising);
     return data === "solves" ? weights[i] * factors.promising : weights[i];
   });
 }

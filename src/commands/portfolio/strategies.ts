@@ -92,6 +92,7 @@ export const strategies: Readonly<Table> = {
     command: "prove",
     honours: ["encoding", "profile"],
     splitsBy: "invariant",
+    data: "proves",
     threadsOf: (workers, { program }) => (workers >= 6 && largeConstants(program).length > 0 ? 2 : 1),
   },
   chained: {

@@ -69,6 +69,7 @@ test.each<[string, readonly Runner[], number, readonly number[]]>([
   ["afterwards the others catch up", [alone({ trend: "finishing", secondsLeft: 30 }), runner("b")], 1.5, [1, 1]],
   ["for a while", [alone({ trend: "finishing", secondsLeft: 30 }), runner("b")], 2, [24, 1]],
   ["a wide choice favours the solvers", [tooWide, solving, runner("c", { data: "solves all" })], 1, [1, 5, 60]],
+  ["and the proof", [tooWide, runner("b", { data: "proves" }), runner("c")], 1, [1, 5, 1]],
   ["for some time", [tooWide, solving, runner("c", { data: "solves all" })], 30, [1, 1, 1]],
 ])("%s", (_, runners, seconds, weights) => {
   expect([...decide(runners, seconds, 2).weights.values()]).toEqual(weights);
