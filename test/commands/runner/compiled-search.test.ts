@@ -79,8 +79,8 @@ test.each([
   expect([second.stats.circuits, walks.mock.calls]).toEqual([1, []]);
 });
 
-test("the search for a premise gets the sample of the main search", async () => {
-  const model = dials("INVARIANT Inv", "Inv == c[1] + c[2] > 10 => c[3] = 0");
+test("the search for a premise about a step gets the sample of the main search", async () => {
+  const model = dials("PROPERTY Turns", "Turns == [][c[1] + c'[2] > 10 => c[3] = 0]_c");
   const walks = spyOnWalks();
   await explore(model, { ...forced, findVacuous: false });
   const ofMain = walks.mock.calls.splice(0).length;

@@ -4,6 +4,7 @@ import fs from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, test, vi } from "vitest";
+import { withTuning } from "../../override-tuning.ts";
 import { type Checked, exitCodeOf, headline } from "../../../src/commands/answer/index.ts";
 import { changesSince, identify } from "../../../src/engines/bfs/checkpoint/model-identity.node.ts";
 import { Helpers } from "../../../src/engines/bfs/interpreter/threads/helpers.ts";
@@ -117,7 +118,8 @@ test("several threads spill and save, and another number of threads resumes", as
   const [model, checkpointFolder] = [shift(100_000, "INVARIANT Sparse"), scratchFolder()];
   const options = { checkpointFolder, continue: true, memoryMegabytes: 1 };
   const spy = vi.spyOn(Helpers.prototype, "start").mockImplementation(startReady);
-  await explore(model, { ...options, workers: 3, depth: 16 }).finally(() => spy.mockRestore());
+  const search = () => explore(model, { ...options, workers: 3, depth: 16 });
+  await withTuning({ "compiled.alone": 0 }, search).finally(() => spy.mockRestore());
   const { details, others } = await resume(model, checkpointFolder, options);
   expect(details.search).toMatchObject({ generated: 200_001, distinct: 100_000, violations: 11, isShared: true });
   expect(others).toMatchObject(Array(10).fill({ property: "Sparse" }));

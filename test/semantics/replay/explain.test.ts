@@ -1,8 +1,8 @@
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { replayTrace } from "../../../src/semantics/replay/index.ts";
 import type { Trace } from "../../../src/core/trace/index.ts";
 import { makeSet, makeTuple, modelValue, type Value } from "../../../src/core/value/index.ts";
-import { workwatch } from "../../../src/runtime/index.ts";
+import { CompiledCode } from "../../../src/semantics/evaluator/compiled.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 
 const text = `---- MODULE Spec ----
@@ -195,14 +195,15 @@ test.each([
   ],
 ])("of a wide \\A, only the failing instances are walked: %s", (invariant, within) => {
   const spec = `---- MODULE Spec ----\nEXTENDS Integers\nVARIABLE x\nInit == x = 4000\nNext == x' = x\nInv == ${invariant}\n====`;
-  const worked = workwatch();
+  const evaluations = vi.spyOn(CompiledCode.prototype, "run");
+  onTestFinished(() => evaluations.mockRestore());
   const replayed = replayTrace(problemOf(spec, "INIT Init NEXT Next INVARIANT Inv"), {
     variables: ["x"],
     states: [{ values: [4000], action: null }],
   });
   const failing = within.map((names) => ({ within: expect.arrayContaining(names) }));
   expect(replayed).toMatchObject({ kind: "accepted", violations: [{ explanation: { failing, cut: false } }] });
-  expect(worked()).toBeLessThan(0.02);
+  expect(evaluations.mock.calls.length).toBeLessThan(100);
 });
 
 test.each([
