@@ -17,7 +17,7 @@ import type { Inputs } from "./inputs.ts";
 /** Extra seconds before the process is killed, for reading the model and for the engine to notice its limit. */
 const graceSeconds = 20;
 
-/** What the models of one run share. */
+/** The shared context of the models of one run. */
 export interface Session {
   readonly signal: AbortSignal;
   readonly onInput: InputListener | undefined;
