@@ -1,7 +1,8 @@
 // Files that a release wrote still open. `fixtures/RELEASE` holds its unedited output for `fixtures/Lock.tla`
 // and for the specs in that folder. A release is named by its commit. There is one set of files for each version of
-// each format, so add files only when a release changes how it writes them.
-import { cpSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+// each format, so add files only when a release changes how it writes them. The ITF traces, trace modules, certificates
+// and `talus.json` of 9703a1ca equal those of 63945471 byte for byte, and its hints those of f5c379f2.
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -141,6 +142,38 @@ test.each<Row>([
     "explore Dials.tla --checkpoint checkpoint-spilled",
     { code: 12, depth: 25, replayed: true, stats: { resumedStates: 6054, distinct: 7776 } },
   ],
+  [
+    "9703a1ca",
+    "explore Ring.tla --checkpoint checkpoint",
+    { ...complete, stats: { resumedStates: 13, generated: 490, distinct: 163 } },
+  ],
+  [
+    "9703a1ca",
+    "explore Ring.tla --checkpoint checkpoint-compiled",
+    { ...complete, stats: { compiledStates: expect.any(Number), resumedStates: 13, generated: 490, distinct: 163 } },
+  ],
+  [
+    "9703a1ca",
+    "explore Ring.tla --config Ring_Sym.cfg --checkpoint checkpoint-symmetry",
+    { ...complete, ...startsAgain, stats: { generated: 112, distinct: 37 } },
+  ],
+  [
+    "9703a1ca",
+    "explore Relay.tla --checkpoint checkpoint-liveness",
+    { ...complete, stats: { resumedStates: 6, distinct: 9 } },
+  ],
+  ["9703a1ca", "merge jobs --accept-other-builds", { code: 0, verdict: "proved" }],
+  ["9703a1ca", "merge jobs-induction --accept-other-builds", { code: 0, verdict: "proved", command: "induct" }],
+  [
+    "9703a1ca",
+    "merge jobs-sweep --accept-other-builds",
+    { ...violated, sweep: [{ verdict: "holds" }, { verdict: "violated" }] },
+  ],
+  ["9703a1ca", "replay Lock_Trace1.json Lock.tla", { code: 0, verdict: "accepted", depth: 2 }],
+  ["9703a1ca", "replay tests/Lock_Test1.itf.json Lock.tla", { code: 0, verdict: "accepted", depth: 2 }],
+  ["9703a1ca", "trace Lock.tla tests/Lock_Test1.ndjson", { code: 0, verdict: "accepted", lines: 3 }],
+  // `.talus/results.json` has this model's result, which another build must not reuse
+  ["9703a1ca", "test Lock.cfg", { code: 0, warnings: [], models: [{ states: 9, known: false }] }],
 ])("files of %s: talus %s", async (release, line, report) => {
   expect(await reportOf(line, folderOf(release))).toMatchObject(report);
 });
@@ -178,6 +211,15 @@ test("the parts of a job that 9703a1ca subdivided merge, and one alone hides no 
   expect(await merge("jobs-subdivided-violated")).toMatchObject(wrong);
 });
 
+// Without valid checksums, the translation could have been edited, and `translate` would need `--force`.
+test("a translation of 9703a1ca is known to be unedited", async () => {
+  const directory = folderOf("9703a1ca");
+  const path = join(directory, "Count.tla");
+  writeFileSync(path, readFileSync(path, "utf8").replace("while n < 3", "while n < 5"));
+  expect(await talus.run(["translate", "Count.tla"], {}, { directory })).toMatchObject({ code: 0 });
+  expect(readFileSync(path, "utf8")).toContain("IF n < 5");
+});
+
 test("the jobs of f9803c4d can be run again", async () => {
   const directory = folderOf("f9803c4d");
   for (const job of ["job-1.json", "job-2.json"]) {
@@ -200,8 +242,9 @@ test.each(["dd2316c", "63945471"])("a mutation report keeps the fields and the m
   expect(current).toMatchObject(released);
 });
 
-test.runIf(hasBrowser)("a playground link of d76f9f1 opens", async () => {
-  const folder = folderOf("d76f9f1");
+// Only the later link has a `formatVersion`.
+test.runIf(hasBrowser).each(["d76f9f1", "9703a1ca"])("a playground link of %s opens", async (release) => {
+  const folder = folderOf(release);
   await writePlayground(folder);
   const link = readFileSync(join(folder, "playground-link.txt"), "utf8").trim();
   const { page } = await open(`${await serve(folder, false)}#${link}`);
