@@ -139,6 +139,21 @@ test.each<[Partial<ModelRequest>, string]>([
   expect(passes(await explicit(model))).toBe(true);
 });
 
+describe("a string that occurs only in an option ranks like a computed one", () => {
+  const valueOf = async (text: string): Promise<string> => {
+    const { texts } = modelOf(r`x' = P!One(Names)`, "TRUE");
+    const written = texts.entries().flatMap(([name, source]) => (source === null ? [] : [[name, source]]));
+    const directory = temporaryFolder(Object.fromEntries(written));
+    return (await talus.run(["eval", "Spec.tla", text], {}, { directory })).stdout.trim();
+  };
+
+  test.each([
+    ['P!One({"west", "south"})', '"south"'],
+    ['P!One({"abe", "zoe"})', '"zoe"'],
+    [r`<<"n2", P!One({"n" \o ToString(k) : k \in 1..2})>>`, '<<"n2", "n1">>'],
+  ])("%s is %s", async (text, value) => expect(await valueOf(text)).toBe(value));
+});
+
 test("the module of a trace keeps the order", async () => {
   const model = modelOf(r`x' = IF x = "none" THEN "amy" ELSE P!One(Names)`, 'x # "zoe"');
   const written = Object.fromEntries(

@@ -6,6 +6,9 @@
 // 3. the tokens of each module, in the order of parsing, where a string literal counts with its quotes;
 // 4. the string literals of each module, in the order of semantic analysis;
 // 5. the strings that the spec computes, in an order that depends on the search.
+//
+// The expressions of options are left out. The spec may compute one of their strings, so ranking it would change the
+// spec's choices: a lemma or a witness would be about other behaviours than the checks.
 import { remember } from "../../base/remember.ts";
 import type { Sources } from "../../core/diagnostic/index.ts";
 import type { Config } from "../config/config.ts";
