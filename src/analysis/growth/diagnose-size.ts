@@ -32,7 +32,7 @@ export interface Growth extends MeasureText {
   /** The first and the largest value of the measure. */
   readonly start: number;
   readonly max: number;
-  /** A bound that leaves room for a few of the increments that were seen, and for every action that was taken. */
+  /** A bound that leaves room for a few of the increments that were seen, also after every action that was taken. */
   readonly bound: number;
   /** An action that has raised it, with the span of its assignment; null if it is not known. */
   readonly action: Pick<ActionLabel, "name" | "span"> | null;
@@ -71,8 +71,8 @@ export function diagnoseSize(
   const cone = found.length > 0 && witnesses.length === 0 && mayHaveView ? coneOfInfluence(problem) : null;
   const levelled = createLevelled(program);
   const growing = found.slice(0, tuning.diagnosis.maxListed).map((measure): Growth => {
-    const { location, kind, start, max, firstMaxima, needed } = measure;
-    const bound = Math.max(Math.max(0, start) + firstMaxima.length, ...firstMaxima, needed);
+    const { location, kind, start, max } = measure;
+    const bound = boundOf(measure);
     const variable = program.variables[location.variable].name;
     const action = raisingAction(behaviours, measure, levelled);
     const isUnread = cone?.has(location.variable) === false;
@@ -83,6 +83,14 @@ export function diagnoseSize(
     return { ...text, variable, kind, start, max, bound, action, isUnread, ...(isOutsideView && { isOutsideView }) };
   });
   return { growing, sample: counter.counts(program, false) };
+}
+
+/** Allows as many of the largest increment as were recorded. Reaching the value that the actions need counts as one. */
+function boundOf({ start, firstMaxima, needed }: Measure): number {
+  // the jump from a negative placeholder is no increment
+  const values = [start, ...firstMaxima].map((value) => Math.max(0, value));
+  const increment = Math.max(1, ...values.slice(1).map((value, i) => value - values[i]));
+  return Math.max(values[0] + increment, needed) + (firstMaxima.length - 1) * increment;
 }
 
 /** Returns the variables that a VIEW keeps whole. It may hide the growth of any other. */

@@ -62,7 +62,9 @@ test.each([
 test.each([
   ["x' = x + 1 /\\ y' = y", "x <= 3"],
   ["x' = x + 500 /\\ y' = y", "x <= 1500"],
-  ["(x' = x + 1 /\\ y' = y) \\/ (x = 12 /\\ x' = x /\\ y' = 1)", "x <= 12"],
+  ["(x' = x + 1 /\\ y' = y) \\/ (x = 12 /\\ x' = x /\\ y' = 1)", "x <= 14"],
+  ["(x' = x + 500 /\\ y' = y) \\/ (x = 2000 /\\ x' = x /\\ y' = 1)", "x <= 3000"],
+  ["x' = (IF x = 2 THEN 1002 ELSE x + 1) /\\ y' = y", "x <= 3000"],
 ])("the constraint for %s leaves room for its increments and for each action: %s", async (next, constraint) => {
   expect(constraintOn(await growthOf("0", next))).toBe(constraint);
 });
@@ -113,4 +115,8 @@ test("names the action of an instance, and the assignment", async () => {
 test("a temporal property is checked without the VIEW, so a variable outside it counts", async () => {
   const growing = await growthOf("0", "x' = x + 1 /\\ y' = y", "VIEW Natural PROPERTY Settles");
   expect(growing).toMatchObject([{ variable: "x", isOutsideView: true }]);
+});
+
+test("the jump from a negative placeholder is no increment", async () => {
+  expect(constraintOn(await growthOf("-9", "x' = (IF x < 0 THEN 0 ELSE x + 1) /\\ y' = y"))).toBe("x <= 3");
 });
