@@ -35,22 +35,29 @@ export function findModel(given: string, config: string | null, host: FileHost):
 /** Returns the path of a spec whose `.tla` may be left out. */
 export const specPath = (given: string, host: FileHost): string => withSuffix(given, ".tla", host);
 
-/** Says which configuration was looked for, and which there are beside the spec (N701). */
+/** Says which configuration was looked for, and which models there are beside the spec (N701). A configuration that
+ *  has a module of its own name belongs to that module, which is offered if it mentions the spec. */
 export function missingConfig(spec: string, host: FileHost): Diagnostic {
   const directory = directoryOf(spec);
   const name = fileName(spec).replace(/\.tla$/, "");
-  const launches = (host.list?.(inDirectory(directory, `${name}.toolbox`)) ?? [])
-    .filter((file) => file.endsWith(".launch") && !file.includes("_SnapShot_"))
-    .map((file) => `${name}.toolbox/${file}`);
-  const present = [...(host.list?.(directory) ?? []).filter((file) => file.endsWith(".cfg")), ...launches];
-  const shown = present.slice(0, 3).map((file) => inDirectory(directory, file));
+  const filesIn = (folder: string): readonly string[] =>
+    (host.list?.(folder) ?? []).map((file) => inDirectory(folder, file));
+  const toolbox = filesIn(inDirectory(directory, `${name}.toolbox`)).filter((path) => !path.includes("_SnapShot_"));
+  const launches = toolbox.filter((path) => path.endsWith(".launch"));
+  // the folder of a Toolbox model has a copy of the spec, whereas its launch reads the original
+  const folders = toolbox.filter((path) => !launches.some((launch) => launch.endsWith(`___${fileName(path)}.launch`)));
+  const beside = filesIn(directory).filter((path) => path.endsWith(".cfg"));
+  const moduleOf = (config: string): string => config.replace(/\.cfg$/, ".tla");
+  const configs = [...beside.filter((config) => !isThere(moduleOf(config), host)), ...launches];
+  const commands = [...beside, ...folders.flatMap(filesIn).filter((path) => fileName(path) === "MC.cfg")]
+    .map(moduleOf)
+    .filter((module) => host.read(module)?.split(/\W+/).includes(name))
+    .map((module) => `talus check ${module}`);
+  const offer = (advice: string, choices: readonly string[]): readonly string[] =>
+    choices.length === 0 ? [] : [`${advice}: ${choices.slice(0, 3).join(", ")}${choices.length > 3 ? ", ..." : ""}`];
+  const offers = [...offer("give one with --config", configs), ...offer("check a model of the spec", commands)];
   const finding = modelDiagnostic("N701", { looked: [`${name}.cfg`, `MC${name}.tla`] }, noSpan);
-  return shown.length === 0
-    ? { ...finding, hint: `talus init ${spec} writes one` }
-    : {
-        ...finding,
-        hint: `give one with --config: ${shown.join(", ")}${present.length > shown.length ? ", ..." : ""}`,
-      };
+  return { ...finding, hint: offers.length === 0 ? `talus init ${spec} writes one` : offers.join("; or ") };
 }
 
 function withSuffix(path: string, suffix: string, host: FileHost): string {
