@@ -17,13 +17,8 @@ export function readConfigFile(path: string | null, host: FileHost): ReadConfig 
   if (path === null) return { config: null, sources: new Map(), diagnostics: [] };
   const text = host.read(path);
   if (text === null) {
-    const reason = host.why?.(path) ?? null;
-    const finding = modelDiagnostic("E701", { path, reason: reason ?? "there is no such file" }, noSpan);
-    return {
-      config: null,
-      sources: new Map(),
-      diagnostics: [reason === null ? { ...finding, hint: "check the path given with --config" } : finding],
-    };
+    const reason = host.why?.(path) ?? "there is no such file";
+    return { config: null, sources: new Map(), diagnostics: [modelDiagnostic("E701", { path, reason }, noSpan)] };
   }
   return { ...parseConfig(text, path), sources: new Map([[path, text]]) };
 }

@@ -61,7 +61,7 @@ test.each<[line: string, config: string, definitions: string, exitCode: number, 
     10,
     /STARTMSG 2780:1 .*\nThe _POSSIBLE predicate P at line 10, .* never witnessed/,
   ],
-  ["-config None Ring", "", "", 255, "None.cfg"],
+  ["-config None Ring", "", "", 255, /'None.cfg': there is no such file\nFinished/],
   ["Ring", "_PERIODIC P", "P == FALSE", 0, "No error has been found"],
   [
     "Ring",
