@@ -88,22 +88,20 @@ async function check(run: Run): Promise<number> {
     ...options,
     onProgress: ({ depth, done }) => (done === true && depth <= request.length ? print(stepLine(depth)) : undefined),
   });
+  const algorithm = request.trustsTranslation || outcome.kind === "failed" ? null : uncheckedAlgorithm(model);
+  const second = algorithm && (await findOutcome(algorithm, { ...request, outputTraces: false }, options));
+  const isOverruled = algorithm !== null && second?.kind === "failed";
+  const decisive = isOverruled ? { ...run, model: algorithm } : run;
   // W731 reports a violation beyond the bound, which Apalache would not see, and W365 is advice on layout
-  const warnings = outcome.warnings.filter(({ code }) => code !== "W731" && code !== "W365");
-  printDiagnostics(warnings, run);
+  const warnings = (isOverruled ? second : outcome).warnings.filter(({ code }) => code !== "W731" && code !== "W365");
+  if (isOverruled) print(whyTranslationPasses("Apalache", "--trust-translation"));
+  printDiagnostics(warnings, decisive);
   if (request.outputTraces) {
     const firstNumber = isRandom ? 1 : 0;
     for (const [i, trace] of outcome.examples.entries()) writeTrace(trace, null, firstNumber + i, run);
   }
   if (outcome.kind === "failed") return reportFailures(outcome.failures, run);
-  const algorithm = request.trustsTranslation ? null : uncheckedAlgorithm(model);
-  const second = algorithm && (await findOutcome(algorithm, { ...request, outputTraces: false }, options));
-  if (algorithm !== null && second?.kind === "failed") {
-    const errors = second.warnings.filter(({ severity }) => severity === "error");
-    print(whyTranslationPasses("Apalache", "--trust-translation"));
-    printDiagnostics(errors, { ...run, model: algorithm });
-    return reportFailures(second.failures, { ...run, model: algorithm });
-  }
+  if (isOverruled) return reportFailures(second.failures, decisive);
   const unchecked = request.noPostcondition ? [] : (model.config?.ignoredPostconditions ?? []);
   if (unchecked.length === 0) return reportSuccess(outcome, run);
   const detail = `POSTCONDITION ${unchecked.map(({ text }) => text).join(", ")} was not checked`;

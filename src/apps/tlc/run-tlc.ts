@@ -234,12 +234,12 @@ function walk(model: Model, { mode, walksPerWorker, length, prefix }: Simulation
   });
 }
 
-/** Prints the warnings, verdicts and statistics, and returns the exit code. */
+/** Prints the warnings and verdicts of the `decisive` answer, and the statistics. Returns the exit code. */
 function report({ answer, actions }: Sampled, decisive: Checked, { request: { flags }, print }: Run): number {
-  const warnings = answer.warnings
+  const warnings = decisive.warnings
     .filter(({ severity, code }) => severity === "warning" && code !== "W365") // advice on layout, which TLC has none of
     .map((warning): TlcMessage => {
-      const text = withCodeFrame(warning, answer);
+      const text = withCodeFrame(warning, decisive);
       return { code: messageCodes.general, kind: "warning", text, spans: spansOf(warning) };
     });
   const { messages, code } = endingOf(decisive, flags.has("difftrace"));

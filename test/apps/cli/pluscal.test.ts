@@ -44,6 +44,11 @@ test.each([
   expect([run.code, run.stdout.replace(/\s+/g, " ")]).toEqual([code, expect.stringContaining(warning)]);
 });
 
+test.each(["tlc Lift", `${apalache} Lift.tla`])("W207 of talus %s names the text that fails", async (line) => {
+  const { stdout } = await start(line, project(stale));
+  expect(stdout.replace(/\s+/g, " ").match(/(?<=translated; the )\w+ \w+/g)).toEqual(["current algorithm"]);
+});
+
 test("talus tlc accepts a translation that an edit or an option explains", async () => {
   const wrong = translated(stale);
   const edited = wrong.replace("IF floor < 1", "IF floor < 2");
