@@ -90,6 +90,11 @@ test.each([
     expect(warnings.filter(({ code }) => code === "W606").map(({ message }) => message)).toEqual(expected);
 });
 
+test("the hint of W606 mentions no constraint if the model has none", async () => {
+  const { warnings } = await explore(await modelOf(withFairness("WF_x(x' = 7)"), liveness));
+  expect(warnings.find(({ code }) => code === "W606")?.hint).not.toContain("constraint");
+});
+
 // Columns: the old and the new text of the spec, and the differences. An edit that changes no value gives none.
 test.each([
   ["Size == 80000", "Size == 40000", "changed: Size == 40000, previously Size == 80000"],

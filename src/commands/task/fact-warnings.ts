@@ -10,7 +10,11 @@ import { runDiagnostic } from "./catalogue.ts";
 export function warningOf(fact: Fact): Diagnostic {
   switch (fact.kind) {
     case "lack":
-      if (fact.of === "fair behaviour") return engineDiagnostic("W606", fact, fact.span);
+      if (fact.of === "fair behaviour") {
+        const warning = engineDiagnostic("W606", fact, fact.span);
+        const hint = "fairness requires steps that Next forbids; make each fair action a subaction of Next";
+        return fact.within === null ? { ...warning, hint } : warning;
+      }
       return engineDiagnostic(fact.of === "initial state" ? "W601" : "W602", {}, fact.span);
     case "bad prefix":
       return engineDiagnostic("W617", fact, fact.span);
