@@ -109,6 +109,7 @@ test("a bound or walks never show that a goal is unreachable", async () => {
   ];
   for (const answer of answers) expect([exitCodeOf(answer), outcomes(answer)]).toEqual([20, [1, "not reached"]]);
   expect(toText(answers[0], style)).toContain("Witness x = 10 is not reached in up to 2 steps.");
+  expect(toText(answers[0], style)).toContain("Unknown: x = 10 was not reached in up to 2 steps");
 });
 
 test.each([

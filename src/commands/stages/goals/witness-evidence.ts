@@ -1,5 +1,6 @@
 import type { GoalTable } from "../../../analysis/goals/index.ts";
 import type { Checked, Witness } from "../../answer/index.ts";
+import { plural } from "../../../base/format-count.ts";
 import { noSpan, type Span } from "../../../base/span.ts";
 import { checksOf } from "../../../core/ir/checks-of.ts";
 import type { Problem } from "../../../core/ir/ir.ts";
@@ -97,7 +98,9 @@ function findingOf(goal: WitnessGoal, witness: Witness, { table, searched }: Wit
     table.obstacleOf(goal) ??
     obstacleOfAction(goal, table) ??
     (limit?.reason === "incomplete" ? limit.detail : undefined);
-  const detail = `${name} was not reached${reason === undefined ? "" : `: ${reason}`}`;
+  // the checks may have been searched deeper than the goal
+  const reach = witness.depth < 0 ? "" : ` in up to ${plural(witness.depth, "step")}`;
+  const detail = `${name} was not reached${reach}${reason === undefined ? "" : `: ${reason}`}`;
   const unknown = { ...unknownVerdict(detail), ...(source === "_POSSIBLE" && { span }) };
   const hasPassedBound = searched !== undefined && isSuccess(searched.verdict) && witness.depth >= 0;
   return hasPassedBound || witness.depth >= table.length ? { ...unknown, cause: "bound" } : unknown;
