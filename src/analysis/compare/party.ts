@@ -1,3 +1,4 @@
+import { plural } from "../../base/format-count.ts";
 import type { TlcRun } from "../tlc/index.ts";
 import type { ExploreResult } from "../../engines/bfs/explore-result.ts";
 import type { Enumeration, Finding } from "./enumerate.ts";
@@ -57,7 +58,9 @@ export const noState = "no state";
 
 export function enumerationParty(enumeration: Enumeration): Party {
   const [first] = nearest(enumeration.findings);
-  const open = enumeration.limited ? `it reached a limit after ${Math.max(0, enumeration.depth)} steps` : null;
+  const open = enumeration.limited
+    ? `it reached a limit after ${plural(Math.max(0, enumeration.depth), "step")}`
+    : null;
   const wrong = first?.wrong ?? null;
   return {
     name: "enumeration",
@@ -197,7 +200,7 @@ function openReason(report: Evidence): string | null {
 }
 
 function upTo(depth: number): string {
-  return `up to ${Math.max(0, depth)} steps only`;
+  return `up to ${plural(Math.max(0, depth), "step")} only`;
 }
 
 function word(wrong: Fault | null, otherwise: string): string {

@@ -106,7 +106,9 @@ function reportGraph({ states, transitions, diameter }: GraphSize, { print }: Ru
 
 function unreachedText(observations: readonly string[], { backend }: VerifyRequest): string {
   const subject =
-    backend.kind === "apalache" ? `No trace of up to ${backend.length} steps reached` : "No reachable state satisfies";
+    backend.kind === "apalache"
+      ? `No trace of up to ${plural(backend.length, "step")} reached`
+      : "No reachable state satisfies";
   return `${subject} ${observations.join(", ")}`;
 }
 

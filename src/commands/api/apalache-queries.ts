@@ -1,4 +1,5 @@
 // The queries that only Apalache's command line needs: its notion of deadlock, its simulation, and its numbering.
+import { plural } from "../../base/format-count.ts";
 import { sampleBehaviours } from "../../engines/shared/cross-check/index.ts";
 import type { Trace } from "../../core/trace/index.ts";
 import { type Verdict, unknownVerdict, type Unknown } from "../../semantics/verdict/verdict.ts";
@@ -49,7 +50,7 @@ export async function longestBehaviour(model: Model, length: number, options: Op
 }
 
 function undecided(steps: number, { detail, reason }: Unknown): Verdict {
-  return unknownVerdict(`could not decide whether any behaviour has ${steps} steps (${detail})`, -1, reason);
+  return unknownVerdict(`could not decide whether any behaviour has ${plural(steps, "step")} (${detail})`, -1, reason);
 }
 
 /**

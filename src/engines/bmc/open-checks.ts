@@ -1,3 +1,4 @@
+import { plural } from "../../base/format-count.ts";
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import { checksOf, withoutNamed } from "../../core/ir/checks-of.ts";
 import type { Problem } from "../../core/ir/ir.ts";
@@ -125,7 +126,7 @@ export class OpenChecks {
       ({ detail }, i) => this.#reasons.findIndex((other) => other.detail === detail) === i,
     );
     const hasGoneOn = !this.#areAllDropped && !this.#omitsBehaviours && searched > Math.max(1, depth);
-    const rest = hasGoneOn ? `; the other checks found no error in ${searched} steps` : "";
+    const rest = hasGoneOn ? `; the other checks found no error in ${plural(searched, "step")}` : "";
     return distinct.map((one, i) => ({ ...one, depth, detail: one.detail + (i === distinct.length - 1 ? rest : "") }));
   }
 }

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { enumerate } from "../../../src/analysis/compare/index.ts";
 import { faultText } from "../../../src/analysis/compare/fault.ts";
+import { enumerationParty } from "../../../src/analysis/compare/party.ts";
 import { printValue } from "../../../src/core/value/index.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 import { problemOfRow, rows } from "./rows.ts";
@@ -47,4 +48,9 @@ test("the trace has the actions that lead along it", () => {
     ["2"],
     ["3"],
   ]);
+});
+
+test("a limit after one step is reported in the singular", () => {
+  const found = enumerate(problemOfRow(rows[0]), { depth: 1, states: 1000, expired: () => false });
+  expect(enumerationParty({ ...found, limited: true, depth: 1 }).open).toBe("it reached a limit after 1 step");
 });
