@@ -1,5 +1,5 @@
 // A checkpoint stands for states that are not checked again. So one from a search that may have missed a state or an
-// error is not resumed. The faults are those of the explicit search in the changelog's tables of results to run again.
+// error is not resumed. The faults are those that the explicit search had in earlier releases (docs/guide/upgrading.md).
 import { mayHave } from "../../../core/ir/effects.ts";
 import type { Argument, Problem, Program } from "../../../core/ir/ir.ts";
 import { buildsLazySet } from "../../../core/ir/builds-lazy-set.ts";
