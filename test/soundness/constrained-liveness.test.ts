@@ -9,6 +9,7 @@ import { check, explore, prove, toJson } from "../../src/index.ts";
 import { module, talus } from "../apps/cli/talus.ts";
 import { modelOfLines } from "./model-of-lines.ts";
 import { explore as explicitSearch } from "../../src/commands/portfolio/strategies/explore.ts";
+import { diagrams } from "../../src/commands/portfolio/strategies/diagrams.ts";
 import { unanswered } from "../../src/semantics/verdict/evidence.ts";
 
 const latch = (expiry: number): readonly string[] => [
@@ -128,6 +129,13 @@ test.each([
   const answer = await explore(modelOfLines(laps, config(property)), { workers: 1, compile: "always" });
   const forPrefixes = spy.mock.calls.filter(([{ model }]) => model.problem?.fairness.length === 0);
   expect([exitCodeOf(answer), forPrefixes.length]).toEqual([exitCode, 0]);
+});
+
+test.each([undefined, false])("the diagrams that look for a bad prefix follow crossCheck: %s", async (crossCheck) => {
+  const spy = vi.spyOn(diagrams, "run");
+  onTestFinished(() => spy.mockRestore());
+  await explore(modelOfLines(laps, config("Safe")), { workers: 1, compile: "always", crossCheck });
+  expect(spy.mock.calls.map(([{ options }]) => options.crossCheck ?? true)).toEqual([crossCheck ?? true]);
 });
 
 test.each(commands)("%s needs a behaviour with the fairness that a property assumes", async (_, run) => {

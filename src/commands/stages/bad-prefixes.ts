@@ -103,7 +103,7 @@ async function search(problem: Problem, main: Checked, options: Options, turn: T
   for (;;) {
     const conjuncts = closed.filter(({ name }) => found.pending.includes(name) && isProved(name, main));
     if (conjuncts.length === 0) return;
-    const { answer, prefix } = await searchAll({ ...problem, liveness: conjuncts }, main, ask);
+    const { answer, prefix } = await searchAll({ ...problem, liveness: conjuncts }, main, ask, options);
     if (!record(answer, prefix)) return settle((name) => isProved(name, answer));
   }
 }
@@ -117,6 +117,7 @@ async function searchAll(
   problem: Problem,
   main: Checked,
   ask: Ask,
+  { crossCheck }: Options,
 ): Promise<{ answer: Checked; prefix: Verdict | null }> {
   const { program } = problem;
   const { safetyPart } = await import("../../semantics/temporal/safety-part.ts");
@@ -143,7 +144,7 @@ async function searchAll(
   // a compiled search is long, and trusts the symbolic evaluator anyway, so the diagrams get a short try after it
   const isCompiled = main.details.search?.compiled !== undefined;
   const forDiagrams = workSeconds ?? (isCompiled ? workFor(main, false).search : undefined);
-  const symbolic = forDiagrams === undefined ? null : await ask(query, diagrams, forDiagrams, { crossCheck: true });
+  const symbolic = forDiagrams === undefined ? null : await ask(query, diagrams, forDiagrams, { crossCheck });
   const isDecided = symbolic !== null && (isComplete(symbolic.verdict) || symbolic.verdict.kind === "violated");
   const answer = isDecided ? symbolic : await ask(query, explore, workSeconds);
   const { verdict } = answer;
