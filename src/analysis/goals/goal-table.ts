@@ -23,6 +23,8 @@ interface Entry {
   /** No behaviour of up to so many steps reaches the goal. */
   excluded: number;
   seen?: { readonly depth: number; readonly replay: () => Verdict; replayed?: Verdict };
+  /** A search outside this table has reached it, at an unknown depth. */
+  isSeenOutside?: true;
   /** A behaviour in which the goal cannot be evaluated. */
   error?: Counterexample;
 }
@@ -65,15 +67,15 @@ export class GoalTable {
 
   /** Like `open`, for behaviours of up to `length` steps. */
   openWithin(length: number): readonly Check[] {
-    return [...this.#entries.values()].flatMap(({ checks, isSearchable, seen, excluded }) =>
-      isSearchable && seen === undefined && excluded < length ? checks : [],
+    return [...this.#entries.values()].flatMap(({ checks, isSearchable, seen, isSeenOutside, excluded }) =>
+      isSearchable && (seen ?? isSeenOutside) === undefined && excluded < length ? checks : [],
     );
   }
 
   /** The checks that an engine may still decide. Unlike the short searches, it copes with effects. */
   get openForEngines(): readonly Check[] {
-    return [...this.#entries.values()].flatMap(({ checks, obstacle, seen, error, excluded }) =>
-      obstacle === null && (seen ?? error) === undefined && excluded < Infinity ? checks : [],
+    return [...this.#entries.values()].flatMap(({ checks, obstacle, seen, isSeenOutside, error, excluded }) =>
+      obstacle === null && (seen ?? isSeenOutside ?? error) === undefined && excluded < Infinity ? checks : [],
     );
   }
 
@@ -106,6 +108,11 @@ export class GoalTable {
     if (depth < (entry.seen?.depth ?? Infinity)) entry.seen = { depth, replay };
   }
 
+  /** Records that a search outside this table has reached a goal, and has no trace of it. */
+  reachSomewhere(goal: Goal): void {
+    this.#entryOf(goal).isSeenOutside = true;
+  }
+
   /** Records that all checks called `name` hold for `depth` steps, which may be `Infinity`. */
   exclude(name: string, depth: number): void {
     const entry = this.#entryOf(name);
@@ -133,8 +140,8 @@ export class GoalTable {
   }
 
   resultOf(goal: Goal): GoalResult {
-    const { seen, excluded } = this.#entryOf(goal);
-    if (seen !== undefined) return { status: "reached", depth: seen.depth };
+    const { seen, isSeenOutside, excluded } = this.#entryOf(goal);
+    if ((seen ?? isSeenOutside) !== undefined) return { status: "reached", depth: seen?.depth ?? null };
     return excluded === Infinity ? { status: "unreachable" } : { status: "not reached", depth: excluded };
   }
 

@@ -7,7 +7,7 @@ import { errorIn, isAboutSearch, isPastAssumptions } from "../../semantics/verdi
 import { isError, isSuccess } from "../../semantics/verdict/verdict.ts";
 import { tuning } from "../../runtime/index.ts";
 import { actionReport } from "./goals/action-report.ts";
-import { askForEmptiness, coveredDepth, decideGoals } from "./goals/decide-goals.ts";
+import { askForEmptiness, coveredDepth, decideGoals, type GoalTask } from "./goals/decide-goals.ts";
 import { premiseReport } from "./goals/premise-report.ts";
 import { seeksGoals } from "./goals/seeks-goals.ts";
 import { WatchedGoals } from "./goals/watched-goals.ts";
@@ -55,7 +55,7 @@ export const coverage = advisory("goals", (query, { name, loadEngine }) => {
     return async (turn) => {
       if (mayBeEmpty && reportsEmpty(await askForEmptiness(task, turn))) return;
       watched.addTo(table, goals, depth);
-      excludeUnseen(table, goals, answer);
+      addSightings(task, goals);
       if (goals.length > 0) await decideGoals(task, turn);
       addReports();
     };
@@ -70,12 +70,15 @@ export const coverage = advisory("goals", (query, { name, loadEngine }) => {
   };
 });
 
-/** Records the premises that the main search has never seen true. */
-function excludeUnseen(table: GoalTable, goals: readonly Goal[], answer: Checked): void {
-  const unseen = answer.details.search?.unseen?.premises ?? [];
-  if (unseen.length === 0 || coveredDepth(answer) < Infinity) return;
-  for (const [premise, { name }] of watchedPremises(table.problem))
-    if (unseen.includes(name) && goals.includes(premise)) table.exclude(table.checksOf(premise)[0].name, Infinity);
+/** Records the premises that the main search has decided. It has no depth and no trace for those that it has seen. */
+function addSightings({ table, answer, isThorough }: GoalTask, goals: readonly Goal[]): void {
+  const sightings = answer.details.search?.sightings;
+  if (sightings === undefined || coveredDepth(answer) < Infinity) return;
+  for (const [premise, { name }] of watchedPremises(table.problem)) {
+    if (!goals.includes(premise)) continue;
+    if (sightings.unseenPremises.includes(name)) table.exclude(table.checksOf(premise)[0].name, Infinity);
+    else if (sightings.seenPremises.includes(name) && !isThorough) table.reachSomewhere(premise);
+  }
 }
 
 /** An answer with errors keeps the problem with sorted folds, even if its other checks have passed in every order. */

@@ -55,7 +55,7 @@ export const disputedValues = advisory("disputed values", (query) => {
 
 /** Returns the disputes that the main search has never met, and that no other part of the problem has. */
 function unseenDisputes(disputes: readonly Dispute[], problem: Problem, answer: Checked): readonly Dispute[] {
-  const places = answer.details.search?.unseen?.disputes ?? [];
+  const places = answer.details.search?.sightings?.unseenDisputes ?? [];
   if (places.length === 0 || !isSuccess(answer.verdict)) return [];
   const unsearched = unsearchedParts(problem, true);
   return disputes.filter(({ expr }) => places.includes(placeOf(expr.span)) && !unsearched.has(expr));

@@ -196,7 +196,7 @@ async function searchStates(
     const searched = wantsGraph
       ? await searchBehaviours(tools, settings, reporter)
       : await searchSafety(tools, settings, reporter, warnings);
-    const { search, sample, unseen } = searched;
+    const { search, sample, sightings } = searched;
     let { ended } = searched;
     if (search.isDone && problem.liveness.length > 0) {
       const second = checkpoints?.second((disk) => search.writeCheckpoint(disk));
@@ -204,7 +204,7 @@ async function searchStates(
       ended = openBeyondDepth(ended);
     }
     const result = finalReport({ ...search.tools, facts: withTotals(tools, search) }, search, ended, warnings);
-    const statistics = { ...result.details.search, ...(sample && { sample }), ...(unseen && { unseen }) };
+    const statistics = { ...result.details.search, ...(sample && { sample }), ...(sightings && { sightings }) };
     return { ...result, details: { ...result.details, search: statistics } };
   } catch (error) {
     if (!(error instanceof EvaluationError)) throw error;

@@ -10,7 +10,7 @@ import { type Dispute, failingOnDisputes, placeOf } from "../../../frontend/valu
 import { abandonAfter, spend, ticks, tuning, workwatch } from "../../../runtime/index.ts";
 import { Asymmetry, EvaluationError, type Evaluator, truthOf } from "../../../semantics/evaluator/index.ts";
 import { searchedExpressions } from "../../shared/states/aspect.ts";
-import type { Unseen } from "../../shared/states/counters.ts";
+import type { Sightings } from "../../shared/states/counters.ts";
 import type { State } from "../../shared/states/expander.ts";
 import type { SearchTools } from "../../shared/states/search-tools.ts";
 import { asymmetricConstant } from "../../shared/symmetry/asymmetric-constant.ts";
@@ -50,6 +50,8 @@ export class Watch {
   #seconds = 0;
   #premises: readonly Check[] = [];
   #disputes: readonly Dispute[] = [];
+  /** The names of the premises that were true in a reachable state. */
+  readonly #seen: string[] = [];
   /** Null until it is needed. */
   #failing: Failing | null = null;
 
@@ -86,8 +88,9 @@ export class Watch {
     else this.#keepDisputes([]);
   }
 
-  /** Drops what happens in these states, which need not be reachable, so that no circuit is built only to trap at once. */
-  preview(states: Iterable<State>): void {
+  /** Drops what happens in these states, so that no circuit is built only to trap at once. */
+  preview(states: Iterable<State>, areReachable: boolean): void {
+    const seenBefore = this.#seen.length;
     this.#test(() => {
       for (const state of states) {
         this.#visit(null, state);
@@ -95,6 +98,7 @@ export class Watch {
         if (this.#isEmpty) return;
       }
     });
+    if (!areReachable) this.#seen.length = seenBefore;
   }
 
   /** Tests the steps from a state that the circuit has not expanded. */
@@ -102,16 +106,20 @@ export class Watch {
     this.#test(() => this.#visitSuccessors(state));
   }
 
-  /** Tests the assumptions and the initial states, and returns what is left. Precondition: the search has expanded all
-   *  states. */
-  finish(): Unseen | undefined {
+  /** Tests the assumptions and the initial states, and returns what is decided. Precondition: the search has expanded
+   *  all states. */
+  finish(): Sightings | undefined {
     this.#test(() => {
       const { problem, evaluator } = this.#current;
       if (this.#disputes.length > 0) evaluator.assumption();
       if (problem.init !== null) evaluator.visitInitial(problem.init, (state) => this.#visit(null, state));
     });
-    const premises = this.#premises.map(({ name }) => name);
-    return this.#isEmpty ? undefined : { premises, disputes: this.#disputes.map(({ expr }) => placeOf(expr.span)) };
+    if (this.#isEmpty && this.#seen.length === 0) return undefined;
+    return {
+      seenPremises: this.#seen,
+      unseenPremises: this.#premises.map(({ name }) => name),
+      unseenDisputes: this.#disputes.map(({ expr }) => placeOf(expr.span)),
+    };
   }
 
   #visitSuccessors(state: State): void {
@@ -123,8 +131,11 @@ export class Watch {
   #visit(source: State | null, values: State): void {
     const [{ evaluator, checks }, state] = [this.#current, values.slice()];
     spend(ticks.state);
-    const seen = this.#premises.filter((negation) => truthOf(evaluator, negation, state, null) !== true);
-    for (const premise of seen) this.drop(premise);
+    for (const negation of this.#premises) {
+      const truth = truthOf(evaluator, negation, state, null);
+      if (truth === false) this.#seen.push(negation.name);
+      if (truth !== true) this.drop(negation);
+    }
     for (const { about, expr } of checks)
       if (about === "step" && source !== null) evaluator.step(expr, source, state);
       else if (about === "state" || (about === "initial state" && source === null)) evaluator.state(expr, state);

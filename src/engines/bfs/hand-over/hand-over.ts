@@ -17,7 +17,7 @@ import { engineDiagnostic } from "../../../semantics/verdict/catalogue.ts";
 import type { Reporter } from "../../../semantics/verdict/report.ts";
 import type { Unknown, Verdict } from "../../../semantics/verdict/verdict.ts";
 import { searchedExpressions } from "../../shared/states/aspect.ts";
-import type { Obstacle, Unseen } from "../../shared/states/counters.ts";
+import type { Obstacle, Sightings } from "../../shared/states/counters.ts";
 import { PausingInit } from "../../shared/states/initial-states.ts";
 import type { SearchTools } from "../../shared/states/search-tools.ts";
 import { BreadthFirstSearch, type Observe, type PausePoint } from "../breadth-first-search.ts";
@@ -56,7 +56,7 @@ export interface Finished {
   readonly search: BreadthFirstSearch;
   readonly verdict: Verdict | null;
   readonly sample?: CircuitSample | undefined;
-  readonly unseen?: Unseen | undefined;
+  readonly sightings?: Sightings | undefined;
 }
 
 /** A search, with the receiver of its output. */
@@ -123,7 +123,8 @@ export class HandOver {
       const sample = keepsSample === true ? (this.#compiled?.expansion.sample() ?? this.#sample) : undefined;
       if (verdict?.kind === "unknown") return { search, verdict: search.join(verdict, this.#checked), sample };
       const isComplete = verdict === null && search === this.#compiled?.search && search.reach.extent === "all";
-      return { search, verdict, sample, unseen: isComplete ? this.#compiled?.expansion.watch.finish() : undefined };
+      const sightings = isComplete ? this.#compiled?.expansion.watch.finish() : undefined;
+      return { search, verdict, sample, sightings };
     } finally {
       await this.#interpreter?.search.abandon();
     }

@@ -61,8 +61,8 @@ export interface SearchStatistics {
   readonly obstacles?: readonly Obstacle[];
   /** On request, if a circuit was built: states that shorten the set-up of a later search. */
   readonly sample?: CircuitSample;
-  /** Present if a compiled search has found all states, and something that it has watched has never happened. */
-  readonly unseen?: Unseen;
+  /** Present if a compiled search has found all states, and has decided something by NOTE(watch). */
+  readonly sightings?: Sightings;
   /** Of a search that continues after violations: their number, including those without a trace. */
   readonly violations?: number;
   /** The peak of its files. This and the next three are present if the search has used the disk. */
@@ -76,10 +76,12 @@ export interface SearchStatistics {
   readonly checkpoint?: string;
 }
 
-/** The names of the premises that are never true, and the places of the divisions that never have a disputed value. */
-export interface Unseen {
-  readonly premises: readonly string[];
-  readonly disputes: readonly string[];
+/** The names of the premises that are true in a reachable state, and of those that are true in none; and the places of the
+ *  divisions that never have a disputed value. */
+export interface Sightings {
+  readonly seenPremises: readonly string[];
+  readonly unseenPremises: readonly string[];
+  readonly unseenDisputes: readonly string[];
 }
 
 /** The states that a circuit has expanded, those that it has left to the explicit evaluator, and those that both have

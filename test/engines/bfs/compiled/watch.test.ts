@@ -1,7 +1,7 @@
 // NOTE(watch): the compiled search tests premises and disputed values, and the warnings are those of a second search.
 import { expect, onTestFinished, test, vi } from "vitest";
 import type { Checked } from "../../../../src/commands/answer/index.ts";
-import { explore } from "../../../../src/commands/api/index.ts";
+import { check, explore } from "../../../../src/commands/api/index.ts";
 import { BreadthFirstSearch } from "../../../../src/engines/bfs/breadth-first-search.ts";
 import { withTuning } from "../../../override-tuning.ts";
 import { modelOfLines } from "../../../soundness/model-of-lines.ts";
@@ -71,8 +71,8 @@ test.each<[string, string, readonly string[], readonly [number, number] | undefi
   const [compiled, interpreted] = [await run("always"), await run("never")];
   expect(visible(compiled)).toEqual(visible(interpreted));
   expect(compiled.warnings.map(({ code }) => code)).toEqual(codes);
-  const left = compiled.details.search?.unseen;
-  expect(left && [left.premises.length, left.disputes.length]).toEqual(unseen);
+  const { unseenPremises = [], unseenDisputes = [] } = compiled.details.search?.sightings ?? {};
+  expect([unseenPremises.length, unseenDisputes.length]).toEqual(unseen ?? [0, 0]);
 });
 
 test("one search answers for a premise and a disputed value", async () => {
@@ -83,7 +83,34 @@ test("one search answers for a premise and a disputed value", async () => {
   expect([warnings.map(({ code }) => code), new Set(searches.mock.contexts).size]).toEqual([["W612"], 1]);
 });
 
+test("a premise that only the last state satisfies needs no second search, unless its depth is listed", async () => {
+  const searches = vi.spyOn(BreadthFirstSearch.prototype, "runUntil");
+  onTestFinished(() => searches.mockRestore());
+  const [model, options] = [counters("Inv == x = 24 => x > 0", plain), { compile: "always", workers: 1 } as const];
+  const premiseOf = ({ details }: Checked) => details.goals?.find(({ kind }) => kind === "premise");
+  const brief = await withTuning(shallow, () => explore(model, options));
+  expect([premiseOf(brief), new Set(searches.mock.contexts).size]).toMatchObject([
+    { status: "reached", depth: null },
+    1,
+  ]);
+  const listed = await withTuning(shallow, () => check(model, { ...options, engines: ["explore"], coverage: true }));
+  expect(premiseOf(listed)).toMatchObject({ status: "reached", depth: 24 });
+});
+
+test("a premise that is true only in the sample of another run is still never true", async () => {
+  const within = (constraint: string) =>
+    counters(`Inv == x > 2 => x > 0  Cut == ${constraint}`, `${plain} CONSTRAINT Cut`);
+  const always = { compile: "always", workers: 1, engines: ["explore"] } as const;
+  const wide = await check(within(r`x < 2 \/ x >= 2`), { ...always, keepsSample: true });
+  const { warnings, details } = await check(within("x < 2"), {
+    ...always,
+    circuitSample: wide.details.search?.sample,
+  });
+  // the sample has made the search drop the premise
+  expect([warnings.map(({ code }) => code), details.search?.sightings]).toEqual([["W612"], undefined]);
+});
+
 test("a search to a bound leaves nothing unseen", async () => {
   const { details } = await explore(counters("Inv == x = 24 => x > 0", plain), { compile: "always", depth: 5 });
-  expect([details.search?.compiled?.circuits, details.search?.unseen]).toEqual([expect.any(Number), undefined]);
+  expect([details.search?.compiled?.circuits, details.search?.sightings]).toEqual([expect.any(Number), undefined]);
 });
