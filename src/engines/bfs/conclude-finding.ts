@@ -1,4 +1,5 @@
 // The search stores no states, so an error has no trace until the spec has been run again along its path.
+import { plural } from "../../base/format-count.ts";
 import { every, observeWork, tuning } from "../../runtime/index.ts";
 import type { Reporter } from "../../semantics/verdict/report.ts";
 import { unknownVerdict, type Verdict } from "../../semantics/verdict/verdict.ts";
@@ -26,7 +27,7 @@ export function concludeFinding(
     const verdict = rebuildTrace(path, claim, tools, hash);
     const isUnconfirmed = verdict?.kind === "unknown" && verdict.cause === "unconfirmed";
     if (hasVeto !== isUnconfirmed) reporter.veto(isUnconfirmed);
-    const detail = `an error was found after ${path.length} steps, but its trace could not be reconstructed: evaluating the spec is not reproducible`;
+    const detail = `an error was found after ${plural(path.length, "step")}, but its trace could not be reconstructed: evaluating the spec is not reproducible`;
     return verdict ?? unknownVerdict(detail, path.length - 1);
   } finally {
     stopWatching();
