@@ -15,8 +15,7 @@ export class AttemptSchedule {
   /** The work of the attempts that have failed. It counts against the budget of the next. */
   wasted = 0;
   readonly #settings: BreadthFirstSettings;
-  /** The next attempt needs so much work of the interpreter, and this budget: with little more than the last one has used, it
-   *  would fail in the same place. */
+  /** The next attempt needs so much work of the interpreter, and more budget than the last one has used. */
   #minDone: number = tuning.compiled.attempt.delay;
   #minBudget = 0;
   /** Whether the set-up of the last one had stalled; see NOTE(set-up). */
@@ -52,7 +51,7 @@ export class AttemptSchedule {
   /** Records an attempt that has failed after so much work. */
   end(seconds: number, isStalled: boolean): void {
     this.wasted += seconds;
-    this.#minBudget = tuning.compiled.attempt.retryFactor * seconds;
+    this.#minBudget = seconds;
     this.#isStalled = isStalled;
   }
 

@@ -52,11 +52,12 @@ export class Attempt {
   /** Returns the work that a search which catches up may still take. */
   leftToCatchUp({ expansion }: Compiled): number {
     const { done, perState } = this.#interpreter;
-    const { growingFactor } = tuning.compiled.attempt;
+    const { growingFactor, circuitBudgets, minBudget } = tuning.compiled.attempt;
+    const budget = Math.max(this.#budget, expansion.work.circuits > 0 ? circuitBudgets * minBudget : 0);
     const growing = expansion.hasGrowingFeatures && !this.#isForced ? growingFactor * credited(done) : Infinity;
     const stalled = expansion.stall === null ? Infinity : budgetFor(done, 0, this.#settings, true);
     const free = expansion.freeSeconds + this.#priceOfKernel(expansion, perState);
-    return Math.min(this.#budget, growing, stalled) + free - this.worked();
+    return Math.min(budget, growing, stalled) + free - this.worked();
   }
 
   /** Throws `NoCircuit` if a search that catches up has spent its work or its time. */

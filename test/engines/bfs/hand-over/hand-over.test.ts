@@ -55,6 +55,18 @@ test("an attempt that spends its budget is repeated after four times the work, a
   expect(auto.work / alone.work).toBeLessThan(1.35);
 });
 
+test("an attempt that has a circuit gets more than its share, so that the circuit is not lost", async () => {
+  const { compile } = Compiler.prototype;
+  // as if the first circuit were stale, and had to be replaced
+  vi.spyOn(Compiler.prototype, "compile").mockImplementation(async function (this: Compiler, ...args) {
+    await compile.apply(this, args);
+    if (this.circuits === 1) spend(0.035 * ticksPerSecond);
+  });
+  onTestFinished(() => void vi.restoreAllMocks());
+  const { byKernel } = await search(counters(), {}, { ...early, "compiled.attempt.share": 0.03 });
+  expect(byKernel).toBeGreaterThan(40_000);
+});
+
 test.each([
   [16, true, 0],
   [2, true, 0],
