@@ -27,15 +27,16 @@ export const apalacheBenchmarks: readonly string[] = [
   "raft/APAraft.tla --inv=OneLeader --length=8",
 ];
 
-/** Models in `specifications` of tlaplus/Examples (32a32c7) on which TLC takes 10 to 120 s with two cores of a 2 GHz Xeon. */
-export const exampleModels: readonly (readonly [spec: string, config: string])[] = [
+/** Models in `specifications` of tlaplus/Examples (32a32c7) on which TLC takes 10 to 120 s with two cores of a 2 GHz Xeon.
+ *  With the options, `explore` searches the same states as TLC. */
+export const exampleModels: readonly (readonly [spec: string, config: string, ...options: string[]])[] = [
   ["Bakery-Boulangerie/MCBakery.tla", "MCBakery.cfg"],
   ["CoffeeCan/CoffeeCan.tla", "CoffeeCan1000Beans.cfg"],
   ["FiniteMonotonic/MCCRDT.tla", "MCCRDT.cfg"],
   ["GameOfLife/GameOfLife.tla", "GameOfLife.cfg"],
   ["MultiCarElevator/Elevator.tla", "ElevatorLivenessMedium.cfg"],
   ["MultiPaxos-SMR/MultiPaxos_MC.tla", "MultiPaxos_MC_small.cfg"],
-  ["NanoBlockchain/MCNano.tla", "MCNanoMedium.cfg"],
+  ["NanoBlockchain/MCNano.tla", "MCNanoMedium.cfg", "--trust-view"],
   ["allocator/AllocatorImplementation.tla", "AllocatorImplementation.cfg"],
   ["bcastByz/bcastByz.tla", "bcastByz.cfg"],
   ["btree/btree.tla", "btree.cfg"],

@@ -121,10 +121,10 @@ export const suites: Readonly<Record<string, Suite>> = {
   tlc: {
     about: "the checkout Examples; the peer is TLC",
     pairs: () =>
-      exampleModels.map(([spec, config]) => ({
+      exampleModels.map(([spec, config, ...options]) => ({
         name: join(dirname(spec), config),
         folder: join("Examples/specifications", dirname(spec)),
-        args: () => ["explore", basename(spec), `--config=${config}`, "--workers=2"],
+        args: () => ["explore", basename(spec), `--config=${config}`, ...options, "--workers=2"],
         peerArgs: (out) => ["-workers", "2", "-metadir", out, "-config", config, basename(spec)],
         checkArgs: () => [basename(spec), `--config=${config}`],
       })),
