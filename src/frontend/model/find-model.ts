@@ -1,6 +1,7 @@
 import { directoryOf, fileName, inDirectory } from "../../base/path.ts";
 import { noSpan } from "../../base/span.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
+import { load } from "../module/index.ts";
 import { type FileHost, isThere } from "../module/loaded.ts";
 import { configSections } from "../syntax/config-sections.ts";
 import { modelDiagnostic } from "./catalogue.ts";
@@ -35,8 +36,11 @@ export function findModel(given: string, config: string | null, host: FileHost):
 /** Returns the path of a spec whose `.tla` may be left out. */
 export const specPath = (given: string, host: FileHost): string => withSuffix(given, ".tla", host);
 
+/** A hint is not worth parsing more models than this. */
+const maxLoaded = 20;
+
 /** Says which configuration was looked for, and which models there are beside the spec (N701). A configuration that
- *  has a module of its own name belongs to that module, which is offered if it mentions the spec. */
+ *  has a module of its own name belongs to that module, which is offered if it uses the spec. */
 export function missingConfig(spec: string, host: FileHost): Diagnostic {
   const directory = directoryOf(spec);
   const name = fileName(spec).replace(/\.tla$/, "");
@@ -51,7 +55,9 @@ export function missingConfig(spec: string, host: FileHost): Diagnostic {
   const configs = [...beside.filter((config) => !isThere(moduleOf(config), host)), ...launches];
   const commands = [...beside, ...folders.flatMap(filesIn).filter((path) => fileName(path) === "MC.cfg")]
     .map(moduleOf)
-    .filter((module) => host.read(module)?.split(/\W+/).includes(name))
+    .filter((module) => isThere(module, host))
+    .slice(0, maxLoaded)
+    .filter((module) => [...load(module, host).sources.keys()].some((path) => fileName(path) === `${name}.tla`))
     .map((module) => `talus check ${module}`);
   const offer = (advice: string, choices: readonly string[]): readonly string[] =>
     choices.length === 0 ? [] : [`${advice}: ${choices.slice(0, 3).join(", ")}${choices.length > 3 ? ", ..." : ""}`];

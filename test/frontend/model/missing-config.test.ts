@@ -21,7 +21,15 @@ test.each([
   ],
   [{ ...small, ...modelIn("") }, "give one with --config: Small.cfg; or check a model of the spec: talus check MC.tla"],
   [modelIn("Spec.toolbox/Model_1_SnapShot_17/"), "talus init Spec.tla writes one"],
-  [{ "Other.tla": module("Other"), "Other.cfg": "" }, "talus init Spec.tla writes one"],
+  [{ "Other.tla": module("Other", "(* unlike Spec *)"), "Other.cfg": "" }, "talus init Spec.tla writes one"],
+  [
+    {
+      ...modelIn(""),
+      "Base.tla": module("Base", "EXTENDS Spec"),
+      "MC.tla": module("MC", "EXTENDS Base", "const_1 == 3"),
+    },
+    "check a model of the spec: talus check MC.tla",
+  ],
 ])("row %#", async (files, hint) => {
   const directory = temporaryFolder({ "Spec.tla": spec, ...files });
   const run = (line: string) => talus.run(line.split(" "), {}, { directory });
