@@ -51,12 +51,10 @@ export function partsOf(root: string): readonly Part[] {
   const heldOutProtocols = readTable(join(root, "bench/proofs/consensus/held-out.tsv")).map(({ repository, folder }) =>
     join(repository.replace("/", "+"), folder),
   );
-  const tableOf = (benchmark: string): string => join(root, "bench/performance", benchmark, "models.tsv");
-  const policyRepositories = repositoriesWhere(tableOf("policy"), (row) => row.part === "held-out");
   /** `only` selects models by their name or by one of their sets. */
   const compiled = (name: string, minutes: number, only: string, options: string): Part => {
     const pattern = new RegExp(only);
-    const repositories = repositoriesWhere(tableOf("compiled"), (row) =>
+    const repositories = repositoriesWhere(join(root, "bench/performance/compiled/models.tsv"), (row) =>
       [row.name, ...row.set.split(" ")].some((word) => pattern.test(word)),
     );
     return part(name, minutes, `compiled ${options} --checkouts $DIR --only ${only}`, repositories);
@@ -69,9 +67,7 @@ export function partsOf(root: string): readonly Part[] {
     deep("deep", 12, "development", "--tlc $TLC guided tlc"),
     part("paxos", 4, "consensus --checkouts $DIR --without-lemmas", ["tlaplus+Examples", "will62794+scimitar"]),
     compiled("long", 54, "^(membership|Bosco|Dijkstra|Ceph1|ONOS)$", "peers tlc explore --tlc $TLC --seconds 2400"),
-    part("best-engine", 8, "policy measure --checkouts $DIR --held-out", policyRepositories),
-    part("invariants", 8, "invariants --checkouts $DIR --only ^(protocols|further|raft)", invariants),
-    part("temporal", 8, "liveness resume --checkouts $DIR", ["tlaplus+Examples"]),
+    part("invariants", 15, "invariants --checkouts $DIR --only ^(protocols|further|raft)", invariants),
     part("jobs", 2, "jobs gain"),
     compiled("unseen", 9, "^blind$", "--workers 2 --seconds 45 --alone"),
     deep("deep-held-out", 5, "held-out", "guided"),

@@ -43,7 +43,7 @@ export function planParts(
     else if (minutes > left) skipped.push(`${name}: its ${minutes} min do not fit --minutes`);
     else {
       left -= minutes;
-      const build = resources.build !== undefined && /^(speed|policy measure)\b/.test(line) ? "--build $BUILD" : [];
+      const build = resources.build !== undefined && line.startsWith("speed ") ? "--build $BUILD" : [];
       runs.push({ name, minutes, checkouts, line: [line, peer?.line ?? [], build].flat().join(" ") });
       if (peer !== apalache) skipped.push(`${name}, Apalache's times: needs --apalache`);
     }

@@ -25,13 +25,9 @@ test.each([
 });
 
 test("another build joins the parts that can alternate with it", () => {
-  const some = ["speed tlc", "policy measure", "policy --held-out"].map((line) => ({ ...parts[0], line }));
+  const some = ["speed tlc", "jobs gain"].map((line) => ({ ...parts[0], line }));
   const { runs } = planParts(some, { checkouts: [], minutes: 60, build: "old" });
-  expect(runs.map(({ line }) => line)).toEqual([
-    "speed tlc --build $BUILD",
-    "policy measure --build $BUILD",
-    "policy --held-out",
-  ]);
+  expect(runs.map(({ line }) => line)).toEqual(["speed tlc --build $BUILD", "jobs gain"]);
 });
 
 test("an incomplete checkout does not hide a complete one", () => {
@@ -52,7 +48,6 @@ test("a run continues after a failure, lists its omissions, and keeps the checko
     "bugs/deep/models",
     "performance/compiled/models",
     "performance/speed/apalache-lines",
-    "performance/policy/models",
     "proofs/consensus/held-out",
     "compatibility/conformance/models",
   ].map((name) => `bench/${name}.tsv`);
@@ -62,11 +57,11 @@ test("a run continues after a failure, lists its omissions, and keeps the checko
       const checkouts = process.argv[process.argv.indexOf("--checkouts") + 1];
       console.log(require("node:fs").readFileSync(checkouts + "/tlaplus+Examples/" + benchmark, "utf8"));`,
     "will62794+scimitar/other": "",
-    "tlaplus+Examples/liveness": "all decided",
+    "tlaplus+Examples/consensus": "all decided",
   });
   const log = vi.spyOn(console, "log").mockImplementation(() => undefined);
   onTestFinished(() => log.mockRestore());
-  expect(await main(["--checkouts", copy, "--only", "paxos|temporal|unseen"], copy)).toBe(1);
-  expect(log.mock.calls.join("\n")).toMatch(/all decided.*Skipped\s+- unseen: needs Cohexa.*Failed\s+- paxos$/s);
-  expect(existsSync(join(copy, "tlaplus+Examples/liveness"))).toBe(true);
+  expect(await main(["--checkouts", copy, "--only", "paxos|jobs|unseen"], copy)).toBe(1);
+  expect(log.mock.calls.join("\n")).toMatch(/all decided.*Skipped\s+- unseen: needs Cohexa.*Failed\s+- jobs$/s);
+  expect(existsSync(join(copy, "tlaplus+Examples/consensus"))).toBe(true);
 });

@@ -20,7 +20,6 @@ DIR holds each repository as OWNER+NAME.`;
 /** The differences that docs/conformance.md explains, with Talus's result. They still count as differences. */
 const explained: Readonly<Record<string, string>> = {
   "Stool233/tla-plus-learn/naivecache.cfg": "13: 98433 / 33153",
-  "dfinity/formal-models/tla/blog/Ck_BTC.cfg": "20",
   "kevburnsjr/tla-plus/practical-tla-plus/message_queue.cfg": "11: 1356 / 495",
 };
 
