@@ -41,8 +41,8 @@ describe.runIf(hasBrowser)("the playground", () => {
     await page.reload();
     await editor(page).toContain("first");
     await page.goto("about:blank");
-    await page.evaluate("history.back()");
-    await page.waitForURL(address, { waitUntil: "commit" });
+    // Not by a script: its document could be gone before the script has answered.
+    await page.goBack({ waitUntil: "commit" });
     await editor(page).toContain("first");
 
     const link = await toLink({ files: { "Bank.tla": `${bank}\nlinked` }, spec: "Bank.tla", config: "" });
@@ -51,6 +51,7 @@ describe.runIf(hasBrowser)("the playground", () => {
     await page.evaluate("history.back()");
     await editor(page).toContain("first");
     await page.evaluate("history.forward()");
+    await editor(page).toContain("linked");
     await paste(page, `${bank}\nsecond`);
     await page.reload();
     await editor(page).toContain("second");
